@@ -1,5 +1,6 @@
 # Danish: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
+  matter: (forslaget|ændringsforslaget|indstillingen)
   adopted: (vedtaget|godkendt|tiltrådt|valgt|genvalgt|nyvalgt|besluttet|anbefalet)
   rejected: (forkastet|nedstemt|afvist|ikke vedtaget|ikke godkendt|faldt)
 motions: []
@@ -65,7 +66,7 @@ counts: ['flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)
   '{no} nej-stemmer', '[antal] [ja] stemmer for[:] {yes}', '[antal] [nej] stemmer imod[:] {no}', 'for stemte[:] {yes}',
   '(imod|mod) stemte[:] {no}',
   '{abstain} [medlem|medlemmer|personer] [stemte|undlod] (undlod at stemme|blankt|blanke|blank)',
-  '{abstain} blanke [stemmer]', 'undlod at stemme[:] {abstain}', 'for[:] {yes} … imod[:] {no}', 'for: {yes}',
+  '{abstain} blanke [stemmer]', 'undlod at stemme[:] {abstain}', 'for: {yes}',
   'imod: {no}', 'blank[e|t][:] {abstain}', 'ja[:] {yes} [,|;] nej[:] {no}', '{abstain} hverken for eller imod',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med {yes} stemmer']
@@ -82,8 +83,9 @@ voterLeads:
       (blankt|blank) stemte]
 groupLeads: [partierne, gruppe, grupperne, liste, listerne, lister]
 options:
-  - yes: [for stemte, for, ja, stemte for, ja-stemmer, følgende stemte for]
-  - no: [imod stemte, imod, mod, nej, stemte imod, nej-stemmer, mod stemte, følgende stemte imod]
+  - yes: [for stemte, for, ja, stemte for, ja-stemmer, følgende stemte for, 'for <matter> [stemte]']
+  - no: [imod stemte, imod, mod, nej, stemte imod, nej-stemmer, mod stemte, følgende stemte imod,
+      '(imod|mod) <matter> [stemte]']
   - abstain: [undlod at stemme, undlod, hverken for eller imod, hverken for eller imod stemte,
       stemte hverken for eller imod]
   - blank: [blank, blanke, blanke stemmer, blankt, stemte blankt]

@@ -104,9 +104,10 @@ voterLeads:
       (stimmenthaltung|enthaltung) (des|der)]
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
 options:
-  - yes: [ja, ja-stimmen, ja-stimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
+  - yes: [ja, ja-stimmen, ja-stimme, jastimmen, jastimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
       für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro]
-  - no: [nein, nein-stimmen, nein-stimme, dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
+  - no: [nein, nein-stimmen, nein-stimme, neinstimmen, neinstimme,
+      dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
       ablehnung, ablehnungen, mit nein stimmten, contra,
       gegen (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage)]
   - abstain: [enthaltung, enthaltungen, enth., enth, enthalt., stimmenthaltung, stimmenthaltungen, enthalten,

@@ -105,7 +105,8 @@ methods:
   - written: [written vote, written consent, email vote, e-mail vote, postal vote, by mail]
   - consent: [unanimous consent, by consent, consent vote]
 counts: ['vote was {yes} to {no}', 'vote[:] {tally}',
-  '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] \({tally}',
+  '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] (\(|\[){tally}',
+  '(carried|carries|passed|passes|failed|fails|lost|defeated)[;|,|:] {yes}(:|/){no}',
   '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
   '(motion|resolution|amendment|vote|bylaw|ordinance) (carried|passed|failed|was defeated|lost|defeated) {yes} (to|-) {no}',
   '(carried|carries|passed|passes|approved|adopted|agreed|failed|fails|lost|defeated|accepted|granted|denied|vote|voted|vote:|seconded|unanimously) [by|with|on] [a|the] [roll call|voice|recorded|unanimous] [vote of|vote|of] [-|,|:] {tally}',

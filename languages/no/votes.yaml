@@ -1,5 +1,6 @@
 # Norwegian: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
+  matter: (forslaget|innstillingen|innstillinga|framlegget|tilrådinga|tilrådingen)
   adopted: (vedtatt|vedteke|vedteken|vedtas|godkjent|godkjend|godkjennes|tiltrådt|valgt|vald|velges|gjenvalgt|attvald|besluttet|bestemt|anbefalt|innstilt|innvilget|bifalt)
   rejected: (forkastet|forkastes|nedstemt|avvist|falt|faller|fall|fell|ikke vedtatt|ikke godkjent|ikkje vedteke|avslått)
 motions: []
@@ -75,7 +76,7 @@ counts: ['enstemmig [vedtatt] \({yes} stemmer',
   '(enstemmig*|samrøystes|einstemmig) … \({yes} (voterende|røystande)\)', 'mot {no} (stemme|stemmer|røyst|røyster)',
   '{yes} [stemmer|personer|medlemmer|representanter] [stemte|røysta] for [forslaget] [og|,|;] {no} [stemmer|personer] [stemte|røysta] (mot|imot|i mot)',
   '{no} [stemmer|stemte|personer stemte] (mot|imot|i mot) [forslaget] [og|,|;] {yes} [stemmer|stemte] for',
-  'for {yes} … mot {no}', '{yes} stemte for', '{yes} røysta for', '{no} stemte (mot|imot|i mot)',
+  '{yes} stemte for', '{yes} røysta for', '{no} stemte (mot|imot|i mot)',
   '{no} røysta (mot|imot)', '{yes} stemmer for', '{no} stemmer (mot|imot)', 'stemmer for[:] {yes}',
   'stemmer (mot|imot)[:] {no}', '(for|ja): {yes}', '(mot|imot|nei): {no}',
   '{abstain} [stemte|stemmer|stemme] (blankt|blanke|blank|avholdende)', '{abstain} blanke [stemmer]', '{abstain} avsto',
@@ -95,17 +96,18 @@ shares: ['(fikk|får|fekk|oppnådde|mottok) … # (stemme*|røyst*)', '(valgt|va
 headings: [votering*, avstemning*, avrøysting*, røysting*, stemmegivning, voteringsresultat]
 voterLeads:
   - no: [
-      '(mot|imot) [forslaget|innstillingen|innstillinga|framlegget|tilrådinga|tilrådingen] (stemte|røysta|stemmer|røystar)',
+      '(mot|imot|i mot) [<matter>] (stemte|røysta|stemmer|røystar)',
       mindretallet (bestående av|besto av|bestod av)]
   - yes: [
-      'for [forslaget|innstillingen|innstillinga|framlegget|tilrådinga|tilrådingen] (stemte|røysta|stemmer|røystar)',
+      'for [<matter>] (stemte|røysta|stemmer|røystar)',
       flertallet (bestående av|besto av|bestod av)]
   - abstain: [(avstod|avsto) fra å stemme, blankt (stemte|røysta)]
 groupLeads: [partiene, partia, gruppene]
 options:
-  - yes: [for stemte, for, ja, stemte for, ja-stemmer, for røysta, røysta for, følgende stemte for, stemmer for]
+  - yes: [for stemte, for, ja, stemte for, ja-stemmer, for røysta, røysta for, følgende stemte for, stemmer for,
+      'for <matter> [stemte|røysta]']
   - no: [mot stemte, imot stemte, mot, imot, i mot, nei, stemte mot, stemte imot, nei-stemmer, røysta mot,
-      følgende stemte mot, stemmer mot]
+      følgende stemte mot, stemmer mot, '(mot|imot|i mot) <matter> [stemte|røysta]']
   - abstain: [avsto, avholdende, avholdne, avstår, unnlot å stemme, avholdende stemmer, avhold]
   - blank: [blank, blanke, blankt, stemte blankt, blanke stemmer, blankt stemte]
   - absent: [fraværende, ikke til stede]

@@ -46,11 +46,26 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
     if (goesOn) tallies[tallies.length - 1] = joined(last, list);
     else tallies.push(list);
   }
-  return tallies.filter(isTally).map((tally) => withoutShortParties(tally, text));
+  return tallies.filter(isTally).map((tally) => withoutShortParties(withSurnamesFirst(tally, text), text));
 }
 
 /** Maximum characters between two lists of one vote. */
 const gap = 60;
+
+/** "Ek, Ann; Holm, Bo": if every row has two names with a comma between them, each row is one voter. */
+function withSurnamesFirst(tally: Tally, text: string): Tally {
+  const { ballots } = tally;
+  const gaps = ballots.slice(1).map(({ name }, i) => text.slice(ballots[i]?.name.end, name.start));
+  const isInRows = gaps.every((gap, i) => (i % 2 === 0 ? gap === ', ' : /[;\n\t]/u.test(gap)));
+  if (ballots.length % 2 > 0 || !isInRows || !gaps.some((gap) => /^[;\n\t] ?$/u.test(gap))) return tally;
+  const voters = ballots.flatMap((given, i): NamedVote[] => {
+    const surname = i % 2 > 0 ? ballots[i - 1] : undefined;
+    return surname
+      ? [{ ...given, name: { start: surname.name.start, end: given.name.end }, party: null, heads: 'one' }]
+      : [];
+  });
+  return { ...tally, ballots: voters };
+}
 
 /** "Wu" beside "Holm" is a person's name; beside "H" and "V" it may be a party's, as capitals always may. */
 function withoutShortParties(tally: Tally, text: string): Tally {
@@ -149,21 +164,25 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
       break;
     }
     if (tellsResult(printed, lexicon)) break;
-    const tail = /(?:\s?\(|\s?[–—=-]\s?)(\d{1,4})\)?[\s.;]{0,3}$/u.exec(printed);
+    const tail = closingCount.exec(printed);
     const body = tail ? { start: part.start, end: part.start + tail.index } : part;
     const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
     if (!found) break;
     if (found.length === 0 && votes.length === 0 && !tail) number = 0;
     votes.push(...found.map((voter) => ofGroup(voter, group)));
-    end = part.end;
-    if (tail) {
-      number = Number(tail[1]);
-      break;
-    }
+    end = body.end;
+    if (tail) break;
     if (part.last) break;
   }
-  return { votes, number, end };
+  // The count that closes the row holds even if a name before it is not understood.
+  const [rest = ''] = text.slice(end, span.end).split(/[\n;]|(?<=\d\))|\.\s(?!\()/u, 1);
+  const closing =
+    number === null && (end > span.start || /^\s?\p{L}{1,12} \(/u.test(rest)) ? closingCount.exec(rest) : null;
+  return closing ? { votes, number: Number(closing[1]), end: end + rest.length } : { votes, number, end };
 }
+
+/** "Ek, Holm (2)", "Ek, Holm - 2" */
+const closingCount = /(?<![\d\s])\s?(?:\(|[–—=-]\s?)(\d{1,3})\)?[\s.;]{0,3}$/u;
 
 /** The list ends with the row that completes its printed count, and before another label with a count: "Leave: 1 - Ek". */
 function opensRow(text: string, { start, end }: Span, isComplete: boolean): boolean {

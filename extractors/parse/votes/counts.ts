@@ -152,13 +152,12 @@ function tallyValues(printed: string): [CountKey, number][] {
 export function numberOf(printed: string, lexicon: Lexicon): { start: number; value: number } | null {
   const digits = tallyText(printed, lexicon).text.replace(/^(\d{1,3})[ .](\d{3})$/u, '$1$2');
   if (/^\d{1,6}$/u.test(digits)) return { start: 0, value: Number(digits) };
-  const last = spelledNumbers(printed, lexicon.numbers).at(-1);
-  if (last?.end === printed.length) return last;
   const { meaning } = optionsOf(lexicon);
   const none = lexicon.language.general.none.find(
     (word) => /\p{L}/u.test(word) && meaning(word) === null && endsWithWord(printed, word),
   );
-  return none === undefined ? null : { start: printed.length - none.length, value: 0 };
+  if (none !== undefined) return { start: printed.length - none.length, value: 0 };
+  return spelledNumbers(printed, lexicon.numbers).find(({ end }) => end === printed.length) ?? null;
 }
 
 function endsWithWord(printed: string, word: string): boolean {

@@ -28,7 +28,8 @@ type Token = Span & ({ readonly key: CountKey | null } | { readonly value: numbe
 
 const patterns = perLexicon((lexicon: Lexicon) => {
   const [options, totals] = [optionsOf(lexicon), totalsOf(lexicon)];
-  const counters = String.raw`(?:\s{1,3}(?:${countersOf(lexicon).source})){0,3}`;
+  const counter = countersOf(lexicon).source;
+  const counters = String.raw`(?:\s{1,3}(?:${counter})){0,3}`;
   const { and, none, functionWords } = lexicon.language.general;
   const nobody = none.filter((word) => /^(?:[\p{L} ]{2,20}|-)$/u.test(word)).join('|');
   const labels = `${options.source}|${totals.source}`;
@@ -36,7 +37,8 @@ const patterns = perLexicon((lexicon: Lexicon) => {
     labels: keywordSearch(labels, [...options.phrases, ...totals.phrases], { reach: 0, characters: null }),
     none: new RegExp(String.raw`(?<!\S)(?:${nobody})(?![\p{L}\d])`, 'gu'),
     afterLabel: new RegExp(String.raw`^(${counters})\s{0,3}([-:=(]?)\s{0,3}\(?$`, 'u'),
-    afterNumber: new RegExp(String.raw`^(${counters})\s{0,3}(-?)\s{0,3}$`, 'u'),
+    // The first of them may be qualified: "39 board members in favor".
+    afterNumber: new RegExp(String.raw`^((?:\s\p{L}{5,12}(?=\s(?:${counter})))?${counters})\s{0,3}(-?)\s{0,3}$`, 'u'),
     closing: new RegExp(String.raw`^${counters}\s{0,3}(?:$|[^\s\p{L}]|(?:${and.join('|')})\s|${labels})`, 'u'),
     functionWords: new Set<string>(functionWords),
   };
@@ -81,9 +83,7 @@ function isCount(pair: LabelledCount, all: readonly LabelledCount[]): boolean {
   const confirms = (other: LabelledCount): boolean => {
     if (other.key === null || other.key === pair.key) return false;
     const isNear = Math.max(other.start - pair.end, pair.start - other.end) < reach.neighbour;
-    const isPlausible = ({ isWorded, isClosed, isLabelFirst }: LabelledCount) =>
-      isWorded || isClosed || (isNear && !isLabelFirst);
-    return isPlausible(pair) && isPlausible(other) && (isNear || other.isWorded);
+    return [pair, other].every(({ isWorded, isClosed }) => isWorded || isClosed) && (isNear || other.isWorded);
   };
   return pair.key !== null && (pair.standsAlone || all.some(confirms));
 }
@@ -129,7 +129,7 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
   const isYear = !isSigned && !isPhrase && number.value > 999;
   // "For one year" has no count.
   if (isYear || (isLabelFirst && !isDigits && !isClosed)) return null;
-  const isStated = isLabelFirst && isLong && sign !== '';
+  const isStated = isLabelFirst && isLong && (sign !== '' || (isDigits && label.start === 0));
   return {
     start: first.start,
     end: second.end,

@@ -11,7 +11,7 @@ export interface Part extends Span {
 
 const borders = perLexicon(({ language }: Lexicon) => {
   const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
-  return new RegExp(String.raw`[,;)\n\t]|\s(?:${and}|&)\s|(?<=[\p{Ll}\p{Lu})]{2})\.(?=\s{1,3}\p{Lu}|\s*$)`, 'gu');
+  return new RegExp(String.raw`[,;)\]\n\t]|\s(?:${and}|&)\s|(?<=[\p{Ll}\p{Lu})]{2})\.(?=\s{1,3}\p{Lu}|\s*$)`, 'gu');
 });
 
 /** Parts between commas, semicolons, line ends and "and", outside brackets; a full stop ends the last. */
@@ -23,7 +23,8 @@ export function partsOf(text: string, span: Span, lexicon: Lexicon): Part[] {
     const at = span.start + match.index;
     if (insideBrackets(text, start, at) || (match[0] === '.' && isShortForm(text, at, lexicon))) continue;
     if (match[0] === '\n' && endsWithInitial(text, at)) continue;
-    if (match[0] === ')') return [...parts, { start, end: at, last: true }].filter((part) => part.end > part.start);
+    if (')]'.includes(match[0]))
+      return [...parts, { start, end: at, last: true }].filter((part) => part.end > part.start);
     if (nameTailEnd(text, at, span.end) > at) continue;
     parts.push({ start, end: at, last: match[0] === '.' });
     start = at + match[0].length;

@@ -13,7 +13,7 @@ export interface ListHead extends Span {
 }
 
 /** What may precede a heading (`before` and `ahead` below): punctuation, a bullet and a number, with spaces. */
-const beginning = { reach: 19, characters: '.:;,()\n\t' } as const;
+const beginning = { reach: 19, characters: '.:;,()[\n\t' } as const;
 
 /** "84%", "62,5 %": a share of the votes, not their number. */
 const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
@@ -22,14 +22,14 @@ const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
 const heads = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
-  const before = String.raw`((?:^|[.:;,()\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
+  const before = String.raw`((?:^|[.:;,()\[\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
   const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
-  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\((\d{1,4})\)\s{0,2}[:–-]?|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
+  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
     lead: leads.meaning,
-    running: keywordSearch(String.raw`(?<=[\p{L}.)]\s)(${source})\s?(${share}\s?:?|:|[–-])(?=\s)`, phrases, {
+    running: keywordSearch(String.raw`(?<=[\p{L}\d.)]\s)(${source})\s?(${share}\s?:?|:|[–-])(?=\s)`, phrases, {
       reach: 0,
       characters: null,
     }),
@@ -84,7 +84,10 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
       const start = span.start + match.index;
       return { start, end: start + match[0].length, option: meaning(match[1] ?? '') ?? 'other', number: null };
     })
-    .filter((head) => first.some(({ end }) => end <= head.start) && isPrintedAsHead(text.slice(head.start, head.end)));
+    .filter(
+      ({ start, end }) =>
+        isPrintedAsHead(text.slice(start, end)) && (text[end - 1] === ':' || first.some((head) => head.end <= start)),
+    );
   return [...first, ...further.filter((head) => !first.some((other) => meets(head, other)))].sort(
     (a, b) => a.start - b.start,
   );

@@ -10,7 +10,7 @@ const pair = /^\(?(\d{1,3})(?:\s{1,3}[:/]\s{1,3}|:(?!\d\d))(\d{1,3})\)?\.?$/u;
 const triple = /^\(?(\d{1,3}) ?[:/] ?(\d{1,2}) ?[:/] ?(\d)\)?\.?$/u;
 
 /** "(11-0)", "(5-1-1)" */
-const dashed = /^\(([1-9]\d?|0) ?- ?([1-9]\d?|0)(?: ?- ?(\d))?\)\.?$/u;
+const dashed = /^\(([1-9]\d?|0) ?- ?([1-9]\d?|0)(?: ?- ?(\d))?\.?\)\.?$/u;
 
 /** The counts on a whole folded line; null if it contains anything else. */
 export function lonePairIn(folded: string): { yes: number; no: number; abstain?: number } | null {

@@ -53,7 +53,12 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
   });
   const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
   return runsOf(found, anew).flatMap((run) => {
-    const ballots: NamedVote[] = run.map(({ name, option }) => ({ name, party: null, heads: 'one', option }));
+    const ballots: NamedVote[] = run.map(({ name, option }) => ({
+      name,
+      party: partyAfter(text, name),
+      heads: 'one',
+      option,
+    }));
     const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
     const [first, last] = [run[0], run.at(-1)];
     const fewest = run.some(({ isBare }) => isBare) ? fewestUnsigned : 2;

@@ -4,6 +4,7 @@ import { perLexicon } from '../../../../languages/lexicon.ts';
 import type { Block } from '../../../../layout/model.ts';
 import { labelOf } from '../../../../parse/people/labels.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
+import { talliesIn } from '../../../../parse/votes/ballots.ts';
 import type { ItemSegment, Segmented } from '../../../../segment/model.ts';
 import type { ListPart } from '../../../../text/names/names.ts';
 import { listMatcher, openingOf } from '../../../../text/phrases/matcher.ts';
@@ -41,7 +42,12 @@ export function attendanceZone(segmented: Segmented): ZoneBlock[] {
     start: segmented.head.start,
     end: Math.min(segmented.head.end, segmented.head.start + t.headCharacters),
   };
+  // Who is absent from one vote is not absent from the meeting.
+  const tallies = items.flatMap(({ body }) =>
+    talliesIn(segmented.layout.text, segmented.folded, body, segmented.lexicon),
+  );
   return segmented.layout.blocks
+    .filter((block) => !tallies.some(({ span }) => span.start <= block.start && block.start < span.end))
     .filter(
       (block, i, all) => (!announced.has(block) || isBesideLabel(block, all[i - 1], segmented)) && !block.contents,
     )
