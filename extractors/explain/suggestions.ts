@@ -4,7 +4,7 @@ import { meetingFields } from '../annotations/annotation.ts';
 import { textKey } from '../annotations/quotes.ts';
 import { byStart, overlapIndex } from '../annotations/spans.ts';
 import { valueAround } from '../parse/meeting/field-values.ts';
-import { outcomeOf } from '../resolve/decisions/outcomes.ts';
+import { likelyOutcome } from '../resolve/decisions/outcomes.ts';
 import type { Found } from '../sources/sources.ts';
 import { bestValue, type Candidate } from '../sources/tagger/decode/candidates.ts';
 import { sameVerdict } from '../sources/tagger/decode/choice.ts';
@@ -48,7 +48,7 @@ function valuesOf(role: FactRole, candidate: Candidate, { segmented, reading }: 
     case 'heading':
       return { level: Number(bestValue(attributes.level.values, level).value ?? 1) };
     case 'decision':
-      return { outcome: outcomeOf(candidate, [candidate], [], segmented) };
+      return { outcome: likelyOutcome(candidate, [candidate], segmented) };
     case 'attendee':
       return {
         status: bestValue(attributes.status.values, status).value ?? 'unknown',

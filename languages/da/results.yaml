@@ -39,3 +39,12 @@ disagreement: [delte meninger, meningerne, uenig*]
 addressed: [
   (*udvalget|udvalg|*rådet|direktionen|bestyrelsen) (indstiller|indstillede|anbefaler|anbefalede) (til|over for|overfor) (*rådet|*bestyrelsen|*udvalget|borgerrepræsentationen|generalforsamlingen)]
 past: [blev, godkendte, vedtog*, tiltrådte, godkendt, vedtaget, tiltrådt]
+grounds:
+  - rejected: [afvis*, afsl*, '*nægt*', negt*, forkast*, '*fald*', nedstem*, ingen, intet, nej, imod, uden, drop*,
+      opgiv*, skrinl*, henl*, frab*, fraråd*, mindretal*, stemmelighed]
+  - withdrawn: [træk*, trak, truk*, '*tagen', tilbage*, udg*, '*fald*', aflys*, annul*, dagsorden*, opgiv*, fjern*,
+      slet*]
+  - postponed: [uds*, henst*, '*vent*', bero*, næste, senere, kommende, igen, ny, nyt, genopt*, henl*, flyt*, ryk*,
+      skub*, videre, foreløbig*, indtil, nå*, pause]
+  - elected: ['*valg*', '*vælg*', udpeg*, udnævn*, konstitu*, indtr*, forts*, ansat*, antag*, beskik*, blev,
+      '*formand*', '*suppleant*', '*revisor*', dirigent*, referent*, kasserer*, repræsent*]

@@ -61,3 +61,12 @@ disagreement: [(split|divided), no (agreement|consensus)]
 addressed: ['(forward|make|send) a [*] recommendation … … to [the] [*] (council|board|cabinet)',
   'recommend to [the] [*] (council|board|cabinet)', (council|cabinet) be recommended to]
 past: [was, were]
+grounds:
+  - rejected: [reject*, refus*, den*, declin*, defeat*, lost, fail*, fell, fall*, die*, laps*, 'no', 'none', against,
+      turned down, voted down, dismiss*, disapprov*, oppos*, object*, negativ*, drop*, lack*, veto*, overrul*]
+  - withdrawn: [withdr*, pull*, remov*, struck, strick*, strike*, delet*, cancel*, drop*, retract*, rescind*, back,
+      taken off]
+  - postponed: [postpon*, defer*, table*, continu*, adjourn*, delay*, held, hold*, laid, lay, lie, next, later, future,
+      until, pending, wait*, await*, over, resched*, forward, revisit*, abeyance, stand*]
+  - elected: ['*elect*', '*appoint*', nominat*, '*opt*', chosen, chose, select*, named, acclaim*, design*, '*chair*',
+      president*, secretar*, treasurer*, serve*, represent*, member*]

@@ -26,3 +26,10 @@ pulled: [por separado, retirad*]
 disagreement: [división, desacuerdo]
 addressed: [comisión (propone|recomienda) al pleno]
 past: [fue, quedó, aprobó]
+grounds:
+  - rejected: [rechaz*, deneg*, denieg*, desestim*, inadmit*, desfavorabl*, decae*, decay*, 'no', ningún*, ningun*,
+      contra, sin]
+  - withdrawn: [retir*, desist*, anul*, decae*, decay*, suprim*, orden del día]
+  - postponed: [aplaz*, posp*, posterg*, mesa, suspen*, próxim*, siguiente, pendiente*, espera*, difer*, difier*]
+  - elected: ['*eleg*', '*elig*', '*elec*', nombr*, design*, proclam*, '*president*', secretari*, tesorer*, vocal*,
+      represent*, miembro*]

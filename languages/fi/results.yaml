@@ -24,3 +24,8 @@ pulled: [erikseen, poistettiin]
 disagreement: [erimieli*]
 addressed: [(*hallitus|*lautakunta) (esittää|ehdottaa) (*valtuustolle|*hallitukselle)]
 past: ['*ttiin', hyväksyi]
+grounds:
+  - rejected: [hyl*, ev*, kaatu*, rau*, kiel*, vastaan, hävi*, ettei*, jät*]
+  - withdrawn: [vet*, ved*, pois*, peru*, rau*, '*listalta']
+  - postponed: [pöydä*, siir*, lykä*, lykk*, seuraava*, myöhem*, odot*, jatk*, uudelleen]
+  - elected: [vali*, vaali*, nime*, nimi*, '*puheenjohtaj*', sihteeri*, '*tarkastaj*', '*jäsen*', edustaj*]

@@ -27,3 +27,11 @@ pulled: [séparé*, retiré*]
 disagreement: [partagés, aucun accord]
 addressed: [(commission|comité) recommande (au conseil|à l'assemblée)]
 past: [été]
+grounds:
+  - rejected: [rejet*, refus*, repouss*, défavorable*, écart*, battu*, défait*, non, pas, aucun*, contre, oppos*,
+      renonc*, sans]
+  - withdrawn: [retir*, retrait*, annul*, supprim*, abandon*, renonc*, ordre du jour]
+  - postponed: [report*, ajourn*, différ*, surs*, remis*, renvo*, prochain*, ultérieur*, attend*, attente, suspen*,
+      tard]
+  - elected: [élu*, éli*, réél*, élect*, nomm*, nomin*, désign*, recond*, proclam*, '*président*', secrétaire*,
+      trésori*, délégu*, membre*, représent*]

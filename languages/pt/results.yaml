@@ -27,3 +27,9 @@ pulled: [em separado, retirad*, destaque]
 disagreement: [dividid*, desacordo]
 addressed: [(propor|recomenda) à assembleia]
 past: [foi, foram, aprovou]
+grounds:
+  - rejected: [rejeit*, indefer*, recus*, reprov*, chumb*, neg*, desfavor*, não, nenhum*, contra, sem]
+  - withdrawn: [retir*, desist*, anul*, cancel*, ordem]
+  - postponed: [adia*, suspen*, próxim*, seguinte, posterior*, pendente*, aguard*, vista*, posterg*]
+  - elected: ['*eleit*', '*eleg*', '*eleiç*', nome*, design*, indic*, '*president*', secretári*, tesoureir*, represent*,
+      membro*]

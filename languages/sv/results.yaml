@@ -30,3 +30,11 @@ pulled: [separat, lyftes ut, utgick]
 disagreement: [oenig*, delade meningar]
 addressed: ['(*styrelsen|*nämnden|*utskottet) föreslår [att] (*fullmäktige|*styrelsen)']
 past: ['*des', antogs, bifölls, beslutade]
+grounds:
+  - rejected: [avvis*, avsl*, avslog*, avstyrk*, '*neka*', förkast*, föll, fall*, nedröst*, ingen, inga, nej, icke, ej,
+      mot, emot, utan, ogill*]
+  - withdrawn: [dra*, drog*, åter*, tillbaka, utg*, '*fall*', '*föll', avskr*, stry*, strök*, struk*, dagordning*]
+  - postponed: [bordl*, '*skjut*', '*sköt*', '*vakta*', vänt*, vila*, nästa, senare, kommande, igen, ny, nytt, flytt*,
+      ajourn*, anstå*, '*hänskj*']
+  - elected: ['*val*', '*välj*', utse*, utsåg*, utnämn*, förordn*, konstitu*, '*ordförande*', '*justera*', sekreter*,
+      '*revisor*', '*suppleant*', ersätt*, ledam*]

@@ -279,6 +279,14 @@ function isAboutThisMeeting(unit: Unit, deciding: Span, { lexicon, meetingDate }
   return !times.some((match) => match.start < deciding.end + t.timeReach) && !isOfOtherDay(unit, lexicon, meetingDate);
 }
 
+/** Whether a sentence is a question, a condition or a report of another time or speaker, and so decides nothing. */
+export function isHypothetical(unit: Unit, source: Source): boolean {
+  const { outcomes, formal, soft, void: exclusions } = decisionMatchers(source.lexicon);
+  if (decides(formal, unit, source) || decides(soft, unit, source)) return false;
+  const [stated] = findPhrases(outcomes, unit.folded, unit.keys).toSorted((a, b) => a.start - b.start);
+  return isQuestion(unit) || has(exclusions, unit) || (stated !== undefined && !isAboutThisMeeting(unit, stated, source));
+}
+
 /** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
 function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
   const papers = findPhrases(decisionMatchers(lexicon).papers, folded, keys);

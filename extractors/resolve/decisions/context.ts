@@ -1,0 +1,26 @@
+// What the constraints on decisions know of the document.
+import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
+import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
+import type { Outlined } from '../../sources/tagger/decode/choice.ts';
+import type { Span } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+export interface DecisionContext extends Outlined {
+  readonly votes: readonly VoteAnnotation[];
+}
+
+export type Decision = Reading<DecisionAnnotation>;
+
+/** The item in which a span starts, with its heading. */
+export function itemAround({ start }: Span, { headings }: Outlined): Span {
+  const next = indexAfter(headings, start);
+  const at = (headings[next]?.from ?? Infinity) <= start ? next : next - 1;
+  return { start: headings[at]?.from ?? 0, end: headings[at + 1]?.from ?? Number.MAX_SAFE_INTEGER };
+}
+
+/** The votes in a decision, and those that follow it in its item before the next decision. */
+export function votesOn(decision: Span, next: Span | undefined, context: DecisionContext): VoteAnnotation[] {
+  const end = Math.min(decision.end + maxLinkDistance, next?.start ?? Infinity, itemAround(decision, context).end);
+  return spansIn(context.votes, { start: decision.start, end });
+}

@@ -1,0 +1,88 @@
+// Constraints on the outcome of a decision.
+import type { Outcome } from '../../../schemas/record.ts';
+import { passagesOf } from '../../annotations/annotation.ts';
+import { hull } from '../../annotations/spans.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { wordCount } from '../../text/characters.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { sliceOf } from '../../text/span.ts';
+import { type Decision, type DecisionContext, itemAround, votesOn } from './context.ts';
+import { carried, dropped, likelyOutcome } from './outcomes.ts';
+
+/** Words in a sentence that only states an outcome: "Godkendt." */
+const maxBareWords = 2;
+
+function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision {
+  return outcome && outcome !== decision.outcome ? { ...decision, outcome, outcomeWords: undefined } : decision;
+}
+
+/** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
+export function rulesFollowMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return decisions.map((decision, i) => {
+    const ruled = decision.candidate?.verdict?.annotation;
+    if (ruled?.role !== 'decision') return decision;
+    if (ruled.outcome === 'rejected' || ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')
+      return withOutcome(decision, ruled.outcome);
+    const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
+    return ruled.outcome === 'unknown' && carried.has(decision.outcome) && !isWon ? withOutcome(decision, 'unknown') : decision;
+  });
+}
+
+/** "Beslutning: Godkendt. Forslaget fra Ø faldt.": what follows the bare approval concerns another proposal. */
+export function labelOpensWithOutcome(decisions: readonly Decision[], { rules }: DecisionContext): Decision[] {
+  const { layout, lexicon } = rules.segmented;
+  return decisions.map((decision) => {
+    const verdict = decision.candidate?.verdict;
+    if (verdict?.rule !== 'decision-label' || !dropped.has(decision.outcome)) return decision;
+    const [first, second] = sentencesIn(layout.text, verdict, lexicon);
+    const isBare = first && second && wordCount(sliceOf(layout.text, first)) <= maxBareWords;
+    const stated = isBare ? outcomeIn(rules.segmented, [first])?.outcome : undefined;
+    return stated === verdict.outcome && carried.has(stated) ? withOutcome(decision, stated) : decision;
+  });
+}
+
+/** "The council supports the application." is no refusal, whatever the network says: no word or vote says so. */
+export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  return decisions.map((decision, i) => {
+    const { candidate, outcome = 'unknown', outcomeWords } = decision;
+    const votes = votesOn(decision, decisions[i + 1], context);
+    const texts = [...passagesOf(decision), ...votes, ...(outcomeWords ? [outcomeWords] : [])];
+    const item = itemAround(decision, context);
+    const title = context.headings.find(({ from }) => from === item.start);
+    const isGrounded = (each: Outcome): boolean =>
+      each === candidate?.verdict?.outcome ||
+      (each === 'rejected' && votes.some(({ result }) => result === 'fail' || result === 'tied')) ||
+      hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
+    if (!candidate || isGrounded(outcome)) return decision;
+    return withOutcome(decision, likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded));
+  });
+}
+
+/** A motion is not carried if all its votes were lost, and it is if its vote was won and no word says otherwise. */
+export function outcomeAgreesWithVote(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return decisions.map((decision, i) => {
+    const results = new Set(votesOn(decision, decisions[i + 1], context).map(({ result }) => result));
+    const { verdict } = decision.candidate ?? {};
+    const isOpen = decision.outcome === 'unknown';
+    if (results.size !== 1) return decision;
+    if (results.has('pass')) return isOpen ? withOutcome(decision, 'adopted') : decision;
+    // The rules have tied this outcome to another vote, so the lost one was on an amendment.
+    const isConfirmed = verdict?.outcome === decision.outcome && (verdict?.related ?? []).length > 0;
+    return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed ? withOutcome(decision, 'rejected') : decision;
+  });
+}
+
+/** Nothing but ditto marks, or words for them. */
+export function dittoRepeats(decisions: readonly Decision[], { rules }: DecisionContext): Decision[] {
+  const { folded, lexicon } = rules.segmented;
+  let previous: Outcome | undefined;
+  return decisions.map((decision) => {
+    const words = sliceOf(folded, hull([decision])).split(/[\s"„“”〃'’‘.,–—-]/u);
+    const isDitto = words.every((word) => word === '' || lexicon.language.historical.dittos.includes(word));
+    const own = isDitto ? withOutcome(decision, previous) : decision;
+    previous = own.outcome;
+    return own;
+  });
+}

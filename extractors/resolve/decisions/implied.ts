@@ -1,0 +1,46 @@
+// Constraints that add a decision which the network finds unlikely, but the document implies.
+import { overlap, spansIn } from '../../annotations/spans.ts';
+import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { accepted } from '../../sources/tagger/decode/choice.ts';
+import type { Span } from '../../text/span.ts';
+import { type Decision, type DecisionContext, itemAround } from './context.ts';
+import { decisionAt } from './outcomes.ts';
+
+/** "Ek moved to sell the boat. The motion was lost." */
+export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const lost = accepted(context, 'decision', ({ outcome }) => outcome === 'rejected' || outcome === 'withdrawn');
+  const verdicts = new Set(decisions.map(({ candidate }) => candidate?.verdict));
+  const added = lost.filter(({ verdict }) => verdict && !verdicts.has(verdict));
+  return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
+}
+
+/** "Decision: As proposed." in an item that has no other. */
+export function labelHasDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
+  const quoted = accepted(context, 'earlierDecision');
+  const own = labelled.filter((each) => each.verdict?.rule === 'decision-label' && spansIn(quoted, each).length === 0);
+  return withLikeliest(decisions, own, own, context);
+}
+
+/** "Carried 6-0." in an item without a decision. */
+export function voteImpliesDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const settled = context.votes.filter(({ result }) => result === 'pass' || result === 'fail');
+  const candidates = context.candidates.filter(({ role }) => role === 'decision');
+  return withLikeliest(decisions, settled, candidates, context);
+}
+
+/** Adds the likeliest candidate of each item that has one of the `grounds` but no decision. */
+function withLikeliest(
+  decisions: readonly Decision[],
+  grounds: readonly Span[],
+  candidates: readonly Candidate[],
+  context: DecisionContext,
+): Decision[] {
+  const items = new Map(grounds.map((each) => itemAround(each, context)).map((item) => [item.start, item]));
+  const added = [...items.values()].flatMap((item) => {
+    if (spansIn(decisions, item).length > 0) return [];
+    const own = spansIn(candidates, item).filter((each) => overlap(each, item) === each.end - each.start);
+    return own.toSorted((a, b) => b.probability - a.probability).slice(0, 1);
+  });
+  return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
+}
