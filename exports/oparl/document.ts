@@ -1,5 +1,6 @@
 // A record into objects of OParl 1.1: the body, its meeting with the items, people, organizations, papers.
 
+import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingEnd, meetingStart } from '../date-time.ts';
 import { decisionText } from '../decision-text.ts';
@@ -76,7 +77,7 @@ function protocolOf({ id, file, supplied }: MinutesRecord, addresses: Addresses)
 
 function agendaItemOf(item: Item, order: number, record: MinutesRecord, addresses: Addresses): OParlObject {
   const { decisions, attachments } = item;
-  const outcome = decisions.at(-1)?.outcome ?? null;
+  const outcome = mainDecisions(decisions, record.language).at(-1)?.outcome ?? null;
   return {
     id: addresses.of('AgendaItem', `${record.id}.${item.id}`),
     type: typeOf('AgendaItem'),

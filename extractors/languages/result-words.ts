@@ -44,6 +44,8 @@ export const resultWords = z.strictObject({
   except: phrases,
   /** Words for taking an item out of a consent block. */
   pulled: phrases,
+  /** Motions on how the meeting proceeds, whose result is not that of the item. */
+  procedural: phrases,
   /** Stems, one of which a text needs in order to have the outcome. They are too broad to state it. */
   grounds: rows(z.enum(['rejected', 'withdrawn', 'postponed', 'elected'])),
 });

@@ -48,3 +48,6 @@ grounds:
       skub*, videre, foreløbig*, indtil, nå*, pause]
   - elected: ['*valg*', '*vælg*', udpeg*, udnævn*, konstitu*, indtr*, forts*, ansat*, antag*, beskik*, blev,
       '*formand*', '*suppleant*', '*revisor*', dirigent*, referent*, kasserer*, repræsent*]
+procedural:
+  [forslag* om (afslutning af debatten|at afslutte debatten|navneopråb|skriftlig afstemning|pause|delt afstemning),
+  procedureforslag*]

@@ -43,3 +43,5 @@ grounds:
       kommend*, erneut*, wieder*, lesung]
   - elected: ['*wähl*', '*wahl*', '*nann*', '*nenn*', bestell*, bestimm*, beruf*, entsend*, entsandt, bestätig*,
       '*vorsitz*', '*prüfer*', schriftführ*, stellvertr*]
+procedural: [antrag zur geschäftsordnung, (schluss|ende) der (debatte|aussprache|rednerliste), sitzungsunterbrechung,
+  ordnungsantrag*]

@@ -70,3 +70,7 @@ grounds:
       until, pending, wait*, await*, over, resched*, forward, revisit*, abeyance, stand*]
   - elected: ['*elect*', '*appoint*', nominat*, '*opt*', chosen, chose, select*, named, acclaim*, design*, '*chair*',
       president*, secretar*, treasurer*, serve*, represent*, member*]
+procedural: [call (the|for the) question, previous question, '(close|end|limit|extend) [the] debate',
+  question be now put, '(suspend|waive) [the] (rules|standing orders|reading)',
+  '(open|close|reopen) the [public] hearing', divide the question,
+  to (recess|adjourn|amend the motion|amend the main motion)]

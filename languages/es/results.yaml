@@ -33,3 +33,4 @@ grounds:
   - postponed: [aplaz*, posp*, posterg*, mesa, suspen*, próxim*, siguiente, pendiente*, espera*, difer*, difier*]
   - elected: ['*eleg*', '*elig*', '*elec*', nombr*, design*, proclam*, '*president*', secretari*, tesorer*, vocal*,
       represent*, miembro*]
+procedural: [cuestión de orden, moción de orden, cierre del debate, '(declaración|ratificación) de [la] urgencia']

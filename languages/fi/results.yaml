@@ -29,3 +29,4 @@ grounds:
   - withdrawn: [vet*, ved*, pois*, peru*, rau*, '*listalta']
   - postponed: [pöydä*, siir*, lykä*, lykk*, seuraava*, myöhem*, odot*, jatk*, uudelleen]
   - elected: [vali*, vaali*, nime*, nimi*, '*puheenjohtaj*', sihteeri*, '*tarkastaj*', '*jäsen*', edustaj*]
+procedural: [menettelytapaehdotu*, keskustelun päättämi*, kokoustau*]

@@ -35,3 +35,4 @@ grounds:
       tard]
   - elected: [élu*, éli*, réél*, élect*, nomm*, nomin*, désign*, recond*, proclam*, '*président*', secrétaire*,
       trésori*, délégu*, membre*, représent*]
+procedural: [motion d'ordre, question préalable, clôture (du débat|des débats), suspension de séance, sous-amendement*]

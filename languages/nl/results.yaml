@@ -36,3 +36,4 @@ grounds:
       '*schuiv*', '*wacht*', volgend*, later*, opnieuw, verdaag*, (opschort|opgeschort|opteschort)*, terug*]
   - elected: ['*koz*', '*kies*', '*kiez*', '*noem*', (aanwez|aangewez|aantewez)*, (aanstel|aangestel|aantestel)*,
       '*voorzit*', secretar*, penningm*, lid, leden, '*commissie']
+procedural: [ordevoorstel*, voorstel van orde, subamendement*, (sluiting van|sluiten van) de beraadslaging]

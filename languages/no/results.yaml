@@ -40,3 +40,5 @@ grounds:
       videre, inntil, rakk]
   - elected: ['*valg*', '*velg*', '*vald*', '*valt*', vel, utpek*, '*nevn*', '*nemn*', konstitu*, forts*, ble,
       '*leder*', '*leiar*', vara*, '*revisor*', referent*, represent*]
+procedural: [(sette|satt) strek, forslag* om (skriftlig avstemning|navneopprop|gruppemøte|pause),
+  forslag til forretningsorden]

@@ -33,3 +33,4 @@ grounds:
   - postponed: [adia*, suspen*, próxim*, seguinte, posterior*, pendente*, aguard*, vista*, posterg*]
   - elected: ['*eleit*', '*eleg*', '*eleiç*', nome*, design*, indic*, '*president*', secretári*, tesoureir*, represent*,
       membro*]
+procedural: [ponto de ordem, questão de ordem, encerramento (do debate|da discussão)]

@@ -38,3 +38,4 @@ grounds:
       ajourn*, anstå*, '*hänskj*']
   - elected: ['*val*', '*välj*', utse*, utsåg*, utnämn*, förordn*, konstitu*, '*ordförande*', '*justera*', sekreter*,
       '*revisor*', '*suppleant*', ersätt*, ledam*]
+procedural: [streck i debatten, ordningsfråga*, (yrkande*|förslag*) om (ajournering|votering|sluten omröstning)]

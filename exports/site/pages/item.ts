@@ -1,4 +1,5 @@
 // One item of a meeting: its text as printed, with decisions and votes set off.
+import { mainDecisions } from '../../../extractors/parse/decisions/main-motions.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
@@ -29,7 +30,7 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
     const ownVotes = item.votes.filter((vote) => own.some((one) => one.votes.includes(vote.id)) && votes.delete(vote));
     const badges = outcomeBadges(
       site,
-      own.map(({ outcome }) => outcome),
+      mainDecisions(own, meeting.language).map(({ outcome }) => outcome),
     );
     const operatives = own.map(({ operative = [], outcome }) => {
       const points = operative.map((part) => part.text);
