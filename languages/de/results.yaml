@@ -36,10 +36,10 @@ addressed: [(dem|der) (*rat|*ausschuss|*vertretung|*versammlung|kreistag) wird e
   '*ausschuss empfiehlt (dem|der)']
 past: [wurde, wurden]
 grounds:
-  - rejected: [(ablehn|abgelehn|abzulehn)*, lehn*, (abwies|abgewies|abzuwies)*, (abweis|abgeweis|abzuweis)*, abschläg*,
+  - rejected: [(ablehn*|abgelehn*|abzulehn*), lehn*, (abwies*|abgewies*|abzuwies*), (abweis*|abgeweis*|abzuweis*), abschläg*,
       verw*, versag*, verweiger*, zurück*, kein*, nein, gegen, dagegen, '*fallen', scheiter*, gescheitert, ab]
-  - withdrawn: [zurück*, (absetz|abgesetz|abzusetz)*, gestrichen, entf*, erledig*, tagesordnung*, verzicht*, hinfällig]
-  - postponed: [vertag*, '*schob*', '*schieb*', zurück*, (aussetz|ausgesetz|auszusetz)*, '*wart*', nächst*, später*,
+  - withdrawn: [zurück*, (absetz*|abgesetz*|abzusetz*), gestrichen, entf*, erledig*, tagesordnung*, verzicht*, hinfällig]
+  - postponed: [vertag*, '*schob*', '*schieb*', zurück*, (aussetz*|ausgesetz*|auszusetz*), '*wart*', nächst*, später*,
       kommend*, erneut*, wieder*, lesung]
   - elected: ['*wähl*', '*wahl*', '*nann*', '*nenn*', bestell*, bestimm*, beruf*, entsend*, entsandt, bestätig*,
       '*vorsitz*', '*prüfer*', schriftführ*, stellvertr*]

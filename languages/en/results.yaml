@@ -40,7 +40,7 @@ thresholds:
       '(two-thirds|two thirds|2/3) [-] (majority|vote)']
   - 3/4: [(required|necessary|requisite|requires|needed) (three-quarters|three-fourths|3/4),
       '(three-quarters|three quarters|three-fourths|3/4) [-] (majority|vote)']
-amendments: [amendment*, substitute motion, counter-proposal]
+amendments: [amendment*, to amend, substitute motion, counter-proposal]
 conditions: [if, unless, should, would]
 negations: [not, never, cannot, unable to, failed to, refused to, nobody, little, insufficient, lack of]
 operative: [shall, must, hereby, be (*ed|made|sent|bought|paid|held|given|put|set|taken|sold|sought|kept), (is|are) *ed,

@@ -31,7 +31,7 @@ grounds:
   - rejected: [rejet*, refus*, repouss*, défavorable*, écart*, battu*, défait*, non, pas, aucun*, contre, oppos*,
       renonc*, sans]
   - withdrawn: [retir*, retrait*, annul*, supprim*, abandon*, renonc*, ordre du jour]
-  - postponed: [report*, ajourn*, différ*, surs*, remis*, renvo*, prochain*, ultérieur*, attend*, attente, suspen*,
+  - postponed: [report*, ajourn*, différ*, surs*, remis*, renvo*, prochain*, ultérieur*, attend*, attente, dépôt, suspen*,
       tard]
   - elected: [élu*, éli*, réél*, élect*, nomm*, nomin*, désign*, recond*, proclam*, '*président*', secrétaire*,
       trésori*, délégu*, membre*, représent*]

@@ -29,11 +29,11 @@ disagreement: [verdeeld, geen overeenstemming]
 addressed: [commissie adviseert (de|het) (*raad|college)]
 past: [werd, werden]
 grounds:
-  - rejected: [verw*, (afwez|afgewez|aftewez)*, (afwijz|afgewijz|aftewijz)*, wijst, (afkeur|afgekeur|aftekeur)*,
+  - rejected: [verw*, (afwez*|afgewez*|aftewez*), (afwijz*|afgewijz*|aftewijz*), wijst, (afkeur*|afgekeur*|aftekeur*),
       weiger*, geweigerd, geen, nee, tegen, ongegrond, verval*, staken, af]
-  - withdrawn: ['*trok*', '*trek*', terug*, (afvoer|afgevoer|aftevoer)*, verval*, agenda, geschrapt]
-  - postponed: [(aanhoud|aangehoud|aantehoud)*, houdt, (uitstel|uitgestel|uittestel)*, '*schov*', '*schuif*',
-      '*schuiv*', '*wacht*', volgend*, later*, opnieuw, verdaag*, (opschort|opgeschort|opteschort)*, terug*]
-  - elected: ['*koz*', '*kies*', '*kiez*', '*noem*', (aanwez|aangewez|aantewez)*, (aanstel|aangestel|aantestel)*,
+  - withdrawn: ['*trok*', '*trek*', terug*, (afvoer*|afgevoer*|aftevoer*), verval*, agenda, geschrapt]
+  - postponed: [(aanhoud*|aangehoud*|aantehoud*), houdt, (uitstel*|uitgestel*|uittestel*), '*schov*', '*schuif*',
+      '*schuiv*', '*wacht*', volgend*, later*, opnieuw, verdaag*, (opschort*|opgeschort*|opteschort*), terug*]
+  - elected: ['*koz*', '*kies*', '*kiez*', '*noem*', (aanwez*|aangewez*|aantewez*), (aanstel*|aangestel*|aantestel*),
       '*voorzit*', secretar*, penningm*, lid, leden, '*commissie']
 procedural: [ordevoorstel*, voorstel van orde, subamendement*, (sluiting van|sluiten van) de beraadslaging]

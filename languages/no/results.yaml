@@ -36,7 +36,7 @@ grounds:
   - rejected: [avvis*, avsl*, '*nekt*', forkast*, fal*, fell*, nedstem*, ingen, nei, ikkje, mot, imot, drop*, skrinl*,
       henl*, mindretal*]
   - withdrawn: [trek*, truk*, trakk*, tilbake*, utg*, '*fal*', avlys*, saksl*, sakl*, stry*, strøk*, fjern*]
-  - postponed: [uts*, '*vent*', bero*, neste, senere, seinare, kommende, igjen, ny, nytt, flytt*, '*skyv*', '*skjøv*',
+  - postponed: [uts*, ut, '*vent*', bero*, neste, senere, seinare, kommende, igjen, ny, nytt, flytt*, '*skyv*', '*skjøv*',
       videre, inntil, rakk]
   - elected: ['*valg*', '*velg*', '*vald*', '*valt*', vel, utpek*, '*nevn*', '*nemn*', konstitu*, forts*, ble,
       '*leder*', '*leiar*', vara*, '*revisor*', referent*, represent*]

@@ -10,7 +10,9 @@ const matchers = perLexicon(({ language: { decisions, results } }) => {
     ...decisions.outcomes.flatMap(([each, phrases]) => (each === outcome ? phrases : [])),
     ...(outcome === 'rejected' ? results.negations : []),
   ];
-  return new Map(results.grounds.map(([outcome, stems]) => [outcome as Outcome, listMatcher([...stems, ...stating(outcome)])]));
+  return new Map(
+    results.grounds.map(([outcome, stems]) => [outcome as Outcome, listMatcher([...stems, ...stating(outcome)])]),
+  );
 });
 
 /** True for an outcome that needs none. */

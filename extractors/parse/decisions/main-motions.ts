@@ -9,12 +9,20 @@ import { resultMatchers } from './rulings.ts';
 
 const procedural = perLexicon(({ language }) => listMatcher(language.results.procedural));
 
-/** Words before an amendment that is what a sentence is about, and not "… approved the plan with the amendment". */
-const maxLeadWords = 3;
+/** "… approved the plan with the amendment" is about the plan, so an amendment must open its clause. */
+const opensClause = /(?:^|[,;:.] )(?:\S{1,20} ){0,3}$/u;
 
-export function isSubsidiary(folded: string, lexicon: Lexicon): boolean {
-  const isSubject = ({ start }: { start: number }): boolean => folded.slice(0, start).split(' ').length <= maxLeadWords + 1;
-  return hasPhrase(procedural(lexicon), folded) || findPhrases(resultMatchers(lexicon).amendments, folded).some(isSubject);
+function isSubsidiary(folded: string, lexicon: Lexicon): boolean {
+  const amendments = findPhrases(resultMatchers(lexicon).amendments, folded);
+  return (
+    hasPhrase(procedural(lexicon), folded) || amendments.some(({ start }) => opensClause.test(folded.slice(0, start)))
+  );
+}
+
+/** Whether a sentence is about an amendment or a procedural motion, and the motion is neither. Both are folded. */
+export function isOnAnother(motion: string, sentence: string, lexicon: Lexicon): boolean {
+  const isMain = !hasPhrase(procedural(lexicon), motion) && !hasPhrase(resultMatchers(lexicon).amendments, motion);
+  return isMain && isSubsidiary(sentence, lexicon);
 }
 
 /** All of them, if none is on a main motion. */
@@ -24,6 +32,8 @@ export function mainDecisions<D extends { readonly text: string; readonly outcom
 ): readonly D[] {
   if (decisions.length < 2) return decisions;
   const lexicon = lexicons.find((each) => each.language.code === language) ?? fallbackLexicon;
-  const main = decisions.filter(({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexicon));
+  const main = decisions.filter(
+    ({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexicon),
+  );
   return main.length > 0 ? main : decisions;
 }

@@ -284,7 +284,9 @@ export function isHypothetical(unit: Unit, source: Source): boolean {
   const { outcomes, formal, soft, void: exclusions } = decisionMatchers(source.lexicon);
   if (decides(formal, unit, source) || decides(soft, unit, source)) return false;
   const [stated] = findPhrases(outcomes, unit.folded, unit.keys).toSorted((a, b) => a.start - b.start);
-  return isQuestion(unit) || has(exclusions, unit) || (stated !== undefined && !isAboutThisMeeting(unit, stated, source));
+  return (
+    isQuestion(unit) || (stated !== undefined && (has(exclusions, unit) || !isAboutThisMeeting(unit, stated, source)))
+  );
 }
 
 /** "The minutes of the last meeting": the time refers to the subject, not to the decision. */

@@ -2,8 +2,9 @@
 import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
+import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import type { Outlined } from '../../sources/tagger/decode/choice.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 export interface DecisionContext extends Outlined {
@@ -22,5 +23,13 @@ export function itemAround({ start }: Span, { headings }: Outlined): Span {
 /** The votes in a decision, and those that follow it in its item before the next decision. */
 export function votesOn(decision: Span, next: Span | undefined, context: DecisionContext): VoteAnnotation[] {
   const end = Math.min(decision.end + maxLinkDistance, next?.start ?? Infinity, itemAround(decision, context).end);
-  return spansIn(context.votes, { start: decision.start, end });
+  return spansIn(context.votes, { start: decision.start, end }).filter(
+    (vote) => !isAboutAnother(vote, decision, context),
+  );
+}
+
+/** Whether a result is that of an amendment or a procedural motion, and the decision is on neither. */
+export function isAboutAnother(result: Span, decision: Span, { rules: { segmented } }: Outlined): boolean {
+  const { folded, lexicon } = segmented;
+  return isOnAnother(sliceOf(folded, decision), sliceOf(folded, result), lexicon);
 }

@@ -4,18 +4,32 @@ import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import type { DecisionContext } from './context.ts';
 import { endsWithItem, passagesJoin, resultJoinsMotion, rulesGiveEdges } from './extents.ts';
-import { dittoRepeats, labelOpensWithOutcome, outcomeAgreesWithVote, rareOutcomeHasGrounds, rulesFollowMotion } from './grounds.ts';
+import {
+  dittoRepeats,
+  labelOpensWithOutcome,
+  outcomeAgreesWithVote,
+  rareOutcomeHasGrounds,
+  rulesFollowMotion,
+} from './grounds.ts';
 import { labelHasDecision, lostMotionCounts, voteImpliesDecision } from './implied.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
-import { earlierMeetingIsNotThis, recommendationIsNotDecided, reportIsNotDecided } from './undecided.ts';
+import {
+  amendmentIsPartOfMotion,
+  backgroundIsNotDecided,
+  earlierMeetingIsNotThis,
+  recommendationIsNotDecided,
+  reportIsNotDecided,
+} from './undecided.ts';
 
 const constraints = {
   // Which text decides
   lostMotionCounts,
   earlierMeetingIsNotThis,
   recommendationIsNotDecided,
+  backgroundIsNotDecided,
   reportIsNotDecided,
+  amendmentIsPartOfMotion,
   labelHasDecision,
   voteImpliesDecision,
   // Where it starts and ends

@@ -8,7 +8,7 @@ import type { Segmented } from '../../segment/model.ts';
 import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, itemAround } from './context.ts';
+import { type Decision, type DecisionContext, isAboutAnother, itemAround } from './context.ts';
 import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
@@ -25,8 +25,12 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
   return decisions.flatMap((decision) => {
     const { candidate } = decision;
     const { verdict, agreement = 0 } = candidate ?? {};
-    const isFormal = (verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution') && agreement >= 0.5;
-    const breaksOff = agreement > 0 && decision.end < (verdict?.end ?? 0) && /[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1));
+    const isFormal =
+      (verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution') && agreement >= 0.5;
+    const breaksOff =
+      agreement > 0 &&
+      decision.end < (verdict?.end ?? 0) &&
+      /[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1));
     const span = (candidate && (isFormal || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
     if (span.start < end) return [];
     end = span.end;
@@ -48,10 +52,14 @@ export function endsWithItem(decisions: readonly Decision[], { rules, headings }
 /** "Ek moved that the plan be approved. The motion was lost." is one decision. */
 export function resultJoinsMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return joined(decisions, context, (motion, result) => {
+    if (isAboutAnother(result, motion, context) || isAboutAnother(motion, result, context)) return null;
     if (!isResultOf(motion, result, context.rules.segmented)) return null;
-    const stated = dropped.has(result.candidate?.verdict?.outcome ?? result.outcome);
+    const stated =
+      result.outcome === 'adopted-amended' || dropped.has(result.candidate?.verdict?.outcome ?? result.outcome);
     const whole = result.candidate?.agreement ? withPassage(motion, result) : { ...motion };
-    return stated || motion.outcome === 'unknown' ? { ...whole, outcome: result.outcome, outcomeWords: hull([result]) } : whole;
+    return stated || motion.outcome === 'unknown'
+      ? { ...whole, outcome: result.outcome, outcomeWords: hull([result]) }
+      : whole;
   });
 }
 
@@ -86,11 +94,15 @@ function withPassage(first: Decision, second: Decision): Decision {
 
 function isResultOf(motion: Decision, next: Decision, { layout, folded, lexicon }: Segmented): boolean {
   const [verdict, nextVerdict] = [motion.candidate?.verdict, next.candidate?.verdict];
-  if (verdict && verdict === nextVerdict) return dropped.has(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
+  if (verdict && verdict === nextVerdict)
+    return dropped.has(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
   if (next.end - next.start > maxResultLength || dropped.has(motion.outcome)) return false;
   const lead = folded.slice(Math.max(0, motion.start - moverReach), motion.end);
   const isMoved = hasPhrase(decisionMatchers(lexicon).proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
-  const isOpen = isMoved && (verdict?.outcome ?? 'unknown') === 'unknown';
   const isAdjacent = !/\p{L}/u.test(layout.text.slice(motion.end, next.start));
-  return isOpen && (lacksSubject(sliceOf(folded, next), lexicon) || (isAdjacent && dropped.has(next.outcome)));
+  if ((verdict?.outcome ?? 'unknown') !== 'unknown') return false;
+  const isBare = lacksSubject(sliceOf(folded, next), lexicon) && !lacksSubject(sliceOf(folded, motion), lexicon);
+  return isBare
+    ? isMoved || (isAdjacent && !nextVerdict?.rule.includes('label'))
+    : isMoved && isAdjacent && dropped.has(next.outcome);
 }

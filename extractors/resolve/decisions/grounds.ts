@@ -3,15 +3,22 @@ import type { Outcome } from '../../../schemas/record.ts';
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
+import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { bestValue } from '../../sources/tagger/decode/candidates.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
 import { wordCount } from '../../text/characters.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, itemAround, votesOn } from './context.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
 import { carried, dropped, likelyOutcome } from './outcomes.ts';
 
 /** Words in a sentence that only states an outcome: "Godkendt." */
 const maxBareWords = 2;
+
+const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
 
 function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision {
   return outcome && outcome !== decision.outcome ? { ...decision, outcome, outcomeWords: undefined } : decision;
@@ -21,12 +28,23 @@ function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision
 export function rulesFollowMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return decisions.map((decision, i) => {
     const ruled = decision.candidate?.verdict?.annotation;
-    if (ruled?.role !== 'decision') return decision;
-    if (ruled.outcome === 'rejected' || ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')
-      return withOutcome(decision, ruled.outcome);
+    const related = decision.candidate?.verdict?.related ?? [];
+    if (ruled?.role !== 'decision' || related.some((each) => isAboutAnother(each, decision, context))) return decision;
     const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
-    return ruled.outcome === 'unknown' && carried.has(decision.outcome) && !isWon ? withOutcome(decision, 'unknown') : decision;
+    if (ruled.outcome === 'rejected' || (!isWon && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')))
+      return withOutcome(decision, ruled.outcome);
+    const isOnlyMoved =
+      ruled.outcome === 'unknown' && ruled.rule !== 'decision-label' && !isWon && !decides(decision, context);
+    return isOnlyMoved && carried.has(decision.outcome) ? withOutcome(decision, 'unknown') : decision;
   });
+}
+
+function decides(span: Span, { rules: { segmented } }: DecisionContext): boolean {
+  const { formal, soft } = decisionMatchers(segmented.lexicon);
+  const text = sliceOf(segmented.folded, span);
+  return [formal, soft].some(
+    (words) => matchesExcept(words, voteMatchers(segmented.lexicon).wordings, text, wordKeys(text)).length > 0,
+  );
 }
 
 /** "Beslutning: Godkendt. Forslaget fra Ø faldt.": what follows the bare approval concerns another proposal. */
@@ -56,7 +74,9 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
       (each === 'rejected' && votes.some(({ result }) => result === 'fail' || result === 'tied')) ||
       hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
     if (!candidate || isGrounded(outcome)) return decision;
-    return withOutcome(decision, likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded));
+    const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
+    const isSupported = next === 'adopted' || rare.has(next) || next === outcomeIn(segmented, texts)?.outcome;
+    return withOutcome(decision, isSupported ? next : 'unknown');
   });
 }
 
@@ -67,10 +87,14 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
     const { verdict } = decision.candidate ?? {};
     const isOpen = decision.outcome === 'unknown';
     if (results.size !== 1) return decision;
-    if (results.has('pass')) return isOpen ? withOutcome(decision, 'adopted') : decision;
+    const { value } = bestValue(attributes.outcome.values, decision.candidate?.values.outcome);
+    if (results.has('pass'))
+      return isOpen && !dropped.has(value) ? withOutcome(decision, value === 'unknown' ? 'adopted' : value) : decision;
     // The rules have tied this outcome to another vote, so the lost one was on an amendment.
     const isConfirmed = verdict?.outcome === decision.outcome && (verdict?.related ?? []).length > 0;
-    return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed ? withOutcome(decision, 'rejected') : decision;
+    return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed
+      ? withOutcome(decision, 'rejected')
+      : decision;
   });
 }
 

@@ -1,5 +1,6 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
-import { overlap, spansIn } from '../../annotations/spans.ts';
+import { byStart, overlap, spansIn } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import type { Span } from '../../text/span.ts';
@@ -26,7 +27,14 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
 export function voteImpliesDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const settled = context.votes.filter(({ result }) => result === 'pass' || result === 'fail');
   const candidates = context.candidates.filter(({ role }) => role === 'decision');
-  return withLikeliest(decisions, settled, candidates, context);
+  const found = withLikeliest(decisions, settled, candidates, context).toSorted(byStart);
+  // Without a candidate, the words of the vote are all that the minutes say.
+  const stated = settled.flatMap(({ start, end, source, confidence }): Decision[] => {
+    const outcome = outcomeIn(context.rules.segmented, [{ start, end }])?.outcome;
+    const isAlone = spansIn(found, itemAround({ start, end }, context)).length === 0;
+    return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', outcome }] : [];
+  });
+  return [...found, ...stated];
 }
 
 /** Adds the likeliest candidate of each item that has one of the `grounds` but no decision. */

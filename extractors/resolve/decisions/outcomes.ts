@@ -17,7 +17,12 @@ const statedOdds = 6;
 const minProbability = 0.4;
 
 export function decisionAt(candidate: Candidate, segmented: Segmented): Decision {
-  return { ...sourced(candidate), candidate, role: 'decision', outcome: likelyOutcome(candidate, [candidate], segmented) };
+  return {
+    ...sourced(candidate),
+    candidate,
+    role: 'decision',
+    outcome: likelyOutcome(candidate, [candidate], segmented),
+  };
 }
 
 /** The likeliest of the outcomes that are allowed, or `unknown` if none is likely. */
@@ -32,7 +37,9 @@ export function likelyOutcome(
   // "Agreed to defer" has a word of adoption, so that says little.
   const support = (outcome: Outcome): number =>
     Number(outcome === stated && outcome !== 'adopted') + Number(outcome === verdict?.outcome);
-  const odds = outcomes.map((each, i) => (isAllowed(each) ? (values.outcome?.[i] ?? 0) * statedOdds ** support(each) : 0));
+  const odds = outcomes.map((each, i) =>
+    isAllowed(each) ? (values.outcome?.[i] ?? 0) * statedOdds ** support(each) : 0,
+  );
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
   return probability > minProbability * odds.reduce((a, b) => a + b, 0) ? value : 'unknown';
 }

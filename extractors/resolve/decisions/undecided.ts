@@ -1,14 +1,20 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 import { overlap, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { isHypothetical } from '../../parse/statements/kinds.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, itemAround, votesOn } from './context.ts';
+import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
+import { carried } from './outcomes.ts';
+
+/** A longer sentence may hold both a condition and a decision. */
+const maxReportWords = 20;
 
 const liesIn = (decision: Span, span: Span): boolean => 2 * overlap(decision, span) > decision.end - decision.start;
 
@@ -39,16 +45,22 @@ export function earlierMeetingIsNotThis(decisions: readonly Decision[], context:
 
 /**
  *     Recommendation
- *     The lease is renewed.      <- unless a vote follows
+ *     The lease is renewed.      <- unless a vote or a bare "Adopted." follows
  */
 export function recommendationIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { text } = context.rules.segmented.layout;
+  const { layout, folded, lexicon } = context.rules.segmented;
   return decisions.filter((decision, i) => {
     const section = sectionOf(decision, context);
     if (section?.role !== 'recommendation' && section?.role !== 'proposal') return true;
     // A section runs on to the next label, so only its first paragraph is surely the recommendation.
-    const opens = !sliceOf(text, { start: section.body.start, end: decision.start }).includes('\n');
-    return !opens || votesOn(decision, decisions[i + 1], context).length > 0;
+    const opens = !layout.text.slice(section.body.start, decision.start).includes('\n');
+    const next = decisions[i + 1];
+    const lastLine = layout.text.lastIndexOf('\n', decision.end - 1) + 1;
+    const isAnswered = [
+      { ...decision, start: Math.max(decision.start, lastLine) },
+      ...(next && liesIn(next, section.body) ? [next] : []),
+    ].some((each) => lacksSubject(sliceOf(folded, each), lexicon));
+    return !opens || isAnswered || votesOn(decision, next, context).length > 0;
   });
 }
 
@@ -60,11 +72,37 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
   const source = { ...reading.context, text: layout.text, folded, lexicon };
   return decisions.filter((decision, i) => {
     const next = decisions[i + 1];
-    if (decision.candidate?.verdict || votesOn(decision, next, context).length > 0) return true;
-    const [unit, ...others] = unitsIn(segmented, decision);
-    if (!unit || others.length > 0) return true;
+    const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
+    if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
+    if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
+    if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
+  });
+}
+
+/**
+ *     RESOLVED that the permit be granted.
+ *     Other options considered
+ *     To refuse it.                         <- the item's decision is labelled, and this is not it
+ */
+export function backgroundIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const isFormal = ({ candidate }: Decision): boolean =>
+    /^decision-(?:label|resolution)$/u.test(candidate?.verdict?.rule ?? '');
+  return decisions.filter(
+    (decision) =>
+      sectionOf(decision, context)?.role !== 'background' ||
+      !spansIn(decisions, itemAround(decision, context)).some(isFormal) ||
+      spansIn(context.votes, decision).length > 0,
+  );
+}
+
+/** "Ek moved that the plan be adopted. ~An amendment was lost.~ The motion was carried." decides one thing. */
+export function amendmentIsPartOfMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return decisions.filter((decision, i) => {
+    const motion = decisions[i - 1];
+    const isBeforeResult = motion?.candidate?.verdict?.related?.some(({ start }) => start >= decision.end);
+    return !(motion && isBeforeResult && !decision.candidate?.verdict && isAboutAnother(decision, motion, context));
   });
 }

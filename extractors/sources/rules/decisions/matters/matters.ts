@@ -67,6 +67,8 @@ export interface MatterText {
   readonly repeats: (texts: readonly Span[], list: readonly Span[]) => boolean;
   /** Is a statement the next of several resolutions separated by semicolons, "DÉCIDE …; CHARGE …"? */
   readonly runsInto: (matter: Matter, statement: Statement) => boolean;
+  /** Is a statement the result of an amendment or a procedural motion, and so not that of these texts? */
+  readonly isOnAnother: (texts: readonly Span[], statement: Statement) => boolean;
   /** Are a motion and a later line about the same matter? */
   readonly related: (texts: readonly Span[], unit: Span) => boolean;
 }

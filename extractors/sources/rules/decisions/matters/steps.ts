@@ -79,6 +79,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
   tally: (entry) => {
     const { matters, statement, at } = entry;
     const matter = recent(matters, at, 1) ?? pendingMotion(matters) ?? motionAbove(matters, at);
+    if (entry.text.isOnAnother(matter?.texts ?? [], statement)) return;
     if (!matter) entry.text.keep(statement.vote);
     else if (matter.vote.ballots.length === 0 || statement.vote.ballots.length === 0)
       add(entry, matter, { open: matter.open && !hasVoteDetails(statement.vote) });
@@ -120,7 +121,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const { vote } = entry.statement;
     const matter = recent(entry.matters, entry.at, 1);
     if (matter && vote.ballots.length > 0) add(entry, matter, {});
-    else if (vote.held) entry.text.keep(vote);
+    else if (vote.held && !entry.text.isOnAnother([], entry.statement)) entry.text.keep(vote);
   },
   elected: (entry) => {
     const before = entry.matters.at(-1);
@@ -136,6 +137,8 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
   statements.forEach((statement, at) => {
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
+    const motion = pendingMotion(matters);
+    if (motion && statement.kind !== 'motion' && text.isOnAnother(motion.texts, statement)) return;
     const voted = matterVotedOn(entry);
     if (voted) add(entry, voted, {});
     else steps[statement.kind]?.(entry);

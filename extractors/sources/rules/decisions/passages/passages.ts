@@ -3,6 +3,7 @@
 //   It was moved by Ek that: "The board adopts …"       Til bestyrelsen blev valgt:  • Ek  • Holm
 //                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
 
+import { isOnAnother } from '../../../../parse/decisions/main-motions.ts';
 import { decisionMatchers, matchesExcept } from '../../../../parse/decisions/matchers.ts';
 import { lacksSubject } from '../../../../parse/decisions/subjectless.ts';
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
@@ -24,6 +25,7 @@ import { joinedFacts, noVote, type VoteFacts } from '../../../../parse/votes/vot
 import type { Segmented } from '../../../../segment/model.ts';
 import { hasPhrase } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
+import { sliceOf } from '../../../../text/span.ts';
 import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
 import { belowCapitals } from '../zones/capital-labels.ts';
 import { withAntecedent } from './antecedents.ts';
@@ -53,6 +55,9 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
     proposal: (at) => proposalBefore(segmented, statements[at - 1]),
     repeats: (texts, list) => repeats(segmented.folded, texts, list),
     related: (texts, unit) => related(segmented.folded, texts, unit),
+    isOnAnother: (texts, { unit, vote }) =>
+      vote.result !== null &&
+      isOnAnother(texts.map((span) => sliceOf(segmented.folded, span)).join(' '), unit.folded, segmented.lexicon),
     runsInto: (matter, { unit }) => runsInto(segmented, matter, unit),
   };
 }
