@@ -89,7 +89,7 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
     if (results.size !== 1) return decision;
     const { value } = bestValue(attributes.outcome.values, decision.candidate?.values.outcome);
     if (results.has('pass'))
-      return isOpen && !dropped.has(value) ? withOutcome(decision, value === 'unknown' ? 'adopted' : value) : decision;
+      return isOpen && !dropped.has(value) ? withOutcome(decision, carried.has(value) ? value : 'adopted') : decision;
     // The rules have tied this outcome to another vote, so the lost one was on an amendment.
     const isConfirmed = verdict?.outcome === decision.outcome && (verdict?.related ?? []).length > 0;
     return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed
