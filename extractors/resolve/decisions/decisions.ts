@@ -6,7 +6,7 @@ import type { DecisionContext } from './context.ts';
 import { endsWithItem, passagesJoin, resultJoinsMotion, rulesGiveEdges } from './extents.ts';
 import {
   dittoRepeats,
-  labelOpensWithOutcome,
+  lostRivalIsNotOutcome,
   outcomeAgreesWithVote,
   rareOutcomeHasGrounds,
   rulesFollowMotion,
@@ -39,7 +39,7 @@ const constraints = {
   passagesJoin,
   // What its outcome is
   rulesFollowMotion,
-  labelOpensWithOutcome,
+  lostRivalIsNotOutcome,
   rareOutcomeHasGrounds,
   outcomeAgreesWithVote,
   dittoRepeats,

@@ -15,6 +15,8 @@ import { dropped, likelyOutcome } from './outcomes.ts';
 const maxResultLength = 80;
 /** Characters before the words of a motion in which it is said to be moved. */
 const moverReach = 30;
+/** The share of words from which a candidate stands for the whole text under a label. */
+const minShared = 0.3;
 /** The probability from which a passage continues the decision before it. */
 const minFurther = 0.6;
 
@@ -26,7 +28,7 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
     const { candidate } = decision;
     const { verdict, agreement = 0 } = candidate ?? {};
     const isFormal =
-      (verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution') && agreement >= 0.5;
+      (verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution') && agreement >= minShared;
     const breaksOff =
       agreement > 0 &&
       decision.end < (verdict?.end ?? 0) &&

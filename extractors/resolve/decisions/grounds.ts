@@ -3,15 +3,12 @@ import type { Outcome } from '../../../schemas/record.ts';
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { wordCount } from '../../text/characters.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
 import { carried, dropped, likelyOutcome } from './outcomes.ts';
 
@@ -33,30 +30,24 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
     if (ruled.outcome === 'rejected' || (!isWon && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')))
       return withOutcome(decision, ruled.outcome);
-    const isOnlyMoved =
-      ruled.outcome === 'unknown' && ruled.rule !== 'decision-label' && !isWon && !decides(decision, context);
-    return isOnlyMoved && carried.has(decision.outcome) ? withOutcome(decision, 'unknown') : decision;
+    const isUnsettled = ruled.outcome === 'unknown' && !isWon;
+    return isUnsettled && carried.has(decision.outcome) ? withOutcome(decision, 'unknown') : decision;
   });
 }
 
-function decides(span: Span, { rules: { segmented } }: DecisionContext): boolean {
-  const { formal, soft } = decisionMatchers(segmented.lexicon);
-  const text = sliceOf(segmented.folded, span);
-  return [formal, soft].some(
-    (words) => matchesExcept(words, voteMatchers(segmented.lexicon).wordings, text, wordKeys(text)).length > 0,
-  );
-}
-
-/** "Beslutning: Godkendt. Forslaget fra Ø faldt.": what follows the bare approval concerns another proposal. */
-export function labelOpensWithOutcome(decisions: readonly Decision[], { rules }: DecisionContext): Decision[] {
-  const { layout, lexicon } = rules.segmented;
+/** "Godkendt. Forslaget fra Ø faldt.", "An amendment was lost. The plan was approved.": the defeat is another proposal's. */
+export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const { layout, lexicon } = segmented;
   return decisions.map((decision) => {
-    const verdict = decision.candidate?.verdict;
-    if (verdict?.rule !== 'decision-label' || !dropped.has(decision.outcome)) return decision;
-    const [first, second] = sentencesIn(layout.text, verdict, lexicon);
-    const isBare = first && second && wordCount(sliceOf(layout.text, first)) <= maxBareWords;
-    const stated = isBare ? outcomeIn(rules.segmented, [first])?.outcome : undefined;
-    return stated === verdict.outcome && carried.has(stated) ? withOutcome(decision, stated) : decision;
+    const ruled = decision.candidate?.verdict?.annotation;
+    if (ruled?.role !== 'decision' || !carried.has(ruled.outcome) || !dropped.has(decision.outcome)) return decision;
+    const [first, second] = sentencesIn(layout.text, ruled.rule === 'decision-label' ? ruled : decision, lexicon);
+    if (!first || !second) return decision;
+    const isBare =
+      wordCount(sliceOf(layout.text, first)) <= maxBareWords &&
+      outcomeIn(segmented, [first])?.outcome === ruled.outcome;
+    return isBare || isAboutAnother(first, second, context) ? withOutcome(decision, ruled.outcome) : decision;
   });
 }
 

@@ -50,14 +50,6 @@ export const thresholds = {
   trustPower: 4,
   /** The share of their words from which a candidate and a verdict differ only in their edges. */
   sameVerdict: 0.9,
-  /** The probability from which a passage continues the decision before it. */
-  furtherPassage: 0.6,
-  /** Multiplies the odds of an outcome that the word lists find in the text. Not of `adopted`, as in "agreed to defer". */
-  statedOutcome: 6,
   /** The share of a decision or vote that lies in an earlier decision if it is only quoted. */
   quoted: 0.6,
-  /** A less likely outcome is unknown. */
-  minOutcome: 0.4,
-  /** So is an adoption or election, if the motion was dropped with a higher probability than this. */
-  maxDropped: 0.35,
 } as const;
