@@ -7,7 +7,7 @@ import type { Store } from '../pipeline/store/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
-import { linesOutsideItems, passageRows } from './rows/passage-rows.ts';
+import { linesOutsideItems, marginPassages, passageRows } from './rows/passage-rows.ts';
 import { type DocumentRows, noRows, recordRows } from './rows/record-rows.ts';
 import type { PassageRow } from './tables/items.ts';
 
@@ -44,7 +44,9 @@ interface Parts {
 }
 
 function allParts(record: MinutesRecord, text: string | null): Parts {
-  return { record, passages: text === null ? [] : passageRows(record, text, linesOutsideItems(record, text)) };
+  if (text === null) return { record, passages: [] };
+  const passages = passageRows(record, text, linesOutsideItems(record, text));
+  return { record, passages: [...passages, ...marginPassages(record, text, passages.length)] };
 }
 
 /** The public view is imported on demand, because it loads the word lists of all languages. */

@@ -38,6 +38,7 @@ export const word = z.strictObject({
   hidden: hiddenReason.optional(),
   paragraph: z.int().positive().optional().describe('in a tagged PDF, the number of its paragraph on the page'),
   region: z.int().nonnegative().optional().describe('in a transcription, the place of its region in the reading order'),
+  row: z.int().nonnegative().optional().describe('if that region is a table cell, the number of its row on the page'),
   lineBox: boxSchema
     .optional()
     .describe('if its own box is only estimated: that of its line, on the PDF page even where the word is moved'),
@@ -132,7 +133,7 @@ export const pageModel = z.strictObject({
   ocrConfidence: z.number().min(0).max(1).nullable(),
   fraktur: z.literal(true).optional().describe('read with the Fraktur OCR model'),
   unchecked: uncheckedReason.optional(),
-  transcription: pageTranscription.optional().describe('the source of its hidden text layer'),
+  transcription: pageTranscription.optional().describe('the source of its hidden text layer, or of a typeset page'),
   hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),

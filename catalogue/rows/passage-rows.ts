@@ -22,6 +22,15 @@ export function linesOutsideItems({ items }: MinutesRecord, text: string): Span[
   return lines;
 }
 
+/** What follows the body of a transcription is text that someone has written down: notes, register numbers and headers. */
+export function marginPassages({ id, file, extraction }: MinutesRecord, text: string, before: number): PassageRow[] {
+  const start = text.indexOf('\f\n') + 2;
+  if (start < 2 || !extraction.pages.some(({ transcription }) => transcription)) return [];
+  const pages = { page_start: file.part?.firstPage ?? 1, page_end: file.part?.lastPage ?? file.pageCount };
+  const position = before + 1;
+  return [{ id: `${id}.s${position}`, meeting: id, position, text: text.slice(start), ...pages, text_start: start }];
+}
+
 /** From the heading to the end of the last section. */
 function spanOf({ evidence: [heading, ...more], sections }: Item): Span[] {
   if (heading === undefined) return [];

@@ -50,9 +50,9 @@ export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly Pa
   return { layer: [], pictures, known };
 }
 
-function layerWords(page: PageModel): LayerWord[] {
+export function layerWords(page: PageModel, words = scanLayer(page)): LayerWord[] {
   const minLength = isStretched(page) ? t.estimatedLength : 0;
-  return scanLayer(page).map(({ box, turned, text, lineBox }) => ({
+  return words.map(({ box, turned, text, lineBox }) => ({
     box,
     sideways: turned === 90 || turned === 270,
     hasLetters: text.length >= minLength && /[\p{L}\p{N}]{2}/u.test(text),

@@ -30,7 +30,8 @@ function verdictOn(page: PageModel, lexicon: Lexicon | null): Verdict {
   if (page.failed !== null) return { layer: 'absent', trust: 0, reason: 'failed', regions: [] };
   if (page.layerFinding === 'typed-copy') return { layer: 'true', trust: 1, reason: 'typed-copy', regions: [] };
   // It may be short or oddly spelt, and OCR would not improve it.
-  if (page.transcription) return { layer: 'true', trust: t.hiddenTrust, reason: 'hidden-layer', regions: [] };
+  if (page.transcription && scanLayer(page).length > 0)
+    return { layer: 'true', trust: t.hiddenTrust, reason: 'hidden-layer', regions: [] };
   const words = readWords(page);
   const pictures = picturesOf(page);
   if (words.length === 0) return withoutWords(page, pictures);

@@ -25,8 +25,9 @@ import { withRecurringHeadings } from './recurring-headings.ts';
 import { rowsOf } from './rows.ts';
 import { withSuperscripts } from './superscripts.ts';
 import { type RowPart, withContinuedTables } from './tables/continued-tables.ts';
+import { type Margin, marginsOf } from './transcriptions/margins.ts';
 import { withoutMarks } from './transcriptions/marks.ts';
-import { orderedColumns } from './transcriptions/ordered-regions.ts';
+import { orderedColumns, statedParts } from './transcriptions/stated-regions.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
 export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'info'>): Layout {
@@ -38,7 +39,8 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
       .map(withSuperscripts),
   );
   const visibleOn = perPage(readWords);
-  const overlays = overlaysOf(pages, visibleOn).map((own, i) => {
+  const margins = marginsOf(pages, visibleOn);
+  const overlays = overlaysOf(pages, visibleOn, margins).map((own, i) => {
     const [page, origin] = [pages[i], logical.origins[i]];
     const isIndex = info.slice?.indexPages.some((index) => index.page === origin?.page && index.side === origin.side);
     return page && isIndex ? [...own, ...indexLines(page, without(visibleOn(page), wordsIn(own)))] : own;
@@ -47,6 +49,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     pages,
     perPage((page) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
     logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
+    margins,
   );
   const { blocks: kept, furniture } = withoutStruck(pages, found.blocks, [...found.furniture, ...overlays.flat()]);
   const blocks = withRecurringHeadings(partedAtHeads(pages, withoutFillers(pages, kept)));
@@ -74,6 +77,7 @@ function findBlocks(
   pages: readonly PageModel[],
   wordsOn: (page: PageModel) => readonly Word[],
   stamps: readonly (readonly PageStamp[])[],
+  margins: readonly Margin[],
 ): Pick<Layout, 'blocks' | 'furniture'> {
   const numbers = lineNumbers(pages, wordsOn);
   const textWords = perPage((page) => without(wordsOn(page), numbers.get(page.number)));
@@ -88,6 +92,12 @@ function findBlocks(
   const wholeRows = pages.map((page) => rowsOf(page, uprightWords(page)));
   const transcribed = !parallel && isTranscription(pages, wholeRows);
   const twoColumns = new Set(transcribed ? pages.filter((_, i) => hasMatterColumns(wholeRows[i] ?? [])) : []);
+  for (const [i, page] of pages.entries()) {
+    const stated = statedParts(page, uprightWords(page), margins[i]?.insets ?? []);
+    if (stated.length === 0) continue;
+    printed.set(page.number, stated);
+    twoColumns.delete(page);
+  }
   for (const { number } of twoColumns) printed.delete(number);
   const sides = sideColumns(
     pages.filter((page) => !printed.has(page.number) && !twoColumns.has(page)),

@@ -6,6 +6,7 @@
 import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
+import { continuesHandwritten } from './transcriptions/transcriptions.ts';
 
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
@@ -101,6 +102,7 @@ function continues(
     const distance = line.baseline - above.baseline;
     const usual = pitch(line.size);
     if (distance < 0 || distance > t.spacedOutGap * usual) return false;
+    if (isOneWeight(above, line) && continuesHandwritten(paragraph, line)) return true;
     const isBelowHeading = above.bold && /^\p{Lu}\p{Ll}/u.test(line.text) && distance > t.labelGapEm * line.size;
     if (isBelowHeading && !/(?:[,-]| \p{Ll}{1,3})$/u.test(above.text.slice(-4))) return false;
     if (distance > t.paragraphGap * usual && !isSpacedOut(paragraph, line, rightEdge)) return false;
@@ -239,7 +241,7 @@ function isInitial(above: Line, line: Line): boolean {
 
 /** `1.`, `a)`, `•`, `–`, `§ 4`: the start of an entry of a list or an item. */
 function opensEntry(text: string): boolean {
-  return /^(?:[•·●▪■◦○‣➢►\-–—*\u{F0B7}\u{F0A7}\u{F0D8}\u{F076}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§)\s/iu.test(
+  return /^(?:[•·●▪■◦○‣➢►\-–—*\u{F0B7}\u{F0A7}\u{F0D8}\u{F076}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§\.?)\s/iu.test(
     text,
   );
 }

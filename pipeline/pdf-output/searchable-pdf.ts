@@ -56,7 +56,8 @@ function layerPages(layout: Layout, measure: (page: PageModel) => Promise<Skew>)
   return Array.fromAsync(layout.pdfPages, async (page): Promise<LayerPage> => {
     const { number, width, height, rotation, layerFinding } = page;
     const shape = { number, width, height, rotation };
-    if (!lacksText.has(layerFinding) && !page.transcription) return { ...shape, lines: [], replacesLayer: false };
+    if (!lacksText.has(layerFinding) && !(page.transcription && layerFinding === 'hidden-layer'))
+      return { ...shape, lines: [], replacesLayer: false };
     const skew = await measure(page);
     const lines = (linesOn.get(number) ?? [])
       .map((line) =>

@@ -8,7 +8,9 @@ const cp850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
   '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00AD±‗¾¶§÷¸°¨·¹³²■\u00A0';
 
-const plausible = /[æøåäöüßéèêëàáâãçñíóôõúÆØÅÄÖÜÉ’–§]/gu;
+/** Letters that are not part of a number, and punctuation and currency signs in their usual places. */
+const plausible =
+  /(?<!\d)[æøåäöüßéèêëàáâãçñíóôõúÆØÅÄÖÜÉ](?!\d)|(?<=\d)[èé]|[’–§]|(?<!\p{L})[„“‘«]|[”»…°½£€](?!\p{L})|(?<!\p{L})—|—(?!\p{L})/gu;
 
 /** UTF-8 if the bytes are valid as such, otherwise the encoding that gives the most Western European letters. */
 export function decodeText(bytes: Buffer, preferred: LegacyEncoding): string {

@@ -136,7 +136,9 @@ async function inspect(
     const result = await context.recognise(request, signal);
     return result.failed === 'reader_memory' && exceeds(page, maxPixels) ? { ...result, failed: 'limit' } : result;
   };
-  const request = { ...requestFor(page, original), languages: [], inspection };
+  // What a transcription redacts is not erased: the rest of its line would count as erased too.
+  const shown = page.transcription ? { ...page, redactionMarks: [] } : page;
+  const request = { ...requestFor(shown, original), languages: [], inspection };
   // Earlier releases did not note whether a layer lines up with its image.
   const found = await cachedOrNew(
     request,

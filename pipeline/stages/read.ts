@@ -22,7 +22,7 @@ export const read: Stage<Original, Carried<ReadDocument>> = {
     const kept = await readCache(key, cachedDocument, context);
     const document = kept ?? (await readAndKeep(original, key, context));
     const recovered = await recoverGlyphs(document, original, context);
-    return { original, content: await withTranscription(recovered, original.sha256, context) };
+    return { original, content: await withTranscription(recovered, original, context) };
   },
 };
 

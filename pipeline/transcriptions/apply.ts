@@ -1,14 +1,18 @@
 // Puts the stored transcription of a file on its pages, as the text layer of their scans.
+import { layerWords } from '../../extractors/judgement/inspection.ts';
 import { centreIn, picturesOf } from '../../extractors/judgement/pictures.ts';
 import { judgementThresholds } from '../../extractors/judgement/thresholds.ts';
 import type { Box, PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { redactedText } from '../../schemas/redacted-text.ts';
 import { readInputs } from '../inputs/repository.ts';
-import type { Context } from '../stages/stage.ts';
-import { frameOf } from './frame.ts';
-import { measureLines } from './measure.ts';
+import { cachedOrNew } from '../ocr/cache.ts';
+import type { Context, Original } from '../stages/stage.ts';
+import { type Frame, framesOf } from './frame.ts';
+import { type MeasuredLine, measureLines } from './measure.ts';
 import type { TranscribedPage } from './model.ts';
+import { hasBlackening, overlaps, type StatedPage, statedPage } from './regions.ts';
 import { entriesOf, isTranscription, type PageEntry, readTranscribedPage } from './repository.ts';
+import { withStatedRegions } from './typeset-page.ts';
 import { fontSizeOf, wordsOf } from './words.ts';
 
 /** As many as OCR may give. */
@@ -16,12 +20,16 @@ const maxWords = 20_000;
 /** A page keeps the font size of the earlier ones unless its own differs by this factor: the layout takes larger text for headings. */
 const sizeFactor = 1.4;
 
-/** Forced OCR replaces a transcription like any text layer. */
-export async function withTranscription(document: ReadDocument, id: string, context: Context): Promise<ReadDocument> {
+/** Forced OCR replaces a transcription like any text layer, but not its redactions. */
+export async function withTranscription(
+  document: ReadDocument,
+  original: Original,
+  context: Context,
+): Promise<ReadDocument> {
+  const id = original.sha256;
   const input = (context.inputs ?? (await readInputs(context.store, id))).findLast(isTranscription);
   if (input === undefined) return document;
   const info = { ...document.info, transcriptionInput: input.number };
-  if (context.configuration.ocr === 'force') return { ...document, info };
   const entries = new Map(entriesOf(input).map((entry) => [entry.page, entry]));
   const sizes: number[] = [];
   const steadySize = (size: number): number => {
@@ -29,63 +37,115 @@ export async function withTranscription(document: ReadDocument, id: string, cont
     if (known === undefined) sizes.push(size);
     return known ?? size;
   };
-  const pages = await Array.fromAsync(document.pages, async (page) => {
+  const pages = await Array.fromAsync(document.pages, async (page): Promise<PageModel> => {
     const entry = entries.get(page.number);
-    if (entry === undefined || page.failed !== null || page.transcription || isBornDigital(page)) return page;
-    const { pageCount = info.pageCount } = entry;
-    if (pageCount !== info.pageCount)
-      return ignoring(page, entry, `the transcription has ${pageCount} pages and the document ${info.pageCount}`);
-    return transcribed(page, entry, await readTranscribedPage(context.store, id, entry), steadySize);
+    if (entry === undefined || page.failed !== null || page.transcription) return page;
+    const stored = await readTranscribedPage(context.store, id, entry);
+    const count = stored.regions.flatMap(({ lines }) => lines).reduce((sum, { words }) => sum + words.length, 0);
+    const typeset = count <= maxWords && page.images.length === 0 && withStatedRegions(page, stored);
+    if (typeset) return { ...typeset, transcription: sourceOf(entry) };
+    const isRead = count > 0 && context.configuration.ocr !== 'force' && !isBornDigital(page);
+    if (!isRead && !hasBlackening(stored)) return page;
+    const text = statedPage(stored);
+    const frame = misfitOf(entry, info.pageCount, count) ?? (await frameOnInk(text, page, original, context));
+    if (typeof frame === 'string')
+      return {
+        ...page,
+        ignoredTranscription: { name: entry.name, cause: frame },
+        ...(hasBlackening(stored) && { unchecked: 'misaligned' }),
+      };
+    const lines = linesOf(text, frame, page, entry);
+    const marks = [...(text.blackened ?? []).map(frame), ...lines.flatMap(blackenedAreas)];
+    const own = { ...page, words: page.words.map((word) => redacted(word, marks)) };
+    return {
+      ...(isRead ? transcribed(page, own.words, lines, text, steadySize) : own),
+      ...(isRead && { transcription: sourceOf(entry) }),
+      ...(marks.length > 0 && { redactionMarks: [...(page.redactionMarks ?? []), ...marks] }),
+    };
   });
   return { ...document, info, pages };
 }
+
+const sourceOf = ({ name, sha256, format, producer }: PageEntry): NonNullable<PageModel['transcription']> => ({
+  name,
+  sha256,
+  format,
+  producer,
+});
 
 function isBornDigital(page: PageModel): boolean {
   return page.words.some(({ hidden }) => !hidden) && picturesOf(page).share < judgementThresholds.pagePicture;
 }
 
-function ignoring(page: PageModel, { name }: PageEntry, cause: string): PageModel {
-  return { ...page, ignoredTranscription: { name, cause } };
+function misfitOf({ pageCount }: PageEntry, pages: number, words: number): string | undefined {
+  if ((pageCount ?? pages) !== pages) return `the transcription has ${pageCount} pages and the document ${pages}`;
+  return words > maxWords ? `it has more than ${maxWords.toLocaleString('en')} words` : undefined;
 }
 
-function transcribed(
+/** Where the scale is in doubt, the first that puts the lines on ink. */
+async function frameOnInk(
+  text: StatedPage,
   page: PageModel,
-  entry: PageEntry,
-  text: TranscribedPage,
-  steadySize: (size: number) => number,
-): PageModel {
-  const count = text.regions.flatMap(({ lines }) => lines).reduce((sum, { words }) => sum + words.length, 0);
-  if (count === 0) return page;
-  const frame = count > maxWords ? `it has more than ${maxWords.toLocaleString('en')} words` : frameOf(text, page);
-  if (typeof frame === 'string') return ignoring(page, entry, frame);
-  const { name, sha256, format, producer } = entry;
+  original: Original,
+  context: Context,
+): Promise<Frame | string> {
+  const { likeliest, guesses } = framesOf(text, page);
+  if (guesses.length === 0 || context.configuration.ocr === 'never') return likeliest;
+  for (const frame of [likeliest, ...guesses].filter((one) => typeof one !== 'string')) {
+    const lines = measureLines(text.regions, frame, page);
+    const layer = layerWords(page, wordsOf(lines, text.regions, page, fontSizeOf(lines)).words);
+    const inspection = { layer, pictures: [], known: [] };
+    const request = { path: original.path, page: page.number, images: page.images.length, languages: [], inspection };
+    const found = await cachedOrNew(request, original, context, '-layer');
+    if (!found.inspection) break;
+    if (!found.inspection.misaligned) return frame;
+  }
+  return likeliest;
+}
+
+function linesOf(
+  { regions }: TranscribedPage,
+  frame: Frame,
+  page: PageModel,
+  { format, producer }: PageEntry,
+): MeasuredLine[] {
   // Transkribus computes the word boxes of its ALTO from the lengths of the words.
   const isEstimated = format === 'alto' && /transkribus/i.test(producer ?? '');
-  const lines = measureLines(text.regions, frame, page).map((line) =>
-    isEstimated ? { ...line, wordBoxes: null } : line,
-  );
+  return measureLines(regions, frame, page).map((line) => (isEstimated ? { ...line, wordBoxes: null } : line));
+}
+
+/** The whole line, unless its words have boxes. */
+function blackenedAreas({ words, wordBoxes, turned, area }: MeasuredLine): Box[] {
+  if (!words.some(({ blackened }) => blackened)) return [];
+  if (wordBoxes === null || turned !== 0) return [area];
+  return wordBoxes.filter((_, index) => words[index]?.blackened);
+}
+
+function redacted(word: Word, marks: readonly Box[]): Word {
+  const isCovered = marks.some((mark) => overlaps(mark, word.lineBox ?? word.box));
+  return isCovered ? { ...word, text: redactedText, hidden: 'redacted' } : word;
+}
+
+/** `own` are the words of the PDF's page, without those that the transcription redacts. */
+function transcribed(
+  page: PageModel,
+  own: readonly Word[],
+  lines: readonly MeasuredLine[],
+  text: StatedPage,
+  steadySize: (size: number) => number,
+): PageModel {
   const { words, styles } = wordsOf(lines, text.regions, page, steadySize(fontSizeOf(lines)));
-  const stamps = page.words.filter(({ hidden, box }) => !hidden && !lines.some(({ area }) => centreIn(box, area)));
+  const stamps = own.filter(({ hidden, box }) => !hidden && !lines.some(({ area }) => centreIn(box, area)));
   const marks = [
     ...(page.redactionMarks ?? []),
     ...page.words.flatMap(({ hidden, box }) => (hidden === 'redacted' ? [box] : [])),
   ];
-  const redacted = (word: Word): Word =>
-    marks.some((mark) => overlaps(mark, word.lineBox ?? word.box))
-      ? { ...word, text: redactedText, hidden: 'redacted' }
-      : word;
   return {
     ...page,
     textSource: 'text-layer',
     textTrust: 1,
-    transcription: { name, sha256, format, producer },
     ...(page.words.some(({ hidden }) => hidden) && { hadLayer: true }),
     styles,
-    words: [...words.map(redacted), ...stamps],
+    words: [...words.map((word) => redacted(word, marks)), ...stamps],
   };
-}
-
-/** The boxes of neighbouring lines touch, so only the middle half of the height counts. */
-function overlaps([left, top, wide, high]: Box, [x, y, width, height]: Box): boolean {
-  return left < x + width && x < left + wide && top < y + 0.75 * height && y + 0.25 * height < top + high;
 }

@@ -33,16 +33,14 @@ export function measureLines(regions: readonly TranscribedRegion[], frame: Frame
   // A single baseline from right to left was only drawn backwards.
   const isUpsideDown = 2 * all.filter((line) => directionOf(pointsOf(line)) === 180).length > all.length;
   return regions.flatMap(({ box: regionBox, lines }, region) =>
-    lines.map((line, index): MeasuredLine => {
+    lines.map((line): MeasuredLine => {
       const points = pointsOf(line);
       const direction = directionOf(points);
       const turned = direction === 180 && !isUpsideDown ? 0 : direction;
       const upright = (box: Box): Box => turnedBox(page, box, quarterTurn(360 - turned));
       const known = line.box ? frame(line.box) : points.length > 0 ? aroundBaseline(points) : null;
       const area = known ?? (regionBox ? frame(regionBox) : [0, 0, page.width, page.height]);
-      const box = upright(
-        known ?? (regionBox ? slice(area, index, lines.length) : slice(area, all.indexOf(line), all.length)),
-      );
+      const box = upright(known ?? slice(area, line, regionBox ? lines : all));
       const boxes = line.words.flatMap((word) => (word.box ? [upright(frame(word.box))] : []));
       const wordBoxes = boxes.length === line.words.length && isInOrder(boxes) ? boxes : null;
       const stated = points
@@ -78,9 +76,15 @@ function aroundBaseline(points: readonly Box[]): Box {
   return [x, y - ascent * assumedHeight, Math.max(width, assumedHeight), height + assumedHeight];
 }
 
-function slice([x, y, width, height]: Box, index: number, count: number): Box {
-  const step = Math.min(height / count, 2 * assumedHeight);
-  return [x, y + index * step, width, step];
+const longestOf = new WeakMap<readonly TranscribedLine[], number>();
+
+/** The longest of the lines fills the area, so that a heading stays short. */
+function slice([x, y, width, height]: Box, line: TranscribedLine, lines: readonly TranscribedLine[]): Box {
+  const lengthOf = ({ words }: TranscribedLine): number => words.reduce((sum, { text }) => sum + text.length + 1, 0);
+  const longest = longestOf.get(lines) ?? lines.reduce((most, other) => Math.max(most, lengthOf(other)), 1);
+  longestOf.set(lines, longest);
+  const step = Math.min(height / lines.length, 2 * assumedHeight);
+  return [x, y + lines.indexOf(line) * step, (width * lengthOf(line)) / longest, step];
 }
 
 /** The height of a baseline at `x`. */

@@ -11,6 +11,8 @@ const transcribedWord = z.strictObject({
   box: boxSchema.optional(),
   bold: z.literal(true).optional(),
   struck: z.literal(true).optional(),
+  /** Redacted by the archive. */
+  blackened: z.literal(true).optional(),
 });
 export type TranscribedWord = z.infer<typeof transcribedWord>;
 
@@ -26,6 +28,8 @@ const transcribedRegion = z.strictObject({
   box: boxSchema.optional(),
   /** Omitted for the body text. */
   furniture: textStyle.shape.furniture,
+  /** The number of its table on the page, its row and its column. */
+  cell: z.tuple([z.number(), z.number(), z.number()]).optional(),
   lines: z.array(transcribedLine).min(1),
 });
 export type TranscribedRegion = z.infer<typeof transcribedRegion>;
@@ -40,6 +44,8 @@ export const transcribedPage = z.strictObject({
   upwards: z.literal(true).optional(),
   /** In reading order. */
   regions: z.array(transcribedRegion),
+  /** Areas that the archive has redacted. */
+  blackened: z.array(boxSchema).optional(),
 });
 export type TranscribedPage = z.infer<typeof transcribedPage>;
 

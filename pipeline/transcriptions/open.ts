@@ -21,7 +21,7 @@ export async function openTranscription(
   const links: (Omit<TranscriptionLink, 'pageCount'> & { pageCount?: number })[] = [];
   let before = 0;
   for (const [index, { name, transcriptions = [] }] of parts.entries()) {
-    const count = await pagesIn(name, images?.[index], converter);
+    const count = source.kind === 'text' ? transcriptions.length : await pagesIn(name, images?.[index], converter);
     for (const link of transcriptions) {
       const { pageCount: _, ...placed } = link;
       if (link.page <= count) links.push(images === undefined ? link : { ...placed, page: before + link.page });

@@ -42,10 +42,14 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
     file.size === 0 ? index.named(file, file.name).length === 0 : /mets/i.test(file.name) && matches.size === 0;
   for (const [file, problem] of outlines.unreadable)
     if (!isUnrelated(file)) replaced.set(file, [{ source: { ...file, problem } }]);
-  for (const [{ file }, found] of matches) {
+  for (const [{ file, pages }, found] of matches) {
     if (used.has(file)) replaced.set(file, []);
     else if (found.length > 0) replaced.set(file, [copy(file)]);
-    else replaced.set(file, [{ source: { ...file, problem: { code: 'not_pdf', message: noImage } }, text: file }]);
+    else {
+      const transcriptions = pages.map((_, index) => ({ file, index, page: index + 1, pageCount: pages.length }));
+      const source = { ...file, problem: { code: 'not_pdf', message: noImage } } as const;
+      replaced.set(file, [{ source, text: { ...file, transcriptions } }]);
+    }
   }
   const linked = (source: Source): Source => ({
     ...source,

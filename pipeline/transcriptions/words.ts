@@ -3,7 +3,7 @@ import { turnedBox } from '../../extractors/layout/geometry/rotation.ts';
 import { enclosing, round } from '../../extractors/layout/model.ts';
 import type { Box, PageModel, TextStyle, Word } from '../../schemas/pages.ts';
 import { heightAt, type MeasuredLine, median } from './measure.ts';
-import type { TranscribedRegion } from './model.ts';
+import { type StatedRegion, shownText } from './regions.ts';
 
 /** The font size in average character widths, and the least line spacing in font sizes. */
 const sizeInCharacters = 2.2;
@@ -15,9 +15,6 @@ const wordGap = 0.3;
 const minLineDistance = 0.6;
 /** Lines above that a line is compared with. */
 const nearLines = 20;
-const maxPageNumberLength = 10;
-/** The number of an item often stands in the margin, and belongs to the text. */
-const itemNumber = /^(?:§|N[or]\.?|[Aa]d\.?)? ?\d{1,3} ?[a-z]?[.)]{0,2}$/u;
 
 const textOf = ({ words }: MeasuredLine): string => words.map(({ text }) => text).join(' ');
 const pitchOf = (line: MeasuredLine): number => line.box[2] / textOf(line).length;
@@ -45,7 +42,7 @@ export function fontSizeOf(lines: readonly MeasuredLine[]): number {
 /** The styles are added to those of the page. */
 export function wordsOf(
   lines: readonly MeasuredLine[],
-  regions: readonly Pick<TranscribedRegion, 'furniture'>[],
+  regions: readonly StatedRegion[],
   page: PageModel,
   bodySize: number,
 ): Pick<PageModel, 'words' | 'styles'> {
@@ -59,18 +56,15 @@ export function wordsOf(
   const long = longLines(lines);
   const [pitch, tallest] = [median(long.map(pitchOf)), median(long.map(tallestOf))];
   const baselines = levelBaselines(lines, page.width, bodySize);
-  const apart = lines.filter((line) => regions[line.region]?.furniture);
-  // Some programs take a page for margins when they miss its print space.
-  const hasFurniture = apart.length <= Math.max(3, lines.length / 2);
   const words = lines.flatMap((line) => {
     const { turned, region, wordBoxes, area } = line;
     const larger = tallest > 0 ? Math.min(pitchOf(line) / pitch, tallestOf(line) / tallest) : 1;
     const size = Math.round(2 * bodySize * (larger >= largeFactor && textOf(line).length > 3 ? larger : 1)) / 2;
-    const stated = hasFurniture ? regions[region]?.furniture : undefined;
-    const furniture = checkedFurniture(stated, textOf(line));
+    const { furniture, row } = regions[region] ?? {};
     const frame = turned % 180 ? { width: page.height, height: page.width } : page;
     const boxes = wordBoxes ?? estimatedBoxes(line, size);
-    return line.words.map(({ text, bold = false, struck }, index): Word => {
+    return line.words.map((word, index): Word => {
+      const { bold = false, struck } = word;
       const box = rounded(turnedBox(frame, boxes[index] ?? line.box, turned));
       const style = {
         font: '',
@@ -82,24 +76,19 @@ export function wordsOf(
         ...(furniture && { furniture }),
       };
       return {
-        text,
+        text: shownText(word),
         box,
         baseline: round(turned ? box[1] + box[3] : (baselines.get(line) ?? 0)),
         style: indexOf(style),
         ...(turned !== 0 && { turned }),
         hidden: 'invisible',
         region,
+        ...(row !== undefined && { row }),
         ...(wordBoxes === null && { lineBox: rounded(area) }),
       };
     });
   });
   return { words, styles };
-}
-
-/** A page number is always public, so a longer text never counts as one. */
-function checkedFurniture(stated: TextStyle['furniture'], text: string): TextStyle['furniture'] {
-  if (stated === 'page-number' && text.length > maxPageNumberLength) return 'margin';
-  return stated === 'margin' && itemNumber.test(text) ? undefined : stated;
 }
 
 const rounded = ([x, y, width, height]: Box): Box => [round(x), round(y), round(width), round(height)];

@@ -3,18 +3,26 @@ import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import { type Block, type Furniture, firstLine, type Line, lastLine, type PlacedWord } from '../model.ts';
 import { rowsOf } from '../rows.ts';
+import type { Margin } from '../transcriptions/margins.ts';
 import { continuesTranscribed } from '../transcriptions/transcriptions.ts';
 import { commentsOn } from './comments.ts';
 import { footnoteLines } from './footnotes.ts';
 import { watermarksOf } from './watermarks.ts';
 
 /** The watermarks, comments, footnote marks and footnotes of each page. */
-export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageModel) => readonly Word[]): Furniture[][] {
+export function overlaysOf(
+  pages: readonly PageModel[],
+  wordsOn: (page: PageModel) => readonly Word[],
+  margins: readonly Margin[],
+): Furniture[][] {
   const watermarks = watermarksOf(pages, wordsOn);
   return pages.map((page, i) => {
     const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
     stamps.push(...tableRules(page, wordsOn(page)), ...commentsOn(page, wordsOn(page), stamps));
-    stamps.push(...markedFurniture(page, wordsOn(page), wordsIn(stamps)));
+    const taken = wordsIn(stamps);
+    const notes = margins[i]?.notes.filter(({ words }) => !words.some(({ word }) => taken.has(word))) ?? [];
+    stamps.push(...notes.map((line): Furniture => ({ kind: 'margin', line })));
+    stamps.push(...markedFurniture(page, wordsOn(page), taken));
     if (!page.styles.some(({ footnoteMark }) => footnoteMark)) return stamps;
     const stamped = wordsIn(stamps);
     const { marks = [], text = [] } = Object.groupBy(
@@ -26,12 +34,13 @@ export function overlaysOf(pages: readonly PageModel[], wordsOn: (page: PageMode
   });
 }
 
-/** The page numbers, running lines and marginalia that a transcription marks as such. */
+/** The page numbers and running lines that a transcription marks as such. */
 function markedFurniture(page: PageModel, words: readonly Word[], taken: ReadonlySet<Word>): Furniture[] {
   if (!page.transcription) return [];
-  const marked = words.filter((word) => page.styles[word.style]?.furniture && !word.turned && !taken.has(word));
+  const kindOf = (word: Word | undefined) => page.styles[word?.style ?? -1]?.furniture ?? 'margin';
+  const marked = words.filter((word) => kindOf(word) !== 'margin' && !word.turned && !taken.has(word));
   return [...Map.groupBy(marked, ({ region }) => region).values()].flatMap((own) => {
-    const kind = page.styles[own[0]?.style ?? -1]?.furniture ?? 'margin';
+    const kind = kindOf(own[0]);
     return rowsOf(page, own).flatMap(({ lines }) => lines.map((line) => ({ kind, line })));
   });
 }

@@ -29,4 +29,16 @@ export const transcriptionThresholds = {
   levelEm: 0.8,
   /** A running line of a transcription is on this share of the pages: its formulas recur at the edges of fewer. */
   runningShare: 0.8,
+  /** A region is in the margin if it has less than this share of the text's width, and less than that of its own over it. */
+  marginShare: 0.45,
+  overlapShare: 0.2,
+  /** A note in the margin is level with a line of the text within this much (em), and a heading has at most so many words. */
+  besideEm: 1,
+  headingWords: 14,
+  /** Text is prose, and no column of a form, if this share of its lines continues a sentence. */
+  proseShare: 1 / 3,
+  /** The numbers of items rise by at most this much: a transcriber may miss one. */
+  numberStep: 2,
+  /** A table is read cell by cell if this share of its rows has a cell of several lines. */
+  wrappedShare: 1 / 3,
 } as const;

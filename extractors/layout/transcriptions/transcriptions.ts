@@ -79,20 +79,29 @@ export function continuesTranscribed(
   return above.words.length > 1 && room < t.slackShare * width && above.box[2] > t.leastWidthShare * width;
 }
 
+/** Lines without word boxes are mostly handwriting, whose indents and distances say less than its words. */
+export function continuesHandwritten(paragraph: readonly Line[], line: Line): boolean {
+  const [above, word] = [paragraph.at(-1), line.words[0]?.word];
+  if (!above || !word?.lineBox || word.region === undefined || word.region !== above.words[0]?.word.region)
+    return false;
+  const around = [...paragraph.slice(-t.nearLines), line];
+  return isWrap(above, line) || (paragraph.length > 1 && continuesTranscribed(paragraph, line, around, undefined));
+}
+
 /** `4.`, `b)`, `ad 4`, `§ 2`, or a dash or bullet, before text. */
 function opensMatter(text: string): boolean {
-  return /^(?:[•●▪*–—-] |\(?(?:\d{1,3} ?[a-z]?|[a-z]|[IVX]{1,5})\.?\)|(?:\d{1,3}|[IVX]{2,5})\. |[a-h]\. \p{Lu}|[Aa]d\.? ?\d|§ ?\d{1,3}\.? \p{Lu})/u.test(
+  return /^(?:[•●▪*–—-] |\(?(?:\d{1,3} ?[a-z]?|[a-z]|[IVX]{1,5})\.?\)|(?:\d{1,3}|[IVX]{2,5})\. |[a-h]\. \p{Lu}|[Aa]d\.? ?\d|§\.? ?\d{1,3}\.? \p{Lu})/u.test(
     text,
   );
 }
 
 /** The line begins with the number of a matter, or holds nothing else. */
 export function opensNumbered(text: string): boolean {
-  return isBareNumber(text) || /^(?:\d{1,3}[.)]{1,2} |(?:§|N[or]\.?) ?\d{1,3}\.? \p{Lu})/u.test(text);
+  return isBareNumber(text) || /^(?:\d{1,3}[.)]{1,2} |(?:§\.?|N[or]\.?) ?\d{1,3}\.? \p{Lu})/u.test(text);
 }
 
-function isBareNumber(text: string): boolean {
-  return /^(?:(?:§|N[or]\.?|[Aa]d\.?) ?)?\d{1,3} ?[a-z]?[.)]{0,2}$/u.test(text);
+export function isBareNumber(text: string): boolean {
+  return /^(?:(?:§\.?|N[or]\.?|[Aa]d\.?) ?)?\d{1,3} ?[a-z]?[.)]{0,2}$/u.test(text);
 }
 
 /** A ditto mark stands alone between blanks; `do.` counts at the start of a line. */
@@ -126,7 +135,7 @@ function lastWord(text: string): string {
 }
 
 /** No sentence ends in a comma or in a word such as `of`, `the` or `and`. */
-function endsOpen(text: string): boolean {
+export function endsOpen(text: string): boolean {
   const last = lastWord(text);
   return text.endsWith(',') || (last !== text && (functionWords.has(last) || last === 'd.'));
 }

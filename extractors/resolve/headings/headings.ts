@@ -19,7 +19,7 @@ const maxMarkGap = 2;
 const maxKeywordLength = 16;
 
 export function resolveHeadings(tagging: Tagging): Resolved<HeadingAnnotation> {
-  return constrained(proposedHeadings(tagging), { sentenceIsText }, tagging);
+  return constrained(proposedHeadings(tagging), { sentenceIsText, marginHeads }, tagging);
 }
 
 function proposedHeadings(tagging: Tagging): Reading<HeadingAnnotation>[] {
@@ -70,6 +70,19 @@ function sentenceIsText(
     if (heading.number || heading.candidate?.agreement !== 0 || !isSentence(sliceOf(layout.text, heading))) return true;
     const opensItem = previous?.number && heading.from - previous.end <= maxMarkGap;
     return !opensItem && !(firstNumbered < i && i < lastNumbered);
+  });
+}
+
+/** A heading in the margin is the title of the text beside it, whose first sentence therefore opens no item. */
+function marginHeads(
+  headings: readonly Reading<HeadingAnnotation>[],
+  { rules }: Tagging,
+): Reading<HeadingAnnotation>[] {
+  const { blocks } = rules.segmented.layout;
+  return headings.filter((heading, i) => {
+    const at = indexAfter(blocks, heading.start);
+    const [above, previous] = [blocks[at - 1], headings[i - 1]];
+    return heading.number || blocks[at]?.caption || !above?.caption || (previous?.end ?? 0) <= above.start;
   });
 }
 

@@ -1,6 +1,6 @@
 // Places the lines of a transcription on an empty page, so that its columns, indents and gaps remain.
 // The result decides the document's id, so it must not change.
-import type { TranscribedLine, TranscribedPage } from '../../transcriptions/model.ts';
+import type { TranscribedLine, TranscribedPage, TranscribedWord } from '../../transcriptions/model.ts';
 import { pitch, printable, type TextPage, type TypedLine, a4 as t } from './text-pdf.ts';
 
 interface Placed {
@@ -17,20 +17,31 @@ const columnGap = 3;
 /** In points: the largest page that PDF allows. */
 const maxSide = 14_400;
 
+export interface TypedWord extends TypedLine {
+  readonly word: TranscribedWord;
+}
+
 export function transcribedTextPage(page: TranscribedPage): TextPage {
+  const typed = typedWords(page);
+  if (!(Math.max(typed.width, typed.height) <= maxSide)) throw new Error('its lines do not fit on a page');
+  return typed;
+}
+
+export function typedWords(page: TranscribedPage): TextPage & { readonly lines: readonly TypedWord[] } {
   const { placed, scaleX } = place(page);
-  const lines: TypedLine[] = [];
+  const lines: TypedWord[] = [];
   let right = 0;
   for (const row of rowsOf(placed)) {
     const baseline = t.margin + t.size + (row[0]?.y ?? 0);
     let x = Number(t.margin);
     for (const { x: start, line } of row.toSorted((a, b) => a.x - b.x)) {
       x = Math.max(x, t.margin + start);
-      for (const [index, { text: written, box, struck }] of line.words.entries()) {
+      for (const [index, word] of line.words.entries()) {
+        const { text: written, box, struck } = word;
         const [text, before] = [printable(written), line.words[index - 1]?.box];
         if (box && before && line.box && (box[0] - before[0] - before[2]) * scaleX > columnGap * character)
           x = Math.max(x + character, t.margin + start + (box[0] - line.box[0]) * scaleX);
-        lines.push({ text, x, baseline, struck });
+        lines.push({ text, x, baseline, struck, word });
         x += ([...text].length + 1) * character;
       }
       right = Math.max(right, x);
@@ -39,7 +50,6 @@ export function transcribedTextPage(page: TranscribedPage): TextPage {
   }
   const height = Math.max(t.height, (lines.at(-1)?.baseline ?? 0) + t.margin);
   const width = Math.max(t.width, right + t.margin);
-  if (!(Math.max(width, height) <= maxSide)) throw new Error('its lines do not fit on a page');
   return { width, height, lines };
 }
 

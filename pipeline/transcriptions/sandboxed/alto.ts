@@ -10,6 +10,7 @@ import {
 import {
   boxAround,
   furnitureOf,
+  isBlackening,
   lineOf,
   numberIn,
   type Piece,
@@ -23,6 +24,8 @@ import { childrenOf, type Element, findAll, sortedBy, textOf } from './markup.ts
 /** The tags and styles of a file, by id. */
 type Definitions = ReadonlyMap<string | undefined, Element>;
 
+type Heads = ReadonlyMap<Element, string>;
+
 const margins = new Map<string, TranscribedRegion['furniture']>([
   ['TopMargin', 'running-line'],
   ['BottomMargin', 'running-line'],
@@ -33,7 +36,9 @@ const margins = new Map<string, TranscribedRegion['furniture']>([
 export function readAlto(root: Element): Transcription {
   const [description] = childrenOf(root, 'Description');
   const described = (name: string): string => textOf(findAll(description, name)[0]).trim();
-  const unit = transcribedPage.shape.unit.safeParse(described('MeasurementUnit') || 'pixel').data;
+  // Until version 2 the unit could be left out.
+  const usual = /ns-v2|ccs-gmbh/.test(root.attributes.xmlns ?? '') ? 'mm10' : 'pixel';
+  const unit = transcribedPage.shape.unit.safeParse(described('MeasurementUnit') || usual).data;
   if (unit === undefined) throw new Error('its MeasurementUnit is not pixel, mm10 or inch1200');
   const defined = [...childrenOf(root, 'Tags'), ...childrenOf(root, 'Styles')].flatMap((list) => childrenOf(list));
   const definitions = new Map(defined.map((element) => [element.attributes.ID, element]));
@@ -42,6 +47,7 @@ export function readAlto(root: Element): Transcription {
   );
   const image = described('fileName');
   const pages = findAll(root, 'Page');
+  const heads = headsOf(findAll(root, 'String'));
   return {
     format: 'alto',
     producer: producerOf(`${described('softwareName')} ${described('softwareVersion')}`),
@@ -49,22 +55,49 @@ export function readAlto(root: Element): Transcription {
       ...(image && pages.length === 1 && { image }),
       ...sizeOf(numberIn(page.attributes.WIDTH), numberIn(page.attributes.HEIGHT)),
       unit,
-      regions: regionsOf(page, order, definitions),
+      regions: regionsOf(page, order, definitions, heads),
     })),
   };
 }
 
 const idsIn = (references = ''): string[] => references.split(/\s/).filter((id) => id !== '');
 
-function regionsOf(page: Element, order: readonly string[], definitions: Definitions): TranscribedRegion[] {
-  const blocks = childrenOf(page).flatMap((space) => findAll(space, 'TextBlock').map((block) => ({ space, block })));
+/** The first part of each broken word as `SUBS_CONTENT` spells it: `Bek-` before `ker` is `Bec`. */
+function headsOf(strings: readonly Element[]): Map<Element, string> {
+  const parts = strings.filter(({ attributes }) => attributes.SUBS_TYPE?.startsWith('HypPart'));
+  const bare = (text = ''): string => text.replace(/^\P{L}{1,4}|\P{L}{1,4}$/gu, '');
+  return new Map(
+    parts.flatMap((part, index): [Element, string][] => {
+      const { SUBS_TYPE, SUBS_CONTENT, CONTENT = '' } = part.attributes;
+      const [whole, tail] = [bare(SUBS_CONTENT), bare(parts[index + 1]?.attributes.CONTENT)];
+      const head = SUBS_TYPE === 'HypPart1' && tail && whole.endsWith(tail) && bare(whole.slice(0, -tail.length));
+      return head ? [[part, CONTENT.replace(bare(CONTENT), () => head)]] : [];
+    }),
+  );
+}
+
+/** Lines that stand in no block are one. */
+function blocksIn(space: Element): Element[] {
+  const inner = childrenOf(space).flatMap((child) => (child.name === 'TextLine' ? [] : blocksIn(child)));
+  return childrenOf(space, 'TextLine').length > 0 || space.name === 'TextBlock' ? [space, ...inner] : inner;
+}
+
+function regionsOf(
+  page: Element,
+  order: readonly string[],
+  definitions: Definitions,
+  heads: Heads,
+): TranscribedRegion[] {
+  const blocks = childrenOf(page).flatMap((space) => blocksIn(space).map((block) => ({ space, block })));
   const ids = order.length > 0 ? order : chainOf(blocks.map(({ block }) => block));
   const ranks = new Map<string | undefined, number>(ids.map((id, rank) => [id, rank]));
   const rankOf = (element: Element | undefined): number | undefined => ranks.get(element?.attributes.ID);
   return sortedBy(blocks, ({ block }) => rankOf(block) ?? rankOf(childrenOf(block, 'TextLine')[0])).flatMap(
     ({ space, block }) => {
-      const labels = idsIn(block.attributes.TAGREFS).map((id) => definitions.get(id)?.attributes.LABEL);
-      const lines = sortedBy(childrenOf(block, 'TextLine'), rankOf).flatMap((line) => read(line, block, definitions));
+      const labels = labelsOf(block, definitions);
+      const lines = sortedBy(childrenOf(block, 'TextLine'), rankOf).flatMap((line) =>
+        read(line, block, definitions, heads),
+      );
       return regionOf(lines, boxOf(block), labels.map(furnitureOf).find(Boolean) ?? margins.get(space.name));
     },
   );
@@ -80,19 +113,30 @@ function chainOf(blocks: readonly Element[]): string[] {
   return [...chain];
 }
 
-function read(line: Element, block: Element, definitions: Definitions): TranscribedLine[] {
+const labelsOf = ({ attributes }: Element, definitions: Definitions): (string | undefined)[] =>
+  idsIn(attributes.TAGREFS).map((id) => definitions.get(id)?.attributes.LABEL);
+
+function read(line: Element, block: Element, definitions: Definitions, heads: Heads): TranscribedLine[] {
   const children = childrenOf(line).filter(({ name }) => name === 'String' || name === 'SP' || name === 'HYP');
   const hasSpaces = children.some(({ name }) => name === 'SP');
   const pieces: Piece[] = [];
   let text = '';
   for (const [index, child] of children.entries()) {
     if (child.name !== 'String') continue;
-    const { CONTENT = '', SUBS_TYPE, STYLE } = child.attributes;
+    const { SUBS_TYPE, STYLE } = child.attributes;
+    const written = heads.get(child) ?? child.attributes.CONTENT ?? '';
     const isBroken = children[index + 1]?.name === 'HYP' || SUBS_TYPE === 'HypPart1';
-    const content = isBroken && !/[-¬=⸗\u00AD]$/u.test(CONTENT) ? `${CONTENT}-` : CONTENT;
+    const content = isBroken && !/[-¬=⸗\u00AD]$/u.test(written) ? `${written}-` : written;
     const inherited = [child, line, block].flatMap(({ attributes }) => idsIn(attributes.STYLEREFS));
     const style = STYLE ?? inherited.map((id) => definitions.get(id)).find(isTextStyle)?.attributes.FONTSTYLE ?? '';
-    pieces.push({ text: content, box: boxOf(child), bold: /bold/.test(style), struck: /strikethrough/.test(style) });
+    const blackened = [child, line, block].some((element) => labelsOf(element, definitions).some(isBlackening));
+    pieces.push({
+      text: content,
+      box: boxOf(child),
+      bold: /bold/.test(style),
+      struck: /strikethrough/.test(style),
+      blackened,
+    });
     text += hasSpaces && children[index - 1]?.name === 'String' ? content : ` ${content}`;
   }
   const box = boxOf(line);

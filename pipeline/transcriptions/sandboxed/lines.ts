@@ -9,6 +9,7 @@ export interface Piece {
   readonly box?: Box | undefined;
   readonly bold?: boolean | undefined;
   readonly struck?: boolean | undefined;
+  readonly blackened?: boolean | undefined;
 }
 
 /** No page is larger in any unit, and sums of such numbers stay finite. */
@@ -68,6 +69,8 @@ export function lineOf(
     end += token.length;
     return wordOf(token, [...new Set(owners.slice(end - token.length, end))]);
   });
+  // If it is not known which words were redacted, all are.
+  if (!isSame && pieces.some(({ blackened }) => blackened)) for (const word of words) word.blackened = true;
   const boxes = pieces.flatMap(({ box }) => (box ? [box] : []));
   const box = geometry.box ?? (boxes.length > 0 ? enclosing(boxes) : undefined);
   return [{ ...(box && { box }), ...(geometry.baseline.length > 1 && { baseline: [...geometry.baseline] }), words }];
@@ -80,6 +83,7 @@ function wordOf(text: string, pieces: readonly Piece[]): TranscribedWord {
     ...(boxes.length > 0 && boxes.length === pieces.length && { box: enclosing(boxes) }),
     ...(pieces[0]?.bold && { bold: true }),
     ...(pieces[0]?.struck && { struck: true }),
+    ...(pieces.some(({ blackened }) => blackened) && { blackened: true }),
   };
 }
 
@@ -90,6 +94,9 @@ export function furnitureOf(label: string | undefined): TranscribedRegion['furni
   if (/^(?:marginal|margintext)/.test(type)) return 'margin';
   return /^(?:header$|footer$|catchword|signaturemark|runningtitle|quiremarks)/.test(type) ? 'running-line' : undefined;
 }
+
+/** The name of Transkribus for a redaction, as a tag and as a type of region. */
+export const isBlackening = (label: string | undefined): boolean => /^blackening/i.test(label ?? '');
 
 export function regionOf(
   lines: TranscribedLine[],

@@ -1,9 +1,10 @@
-// Reads PAGE XML 2013 and 2019, with the extensions of Transkribus: https://github.com/PRImA-Research-Lab/PAGE-XML
+// Reads PAGE XML 2010 to 2019, with the extensions of Transkribus: https://github.com/PRImA-Research-Lab/PAGE-XML
 import type { Box } from '../../../schemas/pages.ts';
-import type { TranscribedLine, TranscribedRegion, Transcription } from '../model.ts';
+import type { Point, TranscribedLine, TranscribedRegion, Transcription } from '../model.ts';
 import {
   boxAround,
   furnitureOf,
+  isBlackening,
   lineOf,
   numberIn,
   type Piece,
@@ -25,11 +26,13 @@ export function readPageXml(root: Element): Transcription {
     pages: childrenOf(root, 'Page').map((page) => {
       const { imageFilename: image, imageWidth, imageHeight } = page.attributes;
       const order = childrenOf(page, 'ReadingOrder').flatMap(referencesIn);
+      const blackened = blackenedIn(page);
       return {
         ...(image && { image }),
         ...sizeOf(numberIn(imageWidth), numberIn(imageHeight)),
         unit: 'pixel',
-        regions: regionsIn(page, new Map(order.map((id, rank) => [id, rank]))),
+        regions: regionsIn(page, new Map(order.map((id, rank) => [id, rank])), { count: 0 }),
+        ...(blackened.length > 0 && { blackened }),
       };
     }),
   };
@@ -52,8 +55,26 @@ function customOf({ attributes }: Element, name: string): Record<string, string>
 const indexOf = (element: Element): number | undefined =>
   numberIn(element.attributes.index ?? customOf(element, 'readingOrder')[0]?.index);
 
-const boxOf = (element: Element): Box | undefined =>
-  boxAround(pointsIn(childrenOf(element, 'Coords')[0]?.attributes.points));
+/** Until 2010 each point was an element. */
+function pointsOf(parent: Element, name: string): Point[] {
+  const [shape] = childrenOf(parent, name);
+  const listed = childrenOf(shape, 'Point').map(({ attributes: { x, y } }) => `${x},${y}`);
+  return pointsIn(shape?.attributes.points ?? listed.join(' '));
+}
+
+const boxOf = (element: Element): Box | undefined => boxAround(pointsOf(element, 'Coords'));
+const typeOf = (element: Element): string | undefined =>
+  customOf(element, 'structure')[0]?.type ?? element.attributes.type;
+const isBlackened = (element: Element): boolean =>
+  isBlackening(typeOf(element)) || isBlackening(element.attributes.type) || customOf(element, 'blackening').length > 0;
+
+/** The areas of redacted regions that have no text of their own. */
+function blackenedIn(parent: Element): Box[] {
+  return subregionsOf(parent).flatMap((region) => {
+    const box = isBlackened(region) && childrenOf(region, 'TextLine').length === 0 && boxOf(region);
+    return box ? [box] : blackenedIn(region);
+  });
+}
 
 /** Of several readings, the one with the lowest index is the main one. */
 function unicodeOf(element: Element): string {
@@ -72,25 +93,42 @@ function rankIn(ranks: Ranks, region: Element): number | undefined {
   return ranks.get(region.attributes.id) ?? nested().sort((one, other) => one - other)[0];
 }
 
-function regionsIn(parent: Element, ranks: Ranks): TranscribedRegion[] {
+function regionsIn(parent: Element, ranks: Ranks, tables: { count: number }, isHidden = false): TranscribedRegion[] {
   const rankOf = (region: Element): number | undefined => (ranks.size > 0 ? rankIn(ranks, region) : indexOf(region));
+  const table = parent.name === 'TableRegion' ? tables.count++ : undefined;
   return sortedBy(subregionsOf(parent), rankOf).flatMap((region) => {
-    const nested = regionsIn(region, ranks);
-    const lines = sortedBy(childrenOf(region, 'TextLine'), indexOf).flatMap(read);
+    const blackened = isHidden || isBlackened(region);
+    const nested = regionsIn(region, ranks, tables, blackened);
+    const lines = sortedBy(childrenOf(region, 'TextLine'), indexOf).flatMap((line) => read(line, blackened));
     const unplaced = lines.length + nested.length > 0 ? [] : unicodeOf(region).split('\n');
-    const all = [...lines, ...unplaced.flatMap((text) => lineOf(text, [], { box: undefined, baseline: [] }))];
-    const type = customOf(region, 'structure')[0]?.type ?? region.attributes.type;
-    return [...regionOf(all, boxOf(region), furnitureOf(type)), ...nested];
+    const all = [...lines, ...unplaced.flatMap((text) => lineOf(text, [{ text, blackened }], nowhere))];
+    const role = childrenOf(childrenOf(region, 'Roles')[0], 'TableCellRole')[0]?.attributes;
+    const row = numberIn(region.attributes.row ?? role?.rowIndex);
+    const column = numberIn(region.attributes.col ?? role?.columnIndex) ?? 0;
+    const own = regionOf(all, boxOf(region), furnitureOf(typeOf(region)));
+    if (own[0] && table !== undefined && row !== undefined) own[0].cell = [table, row, column];
+    return [...own, ...nested];
   });
 }
 
-function read(line: Element): TranscribedLine[] {
-  const words = sortedBy(childrenOf(line, 'Word'), indexOf).map(
-    (word): Piece => ({ text: unicodeOf(word), box: boxOf(word), ...styleOf([word, line].flatMap(stylesOf)) }),
+const nowhere = { box: undefined, baseline: [] };
+
+function read(line: Element, isHidden: boolean): TranscribedLine[] {
+  const pieces = sortedBy(childrenOf(line, 'Word'), indexOf).map(
+    (word): Piece => ({
+      text: unicodeOf(word),
+      box: boxOf(word),
+      ...styleOf([word, line].flatMap(stylesOf)),
+      ...(customOf(word, 'textStyle').some(({ strikethrough }) => strikethrough === 'true') && { struck: true }),
+      blackened: isBlackened(word),
+    }),
   );
-  const text = unicodeOf(line).trim() ? unicodeOf(line) : words.map((word) => word.text).join(' ');
-  const baseline = pointsIn(childrenOf(line, 'Baseline')[0]?.attributes.points);
-  return lineOf(text, words.length > 0 ? words : styledWords(text, line), { box: boxOf(line), baseline });
+  const text = unicodeOf(line).trim() ? unicodeOf(line) : pieces.map((word) => word.text).join(' ');
+  const tagged = lineOf(text, taggedWords(text, line, isHidden), nowhere)[0]?.words ?? [];
+  return lineOf(text, pieces, { box: boxOf(line), baseline: pointsOf(line, 'Baseline') }).map((found) => ({
+    ...found,
+    words: found.words.map((word, index) => ({ ...word, ...tagged[index] })),
+  }));
 }
 
 type Style = Readonly<Record<string, string>>;
@@ -102,14 +140,19 @@ function styleOf(styles: readonly Style[]): Pick<Piece, 'bold' | 'struck'> {
   return { bold: has('bold'), struck: has('strikethrough') };
 }
 
-/** Transkribus styles ranges of a line's characters. A word counts if all but its last character lie in one. */
-function styledWords(text: string, line: Element): Piece[] {
-  const [own, ranges] = [stylesOf(line), customOf(line, 'textStyle')];
+/** Transkribus tags ranges of a line's characters. A style must cover all but the last of a word, a redaction any one. */
+function taggedWords(text: string, line: Element, isHidden: boolean): Piece[] {
+  const [own, ranges, redactions] = [stylesOf(line), customOf(line, 'textStyle'), customOf(line, 'blackening')];
+  const isAllHidden = isHidden || isBlackening(typeOf(line));
   return Array.from(text.matchAll(/\S{1,1000}/g), ({ 0: word, index }) => {
     const last = index + Math.max(1, word.length - 1);
     const styles = ranges.filter(
       ({ offset, length }) => Number(offset) <= index && last <= Number(offset) + Number(length),
     );
-    return { text: word, ...styleOf([...own, ...styles]) };
+    // A range that cannot be read, or lies beyond the text, covers the line.
+    const isClear = ({ offset, length }: Style): boolean =>
+      Number(offset) < text.length &&
+      (index + word.length <= Number(offset) || index >= Number(offset) + Number(length));
+    return { text: word, ...styleOf([...own, ...styles]), blackened: isAllHidden || !redactions.every(isClear) };
   });
 }

@@ -40,8 +40,10 @@ async function placed(text: Partial<TranscribedPage>, page: Partial<PageModel> =
   const entry = { page: 1, pageCount, name: '1.xml', sha256: '0'.repeat(64), format: 'page', producer: null } as const;
   const content = packed(entry, JSON.stringify({ size: [600, 800], unit: 'pixel', regions: [], ...text }));
   const inputs = inlineInputs([{ ...content, file: '', path: '' }]).map((input) => ({ ...input, number: 1 }));
-  const context: Context = Object({ inputs, store: openNullStore(), configuration: { ocr: 'auto' } });
-  return readDocument.parse(await withTranscription({ info, pages: [{ ...scan, ...page }] }, '', context));
+  const context: Context = Object({ inputs, store: openNullStore(), configuration: { ocr: 'never' } });
+  return readDocument.parse(
+    await withTranscription({ info, pages: [{ ...scan, ...page }] }, Object({ sha256: '' }), context),
+  );
 }
 const pageOf = async (...args: Parameters<typeof placed>) => (await placed(...args)).pages[0];
 const one = [region(60, 100, 'Resolved')];
