@@ -6,6 +6,8 @@ const startOfCodestream = 0xff4fff51;
 const endOfCodestream = Buffer.from([0xff, 0xd9]);
 /** Some writers pad the codestream with so many bytes. */
 const maxPadding = 16;
+/** I.5.3.3: an enumerated colour space. */
+const sYcc = 18;
 const metresPerInch = 0.0254;
 
 export function jpeg2000Page(file: Buffer): PageImage {
@@ -27,7 +29,10 @@ export function jpeg2000Page(file: Buffer): PageImage {
 
 /** Without one, a reader takes the file's own, and pdf.js decodes to four channels. */
 function colourSpaceOf(components: number, header: ReadonlyMap<string, Buffer>): string {
-  if (header.has('pclr')) return '';
+  const colour = header.get('colr');
+  // PDF has no name for this colour space.
+  const isYcc = colour?.[0] === 1 && colour.length >= 7 && colour.readUInt32BE(3) === sYcc && components === 3;
+  if (header.has('pclr') || isYcc) return '';
   if (header.has('cdef') && components % 2 === 0) return '/SMaskInData 1 ';
   const name = { 1: 'DeviceGray', 3: 'DeviceRGB', 4: 'DeviceCMYK' }[components];
   if (name === undefined) throw new Error(`JPEG 2000 with ${components} channels is not supported`);

@@ -27,6 +27,7 @@ it.each([
   'rgb-tiled.jp2',
   'rgb-alpha.jp2',
   'cmyk.jp2',
+  'sycc.jp2',
   'codestream.j2k',
 ])('gives OCR the pixels of %s', async (name) => {
   const pdf = await openDrawable(new Uint8Array(wrapped(image(name))), ocrLimits);
@@ -36,6 +37,10 @@ it.each([
   const quarters = [at(0.25, 0.25), at(0.75, 0.25), at(0.25, 0.75), at(0.75, 0.75)];
   expect(quarters.map((grey) => (grey < 128 ? '#' : '.')).join('')).toBe('#...');
   expect(damaged).toBe(false);
+});
+
+it('leaves the conversion of sYCC to the reader', () => {
+  expect(wrapped(image('sycc.jp2')).toString()).not.toContain('/ColorSpace');
 });
 
 it('gives the id that stores already hold', () => {
