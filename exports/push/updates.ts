@@ -1,6 +1,7 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
 import { Readable } from 'node:stream';
 import { isCleared } from '../../pipeline/public/clearance.ts';
+import { withoutSourceNames } from '../../pipeline/public/source-names.ts';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -58,7 +59,8 @@ async function visible(
   if (found === null || !onlyPublic) return { record: found?.record ?? null };
   const { record } = await readPublicView(store, found.record, found.version);
   const uncleared = record !== null && !isCleared(found.record);
-  return { record: uncleared && onlyCleared ? null : record, uncleared };
+  if (record === null || !onlyCleared) return { record, uncleared };
+  return { record: uncleared ? null : await withoutSourceNames(store, record, found.record), uncleared };
 }
 
 async function recordOf(

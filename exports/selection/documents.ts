@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { isCleared } from '../../pipeline/public/clearance.ts';
+import { withoutSourceNames } from '../../pipeline/public/source-names.ts';
 import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
 import type { Withheld } from '../../pipeline/public/withheld.ts';
 import { currentRecords, type LoadedRecord, readRecord, readVersion } from '../../pipeline/records/repository.ts';
@@ -113,5 +114,6 @@ async function visible(
   const view = await readPublicView(store, record, version);
   const uncleared = view.record !== null && !isCleared(record);
   if (uncleared && onlyCleared) return { record: null, sha256, withheld: [], uncleared };
-  return { ...view, sha256: hash('sha256', JSON.stringify(view.record)), uncleared };
+  const shown = view.record && onlyCleared ? await withoutSourceNames(store, view.record, record) : view.record;
+  return { ...view, record: shown, sha256: hash('sha256', JSON.stringify(shown)), uncleared };
 }
