@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { Outcome } from '../../pipeline/run/entries.ts';
 import { deliveredMeetings, type Result } from '../../pipeline/run/result.ts';
 import type { Source } from '../../pipeline/run/sources.ts';
+import { asImported } from '../../pipeline/sources/source.ts';
 import { writeBelow } from './out-folder.ts';
 import { targetsOf } from './targets.ts';
 
@@ -14,7 +15,7 @@ export type Delivery = (outcome: Outcome, result: Result | null) => Promise<void
  * gets `NAME.failure.json`. An explanation goes to `NAME.explain.txt`.
  */
 export function toFolder(folder: string, sources: readonly Source[], text: boolean): Delivery {
-  const targets = targetsOf(sources);
+  const targets = targetsOf(sources.flatMap((source) => [source, ...(source.singles ?? [])]));
   return async ({ source }, result) => {
     const target = targets.get(source) ?? source.name;
     if (result?.failure) await writeBelow(folder, `${target}.failure.json`, indented(result.failure));
@@ -33,10 +34,11 @@ export function toFolder(folder: string, sources: readonly Source[], text: boole
  */
 export function toStandardOutput(sources: readonly Source[], lines: boolean): Delivery {
   const ready = new Map<Source, string>();
-  let next = 0;
+  let [order, next] = [sources, 0];
   return async ({ source }, result) => {
+    if (source.folder && !order.includes(source)) order = asImported(order, (single) => single === source);
     ready.set(source, contentOf(result, lines));
-    for (let first = sources[next]; first !== undefined && ready.has(first); first = sources[next]) {
+    for (let first = order[next]; first !== undefined && ready.has(first); first = order[next]) {
       const content = ready.get(first) ?? '';
       ready.delete(first);
       next += 1;

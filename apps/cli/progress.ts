@@ -72,7 +72,7 @@ function startLines(total: number): Progress {
       if (outcome.status === 'failed' && !outcome.failedBefore) notice(failedLine(outcome));
       if (seconds - lastLine < lineEvery) return;
       lastLine = seconds;
-      const left = Math.round((seconds / documents) * (total - documents));
+      const left = Math.round((seconds / documents) * Math.max(0, total - documents));
       notice(`${documents} of ${counted(total, 'document')} · ${pagesPerSecond} pages/s · about ${spanOf(left)} left`);
     },
     end: () => undefined,

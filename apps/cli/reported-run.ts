@@ -12,6 +12,7 @@ import { showModelIssues } from './assist/other-commands.ts';
 import { type AssistReport, exitCodeOfAssist, showAssistReport } from './assist/report.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
+import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
@@ -58,7 +59,13 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   }).finally(progress.end);
   const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
   const assist = end.stop === null ? await run.assist?.(end.outcomes, interruption.signal) : undefined;
-  show(end, { ...reportOn(end.outcomes, total), ...profiles, ...(assist && { assist }) }, run);
+  const folders = new Set(end.outcomes.flatMap(({ source }) => source.folder?.path ?? []));
+  const { apart = [], joined = [] } = Object.groupBy(run.joined ?? [], ({ path }) =>
+    folders.has(path) ? 'apart' : 'joined',
+  );
+  const files = apart.reduce((sum, { images }) => sum + images - 1, total);
+  show(end, { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }) }, { ...run, joined });
+  for (const { path } of apart) warnNotJoined(path);
   if (assist && !settings.json) showAssistReport(assist, settings);
   if (assist) modelCode = exitCodeOfAssist(assist);
   showWarnings(run.aid?.report());

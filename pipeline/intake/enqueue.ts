@@ -8,6 +8,7 @@ import type { Priority } from '../queue/jobs.ts';
 import { queueLimits } from '../queue/limits.ts';
 import { type Fault, faultOf } from '../run/result.ts';
 import { eachSource, listSources, type Skipped, type Source } from '../run/sources.ts';
+import { NotJoined } from '../sources/source.ts';
 import { isS3Address } from '../store/s3-address.ts';
 import { eachInBucket } from './bucket-sources.ts';
 import { asValue, type InputFile, isStreamedZip, withStreamedZip } from './input-files.ts';
@@ -123,5 +124,10 @@ async function acceptOne(file: InputFile, options: EnqueueOptions, turn: Turn): 
   }
   const inOrder = (store: () => Promise<boolean>): Promise<boolean> => turn.start.then(store).finally(turn.end);
   const result = await intake.accept(file, { priority, batch, ...(aid && { aid, inOrder }) }).catch(asValue);
+  if (result instanceof NotJoined && 'singles' in file && file.singles) {
+    await turn.start;
+    aid?.match(file.singles);
+    return acceptAll(file.singles, options);
+  }
   onResult(result instanceof Error ? { file, fault: faultOf(result, 'intake') } : { file, receipt: result });
 }

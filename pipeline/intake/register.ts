@@ -9,6 +9,7 @@ import { type Requested, requestImport } from '../records/requests.ts';
 import { type Fault, faultOf, isTransient } from '../run/result.ts';
 import type { RunLog } from '../run/run-log.ts';
 import type { OpenSource } from '../sources/open.ts';
+import { NotJoined } from '../sources/source.ts';
 import { storePath } from '../sources/stored-path.ts';
 import { keepOriginal } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
@@ -49,7 +50,8 @@ export async function withOpenFile<Value>(
     await opened?.release();
     const fault = faultOf(error, 'intake');
     if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
-    context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
+    if (!(error instanceof NotJoined))
+      context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
     return { error, fault, id: opened?.original.sha256 ?? null };
   }
 }

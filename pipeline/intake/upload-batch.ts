@@ -6,7 +6,7 @@ import { openFindingAid } from '../metadata/open.ts';
 import { supplyAtIntake } from '../metadata/supply.ts';
 import { rebuildExtracted, type StoredFile } from '../metadata/update.ts';
 import { sourceLimits } from '../sources/limits.ts';
-import type { Skipped } from '../sources/source.ts';
+import { NotJoined, type Skipped } from '../sources/source.ts';
 import type { Store } from '../store/store.ts';
 import { supplyLooseFiles } from '../transcriptions/loose-files.ts';
 import { asValue, type InputFile, isStreamedZip, type StreamedFile, withStreamedZip } from './input-files.ts';
@@ -86,6 +86,10 @@ export class UploadBatch {
     for (const file of files) {
       const { path, relative } = file;
       const receipt = await intake.accept(file, { priority, batch: this.#id, aid: this.aid }).catch(asValue);
+      if (receipt instanceof NotJoined && 'singles' in file && file.singles) {
+        await this.#accept(file.singles, []);
+        continue;
+      }
       const isRejected = receipt instanceof Error;
       const uploaded = isRejected
         ? { path, result: receipt }

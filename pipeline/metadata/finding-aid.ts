@@ -99,7 +99,7 @@ function pathReader(
   if (pathPattern === undefined) return () => [];
   const cellsOf = compilePattern(pathPattern);
   return (files) => {
-    const found = files.map(cellsOf);
+    const found = files.map((file) => cellsOf(file) ?? (file.folder ? cellsOf(file.folder) : null));
     const order = dateOrder ?? dateOrderOf(found.map((cells) => cellFor('date', cells ?? [])?.[1] ?? ''));
     return files.map(({ relative }, index) => {
       if (found[index] === null) warn(`${relative} does not match the path pattern.`);

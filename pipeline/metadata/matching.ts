@@ -10,6 +10,8 @@ export interface NamedFile extends Pick<Source, 'path' | 'relative'> {
   readonly id?: string;
   /** The images of a joined folder. A row for one of them is a row for the folder, so that no restriction is lost. */
   readonly pages?: readonly NamedFile[];
+  /** Of an image whose folder could not be joined. The folder's restriction applies to it. */
+  readonly folder?: NamedFile;
 }
 
 interface Match {
@@ -46,7 +48,9 @@ export function rowMatcher(rows: readonly SheetRow[], warn: Warn): RowMatcher {
     match(files) {
       const byRow = Map.groupBy(
         files.flatMap((file) =>
-          [file, ...(file.pages ?? [])].flatMap((part) => best(matchesOf(part))).map((match) => ({ ...match, file })),
+          [file, ...(file.pages ?? []), ...(file.folder ? [file.folder] : [])]
+            .flatMap((part) => best(matchesOf(part)))
+            .map((match) => ({ ...match, file })),
         ),
         ({ row }) => row,
       );

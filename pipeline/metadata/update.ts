@@ -14,7 +14,7 @@ import type { FindingAid, MetadataReport } from './finding-aid.ts';
 import type { NamedFile } from './matching.ts';
 import { type Dropped, nextInput } from './supply.ts';
 
-export type StoredFile = Required<Omit<NamedFile, 'pages'>>;
+export type StoredFile = Required<Omit<NamedFile, 'pages' | 'folder'>>;
 
 export interface UpdateOptions extends Dropped {
   readonly store: Store;

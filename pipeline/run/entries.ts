@@ -10,6 +10,7 @@ import type { StoredDocument } from '../records/backlog.ts';
 import { type Requested, requestRetry } from '../records/requests.ts';
 import type { Summary } from '../records/summary.ts';
 import type { OpenSource } from '../sources/open.ts';
+import { NotJoined } from '../sources/source.ts';
 import type { Original } from '../stages/stage.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -47,15 +48,13 @@ export async function* eachFile(
   intake: IntakeContext,
   aid?: FindingAid,
 ): AsyncIterable<Entry> {
-  aid?.match(sources);
-  for (const source of sources)
-    yield entryOf(source, intake, async ({ original, transcription }) => {
-      const description = aid?.describe(source, source.path);
-      const input = description && nextInput([], description);
-      const all = [...(input ? [input] : []), ...inlineInputs(transcription)];
-      const inputs = all.length > 0 && { inputs: all.map((one, index) => ({ ...one, number: index + 1 })) };
-      return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
-    });
+  yield* entriesOf(sources, intake, aid, async (source, { original, transcription }) => {
+    const description = aid?.describe(source, source.path);
+    const input = description && nextInput([], description);
+    const all = [...(input ? [input] : []), ...inlineInputs(transcription)];
+    const inputs = all.length > 0 && { inputs: all.map((one, index) => ({ ...one, number: index + 1 })) };
+    return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
+  });
 }
 
 /** For `import`: requests this version of each distinct PDF, and yields a task if it has no result yet. */
@@ -66,20 +65,18 @@ export async function* eachNewContent(
 ): AsyncIterable<Entry> {
   for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
     intake.log?.write({ event: 'refused', path, code: 'bad_args', message: 'It is unreadable or a broken link.' });
-  aid?.match(sources);
   const first = new Map<string, Source>();
-  for (const source of sources)
-    yield entryOf(source, intake, async (opened) => {
-      const { relative: _, ...unlocated } = opened.original;
-      const id = unlocated.sha256;
-      const earlier = first.get(id) ?? null;
-      first.set(id, earlier ?? source);
-      const { requested, profile } = await register(source, opened, intake, { aid, duplicateOf: earlier?.path });
-      if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
-      if (requested.status === 'known')
-        return { outcome: { ...blank, source, id, status: 'known', knownProfile: profile } };
-      return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested);
-    });
+  yield* entriesOf(sources, intake, aid, async (source, opened) => {
+    const { relative: _, ...unlocated } = opened.original;
+    const id = unlocated.sha256;
+    const earlier = first.get(id) ?? null;
+    first.set(id, earlier ?? source);
+    const { requested, profile } = await register(source, opened, intake, { aid, duplicateOf: earlier?.path });
+    if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };
+    if (requested.status === 'known')
+      return { outcome: { ...blank, source, id, status: 'known', knownProfile: profile } };
+    return entryFor(source, earlier ? { ...unlocated, name: earlier.name } : opened.original, requested);
+  });
 }
 
 /** For `retry`: processes documents from their stored PDFs. */
@@ -110,17 +107,25 @@ function entryFor(source: Source, original: Original, requested: Requested): Ent
 
 const blank = { fault: null, failedBefore: false, duplicateOf: null, summary: null } as const;
 
-/** Opens the source. Its temporary files are kept only if `decide` gives a task. */
-async function entryOf(
-  source: Source,
+/** Opens each source. Its temporary files are kept only if `decide` gives a task. */
+async function* entriesOf(
+  sources: readonly Source[],
   intake: IntakeContext,
-  decide: (opened: OpenSource) => Promise<Entry>,
-): Promise<Entry> {
-  const result = await withOpenFile(source, intake, decide);
-  if ('fault' in result) return { outcome: { ...blank, source, id: result.id, status: 'failed', fault: result.fault } };
-  if ('task' in result.value) return { ...result.value, release: result.release };
-  await result.release();
-  return result.value;
+  aid: FindingAid | undefined,
+  decide: (source: Source, opened: OpenSource) => Promise<Entry>,
+): AsyncIterable<Entry> {
+  aid?.match(sources);
+  for (const source of sources) {
+    const result = await withOpenFile(source, intake, (opened) => decide(source, opened));
+    if ('fault' in result) {
+      if (result.error instanceof NotJoined) yield* entriesOf(source.singles ?? [], intake, aid, decide);
+      else yield { outcome: { ...blank, source, id: result.id, status: 'failed', fault: result.fault } };
+    } else if ('task' in result.value) yield { ...result.value, release: result.release };
+    else {
+      await result.release();
+      yield result.value;
+    }
+  }
 }
 
 function faultIn({ code, message, stage }: Failure): Fault {

@@ -7,8 +7,8 @@ import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { isHidden } from '../local-paths.ts';
 import { decodeText } from '../sources/encoding.ts';
-import { type FileKind, headBytes, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
-import { joinPages } from '../sources/page-folders.ts';
+import { type FileKind, headBytes, isJpeg2000, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
+import { joinPages, withoutJpeg2000Copies } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
 import { asText, joinTexts } from '../sources/text-files.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
@@ -113,9 +113,13 @@ async function* inNamed(
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
 }
 
-export async function pair(finds: Find[], { transcriptions }: ListingOptions): Promise<Find[]> {
-  return transcriptions === false ? finds : withTranscriptions(finds);
+export async function pair(finds: Find[], options: ListingOptions): Promise<Find[]> {
+  const paired = options.transcriptions === false ? finds : await withTranscriptions(finds);
+  return options.joinPages ? paired : withoutJpeg2000Copies(paired);
 }
+
+/** Makes `pair` change nothing, for the folders and ZIP files in a folder that is paired as a whole. */
+const unpaired: ListingOptions = { transcriptions: false, joinPages: true };
 
 /** The transcriptions that have the name of a file. Its folder is not listed, since a wildcard names every file in it. */
 async function namesakesOf(visited: Visited, place: Place): Promise<Find[]> {
@@ -147,8 +151,9 @@ async function* inFolder(
   const mayBeExport = children.some(
     (child) => markupExtension.test(child.path) || textFolder.test(path.basename(child.path)),
   );
-  if (!mayBeExport || options.transcriptions === false) return yield* inChildren(options);
-  yield* await pair(await Array.fromAsync(inChildren({ transcriptions: false })), options);
+  const mayHaveCopies = !options.joinPages && children.some((child) => isJpeg2000(child.path));
+  if (!mayHaveCopies && (!mayBeExport || options.transcriptions === false)) return yield* inChildren(options);
+  yield* await pair(await Array.fromAsync(inChildren(unpaired)), options);
 }
 
 async function* inChild(

@@ -6,7 +6,7 @@ import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 
 /** Raise it after fixing a decoder: scans are then converted again when imported. Version 1 wrote no suffix. */
-const decoderSuffix = '.2';
+const decoderSuffix = '.3';
 
 /** The PDF that the current decoders made from the scan, if the store has it. */
 export async function storedPdf({ sha256, name }: Original, store: Store): Promise<Original | null> {
@@ -16,6 +16,12 @@ export async function storedPdf({ sha256, name }: Original, store: Store): Promi
       return { path: store.filePath(pdf.key) ?? '', name, sha256: id, size: pdf.size, stored: true };
   }
   return null;
+}
+
+/** True if the store has a PDF of the scan, from any decoder. */
+export async function wasConverted(scan: string, store: Store): Promise<boolean> {
+  for (const { id } of await conversionsOf(scan, store)) if (await store.stat(keys.original(id))) return true;
+  return false;
 }
 
 /**

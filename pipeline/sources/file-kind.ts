@@ -15,6 +15,8 @@ const imageSignatures = [
 
 export const imageExtension: RegExp = /\.(?:tiff?|jpe?g|jfif|png|jp[2fx]|j2[ck])$/i;
 
+export const isJpeg2000 = (name: string): boolean => /\.(?:jp[2fx]|j2[ck])$/i.test(name);
+
 export function imageFormat(head: Buffer): (typeof imageSignatures)[number][0] | null {
   const start = head.toString('hex', 0, 8);
   return imageSignatures.find(([, signatures]) => signatures.some((one) => start.startsWith(one)))?.[0] ?? null;

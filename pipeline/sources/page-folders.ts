@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import { errnoOf } from '../store/faults.ts';
 import { acquireConverter } from './converter.ts';
-import { kindByName } from './file-kind.ts';
+import { isJpeg2000, kindByName } from './file-kind.ts';
 import { localFile } from './local-file.ts';
 import { gapsIn, inNaturalOrder, stemOf } from './page-order.ts';
 import type { Find, Source } from './source.ts';
@@ -31,7 +31,8 @@ const sourcesIn = (finds: readonly Find[]): Source[] => finds.flatMap((find) => 
 /** Each folder takes the place of its first image. */
 export function joinPages(finds: readonly Find[]): Find[] {
   const folders = Map.groupBy(sourcesIn(finds).filter(isImage), folderOf);
-  return finds.flatMap((find) => {
+  return finds.flatMap((find): Find | Find[] => {
+    if ('source' in find && find.source.singles) return { source: { ...find.source, singles: undefined } };
     if (!('source' in find) || !isImage(find.source)) return [find];
     const images = folders.get(folderOf(find.source));
     return images?.[0] === find.source ? joined(find.source, images) : [];
@@ -42,7 +43,7 @@ function joined(first: Source, images: readonly Source[]): Find[] {
   const pages = pagesAmong(images);
   const copies = new Set(images).difference(new Set(pages));
   return [
-    { source: joinedSource(first, pages) },
+    { source: joinedSource(first, pages, images) },
     ...Array.from(copies, ({ path }): Find => ({ skipped: { path, reason: 'same page in another format' } })),
   ];
 }
@@ -60,12 +61,31 @@ export function pagesAmong(images: readonly Source[]): Source[] {
   return [...formats.values()].flatMap((same) => same.sort(bestCopyFirst).slice(0, 1));
 }
 
-/** It is named after the folder that holds `file`. */
-export function joinedSource(file: Source, pages: readonly Source[]): Source {
+/** Releases before 0.6.0 skipped JPEG 2000, and imported the copy beside it. */
+export function withoutJpeg2000Copies(finds: readonly Find[]): Find[] {
+  const stem = (source: Source): string => stemOf(source.path);
+  const others = new Set(
+    sourcesIn(finds)
+      .filter((one) => isImage(one) && !isJpeg2000(one.name))
+      .map(stem),
+  );
+  return finds.map((find) =>
+    'source' in find && isImage(find.source) && isJpeg2000(find.source.name) && others.has(stem(find.source))
+      ? { skipped: { path: find.source.path, reason: 'same page in another format' } }
+      : find,
+  );
+}
+
+/** It is named after the folder that holds `file`. `images` includes the copies of the pages. */
+export function joinedSource(file: Source, pages: readonly Source[], images: readonly Source[] = pages): Source {
   const name = path.basename(path.resolve(folderOf(file)));
   const relative = file.relative.includes('/') ? path.posix.dirname(file.relative) : name;
   const size = pages.reduce((sum, page) => sum + page.size, 0);
-  return { path: folderOf(file), name, relative, size, kind: 'scan', pages };
+  const others = pagesAmong(images.filter((image) => !isJpeg2000(image.name)));
+  const byStem = new Map(others.map((image) => [stemOf(image.name), image]));
+  const copies = pages.flatMap((page) => (isJpeg2000(page.name) ? (byStem.get(stemOf(page.name)) ?? []) : page));
+  const hasCopies = copies.length === pages.length && copies.some((copy, index) => copy !== pages[index]);
+  return { path: folderOf(file), name, relative, size, kind: 'scan', pages, ...(hasCopies && { copies }) };
 }
 
 export function joinedFolders(sources: readonly Source[]): JoinedFolder[] {

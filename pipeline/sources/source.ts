@@ -22,6 +22,12 @@ export interface Source {
   readonly entry?: readonly number[];
   /** For a folder that is joined into one document: its images, in order. */
   readonly pages?: readonly Source[];
+  /** The same pages without JPEG 2000, as releases before 0.6.0 joined them. Only if each has such a copy. */
+  readonly copies?: readonly Source[];
+  /** For a folder that is joined without being asked for: what is imported instead if it cannot be. */
+  readonly singles?: readonly Source[] | undefined;
+  /** Of one of those. */
+  readonly folder?: Pick<Source, 'path' | 'relative'>;
   /** The pages that its METS file lists and that have no image. */
   readonly gaps?: readonly string[];
   readonly transcriptions?: readonly TranscriptionLink[] | undefined;
@@ -66,6 +72,18 @@ export type Find = ({ readonly source: Source } | { readonly skipped: Skipped; r
 export function pageError({ code, message }: NonNullable<Source['problem']>, name: string): MinutebookError {
   const advice = code === 'not_pdf' ? ' Replace the image or move it away.' : '';
   return new MinutebookError(code, `${name.slice(0, 100)}: ${message} The folder was not joined.${advice}`);
+}
+
+/** Tells the caller to import the `singles` of a folder: one is damaged, they are too large together, or the store has them. */
+export class NotJoined extends MinutebookError {
+  constructor() {
+    super('not_pdf', 'The images of the folder cannot be joined.');
+  }
+}
+
+/** The sources as they were imported: a folder that was not joined is replaced by its images. */
+export function asImported(sources: readonly Source[], wasImported: (source: Source) => boolean): Source[] {
+  return sources.flatMap((source) => (source.singles?.some(wasImported) ? source.singles : source));
 }
 
 /** The names in a path from any system, without `.` and `..`, so that it cannot leave an output folder. */

@@ -62,7 +62,10 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
   for (const { images, pages, beside, gaps } of join ? foldersToJoin(documents, volumes, isPage) : []) {
     const kept = new Set(pages);
     for (const image of images) replaced.set(image, kept.has(image) ? [] : [copy(image)]);
-    const source = { ...joinedSource(beside, pages.map(linked)), ...(gaps && { gaps }) };
+    const whole = joinedSource(beside, pages.map(linked), images.map(linked));
+    const folder = { path: whole.path, relative: whole.relative };
+    const singles = (whole.copies ?? whole.pages)?.map((page) => ({ ...page, folder }));
+    const source = { ...whole, singles, ...(gaps && { gaps }) };
     replaced.set(gaps ? beside : (pages[0] ?? beside), [{ source }]);
   }
   return finds.flatMap((find) => {

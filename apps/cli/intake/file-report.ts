@@ -9,7 +9,7 @@ import { type Summary, summariseFile } from '../../../pipeline/records/summary.t
 import { baseVersion } from '../../../pipeline/records/versions.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
 import { gapsOf } from '../../../pipeline/sources/page-folders.ts';
-import { type Skipped, type Source, skipReasons } from '../../../pipeline/sources/source.ts';
+import { asImported, type Skipped, type Source, skipReasons } from '../../../pipeline/sources/source.ts';
 import { errnoOf } from '../../../pipeline/store/faults.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { gapsText } from './join-pages.ts';
@@ -46,7 +46,7 @@ export async function checkReportFile(file: string | undefined): Promise<void> {
 /** A source without an outcome was not reached. */
 export function rowsOfRun(sources: readonly Source[], outcomes: readonly Outcome[]): FileRow[] {
   const bySource = new Map(outcomes.map((outcome) => [outcome.source, outcome]));
-  return sources.map((source) => {
+  return asImported(sources, (source) => bySource.has(source)).map((source) => {
     const outcome = bySource.get(source);
     const duplicate = outcome?.duplicateOf && { fault: { message: `identical to ${outcome.duplicateOf.path}` } };
     return { path: source.path, pages: source.pages, gaps: source.gaps, status: 'stopped', ...outcome, ...duplicate };

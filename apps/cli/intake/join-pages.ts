@@ -26,6 +26,13 @@ export const noTranscriptionsOption = (): Option =>
 
 export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;
 
+export function warnNotJoined(folder: string): void {
+  notice(
+    `${pc.yellow('warning')} ${oneLine(folder, 300)}: each image is a document of its own, because the store has them so, ` +
+      'one is damaged or they exceed fileBytes together. Add --join-pages to insist on one document.',
+  );
+}
+
 /** Call before the work starts, so that the user can stop it. Warnings are shown even with --quiet. */
 export async function announceFolders(sources: readonly Source[], { quiet }: Settings): Promise<JoinedFolder[]> {
   const joined = joinedFolders(sources);

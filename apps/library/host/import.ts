@@ -10,6 +10,7 @@ import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts'
 import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { joinedFolders } from '../../../pipeline/sources/page-folders.ts';
+import { asImported } from '../../../pipeline/sources/source.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
@@ -23,6 +24,7 @@ export async function importPaths(
   const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store, options);
   const documents: ImportedDocument[] = [];
+  let imported = sources;
   const { stop, outcomes, hadProfiles } = await runDocuments({
     command: 'import',
     store: archive.store,
@@ -34,6 +36,7 @@ export async function importPaths(
     entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     onOutcome(outcome) {
       const { source, id, status, summary, fault } = outcome;
+      if (source.folder && !imported.includes(source)) imported = asImported(imported, (single) => single === source);
       if (status === 'stopped') return;
       const error = fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice };
       const profile = profileOfOutcome(outcome);
@@ -46,7 +49,7 @@ export async function importPaths(
         error,
       };
       documents.push(document);
-      emit({ done: documents.length, total: sources.length, document });
+      emit({ done: documents.length, total: imported.length, document });
     },
   });
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
@@ -60,7 +63,7 @@ export async function importPaths(
     ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
     documents,
     skipped,
-    ...((options.joinPages || sources.some(({ pages }) => pages)) && { joined: joinedFolders(sources) }),
+    ...((options.joinPages || imported.some(({ pages }) => pages)) && { joined: joinedFolders(imported) }),
     ...(aid && { metadata: aid.report() }),
   };
 }

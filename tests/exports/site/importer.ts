@@ -27,9 +27,9 @@ export async function openImporter() {
     results.set(key, results.get(key) ?? ocr.recognise(request));
     return results.get(key) ?? ocr.recognise(request);
   };
-  return (store: Store, pdf: Uint8Array) => {
+  return (store: Store, pdf: Uint8Array, name = 'minutes.pdf') => {
     const id = hash('sha256', pdf);
-    const original = { path: path.join(emptyFolder(), id), name: 'minutes.pdf', sha256: id, size: pdf.length };
+    const original = { path: path.join(emptyFolder(), id), name, sha256: id, size: pdf.length };
     fs.writeFileSync(original.path, pdf);
     let options: Partial<Configuration> = {};
     const extract = async (next = options) => {
@@ -46,7 +46,8 @@ export async function openImporter() {
       return first;
     };
     const rebuilder = { rebuild: async () => void (await extract()) };
-    const correct = (...edits: Edit[]) => saveCorrection({ store, rebuilder }, id, { author: 'Zelda', edits });
-    return { id, extract, correct };
+    const correctMeeting = (meeting: string, ...edits: Edit[]) =>
+      saveCorrection({ store, rebuilder }, meeting, { author: 'Zelda', edits });
+    return { id, extract, correctMeeting, correct: (...edits: Edit[]) => correctMeeting(id, ...edits) };
   };
 }

@@ -94,11 +94,8 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   const store = await openStore(options.store, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(options.store) ? null : store.place, options);
   const configuration = configurationOf(options);
-  const superseded: string[] = [];
-  const onSuperseded = (name: string, id: string): void =>
-    void superseded.push(
-      `${oneLine(name)} was decoded wrongly before, and is now a new document. Delete the old one: minutebook remove ${id.slice(0, 12)} --whole-file`,
-    );
+  const superseded: { name: string; id: string }[] = [];
+  const onSuperseded = (name: string, id: string): void => void superseded.push({ name, id });
   process.exitCode = await runAndReport({
     command: 'import',
     store: options.store,
@@ -115,5 +112,8 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     strict: options.strict ?? false,
     besideResults: false,
   });
-  for (const line of superseded) notice(line);
+  for (const [name, old] of Map.groupBy(superseded, (one) => one.name)) {
+    const ids = old.map(({ id }) => id.slice(0, 12)).join(' ');
+    notice(`${oneLine(name)} is now a new document. Delete what it replaces: minutebook remove ${ids} --whole-file`);
+  }
 }
