@@ -206,7 +206,7 @@ tasks:
 remarks:
   - excused: [entschuldigt*, krank*, erkrankt, urlaub, '[beruflich|dienstlich|privat] verhindert', beurlaubt, entsch.]
   - absent: [abwesend, nicht anwesend, fehlt, unentschuldigt, fehlte, unentsch.]
-  - remote: [online, remote, virtuell, digital,
+  - remote: [online, remote, virtuell, digital, video,
       (per|via|über) (zoom|teams|video*|telefon|skype|konferenz|link|jitsi|bbb|senfcall), zugeschaltet, telefonisch]
   - departure: ['bis # uhr', 'bis {time}', 'bis {time} uhr', bis top *, 'bis (punkt|pkt.|traktandum) #',
       bis einschließlich *, ging um *, verlässt *, verließ *, verliess *, geht um *, vorzeitig *]

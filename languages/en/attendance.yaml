@@ -2,7 +2,8 @@
 labels:
   # The first rows include Irish labels, which occur in English minutes from Ireland.
   - present people: [(i|sa) (láthair|lathair), i (bhfreastal|bhfreastail)]
-  - excused members: ['sent [their] (regrets|apologies)', (leithscéal|leithsceal|leithscéalta|leithsceala)]
+  - excused members: ['[*] [members] absent with (notice|notification|apolog*|leave|excuse|cause)',
+      'sent [their] (regrets|apologies)', (leithscéal|leithsceal|leithscéalta|leithsceala)]
   - absent members: ['expected[,] [but] not present', as (láthair|lathair)]
   - present members: ['[arrived] late', late arrival*, other members, i láthair, baill i láthair,
       comhairleoirí i láthair]
@@ -290,7 +291,7 @@ quorum:
       quorum present, quorum (established|confirmed|declared|satisfied|achieved|verified), quorate,
       required quorum … (was|is) (satisfied|met|present), check for a quorum, 'quorum : yes', 'quorum: yes',
       there is a quorum, there was a quorum]
-honorifics: [mr, mr., mrs, mrs., ms, ms., miss, mx, mx., dr, dr., prof, prof., professor, sir, dame, lord, lady, hon,
+honorifics: [congressman, congresswoman, mr, mr., mrs, mrs., ms, ms., miss, mx, mx., dr, dr., prof, prof., professor, sir, dame, lord, lady, hon,
   hon., honorable, honourable, the honorable, the honourable, the hon., the hon, rev, rev., reverend, fr, fr., messrs,
   messrs., mesdames, capt, capt., captain, col, col., colonel, lt, lt., maj, maj., gen, gen., his worship, her worship,
   madam, baroness, baron, judge, sister, brother]

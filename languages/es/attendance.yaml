@@ -11,7 +11,7 @@ labels:
       '(excusan|excusa|excusó|excusaron|excusados|excusadas|justifican|justifica) [su|la] [asistencia|ausencia|presencia|inasistencia] [<gentlemen>]',
       (ausentes|ausencias|inasistencias|faltas|inasistentes) (con excusa|justificad*|con justificación|con permiso|con aviso|excusad*),
       'no asisten[,] (excusa*|justifica*|con excusa|habiendo excusado …|previa excusa|excusando su asistencia)',
-      'no asiste[,] (excusa*|justifica*|habiendo excusado …|previa excusa)', excusas, excusados, con licencia,
+      'no asiste[,] (excusa*|con excusa|justifica*|habiendo excusado …|previa excusa)', excusas, excusados, con licencia,
       con permiso, 'delegan [su] [voto]', delegaciones de voto, representados, representadas, excusaron, excusa,
       excusan, excusado*, no asistentes justificados]
   - absent members: [

@@ -55,9 +55,11 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   return inside ? { kind: 'list', ...inside } : null;
 }
 
-/** `Labour: Ann Holm, Bo Ek`: a party before a colon heads a group within the list. */
+/** `Labour: Ann Holm, Bo Ek`: a party or its letter heads a group within the list. */
 export function partyLabel(label: string, lexicon: Lexicon): Label | null {
-  return isPartyName(label, nameWordsOf(lexicon)) ? { kind: 'list', status: 'same', of: 'members' } : null;
+  return /^\p{L}$/u.test(label) || isPartyName(label, nameWordsOf(lexicon))
+    ? { kind: 'list', status: 'same', of: 'members' }
+    : null;
 }
 
 const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));

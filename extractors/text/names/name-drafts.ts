@@ -62,13 +62,17 @@ export function draftsOf(text: string, readings: readonly Reading[], words: Name
 }
 
 /** `Ann Holm, BA MPA`, `Bo Ek, Green Party`: after a full name, degrees and parties are not people. */
-function afterName({ text, words, open }: Assembly, reading: Reading): Reading {
+function afterName({ text, words, parts }: Assembly, reading: Reading): Reading {
   const { piece } = reading;
-  if (!open?.name.includes(' ') || (piece.before !== 'comma' && piece.before !== 'dash')) return reading;
+  const last = parts.at(-1);
+  const open = last?.kind === 'person' ? last.person : null;
+  if (!open?.name.includes(' ')) return reading;
   const printed = sliceOf(text, core(piece)).trim();
   if (printed.split(' ').every((word) => degrees.has(word.replaceAll('.', ''))) && !areInitialsOf(printed, open.name))
     return { kind: 'honour', piece };
-  return isPartyName(fold(printed), words) ? { kind: 'party', piece } : reading;
+  return (piece.before === 'comma' || piece.before === 'dash') && isPartyName(fold(printed), words)
+    ? { kind: 'party', piece }
+    : reading;
 }
 
 const attached: ReadonlySet<Reading['kind']> = new Set([

@@ -7,7 +7,8 @@ import { headMentions, movementsOf, remarkedMovements } from '../../../parse/peo
 import { participationOf } from '../../../parse/people/participants.ts';
 import { nameKey } from '../../../parse/people/person-match.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import type { Span } from '../../../text/span.ts';
+import { isPartyName, nameWordsOf } from '../../../text/names/name-words.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import { ruled } from '../ruled.ts';
 import { gather } from './collect-mentions.ts';
 import type { Person } from './people/people.ts';
@@ -52,10 +53,14 @@ function attendeeOf(person: Person, segmented: Segmented): AttendeeAnnotation {
   const { main, mentions, status, role: office, confidence, substituteFor } = person;
   const all = [main, ...mentions].map((mention) => mention.person);
   const found = ruled([main.person.span], main.rule, confidence, segmented);
+  const isParty = (title: Span): boolean =>
+    isPartyName(sliceOf(segmented.folded, title), nameWordsOf(segmented.lexicon));
+  const party = main.person.titles.find(isParty);
   const entry = {
     ...main.person,
     span: hull([found]),
-    party: all.find(({ party }) => party)?.party ?? null,
+    titles: main.person.titles.filter((title) => title !== party),
+    party: all.find((each) => each.party)?.party ?? (party ? sliceOf(segmented.layout.text, party) : null),
     organization: all.find(({ organization }) => organization)?.organization ?? null,
   };
   return { ...found, role: 'attendee', status, office, entry, substituteFor: substituteFor?.main.person.nameSpan };

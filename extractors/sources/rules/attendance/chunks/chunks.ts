@@ -3,7 +3,7 @@
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
 import type { Lexicon } from '../../../../languages/lexicon.ts';
-import { type Line, right } from '../../../../layout/model.ts';
+import { firstLine, type Line, right } from '../../../../layout/model.ts';
 import { type Label, labelOf, partyLabel } from '../../../../parse/people/labels.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
@@ -152,7 +152,13 @@ function dashLabel(start: number, ahead: string, lexicon: Lexicon): Cut | null {
 /** A label alone in its paragraph or cell, without a colon. */
 function wholeLabel(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null {
   if (start !== zone.start || zone.end - start > t.labelCharacters) return null;
-  const label = labelOf(segmented.folded.slice(start, zone.end), segmented.lexicon, false);
+  const folded = segmented.folded.slice(start, zone.end);
+  // Some parties are surnames too, so one word must be set as a heading.
+  const isGroup =
+    !zone.block.cell &&
+    folded.length > 1 &&
+    (firstLine(zone.block).bold || /\p{Lu}{2}| /u.test(sliceOf(segmented.layout.text, zone)));
+  const label = labelOf(folded, segmented.lexicon, false) ?? (isGroup ? partyLabel(folded, segmented.lexicon) : null);
   return label ? { start, labelEnd: zone.end, valueStart: zone.end, label } : null;
 }
 

@@ -51,7 +51,17 @@ export function attendanceZone(segmented: Segmented): ZoneBlock[] {
     .filter(
       (block, i, all) => (!announced.has(block) || isBesideLabel(block, all[i - 1], segmented)) && !block.contents,
     )
-    .flatMap((block) => placed(block, head, items, about));
+    .flatMap((block) => placed(block, head, items, about))
+    .filter((block) => !isBackground(block));
+}
+
+/** The case background is written beforehand, so attendance in it is of another meeting. */
+function isBackground({ item, start }: ZoneBlock): boolean {
+  const role = item?.sections.find(({ heading, body }) => heading && body.start <= start && start < body.end)?.role;
+  return (
+    (role === 'background' || role === 'history') &&
+    (item?.sections.some((other) => other.role === 'decision') ?? false)
+  );
 }
 
 /** `Excused:  1 - Bo Ek` looks like an agenda entry, but the number counts people. */

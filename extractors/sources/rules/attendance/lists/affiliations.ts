@@ -2,6 +2,7 @@
 //
 //   Ann Holm, Harbour Club        Ann Holm, Bo Ek,       ← a list over wrapped lines is none of these
 //   Bo Ek, Mikado                 Carla Dam
+import { sameSpan } from '../../../../annotations/spans.ts';
 import type { Lexicon } from '../../../../languages/lexicon.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
@@ -61,14 +62,21 @@ function repeatedAffiliations(chunks: readonly Chunk[], { layout, lexicon }: Seg
 function isRow(run: readonly Chunk[], isPlace: PlaceTest, segmented: Segmented): boolean {
   const lines = run.flatMap((chunk) => partsByLine(chunk, segmented));
   if (lines.every(([, second]) => second?.kind === 'person' && isPlace(second.person.name))) return true;
-  return lines.length >= t.minAffiliated && lines.filter(({ length }) => length > 1).length > lines.length / 2;
+  const isTwoNames = ([, second]: readonly ListPart[]): boolean =>
+    second?.kind === 'person' && isFullName(second) && !isPlace(second.person.name);
+  const isTitled = ([first]: readonly ListPart[]): boolean =>
+    first?.kind === 'person' && first.person.nameSpan.end < first.person.span.end;
+  const plain = lines.filter(
+    (line) => !isTwoNames(line) && (line.length > 1 || (isTitled(line) && lines.some(isTwoNames))),
+  );
+  return lines.length >= t.minAffiliated && plain.length > lines.length / 2;
 }
 
 function partsByLine({ zone, value }: Chunk, { layout, lexicon }: Segmented): (readonly ListPart[])[] {
   return linesOf(zone.block.lines, value).map((line) => listParts(layout.text, line, lexicon));
 }
 
-/** Each line has a full name and at most one further part, which is not a full name. */
+/** Each line has a full name and at most one further part, which is no name with a title or party. */
 function isAffiliated(chunk: Chunk, isPlace: PlaceTest, segmented: Segmented): boolean {
   const { text } = segmented.layout;
   const lines = linesOf(chunk.zone.block.lines, chunk.value);
@@ -77,7 +85,12 @@ function isAffiliated(chunk: Chunk, isPlace: PlaceTest, segmented: Segmented): b
     const [first, second, ...more] = listParts(text, line, segmented.lexicon);
     const third = more.length === 1 && isBody(text, second, more[0]) ? undefined : more[0];
     if (!isFullName(first) || third !== undefined || second?.kind === 'none') return false;
-    return !isFullName(second) || (second?.kind === 'person' && isPlace(second.person.name));
+    return (
+      second?.kind !== 'person' ||
+      !isFullName(second) ||
+      isPlace(second.person.name) ||
+      (text[second.person.span.start - 2] === ',' && sameSpan(second.person.span, second.person.nameSpan))
+    );
   });
 }
 

@@ -68,7 +68,9 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Pick<R
   if (!surname || !given || third || parts[0]?.kind !== 'person') return none;
   const nameSpan = particles ? { start, end: surname.nameSpan.end } : surname.nameSpan;
   const whole = { ...surname, name: particles + surname.name, nameSpan };
-  const [first = 0, second = 0] = [surname, given].map(({ name }) => name.match(/\p{Lu}\S{2,40}/gu)?.length ?? 0);
+  const [first = 0, second = 0] = [surname, given].map(
+    ({ name }) => name.match(/\p{Lu}[\p{L}'’]\S{0,40}/gu)?.length ?? 0,
+  );
   return { inverted: surnameFirst(text, whole, given), words: [first, second] };
 }
 
@@ -77,16 +79,17 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Pick<R
  * in such a list, in an alphabetical one, or where people have two surnames: compare "Anna Holm, Newtown".
  */
 function invertedRows(lists: readonly Row[][], { layout, lexicon }: Segmented): ReadonlySet<Row> {
-  const found = lists.map((list) => list.filter(({ inverted }) => inverted));
+  const all = lists.map((list) => list.filter(({ inverted }) => inverted));
   const isSorted = (rows: readonly Row[]): boolean => {
     const names = rows
       .filter(({ chunk }) => chunk.left === rows[0]?.chunk.left)
       .map(({ span }) => fold(sliceOf(layout.text, span)));
     return names.length >= t.minSorted && names.every((name, i) => name >= (names[i - 1] ?? ''));
   };
-  const hasTwoSurnames = lexicon.language.attendance.twoSurnames || found.some(isSorted);
+  const hasTwoSurnames = lexicon.language.attendance.twoSurnames || all.some(isSorted);
+  const found = all.map((rows) => rows.filter(({ words }) => hasTwoSurnames || words.includes(1)));
   const plain = found.map((rows) => rows.filter(({ words }) => words[0] === 1 || (hasTwoSurnames && words[1] === 1)));
-  const onOwnLine = plain.flat().filter(({ chunk }) => !chunk.label);
+  const onOwnLine = plain.flat().filter(({ chunk }) => !chunk.label && chunk.zone.expected);
   if (onOwnLine.length < t.minInverted && plain.every(({ length }) => length < t.minInverted)) return new Set();
   return new Set(found.flatMap((rows, i) => (2 * (plain[i]?.length ?? 0) >= rows.length ? rows : (plain[i] ?? []))));
 }
@@ -98,7 +101,7 @@ function aidesIn({ value }: Chunk, { layout: { text }, lexicon }: Segmented): Li
   const people = rows.map((row) => peopleOf(listParts(text, row, lexicon)));
   const isAide = ([aide, holder]: readonly NameSpan[]): boolean =>
     aide?.titles.length === 0 && holder !== undefined && holder.titles.some(({ end }) => end <= holder.nameSpan.start);
-  if (2 * people.filter(isAide).length <= rows.length) return null;
+  if (2 * people.filter(isAide).length < rows.length) return null;
   return people.flatMap((row) =>
     row.flatMap((person, i): ListPart[] => {
       const holder = isAide(row.slice(i)) ? row[i + 1] : undefined;

@@ -38,7 +38,7 @@ export function statedPeople(zone: readonly ZoneBlock[], segmented: Segmented, f
   const spans: Span[] = [];
   for (const block of zone) {
     for (const sentence of sentencesIn(layout.text, block, lexicon)) {
-      const stated = isBackground(block) ? [] : peopleIn(sentence, segmented, firstList + mentions.length);
+      const stated = peopleIn(sentence, segmented, firstList + mentions.length);
       const found = block.expected || isPlain(sentence, stated, layout.text) ? stated : [];
       mentions.push(...found);
       const [first] = found;
@@ -46,15 +46,6 @@ export function statedPeople(zone: readonly ZoneBlock[], segmented: Segmented, f
     }
   }
   return { mentions, spans };
-}
-
-/** The case background is written beforehand, so attendance in it is of another meeting. */
-function isBackground({ item, start }: ZoneBlock): boolean {
-  const role = item?.sections.find(({ heading, body }) => heading && body.start <= start && start < body.end)?.role;
-  return (
-    (role === 'background' || role === 'history') &&
-    (item?.sections.some((other) => other.role === 'decision') ?? false)
-  );
 }
 
 /** The names are at or near the start of the sentence, not mentioned in passing. */

@@ -5,11 +5,13 @@
 import type { ColumnKind } from '../../../../languages/attendance-words.ts';
 import { columnKindOf } from '../../../../parse/people/labels.ts';
 import { remarksIn } from '../../../../parse/people/remarks.ts';
+import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
 import { isPartyName, nameWordsOf } from '../../../../text/names/name-words.ts';
 import { listParts, type NameSpan, peopleOf, surnameFirst } from '../../../../text/names/names.ts';
 import { sliceOf } from '../../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
+import { markIn } from './grid-marks.ts';
 
 /** The rows of a table from one head or label to the next. */
 interface Section {
@@ -18,6 +20,8 @@ interface Section {
 }
 
 const columnOf = ({ zone }: Chunk): number => zone.block.cell?.column ?? 0;
+
+const isBareLabel = ({ label, value }: Chunk): boolean => label !== null && value.end <= value.start + 1;
 
 /** Given chunks in reading order, returns them with the `parts`, `lead` and `head` that their columns give them. */
 export function withColumns(chunks: readonly Chunk[], segmented: Segmented): Chunk[] {
@@ -37,7 +41,7 @@ function sectionsOf(table: readonly Chunk[], segmented: Segmented): Section[] {
     const isHead = known.length > 0 && (known.length > 1 ? row.slice(0, 1) : row).every((cell) => !isNamed(cell));
     if (isHead && !row.some((cell) => !known.includes(cell) && hasFullName(cell, segmented)))
       sections.push({
-        heads: row.length > 1 && row.every(({ label, value }) => !label || value.end <= value.start + 1) ? row : [],
+        heads: row.length > 1 && row.every((cell) => !cell.label || isBareLabel(cell)) ? row : [],
         rows: [],
       });
     else if (row[0]?.label && row[0].label.kind !== 'office') sections.push({ heads: [], rows: [row] });
@@ -58,74 +62,101 @@ function isParty({ value }: Chunk, { folded, lexicon }: Segmented): boolean {
   return isPartyName(sliceOf(folded, value), nameWordsOf(lexicon));
 }
 
+/** "Deputy for Holm, Ann" is a remark on the person in its row. */
 function hasFullName(cell: Chunk, segmented: Segmented): boolean {
-  const isFull = ({ name, titles, nameSpan }: NameSpan): boolean =>
-    name.includes(' ') || titles.some(({ end }) => end <= nameSpan.start);
   const { layout, lexicon } = segmented;
-  const isRemark =
-    remarksIn(
-      layout.text,
-      { start: cell.value.start, end: peopleIn(cell, segmented)[0]?.nameSpan.start ?? cell.value.start },
-      lexicon,
-    ).length > 0;
-  return !isRemark && !isParty(cell, segmented) && peopleIn(cell, segmented).some(isFull);
+  const people = peopleIn(cell, segmented);
+  const before = { start: cell.value.start, end: people[0]?.nameSpan.start ?? cell.value.start };
+  const isFull = ({ name, span, nameSpan }: NameSpan): boolean => name.includes(' ') || span.start < nameSpan.start;
+  return people.some(isFull) && !isParty(cell, segmented) && remarksIn(layout.text, before, lexicon).length === 0;
 }
 
-/** A column without a known head describes people if it has more parties than names, or few full names. */
+/** A column names people if most cells have a full name. In "North Ward", "South Ward", "Old Ward", they do not. */
+function kindByCells(cells: readonly Chunk[], segmented: Segmented): ColumnKind {
+  const named = cells.filter((cell) => hasFullName(cell, segmented));
+  const parties = cells.filter((cell) => isParty(cell, segmented)).length;
+  if (parties > 0 && parties >= named.length) return 'party';
+  const byEnding = Map.groupBy(named, (cell) => peopleIn(cell, segmented)[0]?.name.split(' ').at(-1));
+  const repeats = [...byEnding.values()].some(({ length }) => length >= t.minGridRows && 2 * length > cells.length);
+  return 2 * named.length >= cells.length && !repeats ? 'name' : 'detail';
+}
+
 function kindsOf({ heads, rows }: Section, segmented: Segmented): Map<number, ColumnKind> {
-  const columns = Map.groupBy(
-    rows.flat().filter(({ label, value }) => !label || value.end > value.start + 1),
-    columnOf,
-  );
-  return new Map(
-    [...columns].map(([column, cells]): [number, ColumnKind] => {
+  const columns = [
+    ...Map.groupBy(
+      rows.flat().filter((cell) => !isBareLabel(cell)),
+      columnOf,
+    ),
+  ];
+  const kinds = new Map(
+    columns.map(([column, cells]) => {
       const head = heads.find((each) => columnOf(each) === column);
-      const named = cells.filter((cell) => hasFullName(cell, segmented)).length;
-      const parties = cells.filter((cell) => isParty(cell, segmented)).length;
-      const byCells = parties > 0 && parties >= named ? 'party' : 2 * named >= cells.length ? 'name' : 'detail';
-      return [column, (head && kindOf(head, segmented)) ?? byCells];
+      return [column, (head && kindOf(head, segmented)) ?? kindByCells(cells, segmented)];
     }),
   );
+  // Without heads, two columns of single names beside a third column are the halves of one name.
+  const isWord = (cell: Chunk): boolean => peopleIn(cell, segmented).length === 1 && !hasFullName(cell, segmented);
+  const halves = columns.filter(
+    ([at, cells]) => kinds.get(at) === 'detail' && cells.length >= t.minGridRows && cells.every(isWord),
+  );
+  const [[first] = [], [second] = []] = halves;
+  const isSplit =
+    halves.length === 2 && columns.length > 2 && heads.length === 0 && ![...kinds.values()].includes('name');
+  return isSplit && first !== undefined && second === first + 1 ? kinds.set(first, 'given').set(second, 'name') : kinds;
 }
 
-/** What takes the place of each cell. */
+/** What takes the place of each cell. Where labels head the columns of names, the other heads are left out. */
 function readings(section: Section, segmented: Segmented): [Chunk, Chunk[]][] {
   const kinds = kindsOf(section, segmented);
-  const is = (cell: Chunk, kind: ColumnKind): boolean => kinds.get(columnOf(cell)) === kind;
   if (![...kinds.values()].includes('name')) return [];
-  const headOf = (cell: Chunk): Chunk | undefined => section.heads.find((head) => columnOf(head) === columnOf(cell));
-  const isHeaded = section.heads.some((head) => is(head, 'name') && head.label?.kind === 'list');
-  const otherHeads = section.heads.filter((head) =>
-    isHeaded ? !head.label || kindOf(head, segmented) || is(head, 'detail') : !head.label,
-  );
+  const aboveNames = section.heads.filter((head) => kinds.get(columnOf(head)) === 'name');
+  const lists = aboveNames[0]?.label ? aboveNames.filter(({ label }) => label?.kind === 'list') : [];
+  const heads = section.heads.map((head): [Chunk, Chunk[]] => {
+    const isOther = !head.label || (lists.length > 0 && !lists.includes(head) && kinds.has(columnOf(head)));
+    if (!isOther || lists.length > 0) return [head, isOther ? [] : [head]];
+    return [head, [{ ...head, parts: [{ kind: 'other', span: head.value, glued: false }] }]];
+  });
+  const table = { kinds, lists, heads: section.heads };
   return [
-    ...otherHeads.map((head): [Chunk, Chunk[]] => [
-      head,
-      isHeaded ? [] : [{ ...head, parts: [{ kind: 'other', span: head.value, glued: false }] }],
-    ]),
-    ...section.rows.flatMap((row) => {
-      const name = row.find((cell) => is(cell, 'name'));
-      const given = row.find((cell) => is(cell, 'given'));
-      const lead = row.find((cell) => name && !cell.label && is(cell, 'party') && columnOf(cell) < columnOf(name));
-      return row.map((cell): [Chunk, Chunk[]] => {
-        const head = isHeaded && headOf(cell)?.label?.kind === 'list' ? headOf(cell) : undefined;
-        if (!name || cell.label) return [cell, [cell]];
-        if (cell === given || cell === lead || is(cell, 'proxy')) return [cell, []];
-        if (is(cell, 'name'))
-          return [
-            cell,
-            [{ ...(given && cell === name ? joined(cell, given, segmented) : cell), head, lead: lead?.value }],
-          ];
-        const isDetail =
-          columnOf(cell) > columnOf(name) &&
-          (is(cell, 'party') ||
-            headOf(cell) ||
-            !hasFullName(cell, segmented) ||
-            peopleIn(cell, segmented).length === 1);
-        return [cell, [isDetail ? { ...cell, parts: [{ kind: 'title', span: cell.value }] } : cell]];
-      });
-    }),
+    ...heads,
+    ...section.rows.flatMap((row) =>
+      row.map((cell): [Chunk, Chunk[]] => [cell, cellReading(cell, row, table, segmented)]),
+    ),
   ];
+}
+
+interface Columns {
+  readonly kinds: ReadonlyMap<number, ColumnKind>;
+  readonly heads: readonly Chunk[];
+  /** The heads that are labels of the people below them. */
+  readonly lists: readonly Chunk[];
+}
+
+function cellReading(
+  cell: Chunk,
+  row: readonly Chunk[],
+  { kinds, heads, lists }: Columns,
+  segmented: Segmented,
+): Chunk[] {
+  const [name, given, party] = (['name', 'given', 'party'] as const).map((kind) =>
+    row.find((each) => kinds.get(columnOf(each)) === kind),
+  );
+  if (!name || cell.label) return [cell];
+  const kind = kinds.get(columnOf(cell));
+  const head = heads.find((each) => columnOf(each) === columnOf(cell));
+  const lead = party && !party.label && columnOf(party) < columnOf(name) ? party : undefined;
+  if (cell === given || cell === lead || kind === 'proxy') return [];
+  if (kind === 'name') {
+    const whole = given && cell === name ? joined(cell, given, segmented) : cell;
+    return [{ ...whole, head: lists.find((each) => each === head), lead: lead?.value }];
+  }
+  const isList = kind === 'detail' && !head && hasFullName(cell, segmented) && peopleIn(cell, segmented).length > 1;
+  if (columnOf(cell) < columnOf(name) || isList) return [cell];
+  // A tick says what the head of its column says.
+  const isTick =
+    lists.length > 0 && markIn(sliceOf(segmented.layout.text, cell.value), segmented.lexicon) === 'present';
+  const value = (isTick && head?.labelSpan) || cell.value;
+  return [{ ...cell, value, parts: [{ kind: 'title', span: value }] }];
 }
 
 function joined(surname: Chunk, given: Chunk, segmented: Segmented): Chunk {

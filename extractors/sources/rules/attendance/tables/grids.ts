@@ -116,7 +116,7 @@ function nameLeftOf(table: readonly ZoneBlock[], { layout, lexicon }: Segmented)
   const columns: { left: number; names: Set<string> }[] = [];
   for (const cell of table) {
     const name = onePerson(layout.text, cell, lexicon)?.name;
-    if (!name) continue;
+    if (!name?.includes(' ')) continue;
     const left = leftOf(cell);
     const column = columns.find((other) => Math.abs(other.left - left) < t.entryAlignPt);
     if (column) column.names.add(name);
@@ -128,18 +128,14 @@ function nameLeftOf(table: readonly ZoneBlock[], { layout, lexicon }: Segmented)
 
 const leftOf = ({ block }: ZoneBlock): number => firstLine(block).box[0];
 
-/** The cell in the name column before the first mark, or else the first name in the row. */
+/** The cell in the name column, or else the first name in the row. */
 function namedCell(
   row: readonly ZoneBlock[],
-  { columns, nameLeft }: Grid,
-  segmented: Segmented,
+  { nameLeft }: Grid,
+  { layout, lexicon }: Segmented,
 ): ZoneBlock | undefined {
-  const { layout, lexicon } = segmented;
   const named = row.filter((cell) => onePerson(layout.text, cell, lexicon) !== null);
-  const marked = row.findIndex((cell) => statusOfCell(cell, columns, segmented) !== null);
-  const ahead = named.filter((cell) => row.indexOf(cell) < marked);
-  const inColumn = ahead.find((cell) => nameLeft !== null && Math.abs(leftOf(cell) - nameLeft) < t.entryAlignPt);
-  return inColumn ?? named[0];
+  return named.find((cell) => nameLeft !== null && Math.abs(leftOf(cell) - nameLeft) < t.entryAlignPt) ?? named[0];
 }
 
 /** A row may hold a person at the left and another at the right, each with marks after the name. */
