@@ -29,7 +29,7 @@ import { segmentThresholds as t } from './thresholds.ts';
 /** Pure. */
 export function segment({ layout, folded, lexicon, language }: PreparedText): Segmented {
   const columns = columnRoles(layout, folded, lexicon);
-  const { open, announced, titles, days, labelled } = openCandidates(layout, folded, lexicon, columns);
+  const { open, announced, titles, days } = openCandidates(layout, folded, lexicon, columns);
   const furtherHeads = laterMeetingBlocks(layout);
   const decisive = decisiveBlocks(layout, folded, lexicon);
   const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
@@ -42,7 +42,6 @@ export function segment({ layout, folded, lexicon, language }: PreparedText): Se
     ),
     titles: [...titles],
     blockCount: layout.blocks.length,
-    labelled,
   });
   const tail = Math.min(
     tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0, appended),
@@ -89,8 +88,6 @@ interface OpenCandidates {
   readonly titles: ReadonlySet<Candidate>;
   /** Lines of a body and its day. */
   readonly days: ReadonlySet<Block>;
-  /** The plain headings are mostly section labels. */
-  readonly labelled: boolean;
 }
 
 /** All that looks like a heading, without what is known to be none of an item. */
@@ -117,9 +114,7 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
     repeatedHeadings(folded, all),
   ];
   const open = all.filter((candidate) => !dropped.some((set) => set.has(candidate)));
-  const plain = all.filter((candidate) => !candidate.mark && !titles.has(candidate));
-  const labelled = labels.size >= 3 && labels.size > plain.length * 0.3;
-  return { open, announced, titles, days, labelled };
+  return { open, announced, titles, days };
 }
 
 /** Below a column head such as "Minutes" points are told, `a)`, `b)`; the items stand in a column of their own. */

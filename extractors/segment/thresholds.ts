@@ -65,8 +65,6 @@ export const segmentThresholds = {
   loneItemLabels: 2,
   /** A paragraph of business has at least so many words. */
   businessWords: 5,
-  /** Blocks by which the entries of a printed agenda may lie apart where a further group begins. */
-  groupHeadBlocks: 3,
   /** Characters of a line with a body and a day, and words in it before the noun of the body. */
   bodyDayChars: 110,
   bodyDayWords: 6,
@@ -193,8 +191,6 @@ export const stepPoints = {
   hugeGap: -4.5,
   /** The same number again under styled headings: lists that begin anew in every item. */
   repeated: -0.9,
-  /** From a numbering with a word to one without, at its 1 (the word itself costs as well). */
-  otherWord: 0.5,
   /** Numbers that run over the year are now and then printed out of order: so far back, above so high a number. */
   backwardLimit: -3,
   highNumber: 30,

@@ -34,24 +34,9 @@ export function announcedCandidates(
       (numbered && repeated >= run.length * t.repeatedEntries) ||
       (headed && repeated >= 2 && repeated >= run.length * t.headedEntries)
     )
-      for (const entry of [...run, ...groupsBelow(folded, candidates, last)]) announced.add(entry);
+      for (const entry of run) announced.add(entry);
   }
   return announced;
-}
-
-/** Entries that continue the numbering under another group heading: `Closed items`, `5. Sale of land`. */
-function groupsBelow(folded: string, candidates: readonly Candidate[], end: Candidate): Candidate[] {
-  const more: Candidate[] = [];
-  let last = end;
-  for (const candidate of candidates) {
-    if (candidate.at <= last.at || !candidate.mark) continue;
-    const next = candidate.mark.value[0] === (last.mark?.value[0] ?? Infinity) + 1 && isAlike(last, candidate);
-    const repeats = candidates.some((other) => other.at > candidate.at && recurs(folded, candidate, other));
-    if (!next || !repeats || candidate.at - last.at > t.groupHeadBlocks) break;
-    more.push(candidate);
-    last = candidate;
-  }
-  return more;
 }
 
 /** Runs of candidates of one form with nothing between them. */

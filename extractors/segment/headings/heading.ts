@@ -71,8 +71,6 @@ export interface OutlineInput {
   readonly blockCount: number;
   /** Plain headings at the very top: title lines, of which the last may head the first items. */
   readonly titles: readonly Candidate[];
-  /** True where the document's plain headings are mostly section labels. */
-  readonly labelled: boolean;
 }
 
 /** "Fees 2022" has six letters in ten characters, a case number hardly any. */

@@ -3,7 +3,7 @@
 //   GRANTED          Mr. Holm: I move …      Attachments
 //   GRANTED          Mrs. Lund: Seconded.    1. Letter from the school
 import type { Lexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
+import type { Layout } from '../../layout/model.ts';
 import { isAppendixTitle } from '../document/appendices.ts';
 import { styleSimilarity } from '../numbering/chain.ts';
 import { sectionLabel } from '../sections/labels.ts';
@@ -33,7 +33,7 @@ export function repeatedHeadings(folded: string, candidates: readonly Candidate[
   ]);
 }
 
-/** Numbered lines right below a label for attachments, underlined ones, which are links to them, and `Appendix A – Map`. */
+/** Numbered lines right below a label for attachments, and `Appendix A – Map`. */
 export function listedAttachments(
   layout: Layout,
   folded: string,
@@ -44,8 +44,7 @@ export function listedAttachments(
   let last: Candidate | undefined;
   let heading: Candidate | undefined;
   for (const candidate of candidates) {
-    const isNamed = !candidate.mark && isAppendixTitle(folded, lexicon, candidate.title);
-    if (isNamed || isLink(layout, folded, lexicon, candidate)) listed.add(candidate);
+    if (!candidate.mark && isAppendixTitle(folded, lexicon, candidate.title)) listed.add(candidate);
     if (!candidate.mark) continue;
     const above = layout.blocks[candidate.at - 1];
     const label = above ? sectionLabel(layout, folded, lexicon, above) : null;
@@ -88,16 +87,4 @@ function continuesList(
 /** `5 - Closed Report.pdf (132264/22)`. */
 function namesFile(folded: string, { title }: Candidate): boolean {
   return /\.(?:pdf|docx?|pptx?|xlsx?|od[tsp])(?:\s?\([^()]{0,20}\)){0,3}$/u.test(folded.slice(title.start, title.end));
-}
-
-/** `Attachments:`, below it one underlined line after the other. */
-function isLink(layout: Layout, folded: string, lexicon: Lexicon, { at, mark, style }: Candidate): boolean {
-  if (mark || style.bold || !style.underlined) return false;
-  const above = layout.blocks.slice(0, at).findLast((block) => !isUnderlined(block));
-  return above !== undefined && sectionLabel(layout, folded, lexicon, above)?.role === 'attachments';
-}
-
-function isUnderlined(block: Block): boolean {
-  const { underlined, bold } = firstLine(block);
-  return underlined && !bold;
 }

@@ -113,14 +113,8 @@ function succession(a: Candidate, b: Candidate, mayRestart: Restart): number {
   const restarted = y.slice(at + 1).every((part) => part <= 1);
   if (step === 1 && restarted) return points.next;
   if (step > 1) return gapScore(step, b);
-  if (y.at(-1) === 1 && isOtherWord(a, b)) return points.otherWord;
   if (restart !== null) return restart;
   return step >= points.backwardLimit && (x[at] ?? 0) > points.highNumber ? points.backwardStep : forbidden;
-}
-
-/** `U 2` → `1`: the items with their own keyword have ended. */
-function isOtherWord({ mark: a }: Candidate, { mark: b }: Candidate): boolean {
-  return a?.word !== '' && b?.word === '';
 }
 
 /** `7` → `7.1` and `7.3` → `8` are steps of an outline. */
