@@ -109,14 +109,14 @@ it('reads a page that lies on its side', async () => {
 });
 
 it('keeps marginalia and page numbers out of the body, but not the number of an item', async () => {
-  const margin = { ...region(10, 100, '1.', 'Done'), furniture: 'margin' } as const;
+  const margin = { ...region(10, 100, '1.', 'done'), furniture: 'margin' } as const;
   const number = { ...region(300, 400, 'xii'), furniture: 'page-number' } as const;
   const layout = layOut(
     await placed({ regions: [margin, region(44, 100, 'Repair of the bench on the', 'green by the church.'), number] }),
   );
   expect(layout.text.slice(0, layout.bodyEnd)).toMatch(/^1\.\sRepair of the bench on the\sgreen by the church\.$/);
   expect(layout.furniture.map(({ kind, line }) => [kind, line.text])).toEqual([
-    ['margin', 'Done'],
+    ['margin', 'done'],
     ['page-number', 'xii'],
   ]);
 });
