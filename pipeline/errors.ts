@@ -18,7 +18,7 @@ export const errorTable: Readonly<Record<ErrorCode, ErrorRow>> = {
     retry: never,
     exitCode: 2,
     httpStatus: 415,
-    advice: 'Check that the file is a complete PDF; copy or download it again.',
+    advice: 'Check that the file is a complete PDF, scan or text; copy it again, or save it as PDF.',
   },
   encrypted: { retry: never, exitCode: 3, httpStatus: 422, advice: 'Save a copy without a password and import that.' },
   malformed: {

@@ -46,7 +46,7 @@ export interface ImportOptions extends ProcessingOptions {
   readonly split?: boolean;
   /** Makes the images of each folder one document, in natural order. */
   readonly joinPages?: boolean;
-  /** Also takes the `.txt` files in folders and ZIP files, and transcriptions that have no image. */
+  /** Also takes the text, Markdown, HTML, DOCX and TEI files in folders and ZIP files, and transcriptions that have no image. */
   readonly textFiles?: boolean;
   /** Default true: ALTO, PAGE XML and hOCR files are the text of the images or PDF that they belong to. */
   readonly transcriptions?: boolean;

@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { type FileKind, headBytes, kindOf } from '../sources/file-kind.ts';
+import { notPdfError } from '../sources/formats.ts';
 import type { Original } from '../stages/stage.ts';
 import { storeFault } from '../store/faults.ts';
 
@@ -36,7 +37,7 @@ export async function saveUpload(
   const detect = (head: Buffer): UploadKind => {
     if (other === 'markup' || kindOf(name, head) === other) return other;
     if (head.includes('%PDF')) return 'pdf';
-    throw notPdf(head.length);
+    throw notPdfError(head.toString('latin1'));
   };
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-upload-'));
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
@@ -79,10 +80,6 @@ async function write(
     await handle.writeFile(chunk);
   }
   return { sha256: hash.digest('hex'), size, kind: detect(start) };
-}
-
-function notPdf(size: number): MinutebookError {
-  return new MinutebookError('not_pdf', size === 0 ? 'The file is empty.' : 'The file does not begin like a PDF.');
 }
 
 async function* withInterruptionError(body: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {

@@ -7,6 +7,7 @@ import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
+import { notPdfError } from '../sources/formats.ts';
 import { documentFaults } from './messages.ts';
 import { readCall } from './read-call.ts';
 
@@ -69,8 +70,7 @@ async function checkFile(file: string, { fileBytes }: ReadLimits): Promise<void>
   if (size > fileBytes) {
     throw new MinutebookError('limit', `The file has ${size} bytes, more than the limit \`fileBytes\` (${fileBytes}).`);
   }
-  if (size === 0) throw new MinutebookError('not_pdf', 'The file is empty.');
-  if (!start.includes(header)) throw new MinutebookError('not_pdf', 'The file does not begin like a PDF.');
+  if (!start.includes(header)) throw notPdfError(start);
 }
 
 async function beginningOf(file: string): Promise<{ size: number; start: string }> {

@@ -2,18 +2,19 @@
 
 import { isUtf8 } from 'node:buffer';
 import type { Stats } from 'node:fs';
-import { open, readdir, realpath, stat } from 'node:fs/promises';
+import { readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { isHidden } from '../local-paths.ts';
 import { decodeText } from '../sources/encoding.ts';
-import { type FileKind, headBytes, isJpeg2000, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
+import { type FileKind, isJpeg2000, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
+import { headOf, textFormatOf } from '../sources/formats.ts';
 import { joinPages, withoutJpeg2000Copies } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
-import { asText, joinTexts } from '../sources/text-files.ts';
+import { asText, joinTexts, withTextNoted } from '../sources/text-files.ts';
 import { findInNamedZip, findInZip } from '../sources/zip-sources.ts';
 import { errnoOf } from '../store/faults.ts';
-import { isTranscriptionFile, markupExtension, markupHeadBytes, textFolder } from '../transcriptions/detect.ts';
+import { isTranscriptionFile, markupExtension, textFolder } from '../transcriptions/detect.ts';
 import { withTranscriptions } from '../transcriptions/pairing.ts';
 
 export type { Skipped, Source };
@@ -82,7 +83,7 @@ export async function* eachSource(
     if (places.length === 0) throw new MinutebookError('bad_args', `There is no file or folder ${given}.`);
     for (const place of places)
       for await (const find of inNamed(visited, place, prefixed, options))
-        yield options.textFiles ? asText(find) : find;
+        yield options.textFiles ? await asText(find) : withTextNoted(find);
   }
 }
 
@@ -106,8 +107,12 @@ async function* inNamed(
   if (typeof stats === 'string') return yield skip(place, stats);
   const name = path.basename(path.resolve(place.path));
   if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '', options);
-  const isText = isPlainText(name) || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
-  const source = sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf'));
+  const text = await textAt(place, name, stats);
+  const isText = text !== null || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
+  const source = {
+    ...text,
+    ...sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf')),
+  };
   if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : '', options), options);
   else if (options.transcriptions === false || isText || markupExtension.test(name)) yield { source };
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
@@ -171,8 +176,8 @@ async function* inChild(
   if (kind === null || kind === 'cannot be opened') {
     // It may still be named directly, or have a link that ends in .pdf.
     visited.delete(await realpath(place.bytes, 'latin1'));
-    const text = kind === null && isPlainText(place.path) && { text: sourceAt(place, relative, stats) };
-    return yield { ...skip(place, kind ?? 'not a PDF by its name'), ...text };
+    const text = kind === null && (await textAt(place, relative, stats));
+    return yield { ...skip(place, kind ?? 'not a PDF by its name'), ...(text && { text }) };
   }
   const source = sourceAt(place, relative, stats, kind);
   if (kind === 'zip') yield* await pair(await findInZip(source, relative), options);
@@ -190,18 +195,19 @@ function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stat
   };
 }
 
+async function textAt(place: Place, relative: string, stats: Stats): Promise<Source | null> {
+  if (isPlainText(place.path)) return sourceAt(place, relative, stats);
+  const head = kindByName(place.path) ? null : await orNull(headOf(place.bytes));
+  return head && textFormatOf(place.path, head) ? { ...sourceAt(place, relative, stats), isFormatted: true } : null;
+}
+
 async function detectKind(place: Place): Promise<FileKind | null> {
-  if (kindByName(place.path) === 'pdf') return 'pdf';
-  await using handle = await open(place.bytes);
-  const { buffer, bytesRead } = await handle.read(Buffer.alloc(headBytes));
-  return kindOf(place.path, buffer.subarray(0, bytesRead));
+  return kindByName(place.path) === 'pdf' ? 'pdf' : kindOf(place.path, await headOf(place.bytes));
 }
 
 async function isMarkupAt(place: Place): Promise<boolean> {
   if (!markupExtension.test(place.path) || !(await stat(place.bytes)).isFile()) return false;
-  await using handle = await open(place.bytes);
-  const { buffer, bytesRead } = await handle.read(Buffer.alloc(markupHeadBytes));
-  return isTranscriptionFile(place.path, buffer.subarray(0, bytesRead));
+  return isTranscriptionFile(place.path, await headOf(place.bytes));
 }
 
 function skip(place: Place, reason: Skipped['reason']): { skipped: Skipped } {

@@ -13,6 +13,12 @@ export const sourceLimits = {
   zipFreeBytes: 256 * mebibyte,
   /** One text file: about 3,000 pages. */
   textBytes: 8 * mebibyte,
+  /** A Word document with its pictures. Its XML may unpack to `transcriptionBytes`. */
+  docxBytes: 128 * mebibyte,
+  /** Open elements of an HTML file. Browsers stop at the same depth. */
+  htmlDepth: 512,
+  /** Word allows 63. */
+  tableColumns: 100,
   /** A3 at 600 dpi has 70. */
   imageMegapixels: 80,
   /** About 100,000 rows. */

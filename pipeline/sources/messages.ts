@@ -32,7 +32,7 @@ export const zipEntry = z.object({
   path: z.string(),
   entry: z.array(z.int()),
   size: z.number(),
-  kind: z.enum([...fileKinds, 'markup', 'text', 'hidden', 'not a file', 'not a PDF by its name']),
+  kind: z.enum([...fileKinds, 'markup', 'text', 'formatted', 'hidden', 'not a file', 'not a PDF by its name']),
   problem: problem.optional(),
 });
 export type ZipEntry = z.infer<typeof zipEntry>;

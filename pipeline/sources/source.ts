@@ -16,6 +16,8 @@ export interface Source {
   readonly size: number;
   /** Defaults to `pdf`. A `text` is typeset. */
   readonly kind?: FileKind | 'text';
+  /** A text in TEI, Markdown, HTML or DOCX. */
+  readonly isFormatted?: true;
   /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */
   readonly file?: Buffer;
   /** Its index in the ZIP file, and then in each nested one. */
@@ -60,6 +62,8 @@ export const skipReasons = {
 export interface Skipped {
   readonly path: string;
   readonly reason: keyof typeof skipReasons;
+  /** The option `textFiles` would take it. */
+  readonly isText?: true;
 }
 
 /** `markup` is set for a transcription or a METS file, which is skipped unless it is paired with its images. */

@@ -16,6 +16,11 @@ export async function findInZip(zip: Source, folder: string): Promise<Find[]> {
       const inner = pathSegments(entry.path).join('/') || 'unnamed';
       const place = `${zip.path}/${inner}`;
       const names = { path: place, name: path.posix.basename(inner), relative: path.posix.join(folder, inner) };
+      if (kind === 'formatted')
+        return {
+          skipped: { path: place, reason: 'not a PDF by its name' },
+          text: { ...entry, ...names, file, isFormatted: true },
+        };
       if (kind === 'markup' || kind === 'text')
         return { skipped: { path: place, reason: 'not a PDF by its name' }, [kind]: { ...entry, ...names, file } };
       if (kind !== 'pdf' && kind !== 'scan' && kind !== 'zip') return { skipped: { path: place, reason: kind } };
@@ -37,8 +42,9 @@ export async function findInNamedZip(
 ): Promise<Find[]> {
   const finds = await findInZip(zip, folder);
   if (finds.some((find) => 'source' in find || (textFiles && (find.text ?? find.markup)))) return finds;
+  const advice = finds.some(({ text }) => text) ? ' To import its texts, add --text-files.' : '';
   return [
     ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),
-    { source: { ...zip, problem: { code: 'not_pdf', message: 'The ZIP file contains no PDF or scan.' } } },
+    { source: { ...zip, problem: { code: 'not_pdf', message: `The ZIP file contains no PDF or scan.${advice}` } } },
   ];
 }

@@ -17,7 +17,7 @@ const hocrSignature =
   /\.ocr_page\b|(?:class|name)\s{0,9}=\s{0,9}["']?(?:[\w-]{1,40} ){0,5}ocr(?:_page|-system|-capabilities)\b/i;
 
 /** Without its namespace prefix. A comment may mention tags. */
-function firstTag(text: string): string | null {
+export function firstTag(text: string): string | null {
   let commentEnd = 0;
   for (const { 1: name, index } of text.matchAll(/<(?:!--|([a-z_][\w:.-]{0,80})[\s/>])/gi)) {
     if (index < commentEnd) continue;

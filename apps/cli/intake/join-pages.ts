@@ -18,7 +18,7 @@ export const joinPagesOption = (): Option =>
 export const textFilesOption = (): Option =>
   new Option(
     '--text-files',
-    'also take the .txt files in folders and ZIP files, and transcriptions that have no image',
+    'also take the text, Markdown, HTML, DOCX and TEI files in folders and ZIP files, and transcriptions that have no image',
   );
 
 export const noTranscriptionsOption = (): Option =>

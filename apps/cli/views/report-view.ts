@@ -92,16 +92,24 @@ function duplicatesText(duplicates: Report['duplicates']): string {
   return ['\nidentical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
 }
 
+const unsupportedExtension = /\.(?:doc|odt|rtf|wpd|pages|epub|djvu?|gif|webp|heic|avif|bmp)$/;
+
 /** Files that could not be opened are all named, because they may be minutes. */
 export function skippedText(skipped: readonly Skipped[]): string {
   return [...Map.groupBy(skipped, ({ reason }) => reason)]
     .flatMap(([reason, files]) => {
       const named = reason === 'cannot be opened' ? files : files.slice(0, maxSkipped);
       const more = files.length - named.length;
+      const texts = files.filter(({ isText }) => isText).length;
+      const unsupported = new Set(files.flatMap(({ path }) => unsupportedExtension.exec(path.toLowerCase()) ?? []));
       return [
         row('ignored', files.length, String, skipReasons[reason]),
         ...named.map(({ path }) => `    ${printable(path)}`),
         ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
+        ...(texts > 0 ? [`    Add --text-files to import ${counted(texts, 'text file')} among them.`] : []),
+        ...(unsupported.size > 0
+          ? [`    Formats that are not read: ${[...unsupported].join(', ')}. Save them as PDF.`]
+          : []),
       ];
     })
     .join('\n');

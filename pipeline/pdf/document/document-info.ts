@@ -44,10 +44,14 @@ function printable(value: unknown): string | null {
   return clean === '' ? null : clean.normalize('NFC');
 }
 
-function attachmentNames({ catalog }: PdfDocument): string[] {
+/** What a scan or a text is attached as to the PDF that is made from it. */
+const ownSource = /^source(?:-\d{6})?\.[a-z\d]{2,4}$/;
+
+function attachmentNames({ catalog, documentInfo: facts }: PdfDocument): string[] {
   const names: string[] = [];
   for (const [key, { filename }] of catalog.attachments ?? []) {
-    if (names.length < maxEntries) names.push(printable(filename) ?? printable(key) ?? 'unnamed');
+    const isOwnSource = facts.Producer === undefined && ownSource.test(key);
+    if (names.length < maxEntries && !isOwnSource) names.push(printable(filename) ?? printable(key) ?? 'unnamed');
   }
   return names;
 }

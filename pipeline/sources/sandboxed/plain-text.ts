@@ -15,17 +15,23 @@ const sniffedLength = 4_096;
 const terminalColours = /\p{Cc}(?<!\s)\[[\d;]{0,20}m/gu;
 
 export function plainTextPages(bytes: Buffer): TextPage[] {
-  const sheets = decode(bytes)
+  const sheets = decodePlainText(bytes)
     .split('\f')
     .map((sheet) => sheet.split(/\r{1,2}\n|[\r\n\v\u0085\u2028\u2029]/).map(withoutTabs));
-  const lengths = sheets.flat().flatMap(({ length }) => length || []);
-  const fitting = lengths.filter((length) => length <= columns.kept);
-  const hasParagraphs = lengths.length - fitting.length > columns.longShare * lengths.length;
-  const limit = hasParagraphs ? columns.wrap : fitting.reduce((a, b) => Math.max(a, b), Number(columns.wrap));
+  const { limit, hasParagraphs } = lineLimit(sheets.flat().map(({ length }) => length));
   const width = Math.max(page.width, 2 * page.margin + limit * pitch * page.size);
   return sheets
     .flatMap((lines) => paginate(lines, limit, hasParagraphs ? paragraphGap : 0))
     .map((lines) => ({ width, height: page.height, lines }));
+}
+
+/** Given the lengths of the typed lines, returns the length at which they wrap. */
+export function lineLimit(typed: readonly number[]): { limit: number; hasParagraphs: boolean } {
+  const lengths = typed.filter((length) => length > 0);
+  const fitting = lengths.filter((length) => length <= columns.kept);
+  const hasParagraphs = lengths.length - fitting.length > columns.longShare * lengths.length;
+  const limit = hasParagraphs ? columns.wrap : fitting.reduce((a, b) => Math.max(a, b), Number(columns.wrap));
+  return { limit, hasParagraphs };
 }
 
 function paginate(paragraphs: readonly string[], limit: number, gap: number): TypedLine[][] {
@@ -49,7 +55,7 @@ function paginate(paragraphs: readonly string[], limit: number, gap: number): Ty
 }
 
 /** Later lines keep the indent of the first. */
-function* wrap(paragraph: string, limit: number): Iterable<string> {
+export function* wrap(paragraph: string, limit: number): Iterable<string> {
   const text = paragraph.trimStart();
   const indent = paragraph.length - text.length;
   const margin = ' '.repeat(paragraph.length <= limit ? indent : Math.min(indent, Math.floor(limit / 2)));
@@ -63,14 +69,16 @@ function* wrap(paragraph: string, limit: number): Iterable<string> {
 }
 
 /** A tab is at least two spaces wide, so that it still separates columns. */
+export const tabAt = (column: number): string => ' '.repeat(columns.tab + 1 - ((column + 1) % columns.tab));
+
 function withoutTabs(line: string): string {
   return printable(line)
     .trimEnd()
     .split('\t')
-    .reduce((before, cell) => before + ' '.repeat(columns.tab + 1 - ((before.length + 1) % columns.tab)) + cell);
+    .reduce((before, cell) => before + tabAt(before.length) + cell);
 }
 
-function decode(bytes: Buffer): string {
+export function decodePlainText(bytes: Buffer): string {
   const utf16 = utf16Order(bytes);
   const text = (utf16 ? new TextDecoder(utf16).decode(bytes) : decodeBytes(bytes)).replace(terminalColours, '');
   // A run counts once, because some programs pad a file with zeros.

@@ -11,7 +11,11 @@ export interface TextPage {
   readonly width: number;
   readonly height: number;
   readonly lines: readonly TypedLine[];
+  readonly strokes?: readonly Stroke[];
 }
+
+/** From one point to another. */
+export type Stroke = readonly [x1: number, y1: number, x2: number, y2: number];
 
 export interface TypedLine {
   /** From `printable`. */
@@ -19,11 +23,13 @@ export interface TypedLine {
   readonly x: number;
   readonly baseline: number;
   readonly struck?: true | undefined;
+  /** 1 for bold, plus 2 for italic. */
+  readonly font?: number;
 }
 
 export interface TextFile {
   readonly bytes: Buffer;
-  readonly extension: 'txt' | 'xml' | 'hocr';
+  readonly extension: 'txt' | 'xml' | 'hocr' | 'md' | 'html' | 'docx';
   readonly pages: readonly TextPage[];
 }
 
@@ -32,6 +38,14 @@ export const a4 = { width: 595, height: 842, margin: 57, size: 10, leading: 13 }
 
 /** The width of every character, in font sizes. */
 export const pitch = 0.6;
+
+/** By `TypedLine.font`: the name in the page's resources, and the standard font. */
+const fonts = [
+  ['Text', 'Courier'],
+  ['Bold', 'Courier-Bold'],
+  ['Italic', 'Courier-Oblique'],
+  ['BoldItalic', 'Courier-BoldOblique'],
+] as const;
 
 /** The characters of codes 128 to 159 in WinAnsiEncoding. Its other codes are those of Unicode. */
 const winAnsi = '€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ';
@@ -60,12 +74,19 @@ export function writeTextPdf(
   const descriptor = openSync(output, 'w');
   try {
     const pdf = startPdf(descriptor, { onSize: (size) => checkSize(size, maxBytes, 'PDF of the text') });
-    const courier = pdf.add('/Type /Font /Subtype /Type1 /BaseFont /Courier /Encoding /WinAnsiEncoding');
+    const isStyled = pages.some(({ lines }) => lines.some(({ font }) => font));
+    const couriers = fonts.slice(0, isStyled ? fonts.length : 1).map(([name, base]) => {
+      const font = pdf.add(`/Type /Font /Subtype /Type1 /BaseFont /${base} /Encoding /WinAnsiEncoding`);
+      return `/${name} ${font}`;
+    });
     const boxes = startFont(pdf);
-    const resources = `/Resources << /Font << /Text ${courier} /Box ${boxes.reference} >> >>`;
-    const references = pages.map(({ width, height, lines }) => {
+    const resources = `/Resources << /Font << ${couriers.join(' ')} /Box ${boxes.reference} >> >>`;
+    const references = pages.map(({ width, height, lines, strokes: rules = [] }) => {
       const operators = lines.map((line) => operatorsOf(line, height, boxes.encode));
-      const strokes = lines.filter(({ struck }) => struck).map((line) => strikethrough(line, height));
+      const strokes = [
+        ...lines.filter(({ struck }) => struck).map((line) => strikethrough(line, height)),
+        ...rules.map(([x1, y1, x2, y2]) => `${numbers([x1, height - y1])} m ${numbers([x2, height - y2])} l S`),
+      ];
       const contents = addCompressed(pdf, ['0.4 w BT', ...operators, 'ET', ...strokes].join('\n'));
       const size = numbers([width, height]);
       return pdf.add(`/Type /Page /Parent ${pdf.tree} /MediaBox [0 0 ${size}] /Contents ${contents} ${resources}`);
@@ -97,11 +118,16 @@ function strikethrough({ text, x, baseline }: TypedLine, height: number): string
 }
 
 /** A character that Courier lacks is drawn as an empty box, which still reads as that character. */
-function operatorsOf({ text, x, baseline }: TypedLine, height: number, boxOf: (text: string) => string): string {
+function operatorsOf(
+  { text, x, baseline, font = 0 }: TypedLine,
+  height: number,
+  boxOf: (text: string) => string,
+): string {
+  const [name] = fonts[font] ?? fonts[0];
   const shown = Array.from(text, (character) => {
     if (!inFont(character))
-      return `> Tj /Box 1 Tf 1 Tr ${(100_000 * pitch) / glyph.width} Tz ${boxOf(character)} Tj /Text 1 Tf 0 Tr 100 Tz <`;
+      return `> Tj /Box 1 Tf 1 Tr ${(100_000 * pitch) / glyph.width} Tz ${boxOf(character)} Tj /${name} 1 Tf 0 Tr 100 Tz <`;
     return (character > 'ÿ' ? 128 + winAnsi.indexOf(character) : character.charCodeAt(0)).toString(16);
   });
-  return `/Text 1 Tf ${numbers([a4.size, 0, 0, a4.size, x, height - baseline])} Tm <${shown.join('')}> Tj`;
+  return `/${name} 1 Tf ${numbers([a4.size, 0, 0, a4.size, x, height - baseline])} Tm <${shown.join('')}> Tj`;
 }

@@ -10,6 +10,7 @@ import { isHidden } from '../../local-paths.ts';
 import { isTranscriptionFile } from '../../transcriptions/detect.ts';
 import { decodeText } from '../encoding.ts';
 import { isPlainText, kindByName, kindOf } from '../file-kind.ts';
+import { textFormatOf } from '../formats.ts';
 import { sourceLimits as limits } from '../limits.ts';
 import type { Operation, ZipEntry } from '../messages.ts';
 import { pathSegments } from '../source.ts';
@@ -86,8 +87,26 @@ async function kindOfEntry({ reader }: Zip, entry: Entry, name: string): Promise
   return kindByName(name) ?? otherKind(name, Buffer.alloc(0));
 }
 
-const otherKind = (name: string, head: Buffer): ZipEntry['kind'] =>
-  isTranscriptionFile(name, head) ? 'markup' : isPlainText(name) ? 'text' : 'not a PDF by its name';
+function otherKind(name: string, head: Buffer): ZipEntry['kind'] {
+  if (isTranscriptionFile(name, head)) return 'markup';
+  if (textFormatOf(name, head)) return 'formatted';
+  return isPlainText(name) ? 'text' : 'not a PDF by its name';
+}
+
+/** Unpacks the entries with a matching name into memory, if they fit into `maxBytes` together. */
+export async function readEntries(file: Buffer, names: RegExp, maxBytes: number): Promise<Map<string, Buffer>> {
+  using zip = await openZip(file);
+  const wanted = zip.entries.filter((entry) => names.test(nameOf(entry).replaceAll('\\', '/')));
+  if (wanted.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0) > maxBytes)
+    throw new MinutebookError('limit', `The text unpacks to more than ${maxBytes / 2 ** 20} MiB. Split it.`);
+  const contents = new Map<string, Buffer>();
+  for (const entry of wanted)
+    contents.set(
+      nameOf(entry).replaceAll('\\', '/'),
+      Buffer.concat(await Array.fromAsync(contentOf(zip.reader, entry))),
+    );
+  return contents;
+}
 
 /** The ZIP files around the last entry, outermost first. They stay open, since the next entry is usually beside it. */
 const opened: { readonly key: string; readonly zip: Zip }[] = [];

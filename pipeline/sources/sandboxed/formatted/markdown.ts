@@ -1,0 +1,45 @@
+// Reads Markdown through HTML. Line breaks and the numbers of lists stay as they were typed.
+import markdownIt from 'markdown-it';
+import { readHtml } from './html.ts';
+import type { FormattedText } from './model.ts';
+
+/** The parser silently drops what is deeper. */
+const maxNesting = 100;
+/** People indent paragraphs without meaning code. */
+const parser = markdownIt({ html: true, breaks: true, maxNesting }).disable('code');
+
+export function readMarkdown(text: string): FormattedText {
+  const tokens = parser.parse(withoutNotes(withoutFrontMatter(text.split(/\r{1,2}\n|[\r\n]/))).join('\n'), {});
+  /** By level: the first number of the open list, and how many entries it has had. */
+  const lists: { first?: string; count: number }[] = [];
+  for (const token of tokens) {
+    if (token.level >= maxNesting - 1) throw new Error(`it is nested more than ${maxNesting / 2 - 1} deep`);
+    if (token.type === 'ordered_list_open') lists[token.level + 1] = { count: 0 };
+    const list = token.type === 'list_item_open' && token.info !== '' && lists[token.level];
+    if (!list) continue;
+    list.first ??= token.info;
+    // Writers may type the same number for every entry.
+    const number = token.info === list.first && list.count > 0 ? Number(list.first) + list.count : token.info;
+    token.attrSet('data-label', `${number}${token.markup}`);
+    list.count += 1;
+  }
+  return readHtml(parser.renderer.render(tokens, parser.options, {}));
+}
+
+/** YAML or TOML. Between two horizontal rules, minutes would not begin with a key in lowercase. */
+function withoutFrontMatter(lines: string[]): string[] {
+  const fence = /^\uFEFF?(---|\+\+\+)\s{0,9}$/.exec(lines[0] ?? '')?.[1];
+  const end = lines.findIndex((line, i) => i > 0 && [fence, '...'].includes(line.trimEnd()));
+  const hasKey = lines.slice(1, end).some((line) => /^[a-z_][\w-]{0,40} ?[:=]/.test(line));
+  return fence && end > 0 && (hasKey || end === 1) ? lines.slice(end + 1) : lines;
+}
+
+/** Removes footnotes with their indented lines and their marks, and makes a form feed a page break. */
+function withoutNotes(lines: readonly string[]): string[] {
+  let isNote = false;
+  return lines.flatMap((line) => {
+    isNote = /^\[\^[^\]]{1,40}\]:/.test(line) || (isNote && /^(?:[ \t]|$)/.test(line));
+    const own = line.replace(/^\uFEFF|\[\^[^\]]{1,40}\]/g, '');
+    return isNote ? '' : own.replaceAll('\f', '\n\n<hr style="break-before: page">\n\n');
+  });
+}

@@ -1,0 +1,34 @@
+// Reads a TEI, Markdown, HTML or DOCX file into pages. Each parser is loaded on first use.
+import { readFileSync, statSync } from 'node:fs';
+import { MinutebookError } from '../../../errors.ts';
+import { otherFormat, type TextFormat } from '../../formats.ts';
+import { sourceLimits } from '../../limits.ts';
+import { decodePlainText } from '../plain-text.ts';
+import type { TextFile } from '../text-pdf.ts';
+import type { FormattedText } from './model.ts';
+import { formattedPages } from './pages.ts';
+
+const formats = {
+  tei: { extension: 'xml', maxBytes: sourceLimits.transcriptionBytes },
+  markdown: { extension: 'md', maxBytes: sourceLimits.textBytes },
+  html: { extension: 'html', maxBytes: sourceLimits.textBytes },
+  docx: { extension: 'docx', maxBytes: sourceLimits.docxBytes },
+} as const;
+
+export async function readFormatted(file: Buffer, format: TextFormat): Promise<TextFile> {
+  const { extension, maxBytes } = formats[format];
+  if (statSync(file).size > maxBytes)
+    throw new MinutebookError('limit', `The text is larger than ${maxBytes / 2 ** 20} MiB. Split it.`);
+  const bytes = readFileSync(file);
+  return { bytes, extension, pages: formattedPages(await parse(file, bytes, format)) };
+}
+
+async function parse(file: Buffer, bytes: Buffer, format: TextFormat): Promise<FormattedText> {
+  if (format === 'tei') return (await import('./tei.ts')).readTei(decodePlainText(bytes));
+  if (format === 'html') return (await import('./html.ts')).readHtml(decodePlainText(bytes));
+  if (format === 'markdown') return (await import('./markdown.ts')).readMarkdown(decodePlainText(bytes));
+  const start = bytes.toString('latin1', 0, 100);
+  if (!start.startsWith('PK'))
+    throw new Error(`it is ${otherFormat(start)?.name ?? 'not a Word document'}. Save it as DOCX or PDF`);
+  return (await import('./docx.ts')).readDocx(file);
+}
