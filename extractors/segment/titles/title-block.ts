@@ -44,6 +44,8 @@ function titleAfter(layout: Layout, folded: string, lexicon: Lexicon, at: number
   for (let next = at + 1; next <= last; next++) {
     const candidate = layout.blocks[next];
     if (!block || !candidate || candidate.contents) return null;
+    // A bare number at the foot of a page is the page's.
+    if (!closed && firstLine(candidate).page !== firstLine(block).page) return null;
     const beside = sameRow(block, candidate);
     if (beside && isSpeck(candidate)) {
       last++;
