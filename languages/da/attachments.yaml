@@ -3,7 +3,7 @@ nouns: [bilag, bilag nr., appendiks, vedlæg]
 open: [åben, åbent, åbent bilag, offentlig, offentligt, ligger i sagen, ligger på sagen, findes i sagen]
 closed: [lukket, lukkede, lukket bilag, fortrolig, fortroligt, ikke offentlig, ikke offentligt,
   tavshedspligt ikke (fraveget|ophævet), omfattet af tavshedspligt]
-notListed: [se alle bilag, ingen bilag, der er ingen bilag, ingen, bilagsliste, vis bilag,
+notListed: [se alle bilag, '[der er] ingen bilag [til (sagen|punktet)]', ingen, bilagsliste, vis bilag,
   bilag til sagen ligger i sagen, application/pdf icon, 'side (i|ii|iii|iv|v|vi|vii|viii|ix|x|#)']
 attached: ['(er|var|blev|bliver|vil blive) [også|ligeledes|særskilt] (vedlagt|vedhæftet|vedføjet)', vedlægges,
   vedhæftes, særskilt vedlagt, '(vedlagt|vedhæftet) [som] (bilag|referatet|dette referat|nærværende referat)',

@@ -36,7 +36,7 @@ labels:
       festlegung, festlegungen, vereinbarung, geänderter beschluss]
   - dissent: [minderheitsvotum, persönliche erklärung, persönliche erklärungen, protokollerklärung,
       erklärung zu protokoll, protokollnotiz, sondervotum, zu protokoll, erklärung zur abstimmung]
-  - attachments: [anlage/n, anlage/en, 'anlage\(n\)', 'beilage\(n\)',
+  - attachments: ['(anlage|anlagen) (zu|zum) (top|punkt|tagesordnungspunkt) #', anlage/n, anlage/en, 'anlage\(n\)', 'beilage\(n\)',
       anlage, anlagen, anhang, anhänge, beilage, beilagen, anlagenverzeichnis, anlagenliste,
       verzeichnis der anlagen, beilagenverzeichnis, anlagen zum protokoll, beigefügte unterlagen, unterlagen, dokumente,
       anlage zum protokoll]

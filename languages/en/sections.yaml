@@ -21,7 +21,7 @@ labels:
       committee decision, decided, motion, motions, vote, board action, committee resolution, council action, outcome,
       disposition, ruling, result, motion result, vote result, recommended, '[it was] resolved …']
   - dissent: [dissent, dissenting statement, minority report]
-  - attachments: ['attachment\(s\)', 'enclosure\(s\)', 'exhibit\(s\)',
+  - attachments: [encl, encs, 'attachments \(#\)', 'attachment\(s\)', 'enclosure\(s\)', 'exhibit\(s\)',
       appended, appended documents, enclosed, attachment, attachments, appendix, appendices,
       list of (appendices|attachments|enclosures|exhibits|annexes), annexes, annex,
       schedule of (appendices|attachments), supporting documents, additional documents, exhibits, enclosures,

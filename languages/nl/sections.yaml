@@ -31,7 +31,7 @@ labels:
       besluit van het *, status, conclusie, conclusies, uitslag, afspraak, afspraken, besloten, resultaat,
       besluit en stemming, uitkomst, bestuursbesluit, beslissing college, besluit bestuur, besluit alv]
   - dissent: [minderheidsstandpunt, minderheidsnota]
-  - attachments: ['bijlage\(n\)', bijbehorende documenten,
+  - attachments: ['bijlagen \(#\)', 'bijlage\(n\)', bijbehorende documenten,
       bijlage, bijlagen, bijlagenlijst, lijst van bijlagen, overzicht van bijlagen,
       bijlagen bij dit besluit, stukken, documenten, bijgevoegde documenten, bijgevoegde stukken,
       toegevoegde documenten, bijbehorende stukken, meegestuurde stukken, onderliggende stukken, ter inzage]

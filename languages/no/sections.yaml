@@ -46,7 +46,7 @@ labels:
       det ble fattet følgende vedtak, følgende vedtak ble fattet]
   - dissent: [protokolltilførsel, protokolltilførsler, protokolltilføring, protokollmerknad, protokolltilførsel fra …,
       merknad fra mindretallet, mindretallsmerknad, stemmeforklaring, røysteforklaring, dissens, særmerknad]
-  - attachments: [vedlegg, vedlagt, vedlagte dokumenter, vedlegg i saken, vedlegg til saken, vedlegg (i|til) saka,
+  - attachments: ['vedlegg \(#\)', vedlegg, vedlagt, vedlagte dokumenter, vedlegg i saken, vedlegg til saken, vedlegg (i|til) saka,
       trykte vedlegg, trykt vedlegg, uprenta vedlegg, utrykte vedlegg, prenta vedlegg, vedleggsliste, vedleggsoversikt,
       vedleggsfortegnelse, oversikt over vedlegg, vedlegg til protokollen, dokumenter i saken, dokument i saka,
       saksdokument, saksdokumenter, dokumenter, saksdokumenter vedlagt, liste over vedlegg, vedlagt saken]

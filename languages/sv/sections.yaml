@@ -43,7 +43,7 @@ labels:
   - dissent: [reservation, reservationer, protokollsanteckning, protokollsanteckningar, särskilt yttrande,
       särskilda yttranden, avvikande mening, avvikande åsikt, deltar inte i beslutet, deltar ej i beslutet,
       protokollsyttrande, blank reservation, röstförklaring]
-  - attachments: [bilaga/bilagor, bilaga/or, 'bilaga\(or\)',
+  - attachments: ['bilagor \(#\)', bilaga/bilagor, bilaga/or, 'bilaga\(or\)',
       bilaga, bilagor, bilageförteckning, bilagsförteckning, bilagelista, förteckning över bilagor,
       bilagor till protokollet, bil., bil, handlingar, bifogade handlingar, bilagda handlingar, bilaga till *,
       tilläggsmaterial, kompletterande material, bifogas, bilagor till ärendet, dokument]

@@ -29,7 +29,7 @@ const patterns = {
     /^\(?(\d{1,3}|\p{L}|[ivx]{2,4}|[IVX]{2,4})(?:\s{0,2}(?:[.)°º]|\.-|\.\))\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–](?=\t|$)|[.)](?=\t|$))(?!\d{1,2}[-.]\d{2,4})/u,
   document:
     /^(\d{5,12}|\d{2,8}[/-]\d{2,9}(?:-\d{1,9})?|[A-Z]{1,5}-?\d{2,10}(?:[/-]\d{1,9}){0,2})(?=\s|$|\p{Lu}\p{Ll})/u,
-  lastBrackets: /\s{0,2}\(([^()]{0,60})\)\s{0,2}$/u,
+  lastBrackets: /\s{0,2}[([]([^()[\]]{0,60})[)\]]\s{0,2}$/u,
   caseNumber: /^[\p{L}\d.-]{0,12}\d{1,10}\/\d{1,6}(?:-\d{1,6})?$|^\d{2,6}-\d{2,10}-\d{1,6}$/u,
   day: /^\d{1,2}-\d{1,2}-(?:19|20)?\d{2}$/u,
   /** `Lukket  Accounts  71109/17`: the document's number behind the name of a listed file; `2016/17` is a year. */
@@ -38,7 +38,7 @@ const patterns = {
   bracketedNumber: /^\d{5,12}$/u,
   /** `(1234567 - EMN-2019-01234)`: a document number and a case number. */
   documentAndCase: /\((?:\p{L}{2,12}:\s?)?(\d{5,12}) - (\p{L}{2,5}-[\d-]{6,16})\)$/u,
-  mark: /^(?:\p{Lu}{1,2}|)$/u,
+  mark: /^(?:\p{Lu}{1,2}|pdf|PDF|)$/u,
   size: /[\s,(–-]{0,3}(?:(?<![.\p{L}])(?:pdf|docx?|xlsx?|pptx?)\s?[,-]?\s?)?\(?(?:\d{1,3}(?:,\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,2})?\s?(?:kb|mb|kib|mib)\)?\s{0,2}$/iu,
   fileName:
     /\.(?:pdf|docx?|pptx?|xlsx?|xlsm|odt|ods|odp|rtf|txt|csv|msg|eml|jpe?g|png|tiff?|gif|zip|html?|mp[34]|pages|key|numbers)$/iu,

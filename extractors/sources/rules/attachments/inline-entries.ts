@@ -59,5 +59,8 @@ function partedByCommas(text: string, whole: Span, fewest: number): Span[] {
   const isEach = parts.every(({ start, end }) =>
     /^["”«]?\p{Lu}(?:[^.]|(?<=\d|\s\p{Ll}{2})\.){2,80}$/u.test(text.slice(start, end)),
   );
-  return parts.length >= fewest && isEach ? parts : [whole];
+  const isLowercase = parts.every(({ start, end }) =>
+    /^\p{Ll}{3}[\p{L}'’]{0,30}(?: [\p{L}\d'’]{1,30}){0,3}$/u.test(text.slice(start, end)),
+  );
+  return parts.length >= fewest && (isEach || isLowercase) ? parts : [whole];
 }

@@ -55,7 +55,8 @@ function kindOf({ zone }: Chunk, { folded, lexicon }: Segmented): ColumnKind | n
 }
 
 function peopleIn({ parts, value }: Chunk, { layout, lexicon }: Segmented): NameSpan[] {
-  return peopleOf(parts ?? listParts(layout.text, value, lexicon));
+  const number = /^\d{1,3}[.)]? (?=\p{Lu}\S{1,40}$)/u.exec(layout.text.slice(value.start, value.end))?.[0].length ?? 0;
+  return peopleOf(parts ?? listParts(layout.text, { start: value.start + number, end: value.end }, lexicon));
 }
 
 function isParty({ value }: Chunk, { folded, lexicon }: Segmented): boolean {
