@@ -1,7 +1,7 @@
 // The margin of a transcribed page → the headings of items, and notes that are no part of the text.
 //
 //   Roof      │ The barn lets in the rain.     ← a heading stands where a paragraph begins
-//   nr. 329.  │ § 2.                           ← a register's number is a note, an item's number stays in its row
+//   nr. 329.  │ § 2.                           ← a register's number is a note, an item's number stays in the text
 //   Done      │ It is to be repaired.
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lexicons } from '../../languages/languages.ts';
@@ -22,8 +22,8 @@ export interface Inset {
 }
 
 export interface Margin {
-  readonly insets: readonly Inset[];
-  readonly notes: readonly Line[];
+  readonly insets: Inset[];
+  readonly notes: Line[];
 }
 
 interface Note {
@@ -49,17 +49,23 @@ export function marginsOf(pages: readonly PageModel[], wordsOn: (page: PageModel
   const register = new Set(isRegister(numbered) ? numbered : []);
   return found.map(({ notes, body }) => {
     const hasNumbers = body.some(({ text }) => opensNumbered(text));
-    const worded = notes.filter((note) => !register.has(note) && !isBareNumber(note.text));
-    const headings = new Map(worded.map((note) => [note, headingOf(note, hasNumbers)]));
-    const isColumn = worded.some((note) => note.isGuess && !headings.get(note));
-    const own = notes.filter((note) => (register.has(note) || headings.has(note)) && !(note.isGuess && isColumn));
-    const isProse =
-      body.filter((line, i) => i > 0 && isWrap(body[i - 1] ?? line, line)).length > t.proseShare * body.length;
-    const aside = isColumn && isProse ? notes.filter(({ isGuess }) => isGuess) : [];
-    return {
-      insets: [...own.flatMap((note) => headings.get(note) ?? []), ...aside.map((note) => beforeParagraph(note, body))],
-      notes: own.flatMap((note) => (headings.get(note) ? [] : withoutItemNumber(note, register.has(note)))),
-    };
+    const wraps = body.filter((line, i) => i > 0 && isWrap(body[i - 1] ?? line, line));
+    const isProse = wraps.length > t.proseShare * body.length;
+    const read = notes.map((note) => ({ note, heading: register.has(note) ? undefined : headingOf(note, hasNumbers) }));
+    const isColumn = read.some(({ note, heading }) => note.isGuess && !heading && numberOf(note) === undefined);
+    const margin: Margin = { insets: [], notes: [] };
+    for (const { note, heading } of read) {
+      const { lines, isGuess } = note;
+      if (register.has(note) && !(isGuess && isColumn)) margin.notes.push(...lines);
+      else if (heading && !(isGuess && isColumn)) margin.insets.push(heading);
+      else if (isGuess) margin.insets.push(...(isProse ? [beforeParagraph(note, body)] : []));
+      else {
+        const own = isBareNumber(note.text) ? lines : lines.slice(0, Number(isBareNumber(lines[0]?.text ?? '')));
+        if (own.length > 0) margin.insets.push(beforeParagraph({ ...note, lines: own }, body));
+        margin.notes.push(...lines.slice(own.length));
+      }
+    }
+    return margin;
   });
 }
 
@@ -68,10 +74,6 @@ function beforeParagraph({ lines, beside }: Note, body: readonly Line[]): Inset 
   const at = beside ? body.indexOf(beside) : -1;
   const first = body.findLast((line, i) => i <= at && !(i > 0 && isWrap(body[i - 1] ?? line, line, 1))) ?? lines[0];
   return { top: (first?.baseline ?? 0) - (first?.size ?? 0) / 4, parts: [wordsOf(lines)] };
-}
-
-function withoutItemNumber({ lines }: Note, isInRegister: boolean): Line[] {
-  return lines.filter(({ text }, i) => isInRegister || i > 0 || !isBareNumber(text));
 }
 
 /** Most of the numbers stand beside the text's own, or do not count up. */

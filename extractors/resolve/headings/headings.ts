@@ -10,6 +10,7 @@ import { attributes } from '../../sources/tagger/labels.ts';
 import { isSentence } from '../../sources/tagger/tokens.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
+import { marginHeads } from './margin-headings.ts';
 
 /** Characters between a number and its title: room for a case number. */
 const numberReach = 60;
@@ -70,19 +71,6 @@ function sentenceIsText(
     if (heading.number || heading.candidate?.agreement !== 0 || !isSentence(sliceOf(layout.text, heading))) return true;
     const opensItem = previous?.number && heading.from - previous.end <= maxMarkGap;
     return !opensItem && !(firstNumbered < i && i < lastNumbered);
-  });
-}
-
-/** A heading in the margin is the title of the text beside it, whose first sentence therefore opens no item. */
-function marginHeads(
-  headings: readonly Reading<HeadingAnnotation>[],
-  { rules }: Tagging,
-): Reading<HeadingAnnotation>[] {
-  const { blocks } = rules.segmented.layout;
-  return headings.filter((heading, i) => {
-    const at = indexAfter(blocks, heading.start);
-    const [above, previous] = [blocks[at - 1], headings[i - 1]];
-    return heading.number || blocks[at]?.caption || !above?.caption || (previous?.end ?? 0) <= above.start;
   });
 }
 
