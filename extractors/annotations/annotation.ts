@@ -93,6 +93,8 @@ export interface VoteAnnotation extends ItemClaim {
   readonly parts?: Readonly<Partial<Record<VotePart, Span>>>;
   readonly result?: Vote['result'];
   readonly ballots?: readonly NamedVote[] | undefined;
+  /** The values that the rest of the document decides, in place of the parsed ones; null where it contradicts them. */
+  readonly settled?: Partial<Pick<Vote, 'counts' | 'result'>> | undefined;
   readonly motion?: readonly Span[] | undefined;
   readonly link?: number | undefined;
 }

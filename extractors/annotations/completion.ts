@@ -136,7 +136,7 @@ function vote(own: VoteAnnotation, lower: VoteAnnotation, isSame: boolean): Vote
   return {
     ...{ under, motion, link, ballots },
     ...own,
-    passages: isSame ? lower.passages : united([own, ...passagesOf(lower)]),
+    passages: own.passages ?? (isSame ? lower.passages : united([own, ...passagesOf(lower)])),
     parts: { ...lower.parts, ...own.parts },
     result: own.result ?? lower.result ?? null,
   };

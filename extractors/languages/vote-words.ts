@@ -17,6 +17,8 @@ export const voteWords = z.strictObject({
   moving: phrases,
   /** The previous motion was not voted on: "there was not a vote". */
   dropped: phrases,
+  /** No vote was held: "no vote was taken", "without a vote". */
+  unvoted: phrases,
   /** Phrases that mention a motion without putting one: "entertained a motion". */
   noMotions: phrases,
   /** Words that follow the mover's name: "moved". */

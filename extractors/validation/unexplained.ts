@@ -20,7 +20,7 @@ export interface Unexplained extends Span {
 }
 
 /** Sections that quote proposals and the decisions of other meetings. */
-const quotingRoles: ReadonlySet<SectionRole> = new Set([
+export const quotingRoles: ReadonlySet<SectionRole> = new Set([
   'background',
   'proposal',
   'recommendation',

@@ -6,6 +6,7 @@ parts:
 motions: []
 moving: []
 dropped: []
+unvoted: [uden afstemning, ingen afstemning, ikke (stemt|afstemning), ikke til afstemning]
 noMotions: []
 moverBefore: [foreslog, foreslår, har foreslået, stillede forslag, stillede ændringsforslag, fremsatte forslag,
   fremsatte ændringsforslag]

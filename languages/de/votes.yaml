@@ -5,6 +5,8 @@ parts:
 motions: []
 moving: []
 dropped: []
+unvoted: ['(ohne|keine) [förmliche|formelle] abstimmung', nicht (darüber abgestimmt|zur abstimmung),
+  (wird|wurde) nicht abgestimmt, abstimmung (entfällt|erfolgt nicht|erfolgte nicht)]
 noMotions: []
 moverBefore: [beantragt, beantragte, stellt den antrag, stellte den antrag, stellt folgenden antrag,
   stellte folgenden antrag, schlägt vor, schlug vor, stellt einen antrag]
@@ -62,7 +64,7 @@ methods:
   - roll-call: [namentliche abstimmung, namentlicher abstimmung, namensaufruf, abstimmung unter namensaufruf]
   - voice: [akklamation, zuruf]
   - consent: [stillschweigend]
-counts: ['{no} nein[-stimm*]', '{yes} \(von #\) ja-stimmen', '{yes} x (ja|zustimmung|dafür)',
+counts: ['{no} nein[-stimm*]', 'mit {yes} von # stimmen', '{yes} x (ja|zustimmung|dafür)',
   '{no} x (nein|ablehnung|dagegen)', '{abstain} x enthaltung*',
   '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\(]{tally}', 'mit {tally} stimmen',
   'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',

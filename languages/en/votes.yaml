@@ -22,6 +22,8 @@ moving: [moved (to|that|approval|adoption|acceptance|for|and|the|a|its|continuat
 dropped: [(in the absence|for (lack|want)|due to (lack|want|the absence)) of a second*,
   (there was|found|received|had) no second*, no seconder, there was not a vote, no vote was (taken|held),
   (withdrew|withdrawing) (his|her|the|their) motion, motion was withdrawn, the motion was not voted]
+unvoted: ['no [formal] (vote|votes) [was|were|is] (taken|held|required|needed|necessary)', there was (no|not a) vote,
+  'without [taking] a [formal] vote', not (voted on|voted upon|put to a vote|put to the vote)]
 noMotions: [(the|a|its|each|original|that) mover*, entertain* a motion,
   (requested|requests|called|calls|calling|asked|asks|looking|ask) for a motion,
   (requested|requests|suggested|recommended|need|want|wanted) a motion, no motion*, (is|was) there (a|any) motion,
@@ -142,10 +144,11 @@ groupLeads: []
 options:
   - yes: [(for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations),
       ayes, aye, yeas, yea, 'yes', for, in favor, in favour, voting aye, voting yes, voted yes, voted aye,
-      voting in favor, voting in favour, those in favor, those in favour, voting for, votes for, yes votes, affirmative]
+      voting in favor, voting in favour, those in favor, those in favour, voting for, votes for, yes votes, affirmative,
+      agree]
   - no: [against the (motion|amendment|proposal|resolution|recommendation|recommendations), nays, nayes, nay, noes, nos,
       'no', against, opposed, voting no, voting nay, voted no, voting against, those opposed, those against,
-      votes against, no votes, dissenting, negative]
+      votes against, no votes, dissenting, negative, disagree]
   - abstain: [abstain, abstained, abstains, abstaining, abstention, abstentions, present, abst, ab]
   - absent: [absent, not present, absent from vote, absence]
   - excused: [excused, leave of absence]

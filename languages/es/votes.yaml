@@ -5,6 +5,7 @@ motions: [(mociona|mocionó|moción de|hace la moción|presenta moción), '{name
   'a propuesta de {names}[,] secundad*']
 moving: ['propone y {names} secunda']
 dropped: [(retira|retiran) (su|la) (moción|propuesta)]
+unvoted: ['sin [necesidad de] votación', no se (somete|sometió) a votación, no (hubo|hay|procede) votación, no se (vota|votó)]
 noMotions: []
 moverBefore: [propone, mociona, mocionó, presenta la moción, hace la moción]
 moverAfter: [a propuesta de, propuesto por, propuesta por, presentada por, moción de, moción presentada por,

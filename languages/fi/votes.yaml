@@ -5,6 +5,7 @@ parts:
 motions: []
 moving: []
 dropped: [ehdotusta ei kannatettu, veti pois ehdotuksensa, peruutti ehdotuksensa]
+unvoted: [äänestyksettä, ilman äänestystä, ei äänestetty]
 noMotions: []
 moverBefore: [ehdotti, esitti, teki ehdotuksen, teki vastaehdotuksen, teki muutosehdotuksen, ehdotti asian,
   teki seuraavan ehdotuksen, teki esityksen, teki muutosesityksen]

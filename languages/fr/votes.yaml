@@ -8,6 +8,7 @@ motions: ['(il est|est|sont) [dûment|donc|alors|en conséquence] proposé* par'
   'il est [unanimement|dûment|donc] résolu', 'amendement (de|du|proposé par|déposé par|présenté par) {names} …']
 moving: ['propose*[,] (appuyé*|secondé*)']
 dropped: [(retire|retirent) (sa|leur|cette) (motion|proposition), la motion est retirée, pas d'appuyeur]
+unvoted: [sans vote, pas de vote, pas lieu à vote, pas (soumis|soumise) au vote, aucun vote n'*]
 noMotions: [proposé* par (la commission|le bureau|le maire|la société|l'entreprise|l'*),
   est proposé* (au conseil|aux membres|à)]
 moverBefore: [propose, dépose la motion, dépose l'amendement, présente la motion]

@@ -5,6 +5,7 @@ parts:
 motions: []
 moving: []
 dropped: []
+unvoted: ['zonder [hoofdelijke] stemming', geen stemming, niet in stemming, (is|wordt|werd) niet gestemd]
 noMotions: []
 moverBefore: [stelt voor, stelde voor, vraagt het punt te verdagen, 'dient [een|de] … (motie|amendement) in',
   'dienen [een|de] … (motie|amendement) in', dient een motie in, dienen een motie in, dient een amendement in,

@@ -6,6 +6,7 @@ parts:
 motions: []
 moving: []
 dropped: [kom ikke til votering, ble ikke tatt opp til votering, trakk sitt forslag]
+unvoted: [uten (votering|avstemning|avstemming), utan røysting, ingen (votering|avstemning), ikke (votert|til votering)]
 noMotions: []
 moverBefore: ['fremmet [følgende|slikt|et|sitt|nytt] [alternative|alternativt|felles] *forslag',
   'fremma [følgende|slikt|slik] *forslag', 'fremmer [følgende|slikt] *forslag',

@@ -4,6 +4,7 @@ parts:
 motions: []
 moving: []
 dropped: [(retirou|retiraram) (a|a sua) (moção|proposta)]
+unvoted: [sem votação, não houve votação, não foi (votado|votada), não foi (submetido|submetida) a votação]
 noMotions: []
 moverBefore: [apresentou a proposta, propôs, apresentou a moção, subscreveu a proposta]
 moverAfter: [proposta subscrita por, proposta subscrita pelo, proposta subscrita pela, proposta apresentada por,

@@ -5,6 +5,7 @@ parts:
 motions: []
 moving: []
 dropped: [återtar sitt yrkande, återtog sitt yrkande, drar tillbaka sitt yrkande]
+unvoted: [utan (omröstning|votering), ingen (omröstning|votering)]
 noMotions: []
 moverBefore: [yrkar, yrkade, föreslår, föreslog, yrkar bifall, yrkar avslag, lade fram följande förslag,
   framställer följande yrkande, föreslog med understöd, lämnade förslag]

@@ -7,10 +7,10 @@ import { spelledNumbers } from '../../text/number-words.ts';
 import { findPhrases, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span } from '../../text/span.ts';
-import { type LabelledCount, labelledCounts } from './labelled-counts.ts';
+import { freeNumbers, type LabelledCount, labelledCounts } from './labelled-counts.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { voteMatchers } from './matchers.ts';
-import { type CountKey, optionsOf } from './options.ts';
+import { type CountKey, countersOf, optionsOf } from './options.ts';
 import { tallyText } from './tally-text.ts';
 
 export type VoteCounts = Vote['counts'];
@@ -45,8 +45,11 @@ export function countsIn(folded: string, offset: number, lexicon: Lexicon, keys:
 }
 
 function numbersIn(folded: string, lexicon: Lexicon, known: WordKeys): FoundCounts | null {
-  const alone = lonePairIn(folded);
-  if (alone) return { counts: { ...noCounts, ...alone }, sided: false, spans: [{ start: 0, end: folded.length }] };
+  // Three figures in brackets are a tally within a sentence too: "(6/0/1)".
+  const { 0: figures = folded, index: start = 0 } = /\(\d{1,3}([-:/])\d{1,2}\1\d\)/u.exec(folded) ?? {};
+  const alone = lonePairIn(figures);
+  if (alone)
+    return { counts: { ...noCounts, ...alone }, sided: false, spans: [{ start, end: start + figures.length }] };
   const { text, printed } = tallyText(folded, lexicon);
   const keys = text === folded ? known : wordKeys(text);
   const [labelled = [], other] = labelledCounts(text, lexicon, keys).map(entriesOf);
@@ -106,6 +109,18 @@ function countsOf(entries: readonly CountEntry[]): FoundCounts | null {
   return used.length ? { counts, sided: used.some(({ sided }) => sided), spans: used } : null;
 }
 
+/** "with ~13~ votes": the numbers that count votes, although no label or phrase says for which option. */
+export function unassignedCounts(folded: string, lexicon: Lexicon): Span[] {
+  const { source } = countersOf(lexicon);
+  const taken = [
+    ...(countsIn(folded, 0, lexicon, wordKeys(folded))?.spans ?? []),
+    ...findPhrases(voteMatchers(lexicon).noCounts, folded),
+  ];
+  return [...folded.matchAll(new RegExp(String.raw`${freeNumbers.source}(?=\s{1,2}(?:${source}))`, 'gu'))]
+    .map(({ 0: digits, index }) => ({ start: index, end: index + digits.length }))
+    .filter((number) => !taken.some((span) => overlaps(span, number)));
+}
+
 /** An excluding phrase applies only if its slots hold numbers: "votes pour 1" is not "3 pour 100". */
 function holdsNumbers({ slots }: PhraseMatch<true>, folded: string, lexicon: Lexicon): boolean {
   return Object.values(slots).every((place) => numberOf(folded.slice(place.start, place.end), lexicon)?.start === 0);
@@ -120,7 +135,7 @@ function valuesOf(match: PhraseMatch<true>, folded: string, lexicon: Lexicon): C
     const key = countedSlots[slot];
     if (!key) continue;
     const number = numberOf(printed, lexicon);
-    if (number === null) return [];
+    if (number === null || /^\s?%/u.test(folded.slice(place.end, place.end + 2))) return [];
     if (place.start === match.start) start += number.start;
     values.push([key, number.value]);
   }

@@ -45,7 +45,7 @@ const patterns = perLexicon((lexicon: Lexicon) => {
 });
 
 /** Not part of a date, a time, a reference, an amount or a share. */
-const digits = /(?<![\p{L}\d§#]|\d[-.,:/])(?:\d{1,2}[ .]\d{3}|\d{1,4})(?!\d|[-.,:/]\d|\s?[%‰€])/gu;
+export const freeNumbers = /(?<![\p{L}\d§#]|\d[-.,:/])(?:\d{1,2}[ .]\d{3}|\d{1,4})(?!\d|[-.,:/]\d|\s?[%‰€])/gu;
 
 /** In characters: between a label and its number, and between two counts that only each other's presence shows. */
 const reach = { label: 60, neighbour: 12 } as const;
@@ -101,7 +101,10 @@ function tokensIn(text: string, lexicon: Lexicon, keys: WordKeys): Token[] {
   const byPrecedence: Token[] = [
     ...nobody.filter(({ start, end }) => text.slice(start, end).includes(' ')),
     ...found.map((match, i) => ({ ...spanOf(match), key: isTotal(match[0], i) ? null : countedAs(options[i]) })),
-    ...[...text.matchAll(digits)].map((match) => ({ ...spanOf(match), value: Number(match[0].replace(/\D/u, '')) })),
+    ...[...text.matchAll(freeNumbers)].map((match) => ({
+      ...spanOf(match),
+      value: Number(match[0].replace(/\D/u, '')),
+    })),
     ...spelledNumbers(text, lexicon.numbers),
     ...nobody.filter(
       ({ start, end }) => text[start] !== '-' || /:\s{1,3}-(?!\s{0,3}\d)/u.test(text.slice(start - 2, end + 4)),
@@ -137,7 +140,7 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
     value: number.value,
     isLabelFirst,
     isClosed,
-    isWorded: isSigned || isPhrase || isLong,
+    isWorded: isSigned || isPhrase || isLong || (isLabelFirst && sign === '-'),
     standsAlone: label.key !== 'absent' && (isDigits || number.value > 0) && (isStated || (isPhrase && isClosed)),
     binding: isSigned ? 2 : Number(sign !== '-' && (isLabelFirst || text[label.end] !== ':')),
   };

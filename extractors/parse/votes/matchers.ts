@@ -6,6 +6,7 @@ export const voteMatchers = perLexicon(({ language: { votes, results } }: Lexico
   motions: listMatcher(votes.motions),
   moving: listMatcher(votes.moving),
   dropped: listMatcher(votes.dropped),
+  unvoted: listMatcher(votes.unvoted),
   noMotions: listMatcher(votes.noMotions),
   moverBefore: listMatcher(votes.moverBefore),
   moverAfter: listMatcher(votes.moverAfter),

@@ -25,6 +25,8 @@ export interface VoteFacts extends Movers {
   readonly counts: VoteCounts;
   /** The counts are those of the winning and the losing side, as if the matter was carried. */
   readonly sided: boolean;
+  /** See `FoundCounts`. */
+  readonly alternative?: VoteCounts | undefined;
   readonly ballots: readonly NamedVote[];
 }
 
@@ -95,6 +97,7 @@ export function voteFactsIn(
     method: method?.meaning ?? null,
     counts,
     sided: numbers?.sided ?? false,
+    alternative: numbers?.alternative,
     ballots:
       listed.length || !held || isTally(sentence, reading)
         ? listed
@@ -171,6 +174,7 @@ export function joinedFacts(a: VoteFacts, b: VoteFacts): VoteFacts {
     method: a.method ?? b.method,
     counts: filledIn(a.counts, b.counts),
     sided: hasNumbers(a.counts) ? a.sided : b.sided,
+    alternative: hasNumbers(a.counts) ? a.alternative : b.alternative,
     ballots: [...a.ballots, ...b.ballots.filter((ballot) => !known.has(ballot.name.start))],
   };
 }

@@ -14,9 +14,9 @@ import type { Scope } from '../context.ts';
 import { resultMatchers, rulingIn } from '../decisions/rulings.ts';
 import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
-import { numberOf } from './counts.ts';
+import { numberOf, type VoteCounts } from './counts.ts';
 import { withProposer } from './proposers.ts';
-import { joinedFacts, noVote, type VoteFacts } from './vote-facts.ts';
+import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from './vote-facts.ts';
 import { countVote, voteOf } from './votes.ts';
 
 /** Sentences before a vote without a motion in which its movers are looked for. */
@@ -42,8 +42,7 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
     (located && (parts.mover || annotation.source === 'rules')) || !item
       ? { found: { ...factsIn(passages, scope), spans: passages }, motion: [] }
       : withSurroundings(passages, item, scope);
-  const counts = { ...found.counts };
-  for (const option of countedOptions) if (parts[option]) counts[option] = countAt(segmented, parts[option]);
+  const counts = withMarkedCounts(found.counts, parts, segmented);
   const { result = null } = annotation;
   // "Motion carried 2-5" failed, and its words show the contradiction.
   const isPrinted = result === null || result === found.result || result === countVote(found, null, scope).result;
@@ -64,7 +63,13 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
     rule: ruleOf(annotation),
     confidence: annotation.confidence,
   };
-  return voteOf(withRequiredMajority(facts, segmented), frame, scope);
+  return { ...voteOf(withRequiredMajority(facts, segmented), frame, scope), ...annotation.settled };
+}
+
+export function withMarkedCounts(parsed: VoteCounts, parts: VoteAnnotation['parts'], segmented: Segmented): VoteCounts {
+  const counts = { ...parsed };
+  for (const option of countedOptions) if (parts?.[option]) counts[option] = countAt(segmented, parts[option]);
+  return counts;
 }
 
 /** "4 to 3, short of the two-thirds needed" fails with more votes for than against, and a casting vote breaks a tie. */
@@ -109,7 +114,23 @@ function withSurroundings(
 
 /** What the passages of a vote say, with the counts in columns beside the text. */
 export function factsIn(passages: readonly Span[], scope: Scope): VoteFacts {
-  const facts = joined(statementsAt(passages, scope));
+  const { layout, folded, lexicon } = scope.segmented;
+  const statements = statementsAt(passages, scope);
+  // Within a vote, a sentence that would be discussion elsewhere may give a count: "There were 16 votes in favour."
+  const silent = statements.filter(({ kind, vote }) => !vote.held && (kind === 'other' || kind === 'soft'));
+  const facts = silent
+    .map(({ unit }) =>
+      voteFactsIn(layout.text, folded, unit, lexicon, {
+        movers: false,
+        verdicts: 'none',
+        tallies: [],
+        keys: unit.keys,
+      }),
+    )
+    .reduce(
+      (all, { counts, sided, ballots }) => joinedFacts(all, { ...noVote, counts, sided, ballots }),
+      joined(statements),
+    );
   const beside = scope.context.voteColumns?.votes.find(({ spans }) => sharedLength(spans, passages) > 0);
   return beside ? { ...facts, counts: beside.counts } : facts;
 }

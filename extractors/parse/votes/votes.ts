@@ -52,7 +52,7 @@ export function votePassages({ spans, mover, seconder }: VoteFacts): Span[] {
   return united([...spans, ...[mover, seconder].filter((span) => span !== null)]);
 }
 
-interface CountedVote {
+export interface CountedVote {
   readonly facts: VoteFacts;
   /** The counts that are printed as numbers, and the ballots from which the others follow. */
   readonly printed: VoteCounts;

@@ -1,0 +1,47 @@
+// Groups the statements that report counts or voters, and the result next to them, into votes.
+//
+//   For: 7  /  Against: 2  /  Carried.        The amendment fell by 2 votes to 7.
+//   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+import { hull } from '../../annotations/spans.ts';
+import type { Span } from '../../text/span.ts';
+import type { Scope } from '../context.ts';
+import { decisionThresholds as t } from '../decisions/thresholds.ts';
+import type { StatementKind } from '../statements/statements.ts';
+import { statementsIn } from '../statements/text-statements.ts';
+import { joinedFacts, type VoteFacts } from './vote-facts.ts';
+
+export interface PrintedVote extends Span {
+  readonly facts: VoteFacts;
+}
+
+/** They report a vote and decide nothing. */
+const reporting: ReadonlySet<StatementKind> = new Set(['tally', 'result', 'verdict', 'other']);
+
+export function printedVotesIn(span: Span, { segmented, context }: Scope): PrintedVote[] {
+  const votes: VoteFacts[] = [];
+  let isOpen = false;
+  for (const { kind, unit, vote } of statementsIn(span, segmented, context)) {
+    const last = votes.at(-1);
+    if (vote.held && last && isOpen && reporting.has(kind) && !isAnother(last, vote))
+      votes[votes.length - 1] = joinedFacts(last, vote);
+    else if (vote.held) votes.push(vote);
+    isOpen = vote.held || (isOpen && (kind === 'tally' || (unit.labelled && unit.words <= t.mereMover)));
+  }
+  return votes.filter(hasFigures).map((facts) => ({ ...hull(facts.spans), facts }));
+}
+
+function hasFigures({ counts, ballots }: VoteFacts): boolean {
+  return (counts.yes ?? counts.no ?? counts.abstain) !== null || ballots.length > 0;
+}
+
+/** One vote has one result, and one count and one list for each option. */
+function isAnother(one: VoteFacts, other: VoteFacts): boolean {
+  const differ = <Value>(a: Value | null, b: Value | null): boolean => a !== null && b !== null && a !== b;
+  return (
+    (one.result !== null &&
+      other.result !== null &&
+      (one.result !== other.result || (hasFigures(one) && hasFigures(other)))) ||
+    (['yes', 'no', 'abstain'] as const).some((key) => differ(one.counts[key], other.counts[key])) ||
+    [one, other].every(({ ballots }) => ballots.some(({ option }) => option === 'yes'))
+  );
+}
