@@ -51,7 +51,13 @@ function draftOf(input: Annotated): Draft {
     withDetails(placed.items, new Map(placed.origins), { ...scope, attendance }),
     segmented.lexicon,
   );
-  const decides = segmented.kind === 'agenda' && items.some(({ decisions }) => decisions.length > 0);
+  const hasDecisions = items.some(({ decisions }) => decisions.length > 0);
+  // Old minutes have no title: they are an entry of a book, or say who met and what was decided.
+  const isDated = meeting.date !== null;
+  const isUntitled = segmented.layout.info.slice
+    ? hasDecisions || isDated
+    : hasDecisions && (isDated || attendance.length > 0);
+  const decides = segmented.kind === 'agenda' ? hasDecisions : segmented.kind === 'other' && isUntitled;
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly FactAnnotation[]) =>
     facts.flatMap(({ id }, i) => (origins[i] ? [[id, origins[i]] as const] : []));

@@ -13,9 +13,11 @@ import {
 import { merge } from '../annotations/merge.ts';
 import type { Scope } from '../parse/context.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import type { CitedTime } from '../parse/meeting/times.ts';
 import { inOneHalfOfDay } from '../parse/meeting/times.ts';
 import type { Segmented } from '../segment/model.ts';
+import { fold } from '../text/folding.ts';
 import type { Span } from '../text/span.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 import type { Annotated } from './draft.ts';
@@ -97,12 +99,19 @@ function fieldOf(annotation: FieldAnnotation, scope: Scope): Field | null {
   if (settled) return { annotation, confidence, evidence: cited(passages), ...settled };
   if (isTextField(role)) {
     const value = passages.map((span) => sliceOf(segmented.layout.text, span)).join(' ');
-    return value ? { annotation, confidence, evidence: cited(passages), value } : null;
+    const isWeekday = annotation.source === 'tagger' && isDayName(value, segmented);
+    return value && !isWeekday ? { annotation, confidence, evidence: cited(passages), value } : null;
   }
   const printed = valueAround(segmented, role, annotation, context.meetingDate);
   if (!printed) return null;
   const { value, isAmbiguous = false, isYearInferred = false } = printed;
   return { annotation, value, evidence: cited([printed]), confidence, isAmbiguous, isYearInferred };
+}
+
+/** `Lunae`, or `Monday the 6th`, unlike `Monday Club`. */
+function isDayName(value: string, { lexicon }: Segmented): boolean {
+  const [, word = ''] = /^(\p{L}{5,14})(?:$|,? (?:\p{L}{1,3} )?\d)/u.exec(fold(value)) ?? [];
+  return meetingMatchers(lexicon).weekdays.has(word);
 }
 
 /** `amended` is a field with the same value. */

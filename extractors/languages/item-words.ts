@@ -11,6 +11,8 @@ export const itemWords = z.strictObject({
   ordinals: z.array(phrases).readonly(),
   /** Headings of a contents list. */
   contents: phrases,
+  /** Beginnings of the line above the licence of an e-book. Only the English ones are read, whatever the book's language. */
+  endMarks: phrases.default([]),
   /** Headings of an agenda that is printed before the minutes. */
   agenda: phrases,
   /** Routine titles and beginnings of titles, by the kind of item. */

@@ -20,7 +20,7 @@ import { withScannedStyles } from './geometry/scanned-styles.ts';
 import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { lineOf } from './lines.ts';
-import type { Furniture, FurnitureKind, Layout, Line, PageStamp } from './model.ts';
+import type { Furniture, FurnitureKind, Layout, Line, PagePart, PageStamp } from './model.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
 import { rowsOf } from './rows.ts';
 import { withSuperscripts } from './superscripts.ts';
@@ -42,8 +42,8 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   const margins = marginsOf(pages, visibleOn);
   const overlays = overlaysOf(pages, visibleOn, margins).map((own, i) => {
     const [page, origin] = [pages[i], logical.origins[i]];
-    const isIndex = info.slice?.indexPages.some((index) => index.page === origin?.page && index.side === origin.side);
-    return page && isIndex ? [...own, ...indexLines(page, without(visibleOn(page), wordsIn(own)))] : own;
+    const part = info.slice?.indexPages.find((index) => index.page === origin?.page && index.side === origin.side);
+    return page && part ? [...own, ...indexLines(page, without(visibleOn(page), wordsIn(own)), part)] : own;
   });
   const found = findBlocks(
     pages,
@@ -67,8 +67,9 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   };
 }
 
-function indexLines(page: PageModel, words: readonly Word[]): Furniture[] {
-  const upright = words.filter(({ turned }) => !turned);
+function indexLines(page: PageModel, words: readonly Word[], { between }: PagePart): Furniture[] {
+  const [top, bottom] = between ?? [-Infinity, Infinity];
+  const upright = words.filter(({ turned, baseline }) => !turned && top < baseline && baseline < bottom);
   return rowsOf(page, upright).flatMap(({ lines }) => lines.map((line): Furniture => ({ kind: 'index', line })));
 }
 

@@ -124,14 +124,17 @@ export interface PageStamp {
   readonly page: number;
 }
 
+/** A logical page, or its lines with a baseline between two heights, in points. */
+export type PagePart = PageOrigin & { readonly between?: readonly [number, number] };
+
 export interface SliceInfo extends DocumentInfo {
   /** Set if the pages are one meeting of a volume. */
   readonly slice?: {
     readonly from: Position;
     /** Taken from the whole file: a cropped page has too little text to show its rotation, fold or skew. */
     readonly origins: readonly PageOrigin[];
-    /** The volume's cover, indexes and typed copies of scans. Their text becomes furniture, so that no facts are read from it. */
-    readonly indexPages: readonly PageOrigin[];
+    /** The volume's cover, preface, indexes and publisher's notices. Their text becomes furniture, so that no facts are read from it. */
+    readonly indexPages: readonly PagePart[];
     /** The lines of the volume's cover, where a confidentiality marking applies to every meeting. */
     readonly cover: readonly string[];
     /** If it shares a page with another meeting: the volume's furniture on its pages, including what was cut off. */

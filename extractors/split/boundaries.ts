@@ -1,16 +1,17 @@
 // Finds where the meetings of a volume start. Splitting one meeting is worse than joining two, so doubt means no split.
 import type { Position } from '../../schemas/input.ts';
 import type { Layout, Line } from '../layout/model.ts';
-import { datesIn, isAttendance, isClosing, isIndex, isProse, isTitle, itemNumber, mentions, timeIn } from './cues.ts';
+import { datesIn, isEmphasised, isIndex, isProse, isTitle, mentions, timeIn } from './cues.ts';
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
-import { isNextEntry } from './entries.ts';
-import { firstHeader, type Header, headerAt, keyOf } from './headers.ts';
+import { hasProceedings } from './front-matter.ts';
+import { firstHeader, type Header, headerAt, isItemTitle } from './headers.ts';
+import { withRecurring } from './merge.ts';
 import { installedModel } from './model/installed.ts';
 import type { SplitModel } from './model/linear.ts';
-import { cuesAt } from './model/row-cues.ts';
 import { isWordedAlike, type LearnedHeader, learnedHeaders, minuteBookEntries } from './openings.ts';
 import { boundaryAbove } from './position.ts';
-import { foldedText, type RowText, rowTextOf, type TextRow, wordsOf } from './rows.ts';
+import { recurringOpenings } from './recurrence.ts';
+import { foldedText, keyOf, type RowText, rowTextOf, wordsOf } from './rows.ts';
 import { hasKnownTemplate, listsAttendees, type Signals, scoreOf, signalsOf } from './signals.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -21,6 +22,7 @@ export interface MeetingStart {
 }
 
 interface Contents {
+  readonly firstRow: number;
   readonly starts: readonly MeetingStart[];
   readonly enclosure: Line | undefined;
   readonly suspected: readonly MeetingStart[];
@@ -35,28 +37,34 @@ export function findBoundaries(layout: Layout): Position[] {
 
 /** The same with their titles. A slice is one meeting by definition, since a reviewer may have set its boundaries. */
 export function laterMeetings(layout: Layout): readonly MeetingStart[] {
-  return contentsOf(layout).starts;
+  return layout.info.slice ? [] : contentsOf(layout).starts;
 }
 
-/** Where further meetings seem to start in a file that is not split for want of evidence. */
+/** The other dated openings that a file or slice still holds: doubtful ones, enclosed minutes, and removed boundaries. */
 export function suspectedMeetings(layout: Layout): readonly MeetingStart[] {
   return contentsOf(layout).suspected;
 }
 
 /** If the file is an agenda followed only by earlier minutes, their first line. */
 export function enclosedMinutes(layout: Layout): Line | undefined {
-  return contentsOf(layout).enclosure;
+  return layout.info.slice ? undefined : contentsOf(layout).enclosure;
+}
+
+/** The index of the row at which the first meeting opens. */
+export function firstOpeningRow(layout: Layout): number {
+  return contentsOf(layout).firstRow;
 }
 
 function contentsOf(layout: Layout): Contents {
-  if (layout.info.slice) return { starts: [], enclosure: undefined, suspected: [] };
   const known = cache.get(layout);
   if (known) return known;
   const { headers, isPacket, suspected } = findHeaders(rowTextOf(layout), installedModel());
+  const later = startsOf(layout, headers.slice(1));
   const contents = {
-    starts: isPacket ? [] : startsOf(layout, headers.slice(1)),
+    firstRow: headers[0]?.from ?? 0,
+    starts: isPacket ? [] : later,
     enclosure: isPacket ? headers[1]?.rows[0]?.lines[0] : undefined,
-    suspected: startsOf(layout, suspected),
+    suspected: later.length > 0 ? later : startsOf(layout, suspected),
   };
   cache.set(layout, contents);
   return contents;
@@ -78,24 +86,33 @@ interface Headers {
   readonly headers: readonly Header[];
   /** The file is an agenda, and the later headers are those of the minutes that it encloses. */
   readonly isPacket: boolean;
+  /** The openings that start no meeting, because they seem to be enclosed or the evidence is weak. */
+  readonly suspected: readonly Header[];
 }
 
-/** `suspected` are the openings that are too doubtful to split a file, if there are no others. */
-export function findHeaders(text: RowText, model: SplitModel): Headers & { readonly suspected: readonly Header[] } {
+export function findHeaders(text: RowText, model: SplitModel): Headers {
   const first = firstHeader(text);
   const learned = learnedHeaders(text, first, model);
   const entries = minuteBookEntries(text, first, learned);
-  if (entries) return { headers: withFirst(text, first, entries), isPacket: false, suspected: [] };
-  const found = titledMeetings(text, first, learned, t.sureOpening);
-  if (found.headers.length > 1 || learned.every(({ probability }) => probability < t.possibleOpening))
-    return { ...found, suspected: [] };
+  const found = entries
+    ? { headers: withFirst(text, first, entries), isPacket: false, suspected: [] }
+    : titledMeetings(text, first, learned, t.sureOpening);
+  if (found.isPacket) return found;
+  const { openings, alike } = recurringOpenings(text, first, learned);
+  const headers = withRecurring(text, found.headers, openings, learned);
+  if (headers.length > 1) return { headers, isPacket: false, suspected: [] };
   const laterFrom = (probability: number): Header[] => {
+    if (learned.every((each) => each.probability < probability)) return [];
     const { headers, isPacket } = titledMeetings(text, first, learned, probability);
     return isPacket ? [] : headers.slice(1);
   };
   const possible = laterFrom(t.possibleOpening);
-  const isPlain = possible.length === 0 || possible.length >= t.possibleOpenings;
-  return { ...found, suspected: isPlain ? possible : laterFrom(t.likelyOpening) };
+  const likely = possible.length === 0 || possible.length >= t.possibleOpenings ? possible : laterFrom(t.likelyOpening);
+  return {
+    headers,
+    isPacket: false,
+    suspected: [likely, found.suspected, alike].find(({ length }) => length > 0) ?? [],
+  };
 }
 
 /** The meetings of a minute book. Its own heading gives way to the first of them. */
@@ -121,6 +138,7 @@ function titledMeetings(text: RowText, start: Header, learned: readonly LearnedH
   const headers = [current];
   let earlier = [current];
   let enclosed: Header | undefined;
+  const suspected: Header[] = [];
   let tried = 0;
   let isAgenda = false;
   for (let at = current.title + 1; at < text.rows.length; at++) {
@@ -147,10 +165,12 @@ function titledMeetings(text: RowText, start: Header, learned: readonly LearnedH
       (isFirst && !signals.repeatsTemplate && !isEnclosed && isPreface(text, current, header));
     if (isFirst && isEnclosedInAgenda(text, header, signals, current)) {
       isAgenda = true;
-    } else if (followsNoMeeting && !isEntry && !isNextEntry(text, header, earlier)) {
+    } else if (followsNoMeeting && !isEntry) {
       if (!isFirst) continue;
       headers.pop();
     } else if (isEnclosed) {
+      const isHeaded = header.opensPage || text.rows.slice(header.from, header.title + 1).some(isEmphasised);
+      if (isHeaded && header.dates[0] && header.dates[0] !== enclosed?.dates[0]) suspected.push(header);
       enclosed = header;
       continue;
     }
@@ -159,12 +179,14 @@ function titledMeetings(text: RowText, start: Header, learned: readonly LearnedH
   }
   const [first = current, ...later] = headers;
   if (isAgenda)
-    return { headers, isPacket: later.length <= t.packetMinutes && later.every((header) => isOlder(header, first)) };
+    return {
+      headers,
+      suspected,
+      isPacket: later.length <= t.packetMinutes && later.every((header) => isOlder(header, first)),
+    };
   // With a third meeting, this would be a volume that starts with the newest.
-  return {
-    headers: later.length === 1 && isEarlierAndCited(text, current, first) ? [first] : headers,
-    isPacket: false,
-  };
+  const isAppended = later.length === 1 && isEarlierAndCited(text, current, first);
+  return { headers: isAppended ? [first] : headers, isPacket: false, suspected: isAppended ? later : suspected };
 }
 
 /** The evidence for a header, or null if it starts no meeting. A learned one needs less. */
@@ -186,7 +208,7 @@ function startSignals(
     (signals.repeatsTemplate ||
       isWordedAlike(text, header, current) ||
       (isOlder(current, header) && (signals.hasAttendance || signals.hasOpening)));
-  if (!isStrong && !isSupported && !isNextEntry(text, header, earlier)) return null;
+  if (!isStrong && !isSupported) return null;
   if (!signals.hasAttendance && isItemTitle(text, header)) return null;
   if (kind === 'newDate' && returnsToCurrent(text, header, current)) return null;
   return isAgendaOrIndex(text, header, signals) || (isLearned && isAnnounced(text, header)) ? null : signals;
@@ -233,17 +255,6 @@ function isAgendaOrIndex({ rows, lexicon }: RowText, { from, title }: Header, si
   return isAgenda || isIndex(rows.slice(from, rows[from]?.pageEnd), lexicon);
 }
 
-/** `1. Adoption of minutes`, with its number just before it: the text names an earlier meeting as a header would. */
-function isItemTitle(text: RowText, { title, opensPage }: Header): boolean {
-  const above = text.rows.slice(Math.max(0, title - t.edgeRows), title);
-  const number = above.findLastIndex((row) => !row.mayHaveYear && /(?:^|, )\d{1,2}\.(?: \p{Lu}|$)/u.test(row.printed));
-  const endsItem = (row: TextRow, i: number): boolean =>
-    isProse(row) ||
-    isClosing(row, text.lexicon) ||
-    cuesAt(text, title - above.length + number + i).cues.join() === 'names';
-  return !opensPage && number >= 0 && !above.slice(number).some(endsItem);
-}
-
 /** `Next meeting` stands directly above, and nobody is listed as present. */
 function isAnnounced(text: RowText, { from, rows }: Header): boolean {
   const near = foldedText(text.rows.slice(from - 1, from + 1).filter((row) => !isProse(row) && !row.mayHaveYear));
@@ -279,16 +290,4 @@ function isPreface(text: RowText, first: Header, next: Header): boolean {
   if (first.dates.length === 0) return own.length < t.searchRows;
   if (!saysMinutes && mentions('agenda', foldedText(first.rows), text.lexicon)) return true;
   return !restartsItems && !hasOpening && own.length < t.openingRows;
-}
-
-/** Whether the rows record a meeting, unlike a cover or an index. */
-function hasProceedings({ rows, lexicon }: RowText, from: number, to: number): boolean {
-  if (to - from > t.searchRows) return true;
-  const own = rows.slice(from, to);
-  const sentences = own.filter(isProse).length;
-  return (
-    sentences >= t.sentences ||
-    (sentences > 0 && own.some((row) => itemNumber(row, lexicon) !== null)) ||
-    own.some((row) => isAttendance(row, lexicon) || isClosing(row, lexicon))
-  );
 }

@@ -99,12 +99,6 @@ function isDatedTitle({ folded, printed }: TextRow, lexicon: Lexicon): boolean {
   return date !== undefined && spacePartCount(folded.slice(name.end, date.start).trim()) <= 1;
 }
 
-/** The word by which a title names its minutes, meeting or body. */
-export function titleNoun({ folded }: TextRow, lexicon: Lexicon): string {
-  const [name] = findPhrases(matchers(lexicon).titles, folded);
-  return name ? (folded.slice(name.start, name.end).split(' ').at(-1) ?? '') : '';
-}
-
 /** The number of a top-level item. Neither `3. maj 2021` nor `12. Sitzung des Rates` has one. */
 export function itemNumber({ folded, printed }: TextRow, lexicon: Lexicon): number | null {
   const mark = numberMark(folded, lexicon, printed);

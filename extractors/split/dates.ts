@@ -3,12 +3,14 @@ import type { Anchor } from '../../schemas/anchor.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
+import { firstOpeningRow } from './boundaries.ts';
+import { signatureDate } from './formulas.ts';
 import { dateCandidates } from './model/date-features.ts';
 import { installedModel } from './model/installed.ts';
 import { probabilityOf, scoreOf, type Weights } from './model/linear.ts';
 
 import { cuesAt, isBroken, type RowDate } from './model/row-cues.ts';
-import { comparePositions, positionOn } from './position.ts';
+import { rowAt } from './position.ts';
 import { type RowText, rowTextOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 import { withYears } from './years.ts';
@@ -32,13 +34,10 @@ interface ChosenDate {
 /** One for each range, unless it prints no likely date. */
 export function meetingDates(layout: Layout, ranges: readonly MeetingRange[]): (VolumeDate | undefined)[] {
   const text = rowTextOf(layout);
-  let at = 0;
-  const starts = ranges.map(({ from }) => {
-    const isBefore = (line = text.rows[at]?.lines[0], origin = line && layout.origins[line.page - 1]): boolean =>
-      !!line && !!origin && comparePositions(positionOn(origin, line.baseline), from) < 0;
-    while (isBefore()) at++;
-    return at;
-  });
+  const starts: number[] = [];
+  for (const { from } of ranges) starts.push(rowAt(layout, from, starts.at(-1)));
+  // A preface has dates of its own.
+  if (firstOpeningRow(layout) < (starts[1] ?? 0)) starts[0] = firstOpeningRow(layout);
   const chosen = chooseDates(text, starts, installedModel().date);
   const hasCentury = chosen.some((each) => each?.date.year && !each.date.twoDigitYear);
   return withYears(chosen.map((each) => each?.date)).map((value, i, all) => {
@@ -104,19 +103,6 @@ function rankedDates(text: RowText, from: number, to: number, weights: Weights, 
   if (signed && opensDated) ranked.splice(1, 0, { date: signed, probability: t.dateProbability });
   else if (signed) ranked.unshift({ date: signed, probability: t.sureDateProbability });
   return ranked;
-}
-
-/** The last date that ends a short row of its own directly above a name. */
-function signatureDate(text: RowText, from: number, to: number): RowDate | undefined {
-  const isDateLine = (date: RowDate): boolean => {
-    const { printed = '' } = text.rows[date.row] ?? {};
-    const isNext = [date.row - 1, date.row].some((at) => cuesAt(text, at).cues.includes('next'));
-    return !isNext && date.end >= printed.length - 1 && printed.slice(0, date.start).split(' ').length <= t.proseWords;
-  };
-  const hasName = (at: number): boolean => at < to && cuesAt(text, at).cues.join() === 'names';
-  return Array.from({ length: Math.max(0, to - from - t.edgeRows) }, (_, i) => from + t.edgeRows + i)
-    .flatMap((at) => (hasName(at + 1) ? cuesAt(text, at).dates : []))
-    .findLast(isDateLine);
 }
 
 function anchorOfDate(layout: Layout, { rows }: RowText, { row, start, end }: RowDate): Anchor | null {

@@ -20,7 +20,7 @@ import {
 } from './cues.ts';
 import { frontMatterEnd } from './front-matter.ts';
 import { cuesAt } from './model/row-cues.ts';
-import { foldedText, gapAbove, type RowText, type TextRow, wordsOf } from './rows.ts';
+import { foldedText, gapAbove, keyOf, type RowText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface Header {
@@ -114,7 +114,7 @@ function isVolumeHeading({ rows, lexicon }: RowText, at: number): boolean {
   return !below.slice(0, title).some((own) => isAttendance(own, lexicon));
 }
 
-function headerOf(text: RowText, from: number, title: number, limit: number): Header {
+export function headerOf(text: RowText, from: number, title: number, limit: number): Header {
   const { rows, lexicon } = text;
   const below = rows.slice(title, Math.min(title + t.headerRows, limit));
   const end = below.findIndex((row, i) => i > 0 && isItemHeading(text, row));
@@ -122,15 +122,6 @@ function headerOf(text: RowText, from: number, title: number, limit: number): He
   const dates = [...datesIn(own.slice(title - from), lexicon), ...datesIn(own.slice(0, title - from), lexicon)];
   const keys = rows.slice(from, title + 1).map((row) => keyOf(text, row));
   return { from, title, limit, rows: own, opensPage: rows[from]?.pageStart === from, dates, keys };
-}
-
-const keys = new WeakMap<TextRow, string>();
-
-/** Equal for the corresponding rows of two meetings. */
-export function keyOf({ lexicon }: RowText, row: TextRow): string {
-  const key = keys.get(row) ?? wordsOf([row], lexicon).join(' ');
-  keys.set(row, key);
-  return key;
 }
 
 function isKnownTitle(text: RowText, row: TextRow, earlier: readonly Header[]): boolean {
@@ -165,6 +156,17 @@ function isMidPageTitle({ rows, lexicon }: RowText, at: number): boolean {
 /** A bare number before a word may be that of a house. */
 export function isItemHeading({ lexicon }: RowText, row: TextRow): boolean {
   return !/^\d{1,9} \p{L}/u.test(row.folded) && itemNumber(row, lexicon) !== null;
+}
+
+/** `1. Adoption of minutes`, with its number just before it: the text names an earlier meeting as a header would. */
+export function isItemTitle(text: RowText, { title, opensPage }: Pick<Header, 'title' | 'opensPage'>): boolean {
+  const above = text.rows.slice(Math.max(0, title - t.edgeRows), title);
+  const number = above.findLastIndex((row) => !row.mayHaveYear && /(?:^|, )\d{1,2}\.(?: \p{Lu}|$)/u.test(row.printed));
+  const endsItem = (row: TextRow, i: number): boolean =>
+    isProse(row) ||
+    isClosing(row, text.lexicon) ||
+    cuesAt(text, title - above.length + number + i).cues.join() === 'names';
+  return !opensPage && number >= 0 && !above.slice(number).some(endsItem);
 }
 
 function isBodyText(text: RowText, row: TextRow): boolean {

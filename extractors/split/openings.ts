@@ -5,12 +5,12 @@
 //   Møde i Skolen.
 import { diceCoefficient } from '../text/similarity.ts';
 import { isAppendixLabel, isEmphasised } from './cues.ts';
-import { type Header, headerFrom, keyOf } from './headers.ts';
+import { type Header, headerFrom } from './headers.ts';
 import type { SplitModel } from './model/linear.ts';
 import { rowsAbove } from './model/opening-features.ts';
-import { cuesAt } from './model/row-cues.ts';
+import { cuesAt, hasCue, isSignatureLine } from './model/row-cues.ts';
 import { candidatesOf, chooseOpenings, type Opening, scoreRows } from './model/sequence.ts';
-import { gapAbove, type RowText, wordsOf } from './rows.ts';
+import { gapAbove, keyOf, type RowText, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface LearnedHeader extends Header, Opening {
@@ -68,12 +68,6 @@ export function isWordedAlike({ rows, lexicon }: RowText, one: Header, other: He
   return own.length > 0 && diceCoefficient(own, others) >= t.templateShare;
 }
 
-/** `Ringby Sogneraad d. 5/4 1945`, with a name below it. */
-function isSignatureLine(text: RowText, at: number): boolean {
-  const isAboveName = cuesAt(text, at + 1).cues.join() === 'names';
-  return isAboveName && hasCue(text, at, 'date') && !hasCue(text, at, 'meeting', 'minutes', 'held');
-}
-
 /** The last signatures of a meeting look like the letterhead of the next, above all at the top of a page. */
 function afterSignatures(text: RowText, from: number, first: Header): number {
   const isSignature = (at: number): boolean => {
@@ -86,8 +80,4 @@ function afterSignatures(text: RowText, from: number, first: Header): number {
   let at = from;
   while (at < from + t.headerRows && isSignature(at)) at++;
   return hasCue(text, at, 'meeting', 'held', 'date') ? at : from;
-}
-
-function hasCue(text: RowText, at: number, ...names: string[]): boolean {
-  return cuesAt(text, at).cues.some((cue) => names.includes(cue));
 }

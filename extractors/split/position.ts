@@ -3,6 +3,7 @@ import type { Anchor } from '../../schemas/anchor.ts';
 import type { MeetingRange, Position } from '../../schemas/input.ts';
 import { turnedBox } from '../layout/geometry/rotation.ts';
 import type { Layout, Line, PageOrigin } from '../layout/model.ts';
+import { rowTextOf } from './rows.ts';
 
 export const startOfFile: Position = { page: 1, side: 0, y: 0 };
 
@@ -47,6 +48,16 @@ export function boundaryAbove({ origins, info }: Layout, line: Line, opensPage: 
   const origin = origins[line.page - 1];
   const start = info.slice?.from ?? startOfFile;
   return origin ? later(start, positionOn(origin, opensPage ? 0 : topOf(line))) : start;
+}
+
+/** The index of the first printed row from a position on, searching from the row `after`. */
+export function rowAt(layout: Layout, position: Position, after = 0): number {
+  const { rows } = rowTextOf(layout);
+  const isBefore = (line: Line | undefined, origin = line && layout.origins[line.page - 1]): boolean =>
+    !!line && !!origin && comparePositions(positionOn(origin, line.baseline), position) < 0;
+  let at = after;
+  while (isBefore(rows[at]?.lines[0])) at++;
+  return at;
 }
 
 /** Boundaries with at most so many printed rows between them mean the same opening. */

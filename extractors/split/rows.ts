@@ -91,6 +91,15 @@ export function wordsOf(rows: readonly TextRow[], lexicon: Lexicon): string[] {
   return words.filter((word) => !lexicon.calendar.months.has(word) && !weekdays.has(word));
 }
 
+const keys = new WeakMap<TextRow, string>();
+
+/** Equal for the corresponding rows of two meetings. */
+export function keyOf({ lexicon }: RowText, row: TextRow): string {
+  const key = keys.get(row) ?? wordsOf([row], lexicon).join(' ');
+  keys.set(row, key);
+  return key;
+}
+
 /** The distance from the row above, in font sizes; infinite at the top of a page. */
 export function gapAbove(rows: readonly TextRow[], at: number): number {
   const [above, line] = [rows[at - 1]?.lines[0], rows[at]?.lines[0]];

@@ -2,8 +2,8 @@
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import { fieldCount, isAttendance, isClosing, isProse, itemNumber, mentions, printedPageNumber } from './cues.ts';
-import { type Header, isItemHeading, keyOf } from './headers.ts';
-import { foldedText, type RowText, type TextRow, wordsOf } from './rows.ts';
+import { type Header, isItemHeading } from './headers.ts';
+import { foldedText, keyOf, type RowText, type TextRow, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 const weights = {

@@ -4,7 +4,7 @@ import type { Box, PageModel, ReadDocument, Rule, Word } from '../../schemas/pag
 import { logicalPage } from '../layout/geometry/logical-pages.ts';
 import { quarterTurn, turnedBox } from '../layout/geometry/rotation.ts';
 import type { PageOrigin, SliceInfo } from '../layout/model.ts';
-import { comparePositions, isInRange, positionOn } from './position.ts';
+import { comparePositions, isInRange, positionOn, startOfFile } from './position.ts';
 import { type Volume, volumeOf } from './volume.ts';
 
 const cache = new WeakMap<readonly PageModel[], Volume>();
@@ -13,8 +13,10 @@ const cache = new WeakMap<readonly PageModel[], Volume>();
 export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument & { info: SliceInfo } {
   const volume = cache.get(pages) ?? volumeOf({ info, pages });
   cache.set(pages, volume);
-  const { byPage, indexPages, cover, stampsOn } = volume;
+  const { byPage, cover, stampsOn } = volume;
   const { from, to } = range;
+  const isFirst = to !== null && comparePositions(from, startOfFile) === 0;
+  const indexPages = [...volume.indexPages, ...(isFirst ? volume.prefaceBefore(to) : [])];
   const parts = pages
     .filter(({ number }) => number >= from.page && number <= (to?.page ?? Infinity))
     .flatMap((page) => {

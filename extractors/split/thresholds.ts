@@ -38,8 +38,20 @@ export const splitThresholds = {
   indexPages: 12,
   /** Pages that are compared to find the running headers of a shared page. */
   stampPages: 8,
-  /** Capitalised words that count as signatures: two full names. */
-  signatureWords: 4,
+  /** The rows, and the letters of them, by which the wording of two openings is compared. */
+  formulaRows: 6,
+  formulaLetters: 60,
+  /** From this Jaccard index two openings are worded alike, and from the second nearly the same. */
+  formulaSimilarity: 0.36,
+  sameFormula: 0.6,
+  /** From this one, the first lines recur so exactly that they need no other sign. */
+  sameLead: 0.8,
+  /** Wordings that are tried in a file. The bound keeps detection linear. */
+  formulas: 40,
+  /** Characters from which a row may fill the line, so that its sentence goes on below. */
+  fullRow: 32,
+  /** Less text below a dated line makes it an entry of a calendar. */
+  entryCharacters: 100,
   /** The probability from which a printed date is the meeting's, and the same for one between the neighbours' dates. */
   dateProbability: 0.3,
   orderedDateProbability: 0.05,

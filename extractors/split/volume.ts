@@ -1,17 +1,20 @@
 // What all slices of a file have in common: the geometry of its pages, its cover and its indexes.
+import type { Position } from '../../schemas/input.ts';
 import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
 import { originsOf } from '../layout/geometry/logical-pages.ts';
 import { layOut } from '../layout/lay-out.ts';
-import type { Layout, PageOrigin, PageStamp } from '../layout/model.ts';
-import { backMatterStart, frontMatterEnd, isCover } from './front-matter.ts';
-import { startOfFile } from './position.ts';
-import { rowTextOf, type TextRow } from './rows.ts';
+import type { Layout, PageOrigin, PagePart, PageStamp } from '../layout/model.ts';
+import { backMatterStart, frontMatterEnd, isCover, prefaceEnd } from './front-matter.ts';
+import { rowAt, startOfFile } from './position.ts';
+import { rowTextOf } from './rows.ts';
 import { stampReader } from './shared-pages.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface Volume {
   readonly byPage: ReadonlyMap<number, readonly PageOrigin[]>;
-  readonly indexPages: readonly PageOrigin[];
+  readonly indexPages: readonly PagePart[];
+  /** What precedes the first meeting, given where the second starts. */
+  readonly prefaceBefore: (second: Position) => PagePart[];
   readonly cover: readonly string[];
   readonly stampsOn: (page: number) => PageStamp[];
 }
@@ -27,12 +30,29 @@ export function volumeOf({ info, pages }: ReadDocument): Volume {
   const coverLines = front.lines.filter(({ page }) => byPage.has(page) && isCover(frontText, byPage.get(page) ?? []));
   return {
     byPage: Map.groupBy(origins, ({ page }) => page),
-    indexPages: [...pagesOf(front, frontRows), ...pagesOf(back, backText.rows.slice(backMatterStart(backText)))],
+    indexPages: [...partsOf(front, 0, frontRows.length), ...partsOf(back, backMatterStart(backText), Infinity)],
+    prefaceBefore(second) {
+      const index = pages.findIndex(({ number }) => number === second.page);
+      const next = layoutOf(pages.slice(index, index + 2));
+      const end = prefaceEnd(frontText, rowTextOf(next), rowAt(next, second));
+      return end < rowAt(front, second) ? partsOf(front, 0, end) : [];
+    },
     cover: coverLines.map(({ text }) => text),
     stampsOn: stampReader(pages, layoutOf),
   };
 }
 
-function pagesOf({ origins }: Layout, rows: readonly TextRow[]): Set<PageOrigin> {
-  return new Set(rows.flatMap(({ lines }) => origins[lines[0].page - 1] ?? []));
+/** The parts of pages that hold the rows from one index up to another. */
+function partsOf(layout: Layout, from: number, to: number): PagePart[] {
+  const { rows } = rowTextOf(layout);
+  const topOf = (at: number, page: number): number | undefined => {
+    const row = rows[at];
+    return row?.lines[0].page === page && row.pageStart !== at
+      ? row.lines[0].baseline - row.lines[0].size / 2
+      : undefined;
+  };
+  return [...new Set(rows.slice(from, to).map(({ lines }) => lines[0].page))].flatMap((page) => {
+    const origin = layout.origins[page - 1];
+    return origin ? { ...origin, between: [topOf(from, page) ?? -Infinity, topOf(to, page) ?? Infinity] as const } : [];
+  });
 }

@@ -72,7 +72,7 @@ function severalMeetings({ segmented }: MinutesFacts): Issue[] {
   const pages = titles.map(({ page }) => pdfPageOf(layout, page)).join(', ');
   const message =
     found.length === 0
-      ? `The file seems to hold several meetings, but it was not split. Check page ${pages}, and set a boundary where a meeting starts.`
+      ? `This record seems to hold several meetings. Check page ${pages}, and set a boundary where a meeting starts.`
       : `The file holds ${titles.length + 1} meetings; the later ones start on page ${pages}. This record has the date and attendance of the first only. Import the file, or use "extract --split", for one record per meeting.`;
   const evidence = titles.flatMap(({ words }) =>
     evidenceOf(layout, { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 }, 'meeting-head'),

@@ -2,6 +2,7 @@
 words: [item, agenda item, minute, item no., item number, motion, motion no., report no., subject]
 ordinals: []
 contents: [contents, table of contents, index, order of business]
+endMarks: [end of this project gutenberg, end of the project gutenberg, end of project gutenberg, end of this ebook]
 agenda: [agenda, the agenda, meeting agenda, order of business, agenda items, proposed agenda]
 ritual:
   - approval: [approval of, 'minutes [of …]', confirmation of …, adoption of, consent (agenda|calendar), approve …,

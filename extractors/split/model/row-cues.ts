@@ -34,6 +34,16 @@ export function cuesAt(text: RowText, at: number): RowCues {
   return cache.get(row) ?? none;
 }
 
+export function hasCue(text: RowText, at: number, ...names: string[]): boolean {
+  return cuesAt(text, at).cues.some((cue) => names.includes(cue));
+}
+
+/** `Ringby Sogneraad d. 5/4 1945`, with a name below it. */
+export function isSignatureLine(text: RowText, at: number): boolean {
+  const isAboveName = cuesAt(text, at + 1).cues.join() === 'names';
+  return isAboveName && hasCue(text, at, 'date') && !hasCue(text, at, 'meeting', 'minutes', 'held');
+}
+
 function readPage(text: RowText, { pageStart, pageEnd }: TextRow): void {
   const { lexicon } = text;
   let page = '';

@@ -127,13 +127,17 @@ function continuesPages({ rows, lexicon }: RowText, at: number, previous: number
   return printedPageNumber(rows.slice(at, row.pageEnd), lexicon) === pages + 1;
 }
 
-/** Without a year, a date up to eight months ahead counts as later. */
-function orderOf(one: RowDate | undefined, other: RowDate | undefined): string {
-  if (!one || !other) return one ? 'undated' : other ? 'after undated' : 'both undated';
+/** Roughly. Without a year, a date up to eight months ahead counts as later. */
+export function daysAfter(one: RowDate, other: RowDate): number {
   const dayOf = ({ month, day }: RowDate): number => 31 * month + day;
   const within = dayOf(other) - dayOf(one);
   const years = one.year === null || other.year === null ? null : (other.year - one.year) % 100;
-  const days = years === null ? ((within + 372 + 124) % 372) - 124 : 372 * years + within;
+  return years === null ? ((within + 372 + 124) % 372) - 124 : 372 * years + within;
+}
+
+function orderOf(one: RowDate | undefined, other: RowDate | undefined): string {
+  if (!one || !other) return one ? 'undated' : other ? 'after undated' : 'both undated';
+  const days = daysAfter(one, other);
   return (
     ['long before', 'before', 'same', 'after', 'months after', 'years after'][bucketOf(days, [-400, 0, 1, 100, 800])] ??
     ''

@@ -1,0 +1,234 @@
+// Finds the openings of a book by its own habit: a line that recurs with rising dates. Page breaks play no part.
+import { jaccardIndex } from '../text/similarity.ts';
+import { datesIn, isAppendixLabel, isProse, itemNumber, mentions } from './cues.ts';
+import {
+  closingAbove,
+  type Formula,
+  followsClosing,
+  formulaAt,
+  headingStart,
+  signatureDate,
+  similarity,
+} from './formulas.ts';
+import { recordsMeeting } from './front-matter.ts';
+import { type Header, headerOf, isItemTitle } from './headers.ts';
+import { rowsAbove } from './model/opening-features.ts';
+import { hasCue, isSignatureLine } from './model/row-cues.ts';
+import { daysAfter } from './model/sequence.ts';
+import type { LearnedHeader } from './openings.ts';
+import { foldedText, keyOf, type RowText } from './rows.ts';
+import { listsAttendees } from './signals.ts';
+import { splitThresholds as t } from './thresholds.ts';
+
+interface Candidate extends Formula {
+  /** The learned model's. */
+  readonly probability: number;
+  /** No sentence of the file precedes it. */
+  readonly opensFile: boolean;
+}
+
+interface Entry extends Candidate {
+  /** With the headings above it. */
+  readonly from: number;
+  readonly followsClosing: boolean;
+  /** How many signs of a start it has: the model's vote, a closing above, attendees, and item 1. */
+  readonly signs: number;
+}
+
+export interface Recurrence {
+  /** In order, with the first meeting's if it has the usual wording. */
+  readonly openings: readonly Header[];
+  /** All lines of other days that look like openings and are worded like one. */
+  readonly alike: readonly Header[];
+}
+
+export function recurringOpenings(text: RowText, first: Header, learned: readonly LearnedHeader[]): Recurrence {
+  const candidates = candidatesOf(text, first, learned);
+  const seeds = candidates
+    .filter(
+      (each) =>
+        each.opensFile || each.probability > 0 || (each.date && followsClosing(text, headingStart(text, each.row))),
+    )
+    .sort((a, b) => Number(b.opensFile) - Number(a.opensFile) || b.probability - a.probability);
+  const [found, alike, tried] = [[] as Entry[], [] as Entry[], new Set<Candidate>()];
+  let wordings = 0;
+  for (const seed of seeds) {
+    if (tried.has(seed) || wordings++ >= t.formulas) continue;
+    const family = familyOf(seed, candidates);
+    for (const each of family) if (similarity(seed, each) >= t.sameFormula) tried.add(each);
+    const entries = entriesOf(text, family).filter((each) => isSupported(each, seed));
+    const chain = risingChain(text, entries);
+    const isOpening = isBook(text, chain) && !isEnclosed(text, first, chain);
+    if (isOpening) found.push(...chain, ...afterSameClosing(text, chain, candidates));
+    const isAlike = (each: Entry): boolean =>
+      !!daysBetween(seed, each) &&
+      each.from > first.title + t.edgeRows &&
+      !text.rows[each.row]?.isRunning &&
+      (isSameLead(seed, each) || (each.signs > (daysBetween(seed, each) > 0 ? 1 : 2) && namesMeeting(text, each)));
+    if (isOpening || seed.opensFile) alike.push(...entries.filter(isAlike));
+  }
+  const headersOf = (entries: Entry[]): Header[] =>
+    entries
+      .sort((a, b) => a.from - b.from || a.row - b.row)
+      .filter(({ from }, i) => i === 0 || from > (entries[i - 1]?.row ?? 0) + 1)
+      .map(({ from, row }) => headerOf(text, from, row, text.rows.length));
+  return { openings: headersOf(found), alike: headersOf(alike) };
+}
+
+function candidatesOf(text: RowText, first: Header, learned: readonly LearnedHeader[]): Candidate[] {
+  const probabilities = new Map<number, number>();
+  for (const { row, title, probability } of learned)
+    for (let at = row - 1; at <= Math.max(row, title) + 2; at++)
+      probabilities.set(at, Math.max(probability, probabilities.get(at) ?? 0));
+  return text.rows.flatMap((_, at) => {
+    const formula = at >= first.from && formulaAt(text, at);
+    const opensFile = at <= first.title + t.edgeRows && !text.rows.slice(first.from, Math.max(0, at - 1)).some(isProse);
+    return formula ? { ...formula, probability: probabilities.get(at) ?? 0, opensFile } : [];
+  });
+}
+
+/** The lines that are worded like the seed; of adjoining ones, the most similar. */
+function familyOf(seed: Candidate, candidates: readonly Candidate[]): Candidate[] {
+  const family: Candidate[] = [];
+  for (const each of candidates.filter((other) => similarity(seed, other) >= t.formulaSimilarity)) {
+    const last = family.at(-1);
+    if (!last || each.row - last.row > 2) family.push(each);
+    else if (similarity(seed, each) > similarity(seed, last)) family.splice(-1, 1, each);
+  }
+  return family;
+}
+
+/** Those that head some text, and are neither a notice nor an appendix. */
+function entriesOf(text: RowText, family: readonly Candidate[]): Entry[] {
+  const { rows, lexicon } = text;
+  const top = family[0]?.opensFile ? family[0].row : 0;
+  const letterhead = new Set(rows.slice(Math.max(0, top - t.letterheadRows), top).map((row) => keyOf(text, row)));
+  const isUndated = family.filter(({ date }) => date).length < family.length / 2;
+  return family.flatMap((candidate, i) => {
+    const { row, probability, opensFile } = candidate;
+    const [from, end] = [headingStart(text, row, letterhead), family[i + 1]?.row ?? rows.length];
+    const body = rows.slice(row, Math.min(end, row + t.headerRows));
+    const head = body.slice(0, t.edgeRows);
+    const isAttended = listsAttendees(text, body);
+    const isNotice =
+      rowsAbove(text, row + 1)
+        .slice(0, 2)
+        .some((at) => hasCue(text, at, 'next') && !hasCue(text, at, 'date of other')) ||
+      mentions('agenda', foldedText(head.filter((each) => !isProse(each))), lexicon);
+    // A running header with a misread date.
+    const isMisread = daysBetween(family[i - 1], family[i + 1]) === 0 && daysBetween(family[i - 1], candidate) !== 0;
+    const isAppendix = rows.slice(Math.max(0, from - 1), row + 1).some((each) => isAppendixLabel(each, lexicon));
+    const isItem =
+      ['previous', 'otherDate', 'item 1', 'later item'].some(
+        (cue) => hasCue(text, row, cue) && !hasCue(text, family[0]?.row ?? -1, cue),
+      ) || isItemTitle(text, { title: row, opensPage: false });
+    if (
+      !opensFile &&
+      (((isNotice || isMisread || (isItem && probability < t.sureOpening)) && !isAttended) || isAppendix)
+    )
+      return [];
+    if (isUndated && !hasCue(text, row, 'meeting', 'minutes', 'held')) return [];
+    if (isSignatureLine(text, row) || foldedText(body).length < t.entryCharacters) return [];
+    const isClosed = followsClosing(text, from);
+    const restarts = body.slice(0, 2 * t.edgeRows).some((each) => itemNumber(each, lexicon) === 1);
+    const signs = [probability >= t.possibleOpening, isClosed, isAttended, restarts].filter(Boolean).length;
+    const date = candidate.date ?? (isUndated ? signatureDate(text, row, end) : undefined);
+    return { ...candidate, date, from, followsClosing: isClosed, signs };
+  });
+}
+
+/** The weaker the other signs, the more of the wording must recur. A bare date has hardly any. */
+function isSupported(entry: Entry, seed: Formula): boolean {
+  if (entry.opensFile || isSameLead(seed, entry)) return true;
+  if (entry.line.size < t.formulaRows && entry.probability === 0) return false;
+  return entry.probability >= t.sureOpening || entry.signs > (similarity(seed, entry) >= t.sameFormula ? 0 : 1);
+}
+
+function isSameLead(one: Formula, other: Formula): boolean {
+  return jaccardIndex(one.lead, other.lead) >= t.sameLead;
+}
+
+/** NaN if either has no date. */
+function daysBetween(one: Formula | undefined, other: Formula | undefined): number {
+  return one?.date && other?.date ? daysAfter(one.date, other.date) : Number.NaN;
+}
+
+interface Link {
+  readonly entry: Entry;
+  readonly total: number;
+  readonly before: Link | undefined;
+}
+
+/** The entries with the most evidence whose dates rise. Those whose date is illegible or the same need more. */
+function risingChain(text: RowText, entries: readonly Entry[]): Entry[] {
+  const best = (links: readonly Link[]): Link | undefined => links.toSorted((a, b) => b.total - a.total)[0];
+  const links: Link[] = [];
+  for (const entry of entries.filter(({ date }) => date)) {
+    const before = best(links.slice(-t.formulas).filter((link) => daysBetween(link.entry, entry) > 0));
+    links.push({ entry, before, total: (before?.total ?? 0) + 1 + (entry.opensFile ? 4 : entry.signs) });
+  }
+  const rising = new Set<Entry>();
+  for (let link = best(links); link; link = link.before) rising.add(link.entry);
+  if (rising.size < t.bookOpenings) return [...rising].reverse();
+  const dated = [...rising].reverse();
+  return entries.filter((entry) => {
+    const next = dated.findIndex(({ row }) => row > entry.row);
+    const around = next < 0 ? dated.slice(-2) : dated.slice(Math.max(0, next - 1), next + 1);
+    const head = text.rows.slice(entry.from, entry.row + t.edgeRows);
+    const isSecondSitting =
+      around.slice(next < 0 ? -1 : 0).some((other) => daysBetween(other, entry) === 0) &&
+      !text.rows[entry.row]?.isRunning &&
+      namesMeeting(text, entry) &&
+      !mentions('closedSession', foldedText(head), text.lexicon) &&
+      around.some((other) => isClosedAlike(text, entry, other));
+    const isIllegible =
+      !entry.date && (entry.opensFile || (entry.followsClosing && entry.probability >= t.possibleOpening));
+    return rising.has(entry) || isIllegible || isSecondSitting;
+  });
+}
+
+/** Both follow the same signatures or closing words. */
+function isClosedAlike(text: RowText, one: Entry, other: Entry): boolean {
+  if (one === other || !one.followsClosing) return false;
+  return jaccardIndex(closingAbove(text, one.from), closingAbove(text, other.from)) >= t.formulaSimilarity;
+}
+
+function namesMeeting(text: RowText, { from, row }: Entry): boolean {
+  return [from, row, row + 1, row + 2].some((at) => hasCue(text, at, 'meeting', 'minutes', 'held'));
+}
+
+/** Lines recur within meetings too, as in the approval of minutes. An opening starts the file, or follows a meeting's end. */
+function isBook(text: RowText, chain: readonly Entry[]): boolean {
+  const [first, ...later] = chain;
+  if (chain.length < t.bookOpenings)
+    return !!first?.opensFile && later.some((each) => each.signs > (similarity(first, each) >= t.sameFormula ? 1 : 2));
+  const isLikely = (entry: Entry, i: number): boolean =>
+    (entry.probability >= t.possibleOpening && entry.signs > 1) ||
+    (namesMeeting(text, entry) &&
+      [later[i - 1], later[i + 1]].some((other) => other && isClosedAlike(text, entry, other)));
+  return first?.opensFile || later.filter(isLikely).length >= later.length / 2;
+}
+
+/** The file starts with a later meeting, which has received these minutes. */
+function isEnclosed(text: RowText, first: Header, chain: readonly Entry[]): boolean {
+  const [entry, last] = [chain[0], chain.findLast(({ date }) => date?.iso)];
+  if (!entry || entry.opensFile) return false;
+  const own = datesIn(text.rows.slice(first.from, entry.from), text.lexicon);
+  const date = first.dates.find((each) => own.includes(each));
+  const ageOf = (each?: Entry): number => (Date.parse(date ?? '') - Date.parse(each?.date?.iso ?? '')) / 86_400_000;
+  if (date === undefined || ageOf(entry) < 0 || ageOf(last) > 2 * t.enclosureDays) return false;
+  return recordsMeeting(text, first.from, entry.from);
+}
+
+/** Openings in another wording: they follow the usual signatures, and are dated between two of the chain. */
+function afterSameClosing(text: RowText, chain: readonly Entry[], candidates: readonly Candidate[]): Entry[] {
+  let next = 0;
+  return candidates.flatMap((candidate) => {
+    while ((chain[next]?.row ?? Infinity) <= candidate.row) next++;
+    const [before, after] = [chain[next - 1], chain[next]];
+    if (!before || !after || !(daysBetween(before, candidate) > 0 && daysBetween(candidate, after) > 0)) return [];
+    return entriesOf(text, [candidate]).filter(
+      (entry) => namesMeeting(text, entry) && [before, after].some((other) => isClosedAlike(text, entry, other)),
+    );
+  });
+}
