@@ -1,7 +1,8 @@
 # Danish: general words. Keys: extractors/languages/general-words.ts.
 functionWords: [og, at, det, er, til, en, af, på, der, med, for, som, den, ikke, de, har, blev, fra, om, et, var, vil,
   være, kan, efter, bliver, også, eller, ved, samt, skal, kl, møde, mødet, hvor, herunder, godkendt, punkt, nye, ingen]
-abbreviations: [chr, joh, th, vilh, fr, kristj, adm, afd, ang, bl.a, ca, co, d, d.d, dir, dok, dr, evt, f, f.eks, fa,
+abbreviations: [alb, andr, edv, ferd, frd, henr, johs, laur, ludv, nic, rasm, soph, theod, vald, wilh,
+  chr, joh, th, vilh, fr, kristj, adm, afd, ang, bl.a, ca, co, d, d.d, dir, dok, dr, evt, f, f.eks, fa,
   gdr, murerm, fx, ff, hhv, hr, incl, inkl, ekskl, jf, jr, jnr, j.nr, kap, kl, kr, lign, lejl, m, m.fl, m.m, m.v, matr,
   max, maks, mht, mia, mio, min, nr, nuv, o, o.a, o.l, omk, p.g.a, pct, pga, pkt, pr, ref, s, sagsnr, sek, sml, st, stk,
   suppl, tlf, vedr, v, vs, årg, ad, alm, aug, dec, feb, jan, okt, sept, nov, apr, t.o.m, ift, iht]
