@@ -256,7 +256,8 @@ quorum:
       peut valablement]
 honorifics: [m, m., mm, mm., mme, mme., mmes, mmes., mlle, mlles, mr, mr., mrs, mmes et mm., mmes et mm, monsieur,
   messieurs, madame, mesdames, mademoiselle, mesdemoiselles, mesdames et messieurs, me, maître, dr, dr., docteur, pr,
-  pr., professeur, mgr, père, abbé, monsieur le, madame la, madame le, mesdames les, messieurs les, le docteur, ms]
+  pr., professeur, mgr, père, abbé, monsieur le, madame la, madame le, mesdames les, messieurs les, le docteur, ms,
+  "[le] conseiller (d'état|d'etat)"]
 postNominals: [ing., avocat, avocate, phd, md, cpa, m.d., ph.d.]
 participated: ["{names} (a|ont) (participé|assisté) (à [l'examen de|la discussion de] ce point|au point #)",
   '{names} (était|étaient) présent* pour (ce point|le point #)']
