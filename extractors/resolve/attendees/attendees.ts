@@ -8,6 +8,7 @@ import { attributes } from '../../sources/tagger/labels.ts';
 import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
+import { absentListRunsOn } from './absent-lists.ts';
 
 /** The rules that are seldom wrong. The network does not see which column a mark is in. */
 const listRules: ReadonlySet<string> = new Set([
@@ -22,7 +23,7 @@ function isListed({ rule, status }: Verdict): boolean {
 }
 
 export function resolveAttendees(tagging: Tagging): Resolved<AttendeeAnnotation> {
-  return constrained(proposedAttendees(tagging), { rulesStateStatus }, tagging);
+  return constrained(proposedAttendees(tagging), { rulesStateStatus, absentListRunsOn }, tagging);
 }
 
 /** "Absent: Ann Holm (chair)": a status or office other than the default comes from a label that the rules have read. */

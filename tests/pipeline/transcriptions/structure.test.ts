@@ -106,6 +106,26 @@ it.each([
   ]);
 });
 
+it('keeps the absent absent where their list has titles and reasons', async () => {
+  const present = region(100, 4, ['Present:', 'Alma Quill,', 'Bruno Marlow.']);
+  const absent = region(520, 4, [
+    'Absent:',
+    'Rev. Dr. Ida Fenn, in',
+    'London',
+    'Jon Marsh, laid up with gout,',
+    'Kit Roe.',
+  ]);
+  const { attendance } = await recordOf(
+    region(350, 0, ['Meeting held on 5 March 1924']),
+    present,
+    absent,
+    region(100, 10, ['1. Bench', ...bench]),
+  );
+  const names = (status: string) => attendance.filter((one) => one.status === status).map(({ name }) => name);
+  expect(names('present')).toEqual(['Alma Quill', 'Bruno Marlow']);
+  expect(attendance.map(({ name }) => name)).toContain('Kit Roe');
+});
+
 describe('a table', () => {
   const cells: [number, number, number, string[]][] = [
     [0, 0, 4, ['1. Tender for the repair', 'of the village pump, with', 'two estimates.']],
