@@ -46,9 +46,14 @@ export function featuresIn(record: MinutesRecord): RecordFeatures {
   const shared = documentFeatures(record);
   const features = new Map<object, Features>();
   const add = (fact: Fact, more: Features): void => void features.set(fact, { raw: logOdds(fact.confidence), ...more });
+  const isFull = ({ name }: { name: string }): boolean => name.includes(' ');
+  const fullShare = meanOf(attendance.map(isFull));
+  const addsUp = Number(!record.issues.some(({ code }) => code === 'ATTENDANCE_CONTRADICTION'));
   for (const person of attendance)
     add(person, {
-      fullName: Number(person.name.includes(' ')),
+      fullName: Number(isFull(person)),
+      sameForm: isFull(person) ? fullShare : 1 - fullShare,
+      addsUp,
       present: Number(person.status === 'present'),
       listLength: Math.log(attendance.length),
     });
