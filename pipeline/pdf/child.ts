@@ -1,8 +1,8 @@
 // Entry point of a reader process.
-import fs from 'node:fs';
 import type { CallContext } from '../processes/protocol.ts';
 import { serveSandboxed } from '../sandbox/child.ts';
 import { DocumentError, readPdf } from './document/document-reading.ts';
+import { bytesOf } from './file-bytes.ts';
 import type { ReaderRequest } from './messages.ts';
 import { packed } from './packing.ts';
 
@@ -11,12 +11,6 @@ async function read({ path, limits }: ReaderRequest, { emit }: CallContext<objec
   emit(null);
   const info = await readPdf(bytesOf(path), limits, (page) => emit(packed(page)));
   return { info, processorSeconds: processorSeconds() };
-}
-
-/** The parser counts from the start of the memory block, which small files share; so only these are copied. */
-function bytesOf(path: string): Uint8Array {
-  const file = fs.readFileSync(path);
-  return file.length === file.buffer.byteLength ? new Uint8Array(file.buffer) : new Uint8Array(file);
 }
 
 function processorSeconds(): number {

@@ -6,6 +6,7 @@ import { createHash, hash } from 'node:crypto';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import PQueue from 'p-queue';
+import { streamStart, windowBytes } from '../pdf/file-bytes.ts';
 import { runEvents } from '../run/run-log.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -81,10 +82,6 @@ async function addEarlierDocuments(store: Store): Promise<void> {
   });
   await store.putIfAbsent(complete, new Uint8Array());
 }
-
-/** Enough for the end of a stream, the objects of a page and the dictionary of the next stream. */
-const windowBytes = 4_096;
-const streamStart = /<< ([^\n]{0,1000}) \/Length (\d{1,12}) >>\nstream\n/;
 
 /** The PDF is from `startPdf`, and has each file unchanged as an attachment or, if it is a JPEG, as an image. */
 async function partsInPdf(store: Store, id: string): Promise<string[]> {
