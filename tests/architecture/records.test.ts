@@ -37,6 +37,7 @@ describe('outside pipeline/records', () => {
       'pipeline/profiles/repository.ts',
       'pipeline/removal/plan.ts',
       'pipeline/run/run-log.ts',
+      'pipeline/sources/part-index.ts',
       'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',
