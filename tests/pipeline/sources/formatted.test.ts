@@ -68,6 +68,7 @@ describe('Markdown', () => {
       'It was ~~not~~ agreed[^1].<!-- no -->\n\n[^1]: No.\n    Never.',
       'It was agreed.',
     ],
+    ['a no-break space and padding', '##\u00A0Pump\0', '**Pump**'],
     ['typed numbers', '3) One\n7) Two', '3) One\n7) Two'],
     ['automatic numbers', '1. One\n1. Two\n   - Three', '1. One\n2. Two\n   • Three'],
     ['line breaks', 'Present: Ann\nAbsent: Bo', 'Present: Ann\nAbsent: Bo'],

@@ -9,7 +9,12 @@ const maxNesting = 100;
 const parser = markdownIt({ html: true, breaks: true, maxNesting }).disable('code');
 
 export function readMarkdown(text: string): FormattedText {
-  const tokens = parser.parse(withoutNotes(withoutFrontMatter(text.split(/\r{1,2}\n|[\r\n]/))).join('\n'), {});
+  // Markdown does not count a no-break space after `##` or `1.` as a space.
+  const lines = text
+    .replaceAll('\u00A0', ' ')
+    .replaceAll('\0', '')
+    .split(/\r{1,2}\n|[\r\n]/);
+  const tokens = parser.parse(withoutNotes(withoutFrontMatter(lines)).join('\n'), {});
   /** By level: the first number of the open list, and how many entries it has had. */
   const lists: { first?: string; count: number }[] = [];
   for (const token of tokens) {
