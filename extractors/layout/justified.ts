@@ -2,7 +2,9 @@
 //
 //   The council asked the engineers for a second opinion on
 //   the        longer         of        the         bridges.
+
 import type { PageModel } from '../../schemas/pages.ts';
+import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { lineOf, mostCommon } from './lines.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -22,10 +24,7 @@ export function joinJustified<R extends Row>(page: PageModel, rows: readonly R[]
     const gaps = gapsOf({ words });
     // The first gap may be the tab after a list mark.
     if (!areAlike(gaps.slice(1), t.justifiedGap)) return row;
-    const line = lineOf(
-      page,
-      words.map(({ word }) => word),
-    );
+    const line = lineOf(page, wordsOfLines(row.lines));
     const fillsPage =
       full.length >= t.justifiedSample &&
       Math.abs(line.box[0] - from) < t.indentPt &&
@@ -74,12 +73,5 @@ function areAlike(gaps: readonly number[], share: number): boolean {
 
 /** A vertical rule crosses the line. */
 function isRuled({ rules }: PageModel, { box, baseline }: Line): boolean {
-  return rules.some(
-    ({ x1, x2, y1, y2 }) =>
-      Math.abs(x1 - x2) < t.straightPt &&
-      x1 > box[0] &&
-      x1 < right(box) &&
-      Math.min(y1, y2) < baseline &&
-      Math.max(y1, y2) > box[1],
-  );
+  return hasVerticalRule(rules, box[0] + t.roundingPt, right(box) - t.roundingPt, baseline, box[1]);
 }

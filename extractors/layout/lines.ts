@@ -12,6 +12,7 @@ export function sizeOf(page: PageModel, word: Word): number {
 export function lineOf(page: PageModel, words: readonly Word[]): Line {
   const look = lookOf(page, words);
   const underlines = underlinesOf(page, words);
+  const firstPlain = words.findIndex((word) => !page.styles[word.style]?.bold);
   return {
     page: page.number,
     box: enclosing(words.map((word) => word.box)),
@@ -25,13 +26,7 @@ export function lineOf(page: PageModel, words: readonly Word[]): Line {
     italic: look.italic,
     underlined: isUnderlined(page, words, underlines),
     colour: colourOf(page, words),
-    boldLead:
-      look.bold || !look.turns
-        ? 0
-        : Math.max(
-            0,
-            words.findIndex((word) => !page.styles[word.style]?.bold),
-          ),
+    boldLead: look.bold || !look.turns ? 0 : Math.max(0, firstPlain),
     underlinedLead: underlinedLead(page, words, underlines),
     typewritten: page.styles[words[0]?.style ?? -1]?.font === typewriterFont,
     source: words.some((word) => word.confidence !== undefined) ? 'ocr' : 'text-layer',

@@ -9,7 +9,7 @@ import { layoutThresholds as t } from './thresholds.ts';
 
 /** Given blocks in reading order, returns them with each recurring first line, and each bold label below a heading, as a block. */
 export function withRecurringHeadings(blocks: readonly Block[]): Block[] {
-  const numbered = blocks.filter((block) => /^\p{Lu}/u.test(firstLine(block).text) && endsInNumber(block));
+  const numbered = blocks.filter((block) => /^\p{Lu}.{0,300}\d[:)]?$/u.test(firstLine(block).text));
   const headed = new Set(
     [...Map.groupBy(numbered, (block) => runningKey(firstLine(block))).values()].filter(isHeading).flat(),
   );
@@ -22,10 +22,6 @@ export function withRecurringHeadings(blocks: readonly Block[]): Block[] {
     const at = headed.has(block) ? 1 : endsInLabel ? -1 : 0;
     return [block.lines.slice(0, at), block.lines.slice(at)].flatMap((lines) => (lines[0] ? { ...block, lines } : []));
   });
-}
-
-function endsInNumber(block: Block): boolean {
-  return /\d[:)]?$/u.test(firstLine(block).text.slice(-2));
 }
 
 /** A sentence of boilerplate also wraps at the same word each time, but it goes on in lowercase or with the same words. */

@@ -2,7 +2,9 @@
 //
 //   Mødested      Byrådssalen          ← one row, two lines
 //   ────────────────────────
+
 import type { PageModel, Word } from '../../schemas/pages.ts';
+import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { joinJustified } from './justified.ts';
 import { baselineOf, lineOf, sizeOf } from './lines.ts';
 import { type Line, right, typewriterFont } from './model.ts';
@@ -32,10 +34,8 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
       [size, base] = [em, word.baseline];
     }
   }
-  const found = withRaisedNumbers(
-    page,
-    groups.map((group) => rowOf(page, group)),
-  );
+  const rows = groups.map((group) => rowOf(page, group));
+  const found = withRaisedNumbers(page, rows);
   if (found.every(({ lines }) => lines.length < 2)) return found;
   return splitAtGutters(page, joinWideGaps(page, joinJustified(page, found)));
 }
@@ -48,13 +48,12 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
  *        storms of January
  */
 function withRaisedNumbers(page: PageModel, rows: Row[]): Row[] {
-  const wordsOf = (row: Row) => row.lines.flatMap((line) => line.words.map(({ word }) => word));
   for (const [i, row] of rows.entries()) {
     const title = rows[i - 1]?.lines[0];
     if (!title || (row.lines[0]?.box[0] ?? 0) > title.box[0] - title.size) continue;
-    const number = wordsOf(row).filter((word) => right(word.box) < title.box[0]);
+    const number = wordsOfLines(row.lines).filter((word) => right(word.box) < title.box[0]);
     if (!itemNumber.test(number.map(({ text }) => text).join(' '))) continue;
-    const rest = wordsOf(row).slice(number.length);
+    const rest = wordsOfLines(row.lines).slice(number.length);
     const [above, below] = [titleRows(rows, i, -1, title), titleRows(rows, i, 1, title)];
     const top = above[Math.min(above.length, below.length) - 1];
     const foot = below[Math.min(above.length, below.length) - 1];
@@ -67,7 +66,7 @@ function withRaisedNumbers(page: PageModel, rows: Row[]): Row[] {
     const isAligned = Math.abs((rest[0]?.box[0] ?? 0) - title.box[0]) < t.indentPt;
     const isFull = right(title.box) > right(row.lines.at(-1)?.box ?? title.box) - t.hangingGapEm * title.size;
     if (!isBetween && !(wraps && isApart && isAligned && isFull && above.length === below.length)) continue;
-    rows[rows.indexOf(top)] = rowOf(page, [...number, ...wordsOf(top)]);
+    rows[rows.indexOf(top)] = rowOf(page, [...number, ...wordsOfLines(top.lines)]);
     rows[i] = rowOf(page, rest);
   }
   return rows.filter(({ lines }) => lines.length > 0);
@@ -181,12 +180,5 @@ function parted(page: PageModel, before: Word, after: Word): boolean {
   if (gap > (isTyped ? t.typedGapEm : t.cellGapEm) * em) return true;
   if (gap < t.touchingEm * em) return false;
   const middle = after.baseline - em * t.middleEm;
-  return page.rules.some(
-    (rule) =>
-      Math.abs(rule.x1 - rule.x2) < t.straightPt &&
-      rule.x1 >= right(before.box) - t.straightPt &&
-      rule.x1 <= after.box[0] + t.straightPt &&
-      Math.min(rule.y1, rule.y2) <= middle &&
-      Math.max(rule.y1, rule.y2) >= middle,
-  );
+  return hasVerticalRule(page.rules, right(before.box) - t.straightPt, after.box[0] + t.straightPt, middle, middle);
 }

@@ -3,7 +3,9 @@
 //   MOTION TO APPROVE THE MINUTES OF THE MEETING HELD ON
 //   MAY 3 – B. EK      SECONDED: A. HOLM      ACCEPTED:
 //   UNANIMOUS
+
 import type { PageModel } from '../../schemas/pages.ts';
+import { wordsOfLines } from './geometry/measures.ts';
 import { lineOf } from './lines.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -21,8 +23,7 @@ export function joinWideGaps<R extends Row>(page: PageModel, rows: readonly R[])
   rows.forEach((row, i) => {
     const isText =
       row.lines.length > 1 && isShouted(row) && (goesOn(joined.at(-1), row, edge) || leadsOn(row, rows[i + 1], edge));
-    const words = row.lines.flatMap((line) => line.words.map(({ word }) => word));
-    joined.push(isText ? { ...row, lines: [lineOf(page, words)] } : row);
+    joined.push(isText ? { ...row, lines: [lineOf(page, wordsOfLines(row.lines))] } : row);
   });
   return joined;
 }

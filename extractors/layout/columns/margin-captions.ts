@@ -10,7 +10,9 @@
 //
 //   § 5             The board heard the manager's report
 //   Rents in 2032   and agreed to it.                         ← or have numbers
+
 import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { extentOf, rowsBy, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
 import { captionThresholds as t } from '../thresholds.ts';
@@ -48,7 +50,7 @@ type Caption = readonly Line[];
 /** The captions right of the text, at the edge where most lines in capitals or bold begin. */
 function captionsOn(page: PageModel, words: readonly Word[]): readonly Caption[] {
   const edges = headedEdges(page, words, edgesOf(words));
-  const rows = edges.length > 0 ? rowsBy(words) : [];
+  const rows = edges.length > 0 ? rowsBy(words, () => t.sameRowPt) : [];
   const found = edges.flatMap((x) => {
     if (rows.filter((row) => mayHead(page, row, placeOf(x, x, row))).length < t.captionsOnPage) return [];
     const open = rows.flatMap((row) => partedAt(x, x, row)).map(([text, margin]) => ({ text, margin }));
@@ -73,7 +75,7 @@ function captionsOn(page: PageModel, words: readonly Word[]): readonly Caption[]
 function captionsBefore(page: PageModel, words: readonly Word[]): readonly Caption[] {
   const x = textEdge(words);
   if (x === null) return [];
-  const rows = rowsBy(words).flatMap((row) => partedAt(x, x - t.gapPt, row));
+  const rows = rowsBy(words, () => t.sameRowPt).flatMap((row) => partedAt(x, x - t.gapPt, row));
   const open = rows.map(([margin, text]) => ({ text, margin }));
   const lines = open.flatMap(({ margin }) => (margin.length > 0 ? [lineOf(page, margin)] : []));
   const texts = open.filter(({ text }) => text.length > 0);
@@ -128,11 +130,7 @@ function mayHead({ styles }: PageModel, row: readonly Word[], from: number): boo
 
 /** A gap as between columns stands in the row. */
 function hasGap(row: readonly Word[]): boolean {
-  return row.some(({ box }, i) => i > 0 && box[0] - rightOf(row[i - 1]) > t.columnPt);
-}
-
-function rightOf(word: Word | undefined): number {
-  return word ? right(word.box) : Infinity;
+  return row.some(({ box }, i) => i > 0 && box[0] - right(row[i - 1]?.box ?? box) > t.columnPt);
 }
 
 function opensCaption([first, ...more]: Caption, before: Caption | undefined): boolean {
@@ -179,16 +177,6 @@ function edgesOf(words: readonly Word[]): number[] {
   return places.filter((x) => (counts[x] ?? 0) >= t.linesOnPage);
 }
 
-/** Where the words begin, in points from the left, and how far they reach from there. */
-function extentOf(words: readonly Word[]): { from: number; width: number } {
-  let [from, to] = [Infinity, -Infinity];
-  for (const { box } of words) {
-    from = Math.min(from, box[0]);
-    to = Math.max(to, right(box));
-  }
-  return { from, width: to - from };
-}
-
 function isHeading({ text, bold }: Line): boolean {
   return /\p{L}{2}/u.test(text) && (bold || text === text.toUpperCase());
 }
@@ -224,27 +212,16 @@ function groupsOf(lines: readonly Line[]): Line[][] {
 
 /** The text above the first caption, then each caption before the text from its first line on. */
 function partsOf(words: readonly Word[], captions: readonly Caption[]): PrintPart[] {
-  const taken = new Set(captions.flat().flatMap((line) => line.words.map(({ word }) => word)));
+  const taken = new Set(wordsOfLines(captions.flat()));
   const text = words.filter((word) => !taken.has(word));
   const tops = captions.map(([first]) => (first?.baseline ?? 0) - t.sameRowPt);
   const between = (from: number, to: number) => text.filter(({ baseline }) => baseline >= from && baseline < to);
   const parts: PrintPart[] = [
     { words: between(-Infinity, tops[0] ?? Infinity), column: null },
     ...captions.flatMap((caption, i) => [
-      { words: caption.flatMap((line) => line.words.map(({ word }) => word)), column: null, heading: true },
+      { words: wordsOfLines(caption), column: null, heading: true },
       { words: between(tops[i] ?? 0, tops[i + 1] ?? Infinity), column: null },
     ]),
   ];
   return parts.filter((part) => part.words.length > 0);
-}
-
-/** Words of one baseline, from top to bottom, each row from left to right. */
-function rowsBy(words: readonly Word[]): Word[][] {
-  const rows: Word[][] = [];
-  for (const word of words.toSorted((a, b) => a.baseline - b.baseline)) {
-    const row = rows.at(-1);
-    if (row?.[0] && word.baseline - row[0].baseline < t.sameRowPt) row.push(word);
-    else rows.push([word]);
-  }
-  return rows.map((row) => row.toSorted((a, b) => a.box[0] - b.box[0]));
 }

@@ -2,11 +2,13 @@
 //
 //   2. Forslag om tagterrasse      2. Proposal for a roof terrace
 //   Forslaget blev forkastet.      The proposal was rejected.
+
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { detectLanguage } from '../../languages/detection.ts';
 import { lexicons } from '../../languages/languages.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
+import { extentOf, rowsBy } from '../geometry/measures.ts';
 import { sizeOf } from '../lines.ts';
 import { type Furniture, right } from '../model.ts';
 import { rowsOf } from '../rows.ts';
@@ -74,8 +76,8 @@ export function parallelText(
       if (!isPaired(stretch) || isOriginal) return { words: stretch.sides.flat(), column: null };
       const lines = rowsOf(page, dropped).flatMap((row) => row.lines);
       translation.push(...lines.map((line): Furniture => ({ kind: 'translation', line })));
-      const [from, to] = extentOf(kept);
-      return { words: kept, column: read.side === 0 ? null : { from, to, shift: from - extentOf(dropped)[0] } };
+      const { from, to } = extentOf(kept);
+      return { words: kept, column: read.side === 0 ? null : { from, to, shift: from - extentOf(dropped).from } };
     });
     return [page.number, own];
   });
@@ -112,14 +114,7 @@ function adjoins(page: PageModel, before: Word, word: Word): boolean {
 }
 
 function rowsAround(page: PageModel, words: readonly Word[], gutter: number): Stretch[] {
-  const rows: Word[][] = [];
-  for (const word of words.toSorted((a, b) => a.baseline - b.baseline)) {
-    const row = rows.at(-1);
-    if (row?.[0] && word.baseline - row[0].baseline < t.sameRowEm * sizeOf(page, word)) row.push(word);
-    else rows.push([word]);
-  }
-  return rows.map((row) => {
-    row.sort((a, b) => a.box[0] - b.box[0]);
+  return rowsBy(words, (word) => t.sameRowEm * sizeOf(page, word)).map((row) => {
     const sides = [row.filter(({ box }) => box[0] < gutter), row.filter(({ box }) => box[0] >= gutter)] as const;
     const [last, first] = [sides[0].at(-1), sides[1][0]];
     const isWide = last !== undefined && (first ? adjoins(page, last, first) : right(last.box) > gutter + t.edgePt);
@@ -208,8 +203,4 @@ function shareFacts([one, other]: Stretch['sides'], least: number): boolean {
   const shared = numbers.intersection(tokensOf(one, digits)).size;
   const names = tokensOf(other, name).intersection(tokensOf(one, name)).size;
   return shared >= t.sharedShare * numbers.size && shared + names >= least;
-}
-
-function extentOf(words: readonly Word[]): [number, number] {
-  return [Math.min(...words.map(({ box }) => box[0])), Math.max(...words.map(({ box }) => right(box)))];
 }

@@ -4,7 +4,9 @@
 //   ────── PROCEEDINGS ──────
 //   The board met in      MINUTES             ← columns of one width, full of lines, and nothing crosses between
 //   the court house …     Moved by Ek, …
+
 import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { extentOf, rowsBy, rulesAcross } from '../geometry/measures.ts';
 import { baselineOf, sizeOf } from '../lines.ts';
 import { type PrintColumn, right } from '../model.ts';
 import { printThresholds as t } from '../thresholds.ts';
@@ -44,6 +46,7 @@ function columnCounts(parts: readonly PrintPart[]): number[] {
   });
 }
 
+const linesOf = (words: readonly Word[]): Word[][] => rowsBy(words, () => t.sameRowPt);
 const anyCount: ReadonlySet<number> = new Set([2, 3, 4]);
 
 /** The parts of one page: the tallest band of columns, with what stands above and below it in turn. */
@@ -64,18 +67,13 @@ interface Band {
 }
 
 function bandOn(page: PageModel, words: readonly Word[], rows: number, counts: ReadonlySet<number>): Band | null {
-  const edges = edgesOf(words, rows);
-  const [left, to] = extentOf(words);
+  const edges = crowded(beginsOf(words, t.edgePt), rows).map((at) => at * t.edgePt);
+  const { from: left, to } = extentOf(words);
   const bands = [...counts].flatMap((count) => {
     const gutters = guttersFor(edges, left, to, count);
     return gutters ? (bandBetween(page, words, gutters, rows) ?? []) : [];
   });
   return bands.toSorted((a, b) => b.to - b.from - (a.to - a.from))[0] ?? null;
-}
-
-/** Places (points) at which many lines begin behind a gap. */
-function edgesOf(words: readonly Word[], rows: number): number[] {
-  return crowded(beginsOf(words, t.edgePt), rows).map((at) => at * t.edgePt);
 }
 
 /** The edges that part a width into so many equal columns; null where one is missing. */
@@ -93,10 +91,7 @@ function guttersFor(edges: readonly number[], left: number, to: number, count: n
 function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly number[], rows: number): Band | null {
   const inside = belowTitle(openStretch(words, gutters), gutters);
   const columns = columnsOf(inside, gutters);
-  const edges = columns.map((column) => ({
-    from: Math.min(...column.map(({ box }) => box[0])),
-    to: Math.max(...column.map(({ box }) => right(box))),
-  }));
+  const edges = columns.map(extentOf);
   const width = Math.max(...edges.map(({ from, to }) => to - from));
   const shares = columns.map((column) => fullShareOf(page, column, width, rows));
   const share = shares.reduce((sum, own) => sum + own, 0) / shares.length;
@@ -104,7 +99,9 @@ function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly 
   if (!isFull && !areIndependent(page, columns, width, rows)) return null;
   const baselines = inside.map(({ baseline }) => baseline);
   const [from, to] = [Math.min(...baselines), Math.max(...baselines)];
-  if (isLattice(page, gutters, from, to)) return null;
+  // Printed lines that cross a gutter part the rows of a table.
+  const crossing = gutters.flatMap((x) => rulesAcross(page.rules, x, t.gutterPt, from, to));
+  if (new Set(crossing.map(({ y1 }) => Math.round(y1 / t.edgePt))).size > t.rules) return null;
   const shift = edges[0]?.from ?? 0;
   const parts = columns.map((column, i) => {
     const own = edges[i] ?? { from: 0, to: 0 };
@@ -160,7 +157,7 @@ function fullShareOf(page: PageModel, words: readonly Word[], width: number, row
 }
 
 function fullCount(lines: readonly Word[][], width: number): number {
-  return lines.filter((line) => line.length >= t.lineWords && spanOf(line) > t.fullShare * width).length;
+  return lines.filter((line) => line.length >= t.lineWords && extentOf(line).width > t.fullShare * width).length;
 }
 
 function gapCount(page: PageModel, lines: readonly Word[][], em: number): number {
@@ -193,42 +190,4 @@ function arePaintedInTurn({ words }: PageModel, columns: readonly Word[][]): boo
   const columnOf = new Map(columns.flatMap((column, i) => column.map((word) => [word, i] as const)));
   const order = words.flatMap((word) => columnOf.get(word) ?? []);
   return order.every((column, i) => column >= (order[i - 1] ?? 0));
-}
-
-/** Words by their baselines, from top to bottom. */
-function linesOf(words: readonly Word[]): Word[][] {
-  const lines: Word[][] = [];
-  for (const word of words.toSorted((a, b) => a.baseline - b.baseline)) {
-    const line = lines.at(-1);
-    if (line?.[0] && word.baseline - line[0].baseline < t.sameRowPt) line.push(word);
-    else lines.push([word]);
-  }
-  return lines;
-}
-
-function spanOf(words: readonly Word[]): number {
-  const [from, to] = extentOf(words);
-  return to - from;
-}
-
-/** Left and right end of some words. */
-function extentOf(words: readonly Word[]): [number, number] {
-  let [from, to] = [Infinity, -Infinity];
-  for (const { box } of words) {
-    from = Math.min(from, box[0]);
-    to = Math.max(to, right(box));
-  }
-  return [from, to];
-}
-
-/** Level printed lines that cross a gutter part the rows of a table. */
-function isLattice({ rules }: PageModel, gutters: readonly number[], from: number, to: number): boolean {
-  const crossing = rules.filter(
-    ({ x1, x2, y1, y2 }) =>
-      Math.abs(y1 - y2) < t.sameRowPt &&
-      y1 > from &&
-      y1 < to &&
-      gutters.some((x) => Math.min(x1, x2) < x - t.gutterPt && Math.max(x1, x2) > x + t.gutterPt),
-  );
-  return new Set(crossing.map(({ y1 }) => Math.round(y1 / t.edgePt))).size > t.rules;
 }

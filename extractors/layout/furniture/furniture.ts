@@ -244,15 +244,7 @@ function pageNumber(text: string): number | null {
   return /\d/u.test(found[1]) ? Number(found[1]) : romanValue(found[1].toLowerCase());
 }
 
-const romanDigits = new Map([
-  ['i', 1],
-  ['v', 5],
-  ['x', 10],
-  ['l', 50],
-  ['c', 100],
-  ['d', 500],
-  ['m', 1000],
-]);
+const romanDigits = new Map(Object.entries({ i: 1, v: 5, x: 10, l: 50, c: 100, d: 500, m: 1000 }));
 
 /** Given a roman numeral in lower case, returns its value; 0 where it is none. */
 export function romanValue(text: string): number {

@@ -37,16 +37,7 @@ function isBareNumber({ text }: Word): boolean {
   return text.length <= 4 && text.charCodeAt(0) <= 0x39 && /^\d{1,4}$/u.test(text);
 }
 
-/** The word that begins furthest to the left: where that is no number, none stands before the lines. */
-function leftmost(words: readonly Word[]): Word | undefined {
-  let found: Word | undefined;
-  for (const word of words) if (!word.turned && (!found || word.box[0] < found.box[0])) found = word;
-  return found;
-}
-
 function marginOn(page: PageModel, words: readonly Word[]): Margin {
-  const first = leftmost(words);
-  if (!first || !isBareNumber(first)) return { numbers: [], sure: false, rows: [] };
   const upright = words.filter(({ turned }) => !turned);
   const others = upright.filter((word) => !isBareNumber(word));
   const edge = others.reduce((left, { box }) => Math.min(left, box[0]), page.width);

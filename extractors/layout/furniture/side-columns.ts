@@ -5,8 +5,10 @@
 //                │ has any; the minutes are put to the vote.
 //   Convened     │
 //   5 June       │ Vote: unanimous            ← rows of both sides do not match; pages repeat what stands there
+
 import type { PageModel, Rule, Word } from '../../../schemas/pages.ts';
 import { beginsOf, crowded } from '../columns/begins.ts';
+import { extentOf, rowsBy, rulesAcross, wordsOfLines } from '../geometry/measures.ts';
 import { baselineOf, lineOf, sizeOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
 import { sideThresholds as t } from '../thresholds.ts';
@@ -34,7 +36,7 @@ export function sideColumns(
     if (!best) continue;
     const before = [...columns.values()];
     columns.set(page.number, {
-      words: new Set(best.lines.flatMap((line) => line.words.map(({ word }) => word))),
+      words: new Set(wordsOfLines(best.lines)),
       lines: best.lines,
       running: repeats(best, before),
     });
@@ -81,9 +83,7 @@ function candidatesOn(page: PageModel, words: readonly Word[]): Candidate[] {
     const open = openStretch(page, byTop, x);
     return open ? [{ x, open }] : [];
   });
-  if (stretches.length === 0) return [];
-  const descending = upright.toSorted((a, b) => a.baseline - b.baseline);
-  const found = stretches.flatMap(({ x, open }) => candidateAt(page, descending, rules, x, open) ?? []);
+  const found = stretches.flatMap(({ x, open }) => candidateAt(page, upright, rules, x, open) ?? []);
   return found.toSorted((a, b) => b.lines.length - a.lines.length);
 }
 
@@ -104,7 +104,7 @@ interface Sides extends Stretch {
   readonly text: readonly Word[];
 }
 
-/** The column that ends at a place, if there is one; words in the order of their baselines. */
+/** The column that ends at a place, if there is one. */
 function candidateAt(
   page: PageModel,
   words: readonly Word[],
@@ -114,7 +114,8 @@ function candidateAt(
 ): Candidate | null {
   const sides = sidesOf(open, words, x);
   if (!sides) return null;
-  const [rows, beside] = [rowsBy(page, sides.side), rowsBy(page, sides.text)];
+  const reach = (word: Word): number => t.sameRowEm * sizeOf(page, word);
+  const [rows, beside] = [rowsBy(sides.side, reach), rowsBy(sides.text, reach)];
   if (rows.length < t.sideRows || beside.length < t.textRows) return null;
   const lines = rows.map((row) => lineOf(page, row));
   const text = beside.map(baselineOf);
@@ -122,7 +123,9 @@ function candidateAt(
     (line) => !text.some((baseline) => Math.abs(baseline - line.baseline) < t.alignedEm * line.size),
   );
   if (apart.length < t.apartShare * lines.length) return null;
-  return { lines, ruled: isRuled(rules, sides), lattice: isLattice(page, sides, x) };
+  const crossing = rulesAcross(page.rules, x, t.edgePt, sides.from, sides.to);
+  const lattice = new Set(crossing.map(({ y1 }) => Math.round(y1 / t.driftPt))).size > t.frameRules;
+  return { lines, ruled: isRuled(rules, sides), lattice };
 }
 
 /** Words left and right of a place, in a stretch of the page that no word crosses; null where neither is narrow. */
@@ -132,8 +135,10 @@ function sidesOf({ from, to }: Stretch, words: readonly Word[], x: number): Side
     inside.filter(({ box }) => right(box) <= x + t.roundingPt),
     inside.filter(({ box }) => box[0] >= x),
   ];
-  const [side, text] = spanOf(left) < spanOf(beside) ? [left, beside] : [beside, left];
-  return spanOf(side) > t.narrow * spanOf(inside) || side.length === 0 ? null : { side, text, from, to };
+  const [side, text] = extentOf(left).width < extentOf(beside).width ? [left, beside] : [beside, left];
+  return extentOf(side).width > t.narrow * extentOf(inside).width || side.length === 0
+    ? null
+    : { side, text, from, to };
 }
 
 /** The longest stretch of a page that no word crosses at a place, words from the top down; null where it is short. */
@@ -150,46 +155,10 @@ function openStretch(page: PageModel, words: readonly Word[], x: number): Stretc
   return to - from < t.reach * page.height ? null : { from, to };
 }
 
-function spanOf(words: readonly Word[]): number {
-  let [from, to] = [Infinity, -Infinity];
-  for (const { box } of words) {
-    from = Math.min(from, box[0]);
-    to = Math.max(to, right(box));
-  }
-  return words.length === 0 ? 0 : to - from;
-}
-
-/** Words of one side, in the order of their baselines, as rows from top to bottom, each from left to right. */
-function rowsBy(page: PageModel, words: readonly Word[]): Word[][] {
-  const rows: Word[][] = [];
-  for (const word of words) {
-    const row = rows.at(-1);
-    if (row?.[0] && word.baseline - row[0].baseline < t.sameRowEm * sizeOf(page, row[0])) row.push(word);
-    else rows.push([word]);
-  }
-  return rows.map((row) => row.toSorted((a, b) => a.box[0] - b.box[0]));
-}
-
-/** Level printed lines that cross the gutter part rows: a table. */
-function isLattice(page: PageModel, { from, to }: Sides, x: number): boolean {
-  const crossing = page.rules.filter(
-    ({ x1, x2, y1, y2 }) =>
-      Math.abs(y1 - y2) < t.uprightPt &&
-      Math.min(x1, x2) < x - t.edgePt &&
-      Math.max(x1, x2) > x + t.edgePt &&
-      y1 > from &&
-      y1 < to,
-  );
-  return new Set(crossing.map(({ y1 }) => Math.round(y1 / t.driftPt))).size > t.frameRules;
-}
-
 /** Upright printed lines between both sides, along most of the stretch. */
 function isRuled(rules: readonly Rule[], { side, text, from, to }: Sides): boolean {
-  const [a, b] =
-    Math.min(...side.map(({ box }) => box[0])) < Math.min(...text.map(({ box }) => box[0]))
-      ? [side, text]
-      : [text, side];
-  const [least, most] = [Math.max(...a.map(({ box }) => right(box))), Math.min(...b.map(({ box }) => box[0]))];
+  const [one, other] = [extentOf(side), extentOf(text)];
+  const [least, most] = one.from < other.from ? [one.to, other.from] : [other.to, one.from];
   const between = rules.filter(({ x1 }) => x1 >= least - t.edgePt && x1 <= most + t.edgePt);
   const length = between.reduce(
     (longest, { y1, y2 }) => Math.max(longest, Math.min(to, Math.max(y1, y2)) - Math.max(from, Math.min(y1, y2))),

@@ -1,5 +1,6 @@
 // Rows of lines in columns → rows of a table: lines of one cell joined, by empty first cells and by the printed lines between.
 import type { PageModel, Rule } from '../../../schemas/pages.ts';
+import { hasVerticalRule } from '../geometry/measures.ts';
 import type { Line } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
@@ -89,20 +90,12 @@ function isInOneBox(page: PageModel, lattice: readonly number[], above: Row | un
   if (!above) return false;
   if (lattice.length < t.latticeRules) return false;
   const boxed = lattice.some((y) => y < above.baseline) && lattice.some((y) => y > row.baseline);
-  return boxed && page.rules.some((rule) => isUpright(rule) && reaches(rule, above.baseline, row.baseline));
+  return boxed && hasVerticalRule(page.rules, -Infinity, Infinity, above.baseline, row.baseline);
 }
 
 /** `MOVER:  Ann Ek`: a label with its value beside it is a row of its own, though only a frame is drawn around all of them. */
 function isLabelled([label, ...values]: readonly Line[][]): boolean {
   return label?.[0]?.text.endsWith(':') === true && values.some((cell) => cell.length > 0);
-}
-
-function isUpright({ x1, x2 }: Rule): boolean {
-  return Math.abs(x1 - x2) < t.straightPt;
-}
-
-function reaches({ y1, y2 }: Rule, upper: number, lower: number): boolean {
-  return Math.min(y1, y2) <= upper && Math.max(y1, y2) >= lower;
 }
 
 /** Entries of a contents list, whose underlined links look like the lines of a table. */
