@@ -27,6 +27,10 @@ const maxGreyChroma = 40;
 const minFillShare = 0.002;
 /** With a greater share of pixels that are neither paper, ink nor fill, the page has photographs or tinted paper. */
 const maxToneShare = 0.1;
+/** With a greater share of smooth areas whose colour the palette lacks, it would turn shaded paper into blotches. */
+const maxShadedShare = 0.003;
+/** Of 255. Colours that differ less look alike. */
+const maxShadeStep = 16;
 /** Every so many pixels are counted to find the fills. A prime, so that it is in step with no row. */
 const sampleStep = 61;
 
@@ -76,12 +80,31 @@ function indexed(canvas: Canvas): { palette: string; data: Buffer } | null {
     previous = colour;
   }
   if (tones > maxToneShare * indices.length) return null;
-  const palette = [...fixed, ...fills].map((colour) => colour.toString(16).padStart(6, '0')).join('');
+  const colours = [...fixed, ...fills];
+  const shaded = shadedShare(colourAt, (pixel) => colours[indices[pixel] ?? 0] ?? 0, indices.length, canvas.width);
+  if (shaded > maxShadedShare) return null;
+  const palette = colours.map((colour) => colour.toString(16).padStart(6, '0')).join('');
   return { palette, data: deflateSync(indices) };
 }
 
+type ColourAt = (pixel: number) => number;
+
+/** The edges of letters do not count. A scan may take only a small part of a page that is otherwise painted out. */
+function shadedShare(colourAt: ColourAt, indexedAt: ColourAt, pixels: number, width: number): number {
+  const isAlike = (one: number, other: number): boolean =>
+    [0, 8, 16].every((shift) => Math.abs(((one >> shift) & 255) - ((other >> shift) & 255)) < maxShadeStep);
+  const neighbours = [2, 8, 3 * width, 8 * width + 3];
+  let shaded = 0;
+  for (let pixel = 0; pixel < pixels - 9 * width; pixel += sampleStep) {
+    const colour = colourAt(pixel);
+    if (!isAlike(colour, indexedAt(pixel)) && neighbours.every((offset) => isAlike(colour, colourAt(pixel + offset))))
+      shaded += sampleStep;
+  }
+  return shaded / pixels;
+}
+
 /** Most frequent first. Only flat areas count, which the paper of a scan seldom has. */
-function fillsOf(colourAt: (pixel: number) => number, pixels: number, width: number): number[] {
+function fillsOf(colourAt: ColourAt, pixels: number, width: number): number[] {
   const counts = new Map<number, number>();
   const neighbours = [1, 8, 16, 8 * width + 3, 8 * width + 24];
   for (let pixel = 0; pixel < pixels - 9 * width - 24; pixel += sampleStep) {
