@@ -18,6 +18,29 @@ export interface Redactions {
   readonly closed: readonly Quad[];
   /** Black. */
   readonly masked: readonly Quad[];
+  /** For a scan whose ink may say more than its public text. */
+  readonly scan?: Scan | undefined;
+}
+
+export interface Scan {
+  readonly lines: readonly ScanLine[];
+  /** The words that were taken out of those lines as redacted. Their ink may be elsewhere in the row. */
+  readonly redacted: readonly Quad[];
+  /** All ink that no open line accounts for, or only that along the sides, where the facing page may show. */
+  readonly hides: 'unread' | 'sides';
+}
+
+export interface ScanLine {
+  readonly quad: Quad;
+  /** The logical page: a spread has two. */
+  readonly part: number;
+  readonly isOpen: boolean;
+  /** The boxes of its words are measured by OCR, stated by a text layer, or estimated from the box of the line. */
+  readonly placement: 'measured' | 'stated' | 'estimated';
+  /** What to show if those boxes are right. */
+  readonly areas: readonly Quad[];
+  /** The text is empty unless it is public. */
+  readonly words: readonly { readonly quad: Quad; readonly isMasked: boolean; readonly text: string }[];
 }
 
 /** `rotation` includes the turn that OCR found. */

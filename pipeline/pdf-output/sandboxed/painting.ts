@@ -3,7 +3,13 @@ import { fileURLToPath } from 'node:url';
 import { type Canvas, createCanvas, GlobalFonts, type SKRSContext2D } from '@napi-rs/canvas';
 import type { PageShape, Quad, Redactions } from '../messages.ts';
 
-const colours = { paper: '#ffffff', closed: '#e4e4e4', label: '#555555', masked: '#000000' } as const;
+export const colours = {
+  paper: '#ffffff',
+  closed: '#e4e4e4',
+  unread: '#aaaaaa',
+  label: '#555555',
+  masked: '#000000',
+} as const;
 /** Points. */
 const labelSize = 9;
 
@@ -11,18 +17,14 @@ const labelFont = import.meta.resolve('pdfjs-dist/standard_fonts/LiberationSans-
 GlobalFonts.registerFromPath(fileURLToPath(labelFont), 'Label');
 
 /** A new canvas, into which only the windows of `source` are copied. */
-export function redacted(source: Canvas, { width, height }: PageShape, redactions: Redactions, label: string): Canvas {
+export function redacted(source: Canvas, shape: PageShape, redactions: Redactions, label: string): Canvas {
+  const { width, height } = shape;
   const { erased, windows, bands, closed, masked } = redactions;
   const scale = source.width / width;
-  const inPoints = (canvas: Canvas): SKRSContext2D => {
-    const context = canvas.getContext('2d');
-    context.setTransform(scale, 0, 0, source.height / height, 0, 0);
-    return context;
-  };
-  const page = inPoints(copyOf(source));
+  const page = inPoints(copyOf(source), shape);
   for (const quad of erased) fill(page, quad, medianColour(page, quad, scale));
   for (const quad of closed) fill(page, quad, colours.closed);
-  const result = inPoints(createCanvas(source.width, source.height));
+  const result = inPoints(createCanvas(source.width, source.height), shape);
   result.fillStyle = colours.paper;
   result.fillRect(-1, -1, width + 2, height + 2);
   for (const quad of bands) fill(result, quad, colours.closed);
@@ -30,7 +32,7 @@ export function redacted(source: Canvas, { width, height }: PageShape, redaction
   for (const quad of windows ?? [null]) {
     result.save();
     if (quad !== null) {
-      trace(result, quad);
+      trace(result, [quad]);
       result.clip();
     }
     result.resetTransform();
@@ -41,6 +43,12 @@ export function redacted(source: Canvas, { width, height }: PageShape, redaction
   return result.canvas;
 }
 
+export function inPoints(canvas: Canvas, { width, height }: PageShape): SKRSContext2D {
+  const context = canvas.getContext('2d');
+  context.setTransform(canvas.width / width, 0, 0, canvas.height / height, 0, 0);
+  return context;
+}
+
 /** Without any clip or blend mode that rendering may have left behind. */
 function copyOf(source: Canvas): Canvas {
   const copy = createCanvas(source.width, source.height);
@@ -48,19 +56,21 @@ function copyOf(source: Canvas): Canvas {
   return copy;
 }
 
-function fill(context: SKRSContext2D, quad: Quad, colour: string): void {
-  trace(context, quad);
+export function fill(context: SKRSContext2D, quad: Quad, colour: string): void {
+  trace(context, [quad]);
   context.fillStyle = colour;
   context.fill();
 }
 
-function trace(context: SKRSContext2D, quad: Quad): void {
+export function trace(context: SKRSContext2D, quads: readonly Quad[]): void {
   context.beginPath();
-  for (const [x, y] of quad) context.lineTo(x, y);
-  context.closePath();
+  for (const quad of quads) {
+    for (const [index, [x, y]] of quad.entries()) context[index === 0 ? 'moveTo' : 'lineTo'](x, y);
+    context.closePath();
+  }
 }
 
-function medianColour(context: SKRSContext2D, quad: Quad, scale: number): string {
+export function medianColour(context: SKRSContext2D, quad: Quad, scale: number): string {
   const range = (axis: 0 | 1, size: number): [number, number] => {
     const values = quad.map((point) => Math.min(size - 1, Math.max(0, Math.round(point[axis] * scale))));
     return [Math.min(...values), Math.max(...values) - Math.min(...values) + 1];

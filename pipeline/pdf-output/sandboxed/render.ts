@@ -7,6 +7,7 @@ import { type DrawablePdf, openDrawableFile } from '../../ocr/render/pdf-drawing
 import type { EncodedImage, PageShape, RenderRequest } from '../messages.ts';
 import { compressed, renderDpi } from './compression.ts';
 import { redacted } from './painting.ts';
+import { publicInk, typeset } from './scan-painting.ts';
 
 /** Annotations that are not part of the page. The others are drawn: they may hide text, and their words were read. */
 const notes: ReadonlySet<string> = new Set(['Text', 'Popup', 'FileAttachment', 'Sound', 'Caret', 'Redact']);
@@ -29,7 +30,10 @@ export async function drawableAt(path: string): Promise<DrawablePdf> {
 export async function renderRedacted({ path, page, redactions, label }: RenderRequest): Promise<EncodedImage> {
   const isShown = redactions.windows?.length !== 0;
   const canvas = isShown ? await rendered(path, page, AnnotationMode.ENABLE_STORAGE) : canvasFor(page);
-  return compressed(redacted(canvas, page, redactions, label));
+  const { scan } = redactions;
+  const source =
+    scan && isShown ? (publicInk(canvas, page, scan) ?? typeset(canvasFor(page), page, scan.lines)) : canvas;
+  return compressed(redacted(source, page, redactions, label));
 }
 
 /** The page's own content in user space. `maxBytes` is higher than for the public, since this replaces the scan. */

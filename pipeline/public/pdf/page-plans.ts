@@ -5,9 +5,10 @@ import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.
 import { ocrLimits } from '../../limits.ts';
 import { type Bounds, intersection } from '../../pdf/matrix.ts';
 import { type Skew, type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
-import type { PageShape, Quad, Redactions } from '../../pdf-output/messages.ts';
+import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../../pdf-output/messages.ts';
 import type { OpenLines } from './open-lines.ts';
 import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';
+import { isScan, isStated, scanLineOf } from './scan-lines.ts';
 import { runsOf, windowMargin, windowsOf } from './windows.ts';
 
 export interface PagePlan {
@@ -23,12 +24,15 @@ export interface PublicMeeting {
   readonly masked: string;
   /** The PDF pages on which another meeting ends or begins. */
   readonly shared: { readonly first: number | null; readonly last: number | null };
+  /** A mask applies to the meeting, even if its text does not have the words. */
+  readonly hasMasks: boolean;
+  readonly isInVolume: boolean;
   readonly hasOcr: boolean;
   /** The pages that wait for a reviewer's release. */
   readonly unchecked: readonly number[];
 }
 
-type Painted = Record<Exclude<keyof Redactions, 'erased'>, Quad[]>;
+type Painted = Record<Exclude<keyof Redactions, 'erased' | 'scan'>, Quad[]>;
 
 /** In line heights. Accents and italics reach beyond a word's box, and OCR boxes are tight. */
 const paintMargin = 0.15;
@@ -77,9 +81,26 @@ export async function* pagePlans(
       erased,
       closed: all('closed'),
       masked: [...all('masked'), ...blackouts],
+      scan: scanOf(meeting, model, lines, { lines: parts.flatMap((part) => part.scanLines), redacted: blackouts }),
     };
     yield { page, redactions, lines: text };
   }
+}
+
+/** A masked name may also be in a signature, in a note that was not transcribed or on the facing page. */
+function scanOf(
+  { hasMasks, isInVolume, open }: PublicMeeting,
+  page: PageModel,
+  printed: readonly Line[],
+  { lines, redacted }: Omit<Scan, 'hides'>,
+): Scan | undefined {
+  if (!isScan(page, printed)) return undefined;
+  const isMasked = hasMasks || lines.some(({ words }) => words.some((word) => word.isMasked));
+  const mayShowClosed = open.hasClosed && printed.some(({ words }) => words.some(isStated));
+  // A redaction in a transcription leaves the ink in the image.
+  const isRedacted = page.transcription !== undefined && redacted.length > 0;
+  if (isMasked || isRedacted || mayShowClosed) return { lines, redacted, hides: 'unread' };
+  return isInVolume ? { lines, redacted: [], hides: 'sides' } : undefined;
 }
 
 /** Redacted areas become black. Other hidden words are erased, unless public text is printed over them. */
@@ -114,7 +135,7 @@ function planPart(
   { number, lines, skew }: { number: number; lines: readonly Line[]; skew: Skew },
   allBody: readonly Line[],
   kinds: ReadonlyMap<Line, FurnitureKind>,
-): Painted & { lines: TextLine[] } {
+): Painted & { lines: TextLine[]; scanLines: ScanLine[] } {
   const { layout, open, masked } = meeting;
   const geometry = geometryOf(layout, number, skew);
   const { quadOf, quadsAround } = geometry;
@@ -140,6 +161,9 @@ function planPart(
     bands: bands.map((bounds) => quadOf(bounds, isOcr)),
     closed: printed.filter((line) => !isOpen(line)).flatMap(({ words }) => painted(words)),
     masked: maskedRuns.flatMap(painted),
+    scanLines: printed.map((line) =>
+      scanLineOf(line, geometry, isOpen(line), (word) => isOpen(line) && isMasked(word)),
+    ),
     lines: lines
       .filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)))
       .map((line) =>

@@ -23,7 +23,7 @@ import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '4';
+export const publicPdfVersion = '5';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;
@@ -101,6 +101,8 @@ async function readPublicMeeting(
       first: areas.find(({ before }) => before.length > 0)?.number ?? null,
       last: areas.find(({ after }) => after.length > 0)?.number ?? null,
     },
+    hasMasks: record.review?.masks !== undefined,
+    isInVolume: range !== null,
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
     unchecked: uncheckedPages(record),
   };

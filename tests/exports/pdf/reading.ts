@@ -49,8 +49,8 @@ export function ocrText(file: string, ...crop: string[]): string {
 }
 
 /** How many pixels of a page have a strong red, green or blue. */
-export function colouredPixels(file: string, page: number): { red: number; green: number; blue: number } {
-  const image = run('pdftoppm', ['-r', '50', '-f', `${page}`, '-l', `${page}`, file]);
+export function colouredPixels(file: string, page: number, dpi = 50): { red: number; green: number; blue: number } {
+  const image = run('pdftoppm', ['-r', `${dpi}`, '-f', `${page}`, '-l', `${page}`, file]);
   const counts = { red: 0, green: 0, blue: 0 };
   for (let at = image.indexOf('\n255\n') + 5; at < image.length; at += 3) {
     const [red = 0, green = 0, blue = 0] = image.subarray(at, at + 3);

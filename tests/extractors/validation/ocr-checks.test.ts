@@ -70,7 +70,16 @@ describe('a page of handwriting', () => {
     const layout = layOut(withHandwriting(lines));
     const open = { lines: new Set(layout.lines), items: new Map(), hasClosed: false };
     const shared = { first: null, last: null };
-    const meeting = { layout, open, masked: layout.text, shared, hasOcr: true, unchecked: [] };
+    const meeting = {
+      layout,
+      open,
+      masked: layout.text,
+      shared,
+      hasMasks: false,
+      isInVolume: false,
+      hasOcr: true,
+      unchecked: [],
+    };
     const plans = await Array.fromAsync(pagePlans(meeting, async () => () => identity));
     expect(plans.map(({ redactions }) => redactions.windows)).toEqual([null, []]);
   });

@@ -138,6 +138,8 @@ it('leaves the copy out of the public PDF, and masks a whole line', async () => 
     open: { lines: new Set(layout.lines), items: new Map(), hasClosed: false },
     masked: layout.text.replace('Zebrowski', '█'.repeat(9)),
     shared: { first: null, last: null },
+    hasMasks: false,
+    isInVolume: false,
     hasOcr: true,
     unchecked: [],
   };
