@@ -131,6 +131,7 @@ export interface SliceInfo extends DocumentInfo {
   /** Set if the pages are one meeting of a volume. */
   readonly slice?: {
     readonly from: Position;
+    readonly to: Position | null;
     /** Taken from the whole file: a cropped page has too little text to show its rotation, fold or skew. */
     readonly origins: readonly PageOrigin[];
     /** The volume's cover, preface, indexes and publisher's notices. Their text becomes furniture, so that no facts are read from it. */

@@ -30,7 +30,7 @@ export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange
   const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
   const origins = parts.flatMap((part) => part.origins);
   const sharedStamps = parts.every(({ isWhole }) => isWhole) ? [] : parts.flatMap(({ page }) => stampsOn(page.number));
-  const sliced: SliceInfo = { ...info, slice: { from, unreadPages, origins, indexPages, cover, sharedStamps } };
+  const sliced: SliceInfo = { ...info, slice: { from, to, unreadPages, origins, indexPages, cover, sharedStamps } };
   return { info: sliced, pages: parts.map(({ page }) => page) };
 }
 

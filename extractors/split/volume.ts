@@ -21,7 +21,7 @@ export interface Volume {
 
 export function volumeOf({ info, pages }: ReadDocument): Volume {
   const origins = originsOf(pages);
-  const slice = { from: startOfFile, origins, unreadPages: 0, indexPages: [], cover: [], sharedStamps: [] };
+  const slice = { from: startOfFile, to: null, origins, unreadPages: 0, indexPages: [], cover: [], sharedStamps: [] };
   const layoutOf = (own: PageModel[]): Layout => layOut({ info: { ...info, slice }, pages: own });
   const [front, back] = [layoutOf(pages.slice(0, t.indexPages)), layoutOf(pages.slice(-t.indexPages))];
   const [frontText, backText] = [rowTextOf(front), rowTextOf(back)];

@@ -22,8 +22,9 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
     const profiled = withVolumeDate(annotateFound(found, selection?.profile), meeting?.date);
-    const annotatedWith = (all: readonly DocumentInput[]): Annotated =>
-      annotateInputs(profiled, all, meeting?.range ?? null);
+    // Pages that were cut from a volume beforehand bring their range along. Masks in its other meetings are not lost.
+    const range = meeting?.range ?? segmented.layout.info.slice ?? null;
+    const annotatedWith = (all: readonly DocumentInput[]): Annotated => annotateInputs(profiled, all, range);
     const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);
     const annotated = annotatedWith(answer ? [...inputs, { ...answer, number: inputs.length + 1 }] : inputs);
     onAnnotated?.(found, annotated);

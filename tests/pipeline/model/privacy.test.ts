@@ -3,6 +3,7 @@ import { noMetadata } from '../../../extractors/sources/metadata/state.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
+import { meetingsIn } from '../volumes/samples.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, pointerTo } from './samples.ts';
 
 const secret = 'RESOLVED that the gardener be dismissed.';
@@ -40,6 +41,15 @@ describe('a request', () => {
     await appendInput(store, id, () => ({ kind: 'metadata', at: null, data }));
     expect((await assist()).status).toBe('withheld');
     expect(sent).toEqual([]);
+  });
+
+  it.each([true, false])('is made for each meeting of a volume with a mask (everywhere: %s)', async (everywhere) => {
+    const archive = await archiveOf(minutes(2031, 'Dexter Oakes broke it.'), minutes(2032), minutes(2033));
+    const edits = [{ op: 'mask', selection: { quote: 'Dexter Oakes' }, everywhere }] as const;
+    await saveCorrection(archive, archive.id, { author: 'A', edits });
+    for (const { id } of await meetingsIn(archive.store)) await archive.assist(answerTo, {}, id);
+    expect(archive.sent).toHaveLength(3);
+    expect(archive.sent.join()).not.toContain('Oakes');
   });
 
   it('is not made for a closed document', async () => {
