@@ -5,6 +5,9 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { uncheckedPages } from './unchecked.ts';
 import type { Reason } from './withheld.ts';
 
+/** Ends the `rule` of evidence in the signatures, which belong to the meeting and not to its closed last item. */
+export const signatureMark = '+signature';
+
 export function isClosedDocument({ supplied }: MinutesRecord, closures: readonly Closure[]): boolean {
   return supplied?.restricted === true || closures.some(({ scope }) => scope === 'document');
 }
@@ -28,9 +31,13 @@ export function closedTextTest(
   const last = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
   if (last !== undefined && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0))
     headings.push({ start: last.end, page: last.page, closed: true });
+  const signatures = [...Object.values(record.meeting.evidence), ...record.attendance.map(({ evidence }) => evidence)]
+    .flat()
+    .filter(({ rule }) => rule.endsWith(signatureMark));
   // Page furniture follows the body in the canonical text. That of an open page is open.
   return ({ start, end, page }) => {
     if (unchecked.includes(page)) return true;
+    if (signatures.some((span) => span.start <= start && end <= span.end)) return false;
     if (review?.closedText.some((span) => span.start < end && start < span.end)) return true;
     const heading = headings.findLast((candidate) => candidate.start <= start);
     return heading?.closed === true && page >= heading.page;

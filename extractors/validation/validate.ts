@@ -4,6 +4,7 @@ import type { Issue } from '../../schemas/codes.ts';
 import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '../../schemas/record.ts';
 import { withClosures } from '../access/closures.ts';
 import { withInheritedClosures } from '../access/inherited.ts';
+import { withPublicSignatures } from '../access/signatures.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { type CalibrationTable, committedTable } from '../confidence.ts';
 import type { Build, Minutes, Original } from '../record-build.ts';
@@ -68,7 +69,14 @@ export function validate(
     record.issues.push(...contradictionIssues(facts, issues), ...unsureValueIssues(record, layout));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
   const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout);
-  return { record: withPublicationStatus(withReview(estimated, facts), facts), text: layout.text };
+  return { record: withPublicParts(withReview(estimated, facts), facts), text: layout.text };
+}
+
+/** A clearance that was given while the signatures were withheld keeps them so, and does not lapse. */
+function withPublicParts(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
+  const signed = withPublicationStatus(withPublicSignatures(record, facts.segmented), facts);
+  const unsigned = signed.review?.clearance === 'lapsed' ? withPublicationStatus(record, facts) : null;
+  return unsigned && unsigned.review?.clearance !== 'lapsed' ? unsigned : signed;
 }
 
 function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file'] {

@@ -27,27 +27,29 @@ const lines = [
   'Resolved that the salary be raised to 900 pounds.',
 ];
 
-const pagesOf = (misread = (line: string) => line) => documentOf(lines.flatMap((line) => [misread(line), '']));
-
 interface Conditions {
   readonly profile?: Partial<Profile>;
   readonly misread?: (line: string) => string;
 }
 
-export async function openMeeting(initial: Conditions = {}) {
+export const openMeeting = (initial: Conditions = {}) => openLines(lines, initial);
+
+export async function openLines(printed: readonly string[], initial: Conditions = {}) {
+  const pagesOf = (misread = (line: string) => line) => documentOf(printed.flatMap((line) => [misread(line), '']));
   const inputs: DocumentInput[] = [];
   const extract = async ({ profile, misread }: Conditions = initial) => {
     const offer = profile && { profiles: [{ formatVersion: '1.0.0' as const, name: 'test', ...profile }] };
     return minutesRecord.parse((await extractPages(pagesOf(misread), undefined, undefined, offer, inputs)).record);
   };
   const original = await extract();
+  const layout = layOut(pagesOf(initial.misread));
   let record = original;
   const correct = async (...edits: Edit[]) => {
-    const changes = anchorEdits({ record, layout: layOut(pagesOf(initial.misread)) }, edits, null);
+    const changes = anchorEdits({ record, layout }, edits, null);
     const data = { formatVersion: correctionVersion, author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
     inputs.push({ number: inputs.length + 1, kind: 'correction', at: null, data });
     record = await extract();
     return record;
   };
-  return { original, inputs, extract, correct };
+  return { original, layout, inputs, extract, correct };
 }
