@@ -9,7 +9,7 @@ import { views } from './tables/views.ts';
 const rules = '6';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '3';
+const publicRules = '4';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {

@@ -5,6 +5,7 @@ import { cleared } from './clearance.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { meetingRange, position } from './input.ts';
+import { sensitiveName } from './masks.ts';
 import {
   amountKind,
   attendanceRole,
@@ -294,5 +295,6 @@ export type MaskSuggestion = z.infer<typeof maskSuggestion>;
 /** The response of GET /v1/documents/:id/mask-suggestions. */
 export const maskSuggestionList = suggestionList.extend({
   suggestions: z.array(maskSuggestion).describe('in printed order, without those that are masked or dismissed'),
+  sensitiveNames: z.array(sensitiveName).describe('private people named with a sensitive subject, likewise'),
 });
 export type MaskSuggestionList = z.infer<typeof maskSuggestionList>;

@@ -1,4 +1,4 @@
-// Doubtful matches of masks, and the masks that apply to a whole archive. See docs/publishing.md#masks.
+// Doubtful matches of masks, sensitive subjects, and the masks that apply to a whole archive. See docs/publishing.md#masks.
 import * as z from 'zod';
 import { evidenceList } from './evidence.ts';
 
@@ -12,6 +12,20 @@ export const doubtfulMatch = z.strictObject({
   evidence: evidenceList,
 });
 export type DoubtfulMatch = z.infer<typeof doubtfulMatch>;
+
+export const sensitiveSubject = z.enum(['arrears', 'health', 'relief', 'children', 'discipline', 'employment']);
+export type SensitiveSubject = z.infer<typeof sensitiveSubject>;
+
+/** A private person who is named with a sensitive subject. */
+export const sensitiveName = z.strictObject({
+  subject: sensitiveSubject,
+  cue: z.string().describe('the words that show the subject'),
+  item: z.string().nullable().describe('the id of its item'),
+  selection: z.strictObject({ start: z.int(), end: z.int() }).describe('send this in a `mask` or `dismiss-mask` edit'),
+  text: z.string().describe('the name, as printed'),
+  evidence: evidenceList,
+});
+export type SensitiveName = z.infer<typeof sensitiveName>;
 
 export const archiveMask = z.strictObject({
   id: z.string().regex(/^[0-9a-f]{12}$/),

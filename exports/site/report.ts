@@ -21,7 +21,7 @@ export function reportOn(
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld
+      `SELECT id, name, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();
@@ -41,6 +41,9 @@ export function reportOn(
       const cause = reason === 'unchecked' ? ({ reason: 'not-cleared', unchecked: true } as const) : { reason };
       return documents ? [{ ...cause, advice: advice[reason], count: documents.length, documents }] : [];
     }),
+    undecided: published.flatMap(({ id, name, undecided }) =>
+      undecided === '[]' ? [] : { id: String(id), name: String(name), matches: JSON.parse(String(undecided)) },
+    ),
     withoutPdf: published.filter(({ id }) => pdfErrors.has(String(id))).map(reported),
   };
 }

@@ -8,6 +8,7 @@
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase, type PhraseMatch } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
+import { omissionNoteIn } from './omission-notes.ts';
 import { accessPhrases, closedLabels, type PhraseKind, triggerPhrases } from './phrases.ts';
 
 export interface Signal {
@@ -50,7 +51,12 @@ export function signalOf(text: string, language: string, position: Position): Si
   const printed = withoutLetterSpacing(text.trim());
   const folded = fold(printed);
   const found = findPhrases(triggerPhrases(language), folded);
-  if (found.length === 0) return null;
+  const listed = found.length > 0 ? listedSignal(printed, folded, found, position) : null;
+  const at = listed ? null : omissionNoteIn(folded, position === 'title');
+  return at === null ? listed : { kind: 'mention', bare: false, at };
+}
+
+function listedSignal(printed: string, folded: string, found: readonly Match[], position: Position): Signal | null {
   const exceptions = (['exceptions', 'denials'] as const).flatMap((kind) => findPhrases(accessPhrases(kind), folded));
   const matches = found.filter((match) => !exceptions.some((exception) => containsEnd(exception, match)));
   const sentence = { printed, folded, matches };

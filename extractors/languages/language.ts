@@ -10,6 +10,7 @@ import { handlingWords } from './handling-words.ts';
 import { historicalWords } from './historical-words.ts';
 import { itemWords } from './item-words.ts';
 import { meetingWords } from './meeting-words.ts';
+import { privacyWords } from './privacy-words.ts';
 import { resultWords } from './result-words.ts';
 import { sectionWords } from './section-words.ts';
 import { voteWords } from './vote-words.ts';
@@ -29,6 +30,7 @@ export const wordListSchemas = {
   handling: handlingWords,
   historical: historicalWords,
   access: accessWords,
+  privacy: privacyWords,
 };
 
 type WordLists = { readonly [Name in keyof typeof wordListSchemas]: z.infer<(typeof wordListSchemas)[Name]> };

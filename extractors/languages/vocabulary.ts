@@ -16,7 +16,7 @@ const shortestWord = 3;
 /** Every word of every list of phrases of a language, and its months, folded. */
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
   const printed = [
-    ...phrasesIn({ ...language, historical: null, details: null }),
+    ...phrasesIn({ ...language, historical: null, details: null, privacy: null }),
     ...calendar.months.keys(),
     ...Object.keys(language.general.numberWords),
   ];

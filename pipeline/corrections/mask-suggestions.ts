@@ -1,9 +1,12 @@
-// Suggests masks for the e-mail addresses and telephone numbers that the public can still read.
+// Suggests masks for what the public can still read: e-mail addresses, telephone numbers and names in sensitive matters.
+import { isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { overlap, sharedLength } from '../../extractors/annotations/spans.ts';
 import { contactsIn } from '../../extractors/masks/contacts.ts';
+import { subjectMentions } from '../../extractors/masks/subjects.ts';
 import { closedPassages } from '../../extractors/sources/corrections/clearance.ts';
 import { evidenceOf, sliceOf } from '../../extractors/text/span.ts';
 import type { CorrectionState, MaskSuggestion, MaskSuggestionList } from '../../schemas/correction.ts';
+import type { SensitiveName } from '../../schemas/masks.ts';
 import { MinutebookError } from '../errors.ts';
 import { maskerFor } from '../public/masking.ts';
 import type { Store } from '../store/store.ts';
@@ -13,15 +16,33 @@ import type { LaidOutRecord } from './targets.ts';
 /** An outdated record has none. */
 export async function readMaskSuggestions(store: Store, state: CorrectionState): Promise<MaskSuggestionList> {
   const source = await withLayout(store, state);
-  if (source === null) return { textSha256: null, suggestions: [] };
-  return { textSha256: state.record.extraction.textSha256, suggestions: maskSuggestions(source) };
+  if (source === null) return { textSha256: null, suggestions: [], sensitiveNames: [] };
+  const { textSha256 } = state.record.extraction;
+  return { textSha256, suggestions: maskSuggestions(source), sensitiveNames: sensitiveNames(source) };
 }
 
 /** By id or unique id prefix. Throws `conflict` for an outdated record. */
-export async function findMaskSuggestions(store: Store, prefix: string): Promise<MaskSuggestion[]> {
-  const source = await withLayout(store, await findCorrections(store, prefix));
-  if (source !== null) return maskSuggestions(source);
+export async function findMaskSuggestions(store: Store, prefix: string): Promise<MaskSuggestionList> {
+  const list = await readMaskSuggestions(store, await findCorrections(store, prefix));
+  if (list.textSha256 !== null) return list;
   throw new MinutebookError('conflict', 'The record is from an older version. Run `minutebook reextract --apply`.');
+}
+
+/** One for each name in an item. Masking it, dismissing it or closing the item settles it. */
+export function sensitiveNames({ record, layout }: LaidOutRecord): SensitiveName[] {
+  const mentions = isClosedDocument(record, record.closures ?? []) ? [] : subjectMentions(record, layout.text);
+  if (mentions.length === 0) return [];
+  const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
+  const hidden = [...masks, ...closedPassages(record, layout)];
+  const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');
+  const same = Map.groupBy(mentions, (mention) => `${mention.item} ${sliceOf(layout.text, mention).toLowerCase()}`);
+  return [...same.values()].flatMap((places) => {
+    const open = places.find((place) => sharedLength([place], hidden) === 0);
+    if (!open || sharedLength(places, dismissed) > 0) return [];
+    const { subject, cue, item, ...selection } = open;
+    const [text, evidence] = [sliceOf(layout.text, open), evidenceOf(layout, open, 'suggestion')];
+    return { subject, cue: sliceOf(layout.text, cue), item, selection, text, evidence };
+  });
 }
 
 /** One for each address or number, however often it is printed. */

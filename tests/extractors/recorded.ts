@@ -68,6 +68,10 @@ function minutesOf(code: Code, present: string, texts: readonly string[]) {
   return documentOf(lines);
 }
 
+export function minutesWith(code: Code, present: string, ...texts: readonly string[]) {
+  return extractPages(minutesOf(code, present, texts));
+}
+
 export async function recordOf(code: Code, present: string, ...texts: readonly string[]) {
-  return (await extractPages(minutesOf(code, present, texts))).record;
+  return (await minutesWith(code, present, ...texts)).record;
 }

@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { correctOnce } from '../../../pipeline/corrections/local.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { addExamples } from '../examples.ts';
 import { doubtsHint } from '../masks/doubts.ts';
 import { storeOption } from '../options.ts';
@@ -10,7 +11,16 @@ import { counted, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
-import { exportGold, listCorrections, listFacts, listMaskSuggestions, statusText, storeOf } from './reports.ts';
+import {
+  exportGold,
+  listCorrections,
+  listFacts,
+  listMaskSuggestions,
+  listSensitiveNames,
+  statusText,
+  storeOf,
+  warnOfUndecided,
+} from './reports.ts';
 
 /** Each subcommand's usage and help, and how its arguments after the id become an edit. */
 const editCommands: readonly (readonly [
@@ -48,6 +58,11 @@ const editCommands: readonly (readonly [
     'mask <id> <quote...>',
     'hide quoted text in all public output',
     (quotes, place, everywhere) => quotes.map((quote) => ({ op: 'mask', selection: { quote, ...place }, everywhere })),
+  ],
+  [
+    'dismiss-mask <id> <quote...>',
+    'leave quoted text public, and stop suggesting a mask for it',
+    (quotes, place) => quotes.map((quote) => ({ op: 'dismiss-mask', selection: { quote, ...place } })),
   ],
   [
     'release <id> <page...>',
@@ -95,6 +110,10 @@ export function addCorrections(program: Command): void {
     .command('suggest-masks <id>')
     .description('list the e-mail addresses and telephone numbers that the public can read')
     .action((id: string) => listMaskSuggestions(id, command));
+  command
+    .command('sensitive <id>')
+    .description('list the private people who are named with arrears, health or another sensitive subject')
+    .action((id: string) => listSensitiveNames(id, command));
   for (const [usage, description, editsOf] of editCommands) {
     const subcommand = command.command(usage).description(description);
     subcommand.action(async () => {
@@ -119,11 +138,14 @@ export function addCorrections(program: Command): void {
 async function save(id: string, edits: unknown, command: Command): Promise<void> {
   const request = parseRequest(edits);
   const { author = request.author, revision = request.revision } = command.opts();
-  const { record, ...state } = await correctOnce(await storeOf(command), id, {
+  const store = await storeOf(command);
+  const { record, ...state } = await correctOnce(store, id, {
     edits: request.edits,
     author,
     revision,
   });
+  if (request.edits.some(({ op }) => op === 'clear' || op === 'review') && isCleared(record))
+    await warnOfUndecided(store, { ...state, record });
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
   const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);

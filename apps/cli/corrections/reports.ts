@@ -1,23 +1,26 @@
 // The parts of `minutebook corrections` that only read: lists, and the export of gold records.
 import type { Command } from 'commander';
+import pc from 'picocolors';
 import { uncheckedPages } from '../../../extractors/access/unchecked.ts';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
-import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
+import { findMaskSuggestions, readMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { recordFacts } from '../../../pipeline/corrections/record-facts.ts';
 import { type CorrectedMeeting, findCorrections, readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { currentRecords } from '../../../pipeline/records/repository.ts';
 import { inputsOfVersion } from '../../../pipeline/records/versions.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { orCorruption } from '../../../pipeline/store/faults.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
+import type { CorrectionState } from '../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { reportSkipped } from '../labelled-pages.ts';
 import { writeBelow } from '../out-folder.ts';
 import { settingsOf } from '../settings.ts';
-import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { tableText } from '../views/table-view.ts';
 import { correctionText, valuesText } from './fact-view.ts';
@@ -72,11 +75,43 @@ export async function listFacts(document: string, command: Command): Promise<voi
 
 export async function listMaskSuggestions(document: string, command: Command): Promise<void> {
   const store = await storeOf(command);
-  const suggestions = await findMaskSuggestions(store, document);
+  const { suggestions } = await findMaskSuggestions(store, document);
   if (settingsOf(command).json) return printJson(suggestions);
   if (suggestions.length === 0) return print('No e-mail address or telephone number was found in the public text.');
   const rows = suggestions.map(({ kind, text, evidence }) => [kind, evidence[0]?.page ?? null, text]);
   print(tableText(['kind', 'page', 'text'], rows));
+}
+
+export async function listSensitiveNames(document: string, command: Command): Promise<void> {
+  const { sensitiveNames } = await findMaskSuggestions(await storeOf(command), document);
+  if (settingsOf(command).json) return printJson(sensitiveNames);
+  if (sensitiveNames.length === 0)
+    return print('No private person is named with a sensitive subject in the public text.');
+  const rows = sensitiveNames.map(({ subject, item, evidence, text, cue }) => [
+    subject,
+    item,
+    evidence[0]?.page ?? null,
+    text,
+    cue,
+  ]);
+  print(tableText(['subject', 'item', 'page', 'name', 'words'], rows));
+  print('Mask a name, close its item, or leave it public with `minutebook corrections dismiss-mask`.');
+}
+
+/** Names what has been cleared although nobody has decided on it. */
+export async function warnOfUndecided(store: Store, state: CorrectionState): Promise<void> {
+  const id = state.id.slice(0, shownDigits);
+  const warn = (what: string, names: readonly string[], command: string): void => {
+    const list = oneLine([...new Set(names)].join('; '), Infinity);
+    if (list) notice(`${pc.yellow('warning')} Public, and ${what}: ${list}. See \`minutebook ${command} ${id}\`.`);
+  };
+  warn('perhaps a masked name', publicMatches(state.record), 'masks doubts');
+  const { sensitiveNames } = await readMaskSuggestions(store, state);
+  warn(
+    'named in a sensitive matter',
+    sensitiveNames.map(({ text }) => text),
+    'corrections sensitive',
+  );
 }
 
 /** The review status, and what stands in the way of publication. */

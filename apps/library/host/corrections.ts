@@ -18,7 +18,7 @@ export async function getCorrections(input: unknown): Promise<CorrectionState> {
 
 export async function getMaskSuggestions(input: unknown): Promise<MaskSuggestion[]> {
   const { archive, id } = parseInput(inputs.get, input);
-  return findMaskSuggestions(await storeOf(archive), id);
+  return (await findMaskSuggestions(await storeOf(archive), id)).suggestions;
 }
 
 export async function correct(input: unknown): Promise<CorrectionState> {

@@ -1,10 +1,12 @@
-// Shows a reviewer the text of the document as the public gets it.
+// Shows a reviewer the document as the public gets it: its text, and the pages of its PDF.
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
+import { PublicPages } from '../publish/pdf-preview.tsx';
+import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { commandLabels } from './messages/commands.ts';
@@ -18,10 +20,13 @@ interface Preview {
   readonly withheld: readonly { readonly reason: string; readonly uncheckedPages?: readonly number[] }[];
 }
 
+const views = ['text', 'pages'] as const;
+
 export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(publishingMessages);
   const { preview } = useMessages(commandLabels);
   const { id, revision } = useWorkspace().state;
+  const [shown, setShown] = useState<(typeof views)[number]>('text');
   const query = useQuery({
     queryKey: ['public', id, revision],
     queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
@@ -35,6 +40,15 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   };
   return (
     <Dialog title={preview} wide onClose={onClose}>
+      {query.data?.record && (
+        <div className="row public-views">
+          {views.map((view) => (
+            <Button key={view} aria-pressed={view === shown} onClick={() => setShown(view)}>
+              {t[view]}
+            </Button>
+          ))}
+        </div>
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="public-preview" tabIndex={0}>
         <QueryState query={query}>
@@ -42,7 +56,7 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
             record ? (
               <>
                 {withheld.length > 0 && <p className="notice">{t.leftOut(withheld.length)}</p>}
-                <Minutes record={record} />
+                {shown === 'text' ? <Minutes record={record} /> : <PublicPages id={id} />}
               </>
             ) : (
               <p className="notice warning">{reasonOf(withheld)}</p>

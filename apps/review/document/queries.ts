@@ -1,5 +1,6 @@
 // The API requests of the document page.
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
 import type {
   CorrectionState,
   MaskSuggestion,
@@ -7,6 +8,7 @@ import type {
   Suggestion,
   SuggestionList,
 } from '../../../schemas/correction.ts';
+import type { SensitiveName } from '../../../schemas/masks.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
 import { ApiError, api } from '../frame/api.ts';
@@ -68,7 +70,10 @@ export function useSuggestions({ record, status }: CorrectionState): readonly Su
 }
 
 /** They change with what is masked or closed. */
-export function useMaskSuggestions({ id, record }: CorrectionState): readonly MaskSuggestion[] | undefined {
+export function useMaskSuggestions({
+  id,
+  record,
+}: CorrectionState): readonly (MaskSuggestion | SensitiveName)[] | undefined {
   const { extraction, review, closures } = record;
   const { data } = useQuery({
     queryKey: ['masks', id, extraction.textSha256, review?.masks?.length, review?.dismissedSuggestions, closures],
@@ -78,7 +83,8 @@ export function useMaskSuggestions({ id, record }: CorrectionState): readonly Ma
     gcTime: 0,
     enabled: useCan('review'),
   });
-  return data?.textSha256 === extraction.textSha256 ? data.suggestions : undefined;
+  const all = useMemo(() => data && [...data.suggestions, ...data.sensitiveNames], [data]);
+  return data?.textSha256 === extraction.textSha256 ? all : undefined;
 }
 
 /** For responses that corrections of facts do not change. */

@@ -1,11 +1,13 @@
 // The forms that build the website and an export, with the progress and result of each.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { Link } from 'wouter';
 import type { BuildList } from '../../server/publishing/build-routes.ts';
 import type { BuildRequest, BuildStatus } from '../../server/publishing/schemas.ts';
 import type { SiteSettings } from '../../server/publishing/settings.ts';
 import { api, request } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
 import { Failure } from '../manage/notices.tsx';
 import { ProgressBar, pollInterval } from '../teach/progress.tsx';
 import { Button } from '../ui/button.tsx';
@@ -127,6 +129,11 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
           : [files ? t[kind].done(documents) : t.nothingCleared, omitted && `${t.leftOut} ${omitted}.`].join(' ')}{' '}
         {all && t.internal}
       </p>
+      {build.undecided?.map(({ id: document, name, matches }) => (
+        <p key={document} className="notice warning">
+          <Link href={links.document(document)}>{name}</Link>: {t.undecided} <q>{matches.join('; ')}</q>
+        </p>
+      ))}
       {problems.map((problem) => (
         <p key={problem} className="notice warning" lang="en">
           {problem}

@@ -3,6 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
 import type { CorrectionState, Edit, MaskSuggestionList } from '../../../schemas/correction.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -89,8 +90,10 @@ async function clear({ id, revision }: Selected, isCareful: boolean): Promise<st
   const state = await corrections(id);
   if (isCleared(state.record)) return null;
   if (isCareful && state.record.review?.clearance === 'lapsed') return 'lapsed';
+  if (isCareful && undecidedMatches(state.record).length > 0) return 'undecided';
   const list = isCareful ? await api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`) : null;
   if (list?.suggestions.length) return 'suggestions';
+  if (list?.sensitiveNames.length) return 'sensitive';
   await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
   return null;
 }

@@ -113,7 +113,11 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
   );
 }
 
-function Details({ row: { items, withheld, masks, newText, supersededBy, error } }: { readonly row: Row }): ReactNode {
+function Details({
+  row: { items, withheld, masks, undecided, newText, supersededBy, error },
+}: {
+  readonly row: Row;
+}): ReactNode {
   const t = useMessages(messages);
   if (error) return <p className="notice danger">{error}</p>;
   const open = items - withheld.filter(({ type }) => type === 'item').length;
@@ -122,6 +126,11 @@ function Details({ row: { items, withheld, masks, newText, supersededBy, error }
   return (
     <>
       {withheld[0]?.type !== 'document' && <p className="muted">{summary.filter(Boolean).join(' · ')}</p>}
+      {undecided && (
+        <p className="notice warning">
+          {t.undecided} <q>{undecided.join('; ')}</q>
+        </p>
+      )}
       {newText !== undefined && (
         <p className="notice warning">
           {t.lapsed} {newText && <q>{newText}</q>}

@@ -15,6 +15,15 @@ const onDrawn = (): void => undefined;
 
 export function PdfPreview({ id, name, onClose }: { id: string; name: string; onClose(): void }): ReactNode {
   const t = useMessages(messages);
+  return (
+    <Dialog title={`${t.preview}: ${name}`} wide onClose={onClose}>
+      <PublicPages id={id} />
+    </Dialog>
+  );
+}
+
+export function PublicPages({ id }: { readonly id: string }): ReactNode {
+  const t = useMessages(messages);
   const [number, setNumber] = useState(1);
   const query = useQuery({
     queryKey: ['public-pdf', id],
@@ -26,24 +35,22 @@ export function PdfPreview({ id, name, onClose }: { id: string; name: string; on
   const { data } = query;
   useEffect(() => () => void data?.loadingTask.destroy(), [data]);
   return (
-    <Dialog title={`${t.preview}: ${name}`} wide onClose={onClose}>
-      <QueryState query={query}>
-        {(pdf) => (
-          <div className="stack publish-pdf">
-            <div className="row">
-              <Button aria-label={t.previous} disabled={number === 1} onClick={() => setNumber(number - 1)}>
-                ←
-              </Button>
-              {number} / {pdf.numPages}
-              <Button aria-label={t.next} disabled={number === pdf.numPages} onClick={() => setNumber(number + 1)}>
-                →
-              </Button>
-              <span className="muted">{t.previewHint}</span>
-            </div>
-            <PageCanvas pdf={pdf} number={number} rotation={0} width={width} onDrawn={onDrawn} />
+    <QueryState query={query}>
+      {(pdf) => (
+        <div className="stack publish-pdf">
+          <div className="row">
+            <Button aria-label={t.previous} disabled={number === 1} onClick={() => setNumber(number - 1)}>
+              ←
+            </Button>
+            {number} / {pdf.numPages}
+            <Button aria-label={t.next} disabled={number === pdf.numPages} onClick={() => setNumber(number + 1)}>
+              →
+            </Button>
+            <span className="muted">{t.previewHint}</span>
           </div>
-        )}
-      </QueryState>
-    </Dialog>
+          <PageCanvas pdf={pdf} number={number} rotation={0} width={width} onDrawn={onDrawn} />
+        </div>
+      )}
+    </QueryState>
   );
 }

@@ -26,7 +26,9 @@ interface Order {
 }
 
 /** `paths` are those of the result's files, with `/` between folders. */
-type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'problems'> & { readonly paths: readonly string[] };
+type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'undecided' | 'problems'> & {
+  readonly paths: readonly string[];
+};
 
 async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, temporary }: Order): Promise<Report> {
   const logoFile = path.join(temporary, 'logo');
@@ -39,6 +41,7 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
       reason: unchecked ? 'unchecked' : reason,
       count,
     })),
+    undecided: report.undecided.map(({ id, name, matches }) => ({ id, name, matches: [...matches] })),
     problems: reported.flatMap(({ name, message }) => (message ? `${name}: ${message}` : [])),
     paths: siteFiles(out),
   };

@@ -11,6 +11,7 @@ import {
 import { readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { openPublicPdfs } from '../../../pipeline/public/pdf/public-pdf.ts';
+import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
 import { readText } from '../../../pipeline/records/repository.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
@@ -34,6 +35,7 @@ const details = z.object({
   revision: z.string().optional().describe('to clear the document as it is listed'),
   withheld: z.array(withheldPart),
   masks: z.int().optional(),
+  undecided: z.array(z.string()).optional().describe('public words that may be a masked name'),
   newText: z.string().optional().describe('set if a clearance has lapsed: the start of what it does not cover'),
   error: z.string().optional().describe('why the record could not be read'),
 });
@@ -116,10 +118,12 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
         : part.reason;
     return { type: part.type, id: part.id, title: titles.get(part.id) ?? '', reason, words: quote(closure?.evidence) };
   });
+  const undecided = publicMatches(record);
   return {
     revision,
     withheld: parts,
     masks: review?.masks?.length ?? 0,
+    ...(undecided.length > 0 && { undecided }),
     ...(hasLapsed && { newText: quote(review.newText) }),
   };
 }

@@ -80,7 +80,7 @@ export function addCorrections(app: App, context: ServerContext): void {
     {
       config: { scope: 'review' },
       schema: {
-        summary: 'E-mail addresses and telephone numbers that the public can read in a document',
+        summary: 'E-mail addresses, telephone numbers and names in sensitive matters that the public can read',
         params: documentPath,
         response: { 200: maskSuggestionList, ...errorResponses },
       },

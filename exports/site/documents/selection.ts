@@ -2,6 +2,7 @@
 import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
+import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { type PublicView, readPublicView } from '../../../pipeline/public/view.ts';
 import { type RecordRef, readRecord, readText } from '../../../pipeline/records/repository.ts';
 import { orCorruption } from '../../../pipeline/store/faults.ts';
@@ -31,7 +32,13 @@ export interface Content {
 export type Verdict = ReportedDocument &
   (
     | { readonly reason: LeftOutReason | 'unchecked' }
-    | { readonly version: string; readonly cleared: boolean; readonly reviewed: boolean; readonly content: Content }
+    | {
+        readonly version: string;
+        readonly cleared: boolean;
+        readonly reviewed: boolean;
+        readonly undecided: readonly string[];
+        readonly content: Content;
+      }
   );
 
 export async function judge(store: Store, ref: RecordRef, { filter, unreviewed }: Criteria): Promise<Verdict> {
@@ -55,7 +62,14 @@ export async function judge(store: Store, ref: RecordRef, { filter, unreviewed }
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
     ...(await textOutsideItems(store, record, version, view)),
   };
-  return { ...named, version, cleared, reviewed: record.review?.status === 'reviewed', content };
+  return {
+    ...named,
+    version,
+    cleared,
+    reviewed: record.review?.status === 'reviewed',
+    undecided: publicMatches(record),
+    content,
+  };
 }
 
 /** File names and link targets are not on the page, where a reviewer could mask them. */

@@ -101,14 +101,14 @@ async function judgeFiles(
 
 function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) => void {
   const leaveOut = db.prepare('INSERT INTO site_documents (id, file, name, reason, message) VALUES (?, ?, ?, ?, ?)');
-  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?)');
+  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?)');
   const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
   const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
   const writeSignature = signatureWriter(db);
   return (file, verdict) => {
     const document = [verdict.id, file.id, verdict.name];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
-    const { version, cleared, reviewed, content } = verdict;
+    const { version, cleared, reviewed, undecided, content } = verdict;
     const { record, withheldItems, withheldAttachments, text } = content;
     const rows = recordRows(record, version, '');
     if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
@@ -119,7 +119,15 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       .length;
     const flags = [cleared, reviewed, file.isOutdated].map(Number);
     const withheld = withheldItems.length + withheldAttachments;
-    publish.run(...document, version, ...flags, withheld, digestOf(`${reviewed} ${json}`), size);
+    publish.run(
+      ...document,
+      version,
+      ...flags,
+      withheld,
+      digestOf(`${reviewed} ${json}`),
+      size,
+      JSON.stringify(undecided),
+    );
     addContent.run(verdict.id, deflateRawSync(json, { level: 1 }));
   };
 }

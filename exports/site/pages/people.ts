@@ -1,5 +1,5 @@
 // The optional pages of members: their attendance and named votes. Staff, guests and ambiguous names get none.
-// Doubtful attendance is left out.
+// Doubtful attendance is left out, and so is a name that may be a masked one.
 import type { SQLOutputValue } from 'node:sqlite';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
@@ -18,7 +18,8 @@ const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM pe
   WHERE NOT p.ambiguous AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
     WHERE a.person = p.id AND m.preferred AND ${isCertainAttendance}
     AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
-  AND NOT instr(p.names, '█') ORDER BY p.id`;
+  AND NOT instr(p.names, '█') AND NOT EXISTS (SELECT 1 FROM json_each(p.names) n
+    WHERE n.value IN (SELECT u.value FROM site_documents d, json_each(d.undecided) u)) ORDER BY p.id`;
 
 const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?))`;
 

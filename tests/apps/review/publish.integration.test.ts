@@ -5,6 +5,7 @@ import path from 'node:path';
 import { unzipSync } from 'fflate';
 import type { Locator } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
+import { appHeader } from '../../../apps/server/auth/app-header.ts';
 import { hostSite } from '../../exports/site/web-host.ts';
 import { axeFindings, openTab } from './browser.ts';
 import { correct, pagesShown, selectText } from './document/driver.ts';
@@ -56,6 +57,13 @@ async function look(name: string) {
   if (screenshots) await page.screenshot({ path: path.join(screenshots, `${name}.png`), fullPage: true });
 }
 
+const uploadsOf = (texts: Record<string, string[]>) =>
+  Array.fromAsync(Object.entries(texts), async ([name, lines]) => ({
+    name,
+    mimeType: 'application/pdf',
+    buffer: Buffer.from(await textPdf([lines])),
+  }));
+
 async function download(form: Locator) {
   const [saved] = await Promise.all([page.waitForEvent('download'), form.getByText('Download ZIP').click()]);
   const entries = Object.entries(unzipSync(fs.readFileSync(await saved.path())));
@@ -71,12 +79,10 @@ async function confirm(action: string, result: string) {
 }
 
 it('publishes nothing that was only uploaded or reviewed', async () => {
-  const uploads = await Array.fromAsync(Object.entries(files), async ([name, lines]) => ({
-    name,
-    mimeType: 'application/pdf',
-    buffer: Buffer.from(await textPdf([lines])),
-  }));
-  await page.locator('input[type=file]').first().setInputFiles(uploads);
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles(await uploadsOf(files));
   await openPublish();
   await button('Not cleared 3').waitFor();
   await row('board-2024').getByRole('link').click();
@@ -179,4 +185,53 @@ it('withdraws a document, and asks for a new build', async () => {
   expect((await download(site)).text).not.toContain('regatta');
   await button('Dansk').click();
   await look('danish');
+});
+
+it('skips a document with a possible match of a masked name or a sensitive matter, until it is decided', async () => {
+  await button('English').click();
+  const more = {
+    'board-2020.pdf': minutes(2020, '!2. Boathouse', 'A letter from Cornelia Burnett was read.'),
+    'board-2019.pdf': minutes(2019, '!2. Fees', 'Edith Pryor is in arrears with her fee.'),
+  };
+  await page.goto(new URL('/', page.url()).href);
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles(await uploadsOf(more));
+  await openPublish();
+  await button('Not cleared 4').click();
+  await page.evaluate(
+    async (header) =>
+      (
+        await fetch('/v1/masks', {
+          method: 'POST',
+          headers: { [header]: '1', 'content-type': 'application/json' },
+          body: JSON.stringify({ quote: 'Cornelia Barnett' }),
+        })
+      ).ok,
+    appHeader,
+  );
+  await row('board-2020').getByText('perhaps a masked name: Cornelia Burnett').waitFor();
+  for (const name of ['board-2020', 'board-2019']) await row(name).getByRole('checkbox').check();
+  await confirm('Clear 2 documents for publication', 'Cleared for publication: 0 of 2.');
+  const notices = await page.locator('dialog .notice').allTextContents();
+  expect(notices.join()).toMatch(/2020.pdf: Skipped. It may have a masked name.*2019.pdf: Skipped. It names a person/);
+
+  await page.getByRole('dialog').getByRole('link', { name: 'board-2019.pdf' }).click();
+  await pagesShown(page);
+  await page.locator('.fact', { hasText: 'arrears: “arrears”' }).click();
+  await look('sensitive');
+  await correct(page, 'y');
+  await page.keyboard.press('w');
+  await page
+    .getByRole('dialog')
+    .getByText(/█ is in arrears/)
+    .waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Pages' }).click();
+  await page.locator('.publish-pdf canvas').waitFor();
+  await look('public-pages');
+  await button('Close').click();
+  await openPublish();
+  await row('board-2019').getByRole('checkbox').check();
+  await confirm('Clear 1 document for publication', 'Cleared for publication: 1 of 1.');
 });

@@ -101,6 +101,7 @@ async function publish(
     process.exitCode = report.written ? (hasErrors ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
+    if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
   } catch (error) {
     if (exitCode() === null) throw error;
     process.exitCode = exitCode() ?? undefined;
@@ -131,6 +132,13 @@ function reportText(report: PublishReport, out: string, { baseUrl }: SiteOptions
   ]
     .filter(Boolean)
     .join('\n');
+}
+
+function undecidedText({ undecided }: PublishReport): string {
+  return [
+    `${pc.yellow('warning')} ${counted(undecided.length, 'document')} published with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and publish again.`,
+    ...namesOf(undecided.map((document) => ({ ...document, message: document.matches.join('; ') }))),
+  ].join('\n');
 }
 
 function namesOf(documents: readonly ReportedDocument[]): string[] {

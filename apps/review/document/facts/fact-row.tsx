@@ -84,6 +84,7 @@ function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowP
   const t = useMessages(publishingMessages);
   const { kinds, suggested } = useMessages(factMessages);
   const doubts = useMessages(doubtMessages);
+  const cause = contact && ('kind' in contact ? t[contact.kind] : `${t.subjects[contact.subject]}: “${contact.cue}”`);
   const extent = doubtfulMatch
     ? doubts.question(doubtfulMatch.quote)
     : mask?.everywhere
@@ -93,7 +94,7 @@ function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowP
     <>
       <span className="fact-label">{kinds.mask}</span>
       <span className="fact-text">
-        {text} <small className="muted">{contact ? t[contact.kind] : extent}</small>
+        {text} <small className="muted">{cause ?? extent}</small>
       </span>
       {contact && <Badge tone="info">{suggested}</Badge>}
       {doubtfulMatch && <Badge tone="warning">{doubtfulMatch.hidden ? doubts.hidden : doubts.shown}</Badge>}

@@ -6,7 +6,7 @@ import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { DoubtfulMatch } from '../../../../schemas/masks.ts';
+import type { DoubtfulMatch, SensitiveName } from '../../../../schemas/masks.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
@@ -41,7 +41,7 @@ interface Entry {
   /** `number` is that of its correction. */
   readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean; isArchive: boolean };
   /** A suggested mask. */
-  readonly contact?: MaskSuggestion;
+  readonly contact?: MaskSuggestion | SensitiveName;
   /** A place that a mask may apply to. */
   readonly doubtfulMatch?: DoubtfulMatch;
   /** An empty meeting field that nearly all minutes state. */

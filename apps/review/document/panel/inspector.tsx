@@ -96,7 +96,7 @@ function Selected(): ReactNode {
 function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const t = useMessages(factMessages);
   const { onPage } = useMessages(messages);
-  const { suggestionHint } = useMessages(publishingMessages);
+  const { sensitiveHint, suggestionHint } = useMessages(publishingMessages);
   const { hint } = useMessages(doubtMessages);
   const format = useFormat();
   const { describe } = useValueNames();
@@ -135,7 +135,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
           <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
         ) : (
           <p>
-            {(fact.contact && suggestionHint) ||
+            {(fact.contact && ('subject' in fact.contact ? sensitiveHint : suggestionHint)) ||
               (fact.doubtfulMatch && hint) ||
               describe(details) ||
               fact.text ||

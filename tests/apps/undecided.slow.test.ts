@@ -1,0 +1,57 @@
+// What nobody has decided on is named when a document is cleared or published. The tests build on each other.
+import { hash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { emptyFolder, removeFolders } from '../exports/exporting.ts';
+import { makePdf, minutebook } from './command.ts';
+
+const pdf = await makePdf([
+  {
+    lines: [
+      'Hollowbrook Parish Council',
+      'Minutes of the meeting of the Parish Council',
+      'Date: 5 March 2024',
+      'Present: Cornelia Burnett (Chair), Bruno Marlow, Cora Tennant',
+      '1. Repair of the bench',
+      'Resolved that the bench be repaired.',
+      '2. Allotments',
+      'Dexter Oakes is in arrears with the rent of his plot.',
+    ],
+  },
+]);
+const id = hash('sha256', pdf);
+const folder = emptyFolder();
+const site = path.join(folder, 'site');
+const run = (...args: string[]) => minutebook([...args, '--store', path.join(folder, 'store')]);
+const publish = (...args: string[]) => run('publish', '--out', site, '--no-pdf', '--people', ...args);
+const people = () => fs.readFileSync(path.join(site, 'people.html'), 'utf8');
+
+beforeAll(async () => {
+  fs.writeFileSync(path.join(folder, 'minutes.pdf'), pdf);
+  await run('import', path.join(folder, 'minutes.pdf'));
+  await run('masks', 'add', 'Cornelia Barnett');
+});
+afterAll(removeFolders);
+
+it('names a possible match and a sensitive matter when the document is cleared', async () => {
+  const { code, stdout, stderr } = await run('corrections', 'clear', id, '--json');
+  expect([code, JSON.parse(stdout).id]).toEqual([0, id]);
+  expect(stderr).toMatch(/perhaps a masked name: Cornelia Burnett\..*sensitive matter: Dexter Oakes\./su);
+});
+
+it('names the match when it is published, even quietly, and gives it no page', async () => {
+  const { code, stderr } = await publish('--quiet');
+  expect([code, stderr]).toEqual([0, expect.stringContaining('minutes.pdf: Cornelia Burnett')]);
+  expect(people()).toContain('Bruno Marlow');
+  expect(people()).not.toContain('Burnett');
+});
+
+it('is silent once both are decided', async () => {
+  const sensitive = async () => JSON.parse((await run('corrections', 'sensitive', id, '--json')).stdout);
+  expect(await sensitive()).toMatchObject([{ text: 'Dexter Oakes', subject: 'arrears' }]);
+  await run('corrections', 'dismiss-mask', id, 'Dexter Oakes', 'Cornelia Burnett');
+  expect(await sensitive()).toEqual([]);
+  expect(JSON.parse((await publish('--json')).stdout)).toMatchObject({ published: 1, undecided: [] });
+  expect(people()).toContain('Cornelia Burnett');
+});
