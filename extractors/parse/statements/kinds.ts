@@ -3,7 +3,6 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Ruling } from '../../languages/result-words.ts';
 import { wordCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { PhraseIndex } from '../../text/phrases/phrase-index.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
@@ -19,6 +18,7 @@ import { voteMatchers } from '../votes/matchers.ts';
 import { moverPairAt } from '../votes/mover-pairs.ts';
 import { moversIn } from '../votes/movers.ts';
 import { namedMotion } from '../votes/named-motions.ts';
+import { decides, isAboutThisMeeting, isQuestion } from './deciding.ts';
 import { isQuotedMotion } from './motions.ts';
 import { recommendsToAnother } from './own-recommendations.ts';
 import type { Source, StatementKind } from './statements.ts';
@@ -133,11 +133,6 @@ function isSeconding(unit: Unit, { lexicon }: Pick<Source, 'lexicon'>): boolean 
 /** "Ann Ek/Bo Holm. Carried": the names of both are all that is printed before the result. */
 function isPairOfMovers(unit: Unit, { text, folded, lexicon }: Source): boolean {
   return unit.words <= t.resultWords && moverPairAt(text, folded, unit, lexicon) !== null;
-}
-
-/** "All in favour?" is a question, not a result. */
-export function isQuestion(unit: Unit): boolean {
-  return unit.folded.endsWith('?');
 }
 
 function isResult(unit: Unit, { lexicon }: Source): boolean {
@@ -264,41 +259,4 @@ function isBare(unit: Unit, source: Source): boolean {
 /** Where a unit's last word ends. */
 function endOf({ folded }: Unit): number {
   return folded.replace(/[\s.:!)]{1,4}$/u, '').length;
-}
-
-/** A deciding phrase that no condition covers, in a sentence that is neither speech nor about another time. */
-function decides(matcher: PhraseMatcher<true>, unit: Unit, source: Source): boolean {
-  const [first] = matchesExcept(matcher, decisionMatchers(source.lexicon).void, unit.folded, unit.keys);
-  return first !== undefined && isAboutThisMeeting(unit, first, source);
-}
-
-function isAboutThisMeeting(unit: Unit, deciding: Span, { lexicon, meetingDate }: Source): boolean {
-  const { reported, otherTimes } = decisionMatchers(lexicon);
-  if (findPhrases(reported, unit.folded, unit.keys).some((match) => match.end <= deciding.start)) return false;
-  const times = findPhrases(otherTimes, unit.folded, unit.keys).filter((match) => !isOfMinutes(unit, match, lexicon));
-  return !times.some((match) => match.start < deciding.end + t.timeReach) && !isOfOtherDay(unit, lexicon, meetingDate);
-}
-
-/** Whether a sentence is a question, a condition or a report of another time or speaker, and so decides nothing. */
-export function isHypothetical(unit: Unit, source: Source): boolean {
-  const { outcomes, formal, soft, void: exclusions } = decisionMatchers(source.lexicon);
-  if (decides(formal, unit, source) || decides(soft, unit, source)) return false;
-  const [stated] = findPhrases(outcomes, unit.folded, unit.keys).toSorted((a, b) => a.start - b.start);
-  return (
-    isQuestion(unit) || (stated !== undefined && (has(exclusions, unit) || !isAboutThisMeeting(unit, stated, source)))
-  );
-}
-
-/** "The minutes of the last meeting": the time refers to the subject, not to the decision. */
-function isOfMinutes({ folded, keys }: Unit, time: Span, lexicon: Lexicon): boolean {
-  const papers = findPhrases(decisionMatchers(lexicon).papers, folded, keys);
-  return papers.some(({ start, end }) => start < time.end && time.start - end < t.ofMinutes);
-}
-
-/** "On April 17, 2007, the Board approved …". */
-function isOfOtherDay({ folded }: Unit, lexicon: Lexicon, meetingDate: string | null): boolean {
-  const opening = folded.slice(0, t.dateReach);
-  if (meetingDate === null || !/\d/u.test(opening)) return false;
-  const [date] = findDates(opening, lexicon.calendar);
-  return date !== undefined && date.start < t.openingDate && date.iso !== null && date.iso !== meetingDate;
 }

@@ -7,7 +7,8 @@ import type { Tally } from '../votes/ballots.ts';
 import { countsIn } from '../votes/counts.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { noVote, type Reading, type VoteFacts, voteFactsIn } from '../votes/vote-facts.ts';
-import { isQuestion, kindOf } from './kinds.ts';
+import { isQuestion } from './deciding.ts';
+import { kindOf } from './kinds.ts';
 import type { Source, Statement, StatementKind } from './statements.ts';
 import type { Unit } from './units.ts';
 

@@ -33,3 +33,8 @@ export function isAboutAnother(result: Span, decision: Span, { rules: { segmente
   const { folded, lexicon } = segmented;
   return isOnAnother(sliceOf(folded, decision), sliceOf(folded, result), lexicon);
 }
+
+/** Whether the rules have found it under a label or in a formal resolution. */
+export function isFormal({ candidate }: Decision): boolean {
+  return candidate?.verdict?.rule === 'decision-label' || candidate?.verdict?.rule === 'decision-resolution';
+}

@@ -8,7 +8,7 @@ import type { Segmented } from '../../segment/model.ts';
 import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, itemAround } from './context.ts';
+import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround } from './context.ts';
 import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
@@ -27,13 +27,12 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
   return decisions.flatMap((decision) => {
     const { candidate } = decision;
     const { verdict, agreement = 0 } = candidate ?? {};
-    const isFormal =
-      (verdict?.rule === 'decision-label' || verdict?.rule === 'decision-resolution') && agreement >= minShared;
+    const isWhole = isFormal(decision) && agreement >= minShared;
     const breaksOff =
       agreement > 0 &&
       decision.end < (verdict?.end ?? 0) &&
       /[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1));
-    const span = (candidate && (isFormal || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
+    const span = (candidate && (isWhole || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
     if (span.start < end) return [];
     end = span.end;
     return sameSpan(span, decision) ? decision : { ...decision, start: span.start, end };

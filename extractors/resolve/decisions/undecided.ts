@@ -2,7 +2,7 @@
 import { overlap, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { isHypothetical } from '../../parse/statements/kinds.ts';
+import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
@@ -10,7 +10,7 @@ import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
+import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround, votesOn } from './context.ts';
 import { carried } from './outcomes.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
@@ -88,8 +88,6 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
  *     To refuse it.                         <- the item's decision is labelled, and this is not it
  */
 export function backgroundIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const isFormal = ({ candidate }: Decision): boolean =>
-    /^decision-(?:label|resolution)$/u.test(candidate?.verdict?.rule ?? '');
   return decisions.filter(
     (decision) =>
       sectionOf(decision, context)?.role !== 'background' ||

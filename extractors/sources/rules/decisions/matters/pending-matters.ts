@@ -3,6 +3,7 @@
 //   Ek moved to adopt the plan.  /  (discussion)  /  Carried.     the motion still open
 
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
+import type { Statement } from '../../../../parse/statements/statements.ts';
 import type { VoteFacts } from '../../../../parse/votes/vote-facts.ts';
 import type { Matter } from './matters.ts';
 
@@ -47,4 +48,10 @@ export function precedes(before: Matter, at: number): boolean {
 export function isUnmoved({ kind, open: isOpen, vote }: Matter): boolean {
   const decided = kind === 'formal' || kind === 'bare' || kind === 'resolution';
   return (decided || (kind === 'motion' && isOpen)) && vote.mover === null && vote.seconder === null;
+}
+
+/** `Vote: unanimous.` on the line below a decision that has no vote yet and is not a list entry. */
+export function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: stated }: Statement): boolean {
+  const isAlone = unit.first && unit.words <= t.majorityWords && (texts.length > 1 || !deciding?.listed || unit.listed);
+  return kind === 'formal' && !vote.held && stated.held && isAlone;
 }

@@ -13,6 +13,7 @@ import {
   awaitsResult,
   hasVoteDetails,
   isUnmoved,
+  isVoteOn,
   motionAbove,
   pendingMotion,
   precedes,
@@ -247,12 +248,6 @@ function settle(entry: Entry): void {
   if (!motion) return;
   const unsettled = motion.open || motion.vote.result === null;
   if (unsettled || (motion.kind === 'motion' && motion.vote.ballots.length === 0)) add(entry, motion, { open: false });
-}
-
-/** `Vote: unanimous.` on the line below a decision that has no vote yet and is not a list entry. */
-function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: stated }: Statement): boolean {
-  const isAlone = unit.first && unit.words <= t.majorityWords && (texts.length > 1 || !deciding?.listed || unit.listed);
-  return kind === 'formal' && !vote.held && stated.held && isAlone;
 }
 
 /**
