@@ -131,7 +131,7 @@ function printedTitle({ title }: UnscoredHeading, { layout }: HeadingContext): s
 }
 
 /** True where the whole title is one of the headings that are never items. */
-function isNever(title: string, lexicon: Lexicon): boolean {
+export function isNever(title: string, lexicon: Lexicon): boolean {
   const found = startsWithPhrase(nonItemMatcher(lexicon), title);
   if (!found) return false;
   return found.phrase.endsWith('…') || found.end >= title.replace(/[\s:.]{1,9}$/u, '').length - 1;

@@ -4,14 +4,23 @@
 //   Recommendation
 //   a. Traffic
 //   b. Water supply
-import { firstLine, type Line } from '../../layout/model.ts';
+import type { SectionRole } from '../../../schemas/record.ts';
+import { type Block, firstLine, type Line } from '../../layout/model.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { compareProminence } from '../headings/prominence.ts';
+import type { SourceText } from '../model.ts';
 import { bestChain, styleSimilarity } from '../numbering/chain.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-const itemSections: readonly unknown[] = ['background', 'recommendation', 'decision'];
+/** The sections whose labels only occur inside an item. */
+export const itemSections: readonly SectionRole[] = ['background', 'recommendation', 'decision'];
+
+/** Such a label on a line of its own. */
+export function isItemLabel({ layout, folded, lexicon }: SourceText, block: Block): boolean {
+  const label = sectionLabel(layout, folded, lexicon, block);
+  return label?.bodyStart === block.end && itemSections.includes(label.role);
+}
 
 /**
  * The chain of more prominent numbered headings that `inner` is part of, if any: `inner` begins in a section of one,
@@ -48,11 +57,8 @@ export function outsideSections(
 
 /** The first label below a heading that has a line to itself, if the heading stands out at least as much. */
 function labelBetween(head: Candidate, next: Candidate | undefined, input: OutlineInput): Line | undefined {
-  const { layout, folded, lexicon } = input.source;
-  const block = layout.blocks.slice(head.at + head.blocks, next?.at).find((each) => {
-    const label = sectionLabel(layout, folded, lexicon, each);
-    return label?.bodyStart === each.end && itemSections.includes(label.role);
-  });
+  const { source } = input;
+  const block = source.layout.blocks.slice(head.at + head.blocks, next?.at).find((each) => isItemLabel(source, each));
   const isStyled = head.style.bold || head.style.underlined || head.score >= t.chainFloor;
   return block && isStyled && compareProminence(head.line, firstLine(block)) >= 0 ? firstLine(block) : undefined;
 }

@@ -83,7 +83,7 @@ const filingPlanNumber = /^\s?\d{2,4}[./]\d{1,3}(?:[./:-]\d{1,4}){0,3}\s{0,2}$/u
 const caseLabels = perLexicon(({ language: { items } }: Lexicon) => listMatcher(items.caseLabels));
 
 /** `Dnr BMN 2024-000118`, `ORD 22-061`, `ID#19-0456`: nothing but the number, with or without a label. */
-function isFileNumber({ text }: Layout, folded: string, lexicon: Lexicon, { start, end }: Span): boolean {
+export function isFileNumber({ text }: Layout, folded: string, lexicon: Lexicon, { start, end }: Span): boolean {
   if (end - start > t.caseNumberChars || !/\d{2}/u.test(text.slice(start, end))) return false;
   const label = startsWithPhrase(caseLabels(lexicon), folded.slice(start, end));
   const number = text.slice(start + (label?.end ?? 0), end);

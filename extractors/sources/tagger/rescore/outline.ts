@@ -5,6 +5,7 @@ import { firstLine } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { type Span, trimmed } from '../../../text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
+import { hierarchyOf } from '../features/hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from '../features/lists.ts';
 import { isSentence } from '../tokens.ts';
 import { mean, none, ownFeatures, type Surroundings } from './surroundings.ts';
@@ -45,6 +46,7 @@ export function headingFeatures(around: Surroundings): Features[] {
   const styles = totals(Map.groupBy(sure, styleOf));
   const wordsOf = ({ start, end }: Span): string => layout.text.slice(start, end).toLowerCase();
   const wordings = totals(Map.groupBy(headings, wordsOf));
+  const hierarchy = [...hierarchyOf(around.rules.segmented).values()];
   const numbered = sure.filter((each) => inList.has(each)).length;
   return headings.map((heading) => {
     const { start, end, probability } = heading;
@@ -53,6 +55,7 @@ export function headingFeatures(around: Surroundings): Features[] {
       { start: before?.end ?? 0, end: start },
       { start: end, end: after?.start ?? layout.bodyEnd },
     ];
+    const branch = hierarchy[blockOf(heading)];
     const isSure = Number(probability >= likely);
     const others = Math.max(1, sure.length - isSure);
     const [listBefore, listAfter] = [before, after].map((each) => each && inList.get(each));
@@ -69,6 +72,9 @@ export function headingFeatures(around: Surroundings): Features[] {
       textBelow: below.end - below.start,
       isLast: Number(!after),
       sizeToPrevious: before ? sizeOf(heading) - sizeOf(before) : 0,
+      underLabel: Number(branch?.above.some(({ label }) => label) ?? false),
+      labelsGoverned: branch?.labels ?? 0,
+      decisionsGoverned: branch?.decisions ?? 0,
       styleShare: ((styles.get(styleOf(heading))?.count ?? 0) - isSure) / others,
       numberedShare: (numbered - isSure * Number(inList.has(heading))) / others,
       interruptsList: Number(

@@ -1,0 +1,78 @@
+// Keeps one of the headings that name the same item.
+import { textKey } from '../../annotations/quotes.ts';
+import { overlapIndex } from '../../annotations/spans.ts';
+import { titleOverlap } from '../../segment/document/agenda-entries.ts';
+import { headsPeople } from '../../segment/headings/header-labels.ts';
+import { segmentThresholds } from '../../segment/thresholds.ts';
+import { sliceOf } from '../../text/span.ts';
+import { type Heading, type Outline, textBelow } from './outline.ts';
+
+interface Named {
+  readonly heading: Heading;
+  readonly number: string | null;
+  /** Without a closing note such as "(continued)". */
+  readonly title: string;
+  readonly text: string;
+  /** The rules found it in an agenda or a table of contents. */
+  readonly isAnnounced: boolean;
+}
+
+function named(headings: readonly Heading[], outline: Outline): Named[] {
+  const { text } = outline.layout;
+  const announcedAt = overlapIndex(outline.announced);
+  return headings.map((heading, i) => ({
+    heading,
+    number: heading.number && sliceOf(text, heading.number),
+    title: textKey(sliceOf(text, heading).replace(/\s\([^()]{1,20}\)$|\s[–-]\s\p{Ll}\S{1,12}$/u, '')),
+    text: textBelow(headings, i, outline),
+    isAnnounced: announcedAt(heading).length > 0,
+  }));
+}
+
+/** The same number and a similar title. Where one has no number, the same title. */
+function isSame(a: Named, b: Named): boolean {
+  if (!a.number || !b.number) return a.title === b.title;
+  return a.number === b.number && titleOverlap(a.title, b.title) > segmentThresholds.sameTitle;
+}
+
+/** "4. Roof (continued)" at the top of the next page, or the same heading again right below the first. */
+export function continuationIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const { layout, entryOf, compare } = outline;
+  const pages = Map.groupBy(layout.blocks, ({ lines }) => lines[0]?.page);
+  const pageTops = new Set(pages.values().map(([top]) => top?.start));
+  const all = named(headings, outline);
+  const continues = (own: Named, i: number): boolean => {
+    const { heading, number } = own;
+    const numeral = entryOf(heading)?.mark.numeral;
+    const sibling = all.findLast(
+      (other, k) =>
+        k < i &&
+        (k === i - 1 || entryOf(other.heading)?.mark.numeral === numeral) &&
+        compare(other.heading, heading) >= 0,
+    );
+    if (!sibling || sibling.isAnnounced || (number && !sibling.number)) return false;
+    const isNext = sibling === all[i - 1];
+    if (isNext && sibling.text === '' && sibling.title === own.title) return true;
+    return (pageTops.has(heading.from) || (isNext && number !== null)) && isSame(sibling, own);
+  };
+  return all.filter((own, i) => !continues(own, i)).map(({ heading }) => heading);
+}
+
+/** The entries of an agenda have no text of their own, and come again with it. "Agenda" above them is no item either. */
+export function agendaIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const all = named(headings, outline);
+  const isBare = all.map(({ text }) => !/\p{Ll}{2}[.!?](?:\s|$)/u.test(text));
+  const recurs = all.map(
+    (own, i) => (isBare[i] || isBare[i - 1]) && all.some((other, k) => k > i && isSame(own, other)),
+  );
+  const firstItem = all.findIndex(({ number }, i) => number && !isBare[i] && !recurs[i]);
+  const isEntry = ({ heading, number, title, text, isAnnounced }: Named, i: number): boolean => {
+    const next = all[i + 1];
+    if (next && !number && headsPeople(title, outline.lexicon) && (recurs[i + 1] || textKey(text).includes(next.title)))
+      return true;
+    const isInRun = (isBare[i] && recurs[i + 1]) || (isBare[i - 1] && recurs[i - 1]);
+    const isInFront = heading.level === 1 || firstItem < 0 || i < firstItem;
+    return Boolean(recurs[i] && (isAnnounced || (isInRun && isInFront)));
+  };
+  return all.filter((own, i) => !isEntry(own, i)).map(({ heading }) => heading);
+}

@@ -1,0 +1,68 @@
+// Corrects where titles begin and end.
+import { indexAfter } from '../../annotations/spans.ts';
+import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
+import { isWorded } from '../../segment/headings/heading.ts';
+import { isFileNumber } from '../../segment/titles/title-block.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Heading, type Outline, textBelow, withoutColon } from './outline.ts';
+
+/**
+ * A bold title ends where the text's font begins, and not before.
+ *
+ *   **Roof** The council agreed to …        **Plan for the harbour and ⏎ the old town**
+ */
+export function titleKeepsItsFont(headings: readonly Heading[], outline: Outline): Heading[] {
+  let reached = 0;
+  return headings.flatMap((heading, i) => {
+    if (heading.start < reached) return [];
+    const limit = headings.find(({ number }, k) => k > i && number)?.from ?? Infinity;
+    const end = Math.min(fontEnd(heading, outline) ?? heading.end, Math.max(limit, heading.end));
+    const title = withoutColon({ start: heading.start, end }, outline.layout.text);
+    reached = title.end;
+    const changed = outline.layout.text.slice(Math.min(title.end, heading.end), Math.max(title.end, heading.end));
+    return /\p{L}{2}/u.test(changed) ? { ...heading, end: title.end } : heading;
+  });
+}
+
+/** Undefined if the title is not bold, or its font tells no other end. OCR does not see bold reliably. */
+function fontEnd(title: Span, outline: Outline): number | undefined {
+  const { blocks, pages, text } = outline.layout;
+  const isBold = ({ word }: PlacedWord, { page }: Line): boolean => pages[page - 1]?.styles[word.style]?.bold === true;
+  const plainFrom = (lines: readonly Line[]): number | undefined =>
+    lines.flatMap((line) =>
+      line.words.filter((each) => each.end > title.start && /\p{L}/u.test(each.word.text) && !isBold(each, line)),
+    )[0]?.start;
+  let at = indexAfter(blocks, title.end - 1);
+  const own = blocks.slice(indexAfter(blocks, title.start), at + 1).flatMap(({ lines }) => lines);
+  const plain = plainFrom(own);
+  if (own[0]?.source === 'ocr' || !/\p{L}{2}/u.test(text.slice(title.start, plain ?? title.end))) return undefined;
+  if (plain !== undefined)
+    return plain < title.end && /^\p{Lu}.*[.:]$/su.test(text.slice(plain, blocks[at]?.end)) ? plain : undefined;
+  const wraps = (above: Block | undefined, below: Block | undefined): boolean => {
+    if (!above || !below || plainFrom(below.lines) !== undefined || outline.compare(above, below) !== 0) return false;
+    const lastWord = lastLine(above).words.at(-1)?.word.text ?? '';
+    return (
+      /^\p{Ll}{2}/u.test(firstLine(below).text) || outline.lexicon.language.general.functionWords.includes(lastWord)
+    );
+  };
+  const first = at;
+  while (wraps(blocks[at], blocks[at + 1])) at++;
+  const end = blocks[at]?.end;
+  return at > first || /^[\s,]{1,2}\p{Ll}/u.test(text.slice(title.end, end)) ? end : undefined;
+}
+
+/** "§ 46 Dnr 2031-118" above "A new pier" is one heading with that title. "91/2031" beside a title is none. */
+export function referenceIsNoTitle(headings: readonly Heading[], outline: Outline): Heading[] {
+  const { layout, folded, lexicon } = outline;
+  const isReference = (heading: Heading | undefined): boolean =>
+    heading !== undefined &&
+    (isFileNumber(layout, folded, lexicon, heading) ||
+      (/\d{2}/u.test(sliceOf(folded, heading)) && !isWorded(sliceOf(folded, heading))));
+  const leads = (i: number): boolean =>
+    isReference(headings[i]) && headings[i + 1]?.number === null && textBelow(headings, i, outline) === '';
+  return headings.flatMap((heading, i) => {
+    const above = headings[i - 1];
+    if (above && leads(i - 1)) return { ...heading, from: above.from, number: above.number, level: above.level };
+    return leads(i) || (isReference(heading) && !heading.number && above?.number) ? [] : heading;
+  });
+}
