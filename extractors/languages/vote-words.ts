@@ -54,7 +54,7 @@ export const voteWords = z.strictObject({
   /** Words for the method of voting. */
   methods: rows(voteMethod),
   /**
-   * Numbers of votes that no option stands next to, by the slots {yes} {no} {abstain} {absent} {tally} ("6-0" or "5-1-1"); {won} and {lost}
+   * Numbers of votes that `options` and `counters` do not explain, by the slots {yes} {no} {abstain} {absent} {tally} ("6-0" or "5-1-1"); {won} and {lost}
    * where the words do not say who was for it: "rejected with 38 votes against 12".
    */
   counts: phrases,

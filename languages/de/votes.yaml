@@ -64,7 +64,7 @@ methods:
   - roll-call: [namentliche abstimmung, namentlicher abstimmung, namensaufruf, abstimmung unter namensaufruf]
   - voice: [akklamation, zuruf]
   - consent: [stillschweigend]
-counts: ['{no} nein[-stimm*]', 'mit {yes} von # stimmen', '{yes} x (ja|zustimmung|dafür)',
+counts: ['{no} nein[-stimm*]', '{yes} x (ja|zustimmung|dafür)',
   '{no} x (nein|ablehnung|dagegen)', '{abstain} x enthaltung*',
   '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\(]{tally}', 'mit {tally} stimmen',
   'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',

@@ -69,6 +69,8 @@ const facts: Record<string, Fact> = {
   reconciliation: ofVotes(({ reconciliation }) => reconciliation.status),
   contradiction: (_, { issues }) =>
     list(issues.filter(({ code }) => code === 'OUTCOME_CONTRADICTS_VOTE').map(({ severity }) => severity)),
+  mismatch: (_, { issues }) =>
+    list(issues.filter(({ code }) => code === 'VOTE_TALLY_MISMATCH').map(({ severity }) => severity)),
   history: ofItems(({ history }) => history.map(({ body, date, itemNumber }) => list([body, date, itemNumber], ', '))),
   referrals: ofItems(({ referrals }) => referrals.map(({ body, date }) => list([body, date], ', '))),
   actions: ofItems(({ actions }) => actions.map(({ responsible, deadline }) => list([responsible, deadline], ', '))),

@@ -32,7 +32,7 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const counted = voteTablesIn(layout.text, folded, span, lexicon);
   const tables = [...marked, ...counted.filter((table) => !marked.some((roll) => overlaps(roll.span, table.span)))];
   // Read as a list, a table has more voters, since its marks and heads pass for names.
-  const others = [...rollCalls, ...talliesIn(layout.text, folded, span, lexicon)].filter(
+  const others = [...rollCalls, ...talliesIn(layout.text, folded, span, lexicon, layout)].filter(
     (tally) => !tables.some((table) => overlaps(table.span, tally.span)),
   );
   const tallies = [...tables, ...withoutRepeats(others)];

@@ -4,13 +4,15 @@
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
+import type { Layout } from '../../layout/model.ts';
 import { fold } from '../../text/folding.ts';
 import { mayBeName } from '../../text/names/name-gaps.ts';
 import { isNameTail } from '../../text/names/name-suffixes.ts';
 import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import { sliceOf, trimmed } from '../../text/span.ts';
-import { noCounts, type VoteCounts } from './counts.ts';
+import { linesIn, sliceOf, trimmed } from '../../text/span.ts';
+import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
@@ -35,9 +37,17 @@ export interface Tally {
 }
 
 /** The lists of voters in a span. Adjacent lists form one tally. */
-export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon): Tally[] {
+export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon, layout?: Layout): Tally[] {
   const heads = listHeads(text, folded, span, lexicon);
-  const lists = heads.map((head, i) => listUnder(text, head, heads[i + 1]?.start ?? span.end, lexicon));
+  const lists = heads.map((head, i) => {
+    const end = heads[i + 1]?.start ?? span.end;
+    const list = listUnder(text, head, end, lexicon);
+    // After a full line, the next sentence is joined to the last name: "…, Bo Ek ⏎ The motion carried."
+    const rest = { start: list.span.end, end: list.span.end + 6 };
+    const line = layout && /^(?:[,;]| \p{Ll}{1,3} )/u.test(sliceOf(text, rest)) && linesIn(layout, rest).at(-1);
+    const toLineEnd = line && listUnder(text, head, Math.min(end, line.words.at(-1)?.end ?? end), lexicon);
+    return toLineEnd && toLineEnd.ballots.length > list.ballots.length ? toLineEnd : list;
+  });
   const tallies: Tally[] = [];
   for (const list of lists) {
     const last = tallies.at(-1);
@@ -46,7 +56,12 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
     if (goesOn) tallies[tallies.length - 1] = joined(last, list);
     else tallies.push(list);
   }
-  return tallies.filter(isTally).map((tally) => withoutShortParties(withSurnamesFirst(tally, text), text));
+  return tallies.filter(isTally).map((tally) => {
+    // A row between two lists may have a count but no head: "Abstention 1 Ann Ek".
+    const rows = sliceOf(folded, tally.span);
+    const abstain = tally.counts.abstain ?? countsIn(rows, 0, lexicon, wordKeys(rows))?.counts.abstain ?? null;
+    return withoutShortParties(withSurnamesFirst({ ...tally, counts: { ...tally.counts, abstain } }, text), text);
+  });
 }
 
 /** Maximum characters between two lists of one vote. */
@@ -95,12 +110,7 @@ function joined(a: Tally, b: Tally): Tally {
   return {
     span: { start: a.span.start, end: b.span.end },
     ballots: [...a.ballots, ...b.ballots],
-    counts: {
-      yes: a.counts.yes ?? b.counts.yes,
-      no: a.counts.no ?? b.counts.no,
-      abstain: a.counts.abstain ?? b.counts.abstain,
-      absent: a.counts.absent ?? b.counts.absent,
-    },
+    counts: filledIn(a.counts, b.counts),
   };
 }
 

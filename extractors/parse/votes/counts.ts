@@ -3,13 +3,15 @@
 //   carried 6-0   ·   med 12 stemmer for og 3 imod   ·   Ayes 7, Noes 0   ·   4 out of 5 directors
 import type { Vote } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Segmented } from '../../segment/model.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
-import { findPhrases, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { freeNumbers, type LabelledCount, labelledCounts } from './labelled-counts.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { voteMatchers } from './matchers.ts';
+import { isTitle } from './names.ts';
 import { type CountKey, countersOf, optionsOf } from './options.ts';
 import { tallyText } from './tally-text.ts';
 
@@ -68,6 +70,11 @@ interface CountEntry extends Span {
   readonly rank: number;
 }
 
+/** Numbers of the first, completed by the second. */
+export function filledIn(a: VoteCounts, b: VoteCounts): VoteCounts {
+  return { yes: a.yes ?? b.yes, no: a.no ?? b.no, abstain: a.abstain ?? b.abstain, absent: a.absent ?? b.absent };
+}
+
 export function hasBothSides({ yes, no }: VoteCounts): boolean {
   return yes !== null && no !== null;
 }
@@ -110,15 +117,20 @@ function countsOf(entries: readonly CountEntry[]): FoundCounts | null {
 }
 
 /** "with ~13~ votes": the numbers that count votes, although no label or phrase says for which option. */
-export function unassignedCounts(folded: string, lexicon: Lexicon): Span[] {
-  const { source } = countersOf(lexicon);
-  const taken = [
-    ...(countsIn(folded, 0, lexicon, wordKeys(folded))?.spans ?? []),
-    ...findPhrases(voteMatchers(lexicon).noCounts, folded),
-  ];
-  return [...folded.matchAll(new RegExp(String.raw`${freeNumbers.source}(?=\s{1,2}(?:${source}))`, 'gu'))]
+export function unassignedCounts(span: Span, { folded, lexicon }: Segmented): Span[] {
+  const words = sliceOf(folded, span);
+  const { noCounts: barred, shares } = voteMatchers(lexicon);
+  const taken = [...(countsIn(words, 0, lexicon, wordKeys(words))?.spans ?? []), ...findPhrases(barred, words)];
+  const free = [...words.matchAll(freeNumbers)]
     .map(({ 0: digits, index }) => ({ start: index, end: index + digits.length }))
-    .filter((number) => !taken.some((span) => overlaps(span, number)));
+    .filter((number) => !taken.some((other) => overlaps(other, number)))
+    .filter(({ end }) => {
+      const noun = /^\s(\p{L}{4,20})/u.exec(words.slice(end))?.[1] ?? '';
+      return isTitle(noun, lexicon) && countersOf(lexicon).meaning(noun) !== null;
+    });
+  // The votes for several candidates are not for and against.
+  if (free.length > 1 && hasPhrase(shares, words)) return [];
+  return free.map(({ start, end }) => ({ start: span.start + start, end: span.start + end }));
 }
 
 /** An excluding phrase applies only if its slots hold numbers: "votes pour 1" is not "3 pour 100". */

@@ -29,10 +29,14 @@ const heads = perLexicon((lexicon: Lexicon) => {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
     lead: leads.meaning,
-    running: keywordSearch(String.raw`(?<=[\p{L}\d.)]\s)(${source})\s?(${share}\s?:?|:|[–-])(?=\s)`, phrases, {
-      reach: 0,
-      characters: null,
-    }),
+    running: keywordSearch(
+      String.raw`(?<=[\p{L}\d.)]\s)(${source})\s?(${share}\s?:?|(?:\((?<counted>\d{1,3})\))?:|[–-])(?=\s)`,
+      phrases,
+      {
+        reach: 0,
+        characters: null,
+      },
+    ),
     leads: keywordSearch(
       String.raw`${before}(${leads.source})(?:\s(?<counted>\d{1,3})(?=\s?:))?(?:\s?:)?(?=\s)`,
       leads.phrases,
@@ -82,7 +86,8 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   const further = running(printed, keys)
     .map((match): ListHead => {
       const start = span.start + match.index;
-      return { start, end: start + match[0].length, option: meaning(match[1] ?? '') ?? 'other', number: null };
+      const number = match.groups?.counted ? Number(match.groups.counted) : null;
+      return { start, end: start + match[0].length, option: meaning(match[1] ?? '') ?? 'other', number };
     })
     .filter(
       ({ start, end }) =>

@@ -3,11 +3,13 @@
 //   For: 7  /  Against: 2  /  Carried.        The amendment fell by 2 votes to 7.
 //   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
 import { hull } from '../../annotations/spans.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { Scope } from '../context.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { StatementKind } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
+import { voteMatchers } from './matchers.ts';
 import { joinedFacts, type VoteFacts } from './vote-facts.ts';
 
 export interface PrintedVote extends Span {
@@ -22,10 +24,12 @@ export function printedVotesIn(span: Span, { segmented, context }: Scope): Print
   let isOpen = false;
   for (const { kind, unit, vote } of statementsIn(span, segmented, context)) {
     const last = votes.at(-1);
-    if (vote.held && last && isOpen && reporting.has(kind) && !isAnother(last, vote))
-      votes[votes.length - 1] = joinedFacts(last, vote);
-    else if (vote.held) votes.push(vote);
-    isOpen = vote.held || (isOpen && (kind === 'tally' || (unit.labelled && unit.words <= t.mereMover)));
+    // "Played 8, won 5, for 22, against 18" has no word of voting.
+    const opens = vote.held && (kind !== 'other' || hasPhrase(voteMatchers(segmented.lexicon).held, unit.folded));
+    const continues: boolean = vote.held && isOpen && reporting.has(kind) && !isAnother(last ?? vote, vote);
+    if (last && continues) votes[votes.length - 1] = joinedFacts(last, vote);
+    else if (opens) votes.push(vote);
+    isOpen = opens || continues || (isOpen && (kind === 'tally' || (unit.labelled && unit.words <= t.mereMover)));
   }
   return votes.filter(hasFigures).map((facts) => ({ ...hull(facts.spans), facts }));
 }

@@ -5,7 +5,7 @@ import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../tex
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
 import type { NamedVote, Tally } from './ballots.ts';
-import { countsIn, noCounts, type VoteCounts } from './counts.ts';
+import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { type Movers, moversIn, nobody } from './movers.ts';
 import { proseVoters } from './prose-voters.ts';
@@ -151,11 +151,6 @@ function verdictIn(inside: string, { verdicts, keys }: Reading, lexicon: Lexicon
 
 function hasNumbers(counts: VoteCounts): boolean {
   return counts.yes !== null || counts.no !== null;
-}
-
-/** Numbers of the first, completed by the second. */
-function filledIn(a: VoteCounts, b: VoteCounts): VoteCounts {
-  return { yes: a.yes ?? b.yes, no: a.no ?? b.no, abstain: a.abstain ?? b.abstain, absent: a.absent ?? b.absent };
 }
 
 /** Merges the facts of two sentences: the first value of each field wins, and ballots are concatenated. */

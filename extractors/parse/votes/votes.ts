@@ -148,7 +148,8 @@ function isOneHead({ heads, name }: NamedVote, text: string, context: FactContex
 }
 
 function countsFrom(printed: VoteCounts, ballots: readonly NamedVote[]): VoteCounts {
-  const listed = (option: NamedVote['option']) => ballots.filter((ballot) => ballot.option === option).length || null;
+  const listed = (option: NamedVote['option']) =>
+    ballots.filter((ballot) => countedAs(ballot.option) === option).length || null;
   return {
     ...noCounts,
     yes: printed.yes ?? listed('yes'),
@@ -178,7 +179,7 @@ export function reconciled(
   result: Vote['result'],
 ): Vote['reconciliation'] {
   const against = (['yes', 'no', 'abstain'] as const).flatMap((option) => {
-    const named = ballots.filter((ballot) => ballot.option === option).length;
+    const named = ballots.filter((ballot) => countedAs(ballot.option) === option).length;
     const printed = counts[option];
     return printed !== null && named > 0 && named !== printed ? [`${printed} ${option} printed, ${named} named`] : [];
   });

@@ -1,142 +1,119 @@
-// Constraints on the counts of votes: they agree with the voters' names, the size of the body and the result.
+// Constraints on the values of a vote: its counts agree with the names, the size of the body and the result.
 import { countedOptions } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { hasBothSides, noCounts, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { factsIn, withMarkedCounts } from '../../parse/votes/vote-text.ts';
-import { type CountedVote, countVote, reconciled } from '../../parse/votes/votes.ts';
+import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { scopeOf, textOf } from './extent.ts';
-import type { VoteContext, VoteReading } from './votes.ts';
+import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
 
-/** Votes for each one present or counted elsewhere, above which figures are no tally. Proxies may double them. */
-const maxVotesPerMember = 3;
+/** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
+const maxMultiple = { tallied: 3, listed: 10 } as const;
 
-function read(vote: VoteReading, context: VoteContext): CountedVote {
-  const [spans, scope] = [textOf(vote), scopeOf(context)];
-  const facts = factsIn(spans, scope);
-  const counts = withMarkedCounts(facts.counts, vote.parts, scope.segmented);
-  const counted = countVote({ ...facts, counts, spans }, vote.result ?? null, scope);
-  return { ...counted, counts: vote.settled?.counts ?? counted.counts };
+/** A shorter list of attendees does not give the size of the body. */
+const minListed = 5;
+
+const total = ({ yes, no, abstain }: VoteCounts): number => (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
+
+function withheld(vote: Vote, settled: Vote['settled'], reason: string): Vote {
+  const contradiction = { code: 'VOTE_TALLY_MISMATCH', message: `${reason} Check the vote.` } as const;
+  return { ...vote, settled: { ...vote.settled, ...settled }, contradiction };
 }
 
-function total({ yes, no, abstain }: VoteCounts): number {
-  return (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
-}
-
-function settled(vote: VoteReading, values: VoteReading['settled'], message?: string): VoteReading {
-  const contradiction = message
-    ? { code: 'VOTE_TALLY_MISMATCH' as const, message: `${message} Check the vote.` }
-    : vote.contradiction;
-  return { ...vote, settled: { ...vote.settled, ...values }, contradiction };
-}
-
-/** The number present, and the totals of the other votes. */
-function sizesBeside(vote: CountedVote, all: readonly CountedVote[], { attendees }: VoteContext): number[] {
-  const present = attendees.filter(({ status }) => !['absent', 'excused', 'substituted'].includes(status));
-  const others = all.filter((other) => other !== vote && !other.facts.alternative && other.counts.yes !== null);
-  return [present.length, ...others.map(({ counts }) => total(counts))].filter((size) => size > 0);
+/** The number present, and the median of the other tallies; 0 where unknown. */
+function sizeOfBody(vote: Vote, votes: readonly Vote[], context: VoteContext): { listed: number; tallied: number } {
+  const { length } = context.attendees.filter(({ status }) => !['absent', 'excused', 'substituted'].includes(status));
+  const others = votes.map((other) => read(other, context)).filter((_, i) => votes[i] !== vote);
+  const totals = others.flatMap(({ counts, facts }) =>
+    hasBothSides(counts) && !facts.alternative ? total(counts) : [],
+  );
+  const listed = Math.max(length < minListed ? 0 : length, context.rules.reading.quorum?.present ?? 0);
+  return { listed, tallied: totals.sort((a, b) => a - b)[Math.floor(totals.length / 2)] ?? 0 };
 }
 
 /** "Re-elected with 13 votes": the parser finds a number of votes, and the network only says whose they are. */
-export function networkAssignsCounts(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const { folded, lexicon } = context.rules.segmented;
-  const marked = countedOptions.map((option) => ({ option, spans: accepted(context, option) }));
-  return votes.map((vote) => {
-    const { counts } = read(vote, context);
-    const free = unassignedCounts(sliceOf(folded, vote), lexicon).map(({ start, end }) => ({
-      start: vote.start + start,
-      end: vote.start + end,
-    }));
-    const parts = marked.flatMap(({ option, spans }) => {
-      const at = counts[option] === null ? free.findIndex((number) => spansIn(spans, number).length > 0) : -1;
-      return at < 0 ? [] : free.splice(at, 1).map((number) => [option, number] as const);
-    });
-    return parts.length > 0 ? { ...vote, parts: { ...vote.parts, ...Object.fromEntries(parts) } } : vote;
+export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
+  const free = unassignedCounts(vote, context.rules.segmented);
+  const parts = (free.length > 0 ? countedOptions : []).flatMap((option) => {
+    const at = free.findIndex((number) => spansIn(accepted(context, option), number).length > 0);
+    return at < 0 || read(vote, context).counts[option] !== null ? [] : [[option, free.splice(at, 1)[0]] as const];
   });
+  return parts.length > 0 ? { ...vote, parts: { ...vote.parts, ...Object.fromEntries(parts) } } : vote;
 }
 
 /** "For stemte: Venstre, Dansk Folkeparti": names that are mostly not those of the attendees give no count. */
-export function partiesAreNoHeads(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const wordsOf = (name: Span): string[] => textKey(sliceOf(context.rules.segmented.layout.text, name)).split(' ');
-  const known = new Set(context.attendees.flatMap(wordsOf));
-  return votes.map((vote) => {
-    const { printed, countable, counts } = read(vote, context);
-    const strangers = countable.filter(({ name }) => !wordsOf(name).some((word) => known.has(word)));
-    const areParties = strangers.length * 2 > countable.length && context.attendees.length > countable.length;
-    return areParties && total(counts) > total(printed) ? settled(vote, { counts: printed }) : vote;
-  });
+export function partiesAreNoHeads(vote: Vote, context: VoteContext): Vote {
+  const { countable } = read(vote, context);
+  if (countable.length === 0 || context.attendees.length < Math.max(minListed, countable.length)) return vote;
+  const namesIn = (name: Span): string[] => textKey(sliceOf(context.rules.segmented.layout.text, name)).split(' ');
+  const known = new Set(context.attendees.flatMap(namesIn));
+  const strangers = countable.filter(({ name }) => !namesIn(name).some((word) => known.has(word)));
+  const ballots = countable.map((ballot) => ({ ...ballot, heads: 'unknown' as const }));
+  return strangers.length * 2 > countable.length ? { ...vote, ballots } : vote;
 }
 
-/**
- * "3 Ja 11 Nein 4" has two readings. The one is kept that agrees with the names and the result, and is nearer to the size
- * of the body. "Ayes (2): Ek, Holm, Lund" has none.
- */
-export function tallyAddsUp(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const all = votes.map((vote) => read(vote, context));
-  return votes.map((vote, i) => {
-    const own = all[i];
-    if (!own) return vote;
-    const { facts, countable, printed } = own;
-    const sizes = sizesBeside(own, all, context);
-    const distance = (counts: VoteCounts): number =>
-      Math.min(...sizes.map((size) => Math.abs(size - total(counts))), Number.MAX_SAFE_INTEGER);
-    const [best = printed] = (facts.alternative ? [printed, facts.alternative] : [])
-      .filter((counts) => reconciled(counts, countable, facts.result).status !== 'mismatch')
-      .sort((a, b) => distance(a) - distance(b));
-    if (best !== printed)
-      return settled(vote, {
-        counts: best,
-        result: countVote({ ...facts, counts: best }, null, scopeOf(context)).result,
-      });
-    const exceeded = countedOptions.filter(
-      (key) => countable.filter(({ option }) => option === key).length > (printed[key] ?? Infinity),
-    );
-    const counts = { ...own.counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
-    return exceeded.length > 0 ? settled(vote, { counts }, 'More voters are named than counted.') : vote;
-  });
+/** "3 Ja 11 Nein 4" has two readings. The one is kept that agrees with the names and the result, and best fits the body. */
+export function tallyAddsUp(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { facts, countable, printed } = read(vote, context);
+  if (!facts.alternative) return vote;
+  const { listed, tallied } = sizeOfBody(vote, votes, context);
+  const distance = (counts: VoteCounts): number => (tallied || listed) && Math.abs((tallied || listed) - total(counts));
+  const [counts = printed] = [printed, facts.alternative]
+    .filter((each) => reconciled(each, countable, facts.result).status !== 'mismatch')
+    .sort((a, b) => distance(a) - distance(b));
+  return counts === printed ? vote : { ...vote, settled: { counts } };
+}
+
+/** "Ayes (2): Ek, Holm, Lund" has no reading. Fewer names than votes may only mean that some were not printed. */
+export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
+  const { countable, counts } = read(vote, context);
+  const named = Map.groupBy(countable, ({ option }) => option);
+  const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
+  const left = { ...counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
+  return exceeded.length > 0 ? withheld(vote, { counts: left }, 'More voters are named than counted.') : vote;
 }
 
 /** "Approved 301-15" in a council of seven: figures without labels may be the number of a bill. */
-export function figuresFitTheBody(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const all = votes.map((vote) => read(vote, context));
-  return votes.map((vote, i) => {
-    const own = all[i];
-    if (!own || !hasBothSides(own.counts)) return vote;
-    const figures = new RegExp(String.raw`(?<!\d)${own.counts.yes} ?[-:/] ?${own.counts.no}(?!\d)`, 'u');
-    const size = Math.max(0, ...sizesBeside(own, all, context));
-    const isTooLarge = size > 0 && total(own.counts) > maxVotesPerMember * size;
-    if (!isTooLarge || !own.facts.spans.some((span) => figures.test(sliceOf(context.rules.segmented.folded, span))))
-      return vote;
-    const message = `${own.counts.yes} for and ${own.counts.no} against are too many for a body of ${size}.`;
-    return settled(vote, { counts: noCounts, result: own.facts.result }, message);
-  });
+export function figuresFitBody(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { counts, facts } = read(vote, context);
+  const figures = new RegExp(String.raw`(?<!\d)${counts.yes} ?[-:/] ?${counts.no}(?!\d)`, 'u');
+  if (!hasBothSides(counts) || !figures.test(wordsOf(vote, context))) return vote;
+  const { listed, tallied } = sizeOfBody(vote, votes, context);
+  const limit = Math.max(listed, tallied) * (tallied > 0 ? maxMultiple.tallied : maxMultiple.listed);
+  const reason = `${counts.yes} for and ${counts.no} against are more votes than the meeting has.`;
+  return limit > 0 && total(counts) > limit ? withheld(vote, { counts: noCounts, result: facts.result }, reason) : vote;
 }
 
-/** "For: 3. Against: 8." failed, whatever the network says. With "The motion carried." its result is unknown. */
-export function resultAgreesWithCounts(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const { segmented } = context.rules;
-  return votes.map((vote) => {
-    const { counts, facts } = read(vote, context);
-    if (!hasBothSides(counts) || vote.settled?.result !== undefined) return vote;
-    const words = facts.spans.map((span) => sliceOf(segmented.folded, span)).join(' ');
-    const isCarried = firstPhrase(voteMatchers(segmented.lexicon).results, words)?.meaning === 'pass';
-    const isOutvoted = !facts.sided && (counts.yes ?? 0) < (counts.no ?? 0);
-    if (isOutvoted && !isCarried) return vote.result === 'fail' ? vote : { ...vote, result: 'fail' };
-    if (isOutvoted)
-      return settled(
-        vote,
-        { result: null },
-        `The motion is said to be carried with ${counts.yes} for and ${counts.no} against.`,
-      );
-    if (vote.candidate?.agreement && vote.candidate.verdict?.vote?.counts.yes === counts.yes) return vote;
-    const outcome = outcomeIn(segmented, facts.spans)?.outcome;
-    const stated = outcome === undefined ? (vote.result ?? null) : outcome === 'rejected' ? 'fail' : 'pass';
-    const { result } = countVote(facts, stated, scopeOf(context));
-    return result === vote.result ? vote : { ...vote, result };
-  });
+/** "The motion was lost.", "Postponed by 7 votes to 2.": the network gives only a result that words and counts leave open. */
+export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
+  const { facts, counts } = read(vote, context);
+  const { segmented, reading } = context.rules;
+  const verdict = vote.candidate?.verdict;
+  const isRuled = verdict?.vote && isCounted(verdict.vote) && verdict.vote.counts.yes === counts.yes;
+  const ruled = (['fail', 'tied', 'pass'] as const).find(
+    (each) => each === verdict?.result && (isRuled || each !== 'pass'),
+  );
+  const outcome = outcomeIn(segmented, facts.spans)?.outcome;
+  const stated = outcome === undefined ? (vote.result ?? null) : outcome === 'rejected' ? 'fail' : 'pass';
+  const counted =
+    hasBothSides(counts) && countVote({ ...facts, counts }, stated, { segmented, context: reading.context }).result;
+  const result = ruled ?? (counted || (facts.result === 'pass' ? null : facts.result)) ?? vote.result ?? null;
+  return result === vote.result ? vote : { ...vote, result };
+}
+
+/** "For: 3. Against: 8." failed, and so did what most of those present voted against. "Carried 3-8" has no result. */
+export function resultAgreesWithCounts(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { counts, facts } = read(vote, context);
+  const { yes, no } = counts;
+  if (no === null || facts.sided || (yes ?? 0) >= no) return vote;
+  const said = firstPhrase(voteMatchers(context.rules.segmented.lexicon).results, wordsOf(vote, context))?.meaning;
+  if (said === 'pass' && yes !== null)
+    return withheld(vote, { result: null }, `The motion is said to be carried with ${yes} for and ${no} against.`);
+  const { listed } = sizeOfBody(vote, votes, context);
+  const isOutvoted = yes !== null || (facts.result === null && no <= listed && 2 * no > listed);
+  return isOutvoted && vote.result !== 'fail' ? { ...vote, result: 'fail' } : vote;
 }

@@ -1,49 +1,23 @@
 // Constraints on where votes are: one for each motion and each tally, and none where no vote was held.
-import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, indexAfter, overlap, sameSpan, spansIn, united } from '../../annotations/spans.ts';
-import type { Scope } from '../../parse/context.ts';
+import { hull, indexAfter, overlap, sharedLength, spansIn, united } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { hasBothSides } from '../../parse/votes/counts.ts';
+import type { VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { type PrintedVote, printedVotesIn } from '../../parse/votes/printed-votes.ts';
-import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
-import { factsIn } from '../../parse/votes/vote-text.ts';
+import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
+import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
-import { itemAround } from '../decisions/context.ts';
-import type { VoteContext, VoteReading } from './votes.ts';
-
-/** From this many ballots on, a roll call has been read. */
-const minBallots = 3;
+import { isCounted, read, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** The confidence of a vote that only the parser has found. */
 const parsedConfidence = 0.7;
 
-/** Nothing but a vote is printed in this way. */
-export function isCounted({ counts, ballots }: Pick<VoteFacts, 'counts' | 'ballots'>): boolean {
-  return (
-    (counts.yes !== null && (counts.no ?? counts.abstain) !== null) ||
-    (ballots.length >= minBallots && ballots.some(({ option }) => option === 'yes'))
-  );
-}
-
-export function scopeOf({ rules }: VoteContext): Scope {
-  return { segmented: rules.segmented, context: rules.reading.context };
-}
-
-/** The text of the vote, with what the rules have read as part of it. */
-export function textOf(vote: VoteReading): Span[] {
-  const { agreement, verdict } = vote.candidate ?? {};
-  if (vote.passages || !agreement || !verdict) return [...passagesOf(vote)];
-  return sameSpan(vote, verdict.entry) ? [...verdict.passages] : united([vote, ...verdict.passages]);
-}
-
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
-export function oneVotePerMotion(votes: readonly VoteReading[], { headings }: VoteContext): VoteReading[] {
-  const kept: VoteReading[] = [];
+export function oneVotePerMotion(votes: readonly Vote[], { headings }: VoteContext): Vote[] {
+  const kept: Vote[] = [];
   for (const vote of votes) {
     const last = kept.at(-1);
     const isSame = last?.candidate?.verdict !== undefined && last.candidate.verdict === vote.candidate?.verdict;
@@ -55,41 +29,36 @@ export function oneVotePerMotion(votes: readonly VoteReading[], { headings }: Vo
 }
 
 /** "Ja: 22 Nein: 0" is one whole vote, whether the network marks a part of it, two parts or none. */
-export function oneVotePerTally(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const { headings, rules } = context;
-  const { layout, appendedFrom = layout.bodyEnd } = rules.segmented;
-  const printed = headings.flatMap(({ end }, i) =>
-    printedVotesIn({ start: end, end: Math.min(headings[i + 1]?.from ?? Infinity, appendedFrom) }, scopeOf(context)),
-  );
-  const isQuoted = quotations(context);
+export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const { headings } = context;
+  const { segmented, reading } = context.rules;
+  const limit = segmented.appendedFrom ?? segmented.layout.bodyEnd;
   const free = new Set(votes);
-  const counted = printed.flatMap((tally): VoteReading[] => {
-    const parts = votes.filter((vote) => textOf(vote).some((span) => overlap(span, tally) > 0));
-    const own = parts.filter((vote) => free.delete(vote));
-    const [best] = own.toSorted((a, b) => (b.candidate?.agreement ?? 0) - (a.candidate?.agreement ?? 0));
-    if (!best) {
-      const near = tally.facts.result === null ? spansIn(votes, itemAround(tally, context)) : parts;
-      const isNew = isCounted(tally.facts) && !isQuoted(tally) && !near.some((vote) => repeats(vote, tally, context));
-      const { start, end } = tally;
-      return isNew
-        ? [{ start, end, source: 'tagger', confidence: parsedConfidence, role: 'vote', passages: [{ start, end }] }]
-        : [];
-    }
-    const others = printed.filter(
-      (other) => other !== tally && isCounted(other.facts) && !repeats(best, other, context),
-    );
-    const passages = united([tally, ...own.flatMap(textOf).flatMap((span) => outside(span, others))]);
-    const isWhole = own.length === 1 && JSON.stringify(passages) === JSON.stringify(united(textOf(best)));
-    return [isWhole ? best : { ...best, ...hull(passages), passages }];
+  const tallied = headings.flatMap(({ end: start }, i) => {
+    const item = { start, end: Math.min(headings[i + 1]?.from ?? limit, limit) };
+    const printed = printedVotesIn(item, { segmented, context: reading.context });
+    const marked = spansIn(votes, item);
+    return printed.flatMap(({ facts, ...tally }): Vote[] => {
+      const own = marked.filter((vote) => sharedLength(textOf(vote), [tally]) > 0 && free.delete(vote));
+      const [best] = own.toSorted((a, b) => (b.candidate?.agreement ?? 0) - (a.candidate?.agreement ?? 0));
+      const others = printed.filter((other) => isCounted(other.facts) && differ(other.facts.counts, facts.counts));
+      const passages = united([tally, ...own.flatMap(textOf).flatMap((span) => outside(span, others))]);
+      const isWhole = own.length === 1 && JSON.stringify(passages) === JSON.stringify(united(own.flatMap(textOf)));
+      if (best) return [isWhole ? best : { ...best, ...hull(passages), passages }];
+      // "Carried 4-2." and, further down, the same counts with the names.
+      const near = facts.result === null ? marked : spansIn(marked, tally);
+      const isRepeat = near.some(
+        (vote) => !differ(read(vote, context).counts, facts.counts) && isCounted(read(vote, context).facts),
+      );
+      const isNew = isCounted(facts) && !isRepeat && !isQuoted(tally, context);
+      return isNew ? [{ ...tally, source: 'tagger', confidence: parsedConfidence, role: 'vote', passages }] : [];
+    });
   });
-  return [...free, ...counted];
+  return [...free, ...tallied];
 }
 
-/** "Carried 4-2." and, further down, the names of the four and the two. */
-function repeats(vote: VoteReading, { facts }: PrintedVote, context: VoteContext): boolean {
-  const { counts } = factsIn(textOf(vote), scopeOf(context));
-  const shared = (['yes', 'no'] as const).filter((key) => counts[key] !== null && facts.counts[key] !== null);
-  return shared.every((key) => counts[key] === facts.counts[key]) && (shared.length > 0 || !hasBothSides(facts.counts));
+function differ(one: VoteCounts, other: VoteCounts): boolean {
+  return (['yes', 'no'] as const).some((key) => (one[key] ?? other[key]) !== (other[key] ?? one[key]));
 }
 
 function outside({ start, end }: Span, others: readonly Span[]): Span[] {
@@ -99,32 +68,47 @@ function outside({ start, end }: Span, others: readonly Span[]): Span[] {
     .filter((span) => span.start < span.end);
 }
 
-/** Tells the tallies of other meetings: in the background of a case, in an earlier decision, or with words for another time. */
-function quotations(context: VoteContext): (span: Span) => boolean {
+/** In the background of a case, in an earlier decision, or with words for another time. */
+function isQuoted(span: Span, context: VoteContext): boolean {
   const { items, folded, lexicon } = context.rules.segmented;
-  const sections = items
-    .flatMap((item) => item.sections)
-    .filter(({ role, heading }) => heading && quotingRoles.has(role));
+  const sections = items.flatMap((item) =>
+    item.sections.filter(({ role, heading }) => heading && quotingRoles.has(role)),
+  );
   const quoted = [...accepted(context, 'earlierDecision'), ...sections.map(({ body }) => body)];
-  return (span) =>
-    quoted.some((other) => overlap(other, span) > 0) ||
-    hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span));
+  return sharedLength(quoted, [span]) > 0 || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span));
 }
 
-/** "No vote was taken." reports none, and "Afstemning:" only announces one. */
-export function voteWasHeld(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
-  const { folded, lexicon } = context.rules.segmented;
+/**
+ *     Record of the Planning Committee, 27 February  /  Discussion
+ *     Adopted by 3 votes to 2.                           <- not of this meeting
+ */
+export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteContext): Vote[] {
+  return votes.filter((vote) => {
+    const item = !vote.candidate?.verdict && rules.segmented.items.find(({ body }) => overlap(body, vote) > 0);
+    const section = item ? item.sections.find(({ heading, body }) => heading && overlap(body, vote) > 0) : undefined;
+    if (!item || !section || !['decision', 'discussion', 'other'].includes(section.role)) return true;
+    const { labelled, open } = zonesOf(item, rules.segmented, rules.reading.context);
+    return sharedLength([...labelled.map(({ body }) => body), ...open], [vote]) > 0;
+  });
+}
+
+/** "No vote was taken." reports none, "Afstemning:" only announces one, and "The cost was approved." is only a decision. */
+export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const { layout, folded, lexicon } = context.rules.segmented;
   const { headings, tallyLeads, unvoted } = voteMatchers(lexicon);
   return votes.filter((vote) => {
-    const words = textOf(vote)
-      .map((span) => sliceOf(folded, span))
-      .join(' ')
-      .replace(/ ?:$/u, '');
-    if (wholeIn(headings, words) ?? wholeIn(tallyLeads, words)) return (vote.candidate?.agreement ?? 0) > 0;
-    const { start, end } = hull(spansIn(context.rules.segmented.layout.blocks, vote));
-    const sentences = sentencesIn(context.rules.segmented.layout.text, { start, end }, lexicon);
-    if (!spansIn(sentences, vote).some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return true;
-    const facts = factsIn(textOf(vote), scopeOf(context));
-    return isCounted(facts) || facts.majority !== null;
+    const [words, { facts }] = [wordsOf(vote, context).replace(/ ?:$/u, ''), read(vote, context)];
+    const isRuled = (vote.candidate?.agreement ?? 0) > 0;
+    if (wholeIn(headings, words) ?? wholeIn(tallyLeads, words)) return isRuled;
+    if (isCounted(facts) || facts.majority !== null) return true;
+    const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
+    if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
+    return (
+      isRuled ||
+      facts.held ||
+      vote.parts?.mover !== undefined ||
+      /\d/u.test(words) ||
+      !hasPhrase(decisionMatchers(lexicon).formal, words)
+    );
   });
 }

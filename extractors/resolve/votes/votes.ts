@@ -1,51 +1,64 @@
 // Chooses the votes. The network and the rules say where they are; their counts come from the parsers.
-import type { AttendeeAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
+import type { VoteAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
-import { accepted, type Outlined, sameVerdict, sourced, unquoted } from '../../sources/tagger/decode/choice.ts';
+import { accepted, sameVerdict, sourced, unquoted } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
-import { type Constraint, constrained, type Reading, type Resolved } from '../constraints.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
+import { type Constraint, constrained, type Resolved } from '../constraints.ts';
+import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
-  figuresFitTheBody,
+  figuresFitBody,
+  namesFitCounts,
   networkAssignsCounts,
   partiesAreNoHeads,
   resultAgreesWithCounts,
   tallyAddsUp,
+  wordsStateResult,
 } from './counts.ts';
-import { isCounted, oneVotePerMotion, oneVotePerTally, voteWasHeld } from './extent.ts';
+import { earlierMeetingIsNotThis, oneVotePerMotion, oneVotePerTally, voteWasHeld } from './extent.ts';
 
-export interface VoteContext extends Outlined {
-  readonly attendees: readonly AttendeeAnnotation[];
-}
+type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
-export type VoteReading = Reading<VoteAnnotation>;
-
-const constraints: Record<string, Constraint<VoteAnnotation, VoteContext>> = {
+/** The later overrules the earlier. */
+const constraints: Constraints = {
   oneVotePerMotion,
   oneVotePerTally,
-  voteWasHeld,
+  earlierMeetingIsNotThis,
   moversPrecedeVote,
-  rulesStateResult,
-  networkAssignsCounts,
-  partiesAreNoHeads,
-  tallyAddsUp,
-  figuresFitTheBody,
-  resultAgreesWithCounts,
+  voteWasHeld,
+  ...onEach({ networkAssignsCounts, partiesAreNoHeads, tallyAddsUp, wordsStateResult }),
+  ...onEach({ namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
 };
 
-export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
-  const proposed = unquoted(context, 'vote', ({ vote }) => vote !== undefined && isCounted(vote)).map(
-    (candidate): VoteReading => {
-      const { value = 'unstated' } = bestValue(attributes.result.values, candidate.values.result);
-      const result = value === 'unstated' ? null : value;
-      return { ...sourced(candidate, sameVerdict(candidate)?.entry), candidate, role: 'vote', result };
-    },
+function onEach(checks: Record<string, (vote: Vote, context: VoteContext, all: readonly Vote[]) => Vote>): Constraints {
+  return Object.fromEntries(
+    Object.entries(checks).map(([name, check]) => [
+      name,
+      (all, context) => all.map((vote) => check(vote, context, all)),
+    ]),
   );
+}
+
+/** The rules have read counts, or a motion with its mover, seconder and result. */
+function isCertain({ vote, result }: Verdict): boolean {
+  return (
+    vote !== undefined &&
+    (isCounted(vote) || Boolean(vote.parts?.mover && vote.parts.seconder && result !== 'unstated'))
+  );
+}
+
+export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
+  const proposed = unquoted(context, 'vote', isCertain).map((candidate): Vote => {
+    const { value = 'unstated' } = bestValue(attributes.result.values, candidate.values.result);
+    const result = value === 'unstated' ? null : value;
+    return { ...sourced(candidate, sameVerdict(candidate)?.entry), candidate, role: 'vote', result };
+  });
   return constrained(proposed, constraints, context);
 }
 
 /** "Moved by Ek, seconded by Holm. … Carried.": the last of each since the previous vote, unless the rules have read one. */
-function moversPrecedeVote(votes: readonly VoteReading[], context: VoteContext): VoteReading[] {
+function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[] {
   const { headings } = context;
   const named = (['mover', 'seconder'] as const).map((part) => ({ part, spans: accepted(context, part) }));
   return votes.map((vote, i) => {
@@ -58,16 +71,5 @@ function moversPrecedeVote(votes: readonly VoteReading[], context: VoteContext):
       return span && span.end <= next && !ruled?.[part] ? [[part, { start: span.start, end: span.end }] as const] : [];
     });
     return parts.length > 0 ? { ...vote, parts: Object.fromEntries(parts) } : vote;
-  });
-}
-
-/** "The motion was lost.", "Postponed by 7 votes to 2.": the rules have followed a defeat or a counted vote to its result. */
-function rulesStateResult(votes: readonly VoteReading[]): VoteReading[] {
-  return votes.map((vote) => {
-    const verdict = vote.candidate?.verdict;
-    const results =
-      verdict?.vote && isCounted(verdict.vote) ? (['pass', 'fail', 'tied'] as const) : (['fail', 'tied'] as const);
-    const result = results.find((each) => each === verdict?.result);
-    return result && result !== vote.result ? { ...vote, result } : vote;
   });
 }

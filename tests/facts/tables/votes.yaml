@@ -1204,3 +1204,45 @@
         Ida Berg
       counts: 3 yes, 1 no
       ballotIds: p1 yes | p2 yes | p4 no | p5 yes
+- topic: Votes add up
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Ek, Cleo Dahl, Eva Moe, Jon Falk
+  cases:
+    - de: |-
+        !Beschluss:
+        Die Satzung wird beschlossen.
+        Abstimmung Ziffer 3 Ja 5 Nein 2
+      counts: 5 yes, 2 no
+    - de: |-
+        !Beschluss:
+        Die Satzung wird beschlossen.
+        Abstimmung: 5 Ja 2 Nein 14 Gäste
+      counts: 5 yes, 2 no
+    - de: Der Antrag wird mit 5 Stimmen gegen 2 Stimmenthaltungen angenommen.
+      counts: 5 yes, 2 abstain
+    - en: Holm moved to adopt the ordinance, seconded by Ek. Adopted 214-19.
+      counts: "?"
+      mismatch: warning
+    - en: |-
+        Holm moved to adopt the ordinance, seconded by Ek.
+        Ayes (2): Holm, Lund, Berg
+        Nays (1): Ek
+      counts: 1 no
+      mismatch: warning
+    - en: |-
+        Holm moved to adopt the ordinance, seconded by Ek.
+        Ayes: 2. Nays: 5.
+        Motion carried.
+      results: "?"
+      mismatch: warning
+    - en: "Holm moved to adopt the ordinance, seconded by Ek. VOTING YES: HOLM, LUND, BERG. VOTING NO: NO ONE."
+      counts: 3 yes, 0 no
+      mismatch: "-"
+    - en: The ordinance had its first reading, and no vote was taken.
+      results: "-"
+    - da: |-
+        !Beslutning
+        Godkendt.
+        For stemte: Havnelisten, Bylisten og Grønne Venner.
+        Imod stemte: Midten.
+      counts: "?"
+      mismatch: "-"

@@ -1,0 +1,49 @@
+// What the constraints on votes know of the document, and what the parsers read in a vote.
+import { type AttendeeAnnotation, passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
+import { sameSpan, united } from '../../annotations/spans.ts';
+import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
+import { factsIn, withMarkedCounts } from '../../parse/votes/vote-text.ts';
+import { type CountedVote, countVote } from '../../parse/votes/votes.ts';
+import type { Outlined } from '../../sources/tagger/decode/choice.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+export interface VoteContext extends Outlined {
+  readonly attendees: readonly AttendeeAnnotation[];
+}
+
+export type Vote = Reading<VoteAnnotation>;
+
+/** From this many ballots on, a roll call has been read. */
+const minBallots = 3;
+
+/** Nothing but a vote is printed in this way. */
+export function isCounted({ counts, ballots }: Pick<VoteFacts, 'counts' | 'ballots'>): boolean {
+  const isRollCall = ballots.length >= minBallots && ballots.some(({ option }) => option === 'yes');
+  return isRollCall || (counts.yes !== null && (counts.no ?? counts.abstain) !== null);
+}
+
+/** The text of the vote, with what the rules have read as part of it. */
+export function textOf(vote: Vote): Span[] {
+  const { agreement, verdict } = vote.candidate ?? {};
+  if (vote.passages || !agreement || !verdict) return [...passagesOf(vote)];
+  return sameSpan(vote, verdict.entry) ? [...verdict.passages] : united([vote, ...verdict.passages]);
+}
+
+export function wordsOf(vote: Vote, { rules }: VoteContext): string {
+  return textOf(vote).reduce((words, span) => `${words} ${sliceOf(rules.segmented.folded, span)}`.trim(), '');
+}
+
+/** Cached, because each vote is compared with all the others. */
+const known = new WeakMap<Vote, CountedVote>();
+
+export function read(vote: Vote, { rules: { segmented, reading } }: VoteContext): CountedVote {
+  const cached = known.get(vote);
+  if (cached) return cached;
+  const [spans, scope] = [textOf(vote), { segmented, context: reading.context }];
+  const facts = factsIn(spans, scope);
+  const [counts, ballots] = [withMarkedCounts(facts.counts, vote.parts, segmented), vote.ballots ?? facts.ballots];
+  const counted = { ...countVote({ ...facts, counts, ballots, spans }, vote.result ?? null, scope), ...vote.settled };
+  known.set(vote, counted);
+  return counted;
+}
