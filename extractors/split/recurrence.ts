@@ -50,7 +50,7 @@ export function recurringOpenings(text: RowText, first: Header, learned: readonl
         each.opensFile || each.probability > 0 || (each.date && followsClosing(text, headingStart(text, each.row))),
     )
     .sort((a, b) => Number(b.opensFile) - Number(a.opensFile) || b.probability - a.probability);
-  const [found, alike, tried] = [[] as Entry[], [] as Entry[], new Set<Candidate>()];
+  const [chains, alike, tried] = [[] as Entry[][], [] as Entry[], new Set<Candidate>()];
   let wordings = 0;
   for (const seed of seeds) {
     if (tried.has(seed) || wordings++ >= t.formulas) continue;
@@ -59,13 +59,22 @@ export function recurringOpenings(text: RowText, first: Header, learned: readonl
     const entries = entriesOf(text, family).filter((each) => isSupported(each, seed));
     const chain = risingChain(text, entries);
     const isOpening = isBook(text, chain) && !isEnclosed(text, first, chain);
-    if (isOpening) found.push(...chain, ...afterSameClosing(text, chain, candidates));
+    if (isOpening) chains.push(chain);
     const isAlike = (each: Entry): boolean =>
       !!daysBetween(seed, each) &&
       each.from > first.title + t.edgeRows &&
       !text.rows[each.row]?.isRunning &&
       (isSameLead(seed, each) || (each.signs > (daysBetween(seed, each) > 0 ? 1 : 2) && namesMeeting(text, each)));
     if (isOpening || seed.opensFile) alike.push(...entries.filter(isAlike));
+  }
+  const found: Entry[] = [];
+  for (const chain of chains.sort((a, b) => b.length - a.length)) {
+    // A new clerk may bring a new wording. Amid the usual one, a rarer one more often heads a report.
+    const rows = found.map(({ row }) => row);
+    const [from, to] = [Math.min(...rows), Math.max(...rows)];
+    const isCommon = 2 * chain.length > (chains[0]?.length ?? 0) && chain.slice(1).every((each) => each.followsClosing);
+    const own = chain.filter(({ row }) => isCommon || row < from || row > to);
+    found.push(...own, ...afterSameClosing(text, own, candidates));
   }
   const headersOf = (entries: Entry[]): Header[] =>
     entries
