@@ -4,6 +4,7 @@ import { compoundFinder } from './compounds.ts';
 import { foldingLanguages, foldingsFor, foldWord } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import type { Query, Term } from './query-syntax.ts';
+import { otherSpellings } from './spellings.ts';
 import { stemmedLanguages, stemOf } from './stems.ts';
 
 /** The expansion of one term. */
@@ -50,8 +51,9 @@ function expander(db: DatabaseSync, languages: readonly string[]): (term: Term) 
     if (term.kind !== 'word') return { term, forms, compounds, isKnown: true };
     let isKnown = false;
     for (const language of languages) {
-      for (const folded of foldingsFor(word, language)) {
-        forms.add(folded);
+      const typed = [...foldingsFor(word, language)];
+      for (const folded of typed) forms.add(folded);
+      for (const folded of [...typed, ...otherSpellings(foldWord(word, language), language)]) {
         // Some words are over-stemmed: `budget` has `budg`, `budgettet` has `budget`. So a stem may be the
         // word itself.
         const found = formsOf.all(language, stemOf(folded, language), folded, searchLimits.wordsPerTerm);

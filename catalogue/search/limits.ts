@@ -40,6 +40,9 @@ export const searchLimits = {
   snippetWords: 36,
   /** Words of it before the first match. */
   snippetBefore: 10,
+  /** Old and modern spellings that are tried for a word, and the letters that the longer of two needs. */
+  spellings: 64,
+  spellingLetters: 4,
 } as const;
 
 /** BM25 weights: titles count most, then decisions, then other text. */

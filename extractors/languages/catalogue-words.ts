@@ -24,6 +24,8 @@ export const catalogueWords = z.strictObject({
   derivations: words,
   /** Nouns that often form part of a compound, although they are short: "Rad|weg". */
   compoundParts: words,
+  /** Letters in an old and in today's spelling, joined by `=`. Leave out pairs that tell modern words apart. */
+  spellings: words.default([]),
   /** Words that a title gains when its matter is taken up again: "Car park (continued)". */
   resumed: words,
   /** Names, letters and abbreviations of one party, joined by `=`. A hyphen stands for a space. */

@@ -24,3 +24,5 @@ parties: [socialdemokratiet=socialdemokraterne=a=s, radikale-venstre=det-radikal
   konservative=det-konservative-folkeparti=konservative-folkeparti=de-konservative=c=kf, nye-borgerlige=d=nb,
   socialistisk-folkeparti=f=sf, liberal-alliance=i=la, moderaterne=m, dansk-folkeparti=o=df, venstre=v,
   danmarksdemokraterne=æ=dd, enhedslisten=enhedslisten-de-rød-grønne=ø=el, alternativet=å=alt]
+spellings: [kjæ=kæ, kjø=kø, kje=ke, gjæ=gæ, gjø=gø, gje=ge, kiø=kø, ei=ej, øi=øj, ii=i, uu=u, ee=e,
+  ph=f, th=t, c=k, x=ks, qv=kv]

@@ -19,3 +19,4 @@ compoundParts: [weg, bad, hof, bau, haus, dach, zaun, park, plan, halle, platz, 
 resumed: [wiedervorlage, erneut, erneute, fortsetzung, vertagt, beratung]
 parties: [grüne=die-grünen=grünen=bündnis-90-die-grünen=b90-grüne, linke=die-linke, fdp=freie-demokraten,
   freie-wähler=fw]
+spellings: [th=t, ey=ei, ay=ai, c=k, ce=ze, ci=zi, iren=ieren, irt=iert, irung=ierung, niss=nis, ph=f]

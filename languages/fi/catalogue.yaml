@@ -17,3 +17,4 @@ compoundParts: [tie, katu, talo, silta, halli, koulu, kaava, puisto]
 resumed: [jatkokäsittely, uudelleenkäsittely, uudelleen, jatkoa]
 parties: [kokoomus=kok, keskusta=kesk, perussuomalaiset=ps, vihreät=vihr, vasemmistoliitto=vas,
   kristillisdemokraatit=kd, sosialidemokraatit=sdp=sd]
+spellings: [w=v]

@@ -18,3 +18,4 @@ resumed: [gjenopptatt, gjenopptakelse, fornyet, fortsatt, utsatt, behandling, sl
 parties: [arbeiderpartiet=arbeidarpartiet=a=ap, høyre=høgre=h, fremskrittspartiet=framstegspartiet=frp,
   senterpartiet=sp, sosialistisk-venstreparti=sv, venstre=v, kristelig-folkeparti=kristeleg-folkeparti=krf,
   miljøpartiet-de-grønne=mdg, rødt=raudt=r]
+spellings: [ph=f, th=t, c=k, x=ks, qv=kv, øi=øy, ii=i, uu=u, ee=e]

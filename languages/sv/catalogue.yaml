@@ -17,3 +17,4 @@ compoundParts: [väg, stig, bro, hall, hus, bad, torg, park, plan, skola, plats,
 resumed: [återupptaget, återremitterat, återremiss, bordlagt, bordlagd, fortsatt, förnyad, behandling]
 parties: [socialdemokraterna=s, moderaterna=m, centerpartiet=c, liberalerna=l, vänsterpartiet=v, miljöpartiet=mp,
   kristdemokraterna=kd, sverigedemokraterna=sd, svenska-folkpartiet=sfp]
+spellings: [fv=v, hv=v, qv=kv, w=v, dt=t, ph=f, th=t]
