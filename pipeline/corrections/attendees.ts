@@ -6,9 +6,16 @@ import { listParts, namesIn } from '../../extractors/text/names/names.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { FactValues } from '../../schemas/correction.ts';
 import type { Attendance } from '../../schemas/record.ts';
+import { signersIn } from './signatures.ts';
 
 /** The user says that these are people, so an entry that only resembles a name counts too. */
-export function peopleIn({ layout: { text }, lexicon }: Segmented, selection: Span): Span[] {
+export function peopleIn(segmented: Segmented, selection: Span): Span[] {
+  const signers = signersIn(segmented, selection);
+  if (signers.length > 0) return signers;
+  const {
+    layout: { text },
+    lexicon,
+  } = segmented;
   const people = listParts(text, selection, lexicon).flatMap((part) => {
     if (part.kind === 'person') return [part.person.span];
     const printed = sliceOf(text, part.span);

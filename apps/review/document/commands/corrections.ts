@@ -11,6 +11,7 @@ import { finishDocument } from './finishing.ts';
 import type { Commands } from './keys.ts';
 import { adjacentMeeting, moveOn } from './navigation.ts';
 import { publishingCommands } from './publishing.ts';
+import { signersCommand } from './signers.ts';
 
 const roles: readonly FactRole[] = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields];
 
@@ -21,6 +22,7 @@ export function correctionCommands(workspace: Workspace): Commands {
     ...factCommands(workspace),
     ...checkCommands(workspace),
     ...publishingCommands(workspace),
+    signers: signersCommand(workspace),
     finish: () => finishDocument(workspace, 'review'),
     undo: (state.undoable !== null || editor.isSaving) && (() => editor.save({ op: 'undo' })),
     review: state.status !== 'reviewed' && (() => editor.save({ op: 'review', clear: false })),

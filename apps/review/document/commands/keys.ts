@@ -11,7 +11,7 @@ export const keyGroups = {
     copyLink: ['L'],
     help: ['?'],
   },
-  view: { zoomIn: ['+', '='], zoomOut: ['-'], fitWidth: ['0'], rotate: ['Shift+T'] },
+  view: { zoomIn: ['+', '='], zoomOut: ['-'], fitWidth: ['0'], rotate: ['Shift+T'], transcript: ['Shift+V'] },
   select: { selectText: ['T'], find: ['F', 'Ctrl+F'], sentence: ['.'], paragraph: ['P'], leaveText: ['Esc'] },
   add: { heading: ['H'], decision: ['D'], vote: ['V'], attendee: ['A'], attachment: ['B'], operative: ['Shift+D'] },
   fields: {
@@ -39,6 +39,7 @@ export const keyGroups = {
   correct: {
     edit: ['E', 'Enter'],
     delete: ['X', 'Delete'],
+    signers: ['I'],
     merge: ['M'],
     split: ['S'],
     close: ['C'],

@@ -44,6 +44,7 @@ export function pageCommands(workspace: Workspace): Commands {
     zoomOut: () => view.setZoom(view.zoom / zoomStep),
     fitWidth: () => view.setZoom(1),
     rotate: view.rotate,
+    transcript: view.toggleTranscript,
     preview: () => workspace.setPreviewOpen(true),
     selectText: text && select('word'),
     sentence: text && select('sentence'),

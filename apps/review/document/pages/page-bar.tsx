@@ -42,6 +42,7 @@ export function PageBar(): ReactNode {
           <CommandButton name="zoomIn" symbol="+" />
           <CommandButton name="rotate" symbol="↻" />
         </span>
+        <CommandButton name="transcript" small aria-pressed={view.hasTranscript} />
         {ocrConfidence !== null && <Badge>OCR {format.percent(ocrConfidence)}</Badge>}
         <Find />
       </div>

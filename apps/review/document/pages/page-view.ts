@@ -21,6 +21,9 @@ export interface PageView {
   readonly scrollRef: RefObject<HTMLElement | null>;
   readonly findRef: RefObject<HTMLInputElement | null>;
   readonly currentPage: number;
+  /** It is shown beside the pages. */
+  readonly hasTranscript: boolean;
+  toggleTranscript(): void;
   setCurrentPage(page: number): void;
   setZoom(zoom: number): void;
   rotate(): void;
@@ -31,6 +34,8 @@ export interface PageView {
 /** The server needs a while to load the text of a longer file, which would hold up the first page. */
 const maxPagesLoadedAtOnce = 50;
 
+const transcriptKey = 'minutebook.transcript';
+
 const [minZoom, maxZoom] = [0.4, 4];
 
 export function usePageView(record: MinutesRecord, needsText: boolean): PageView {
@@ -39,6 +44,8 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
   const [zoom, setZoom] = useState(1);
   const [turn, setTurn] = useState<Turn>(0);
   const [currentPage, setCurrentPage] = useState(extraction.pages[0]?.number ?? 1);
+  const [choice, setChoice] = useState(() => localStorage.getItem(transcriptKey));
+  const hasTranscript = choice ? choice === 'shown' : extraction.pages.some((page) => page.transcription);
   const index = usePageIndex(
     record,
     useCan('read') && (isDrawn || needsText || file.pageCount <= maxPagesLoadedAtOnce),
@@ -61,6 +68,12 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
     scrollRef: useRef(null),
     findRef: useRef(null),
     currentPage,
+    hasTranscript,
+    toggleTranscript() {
+      const next = hasTranscript ? 'hidden' : 'shown';
+      localStorage.setItem(transcriptKey, next);
+      setChoice(next);
+    },
     setCurrentPage,
     setZoom: (next) => setZoom(Math.min(maxZoom, Math.max(minZoom, next))),
     rotate: () => setTurn(quarterTurn(turn + 90)),

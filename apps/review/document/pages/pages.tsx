@@ -12,6 +12,7 @@ import { type ShownPage, shownSize } from './page-view.ts';
 import { usePdf } from './pdf.ts';
 import { usePageLayout } from './scrolling.ts';
 import { selectByKey } from './text-keys.ts';
+import { Transcript } from './transcript.tsx';
 
 export function Pages(): ReactNode {
   const t = useMessages(messages);
@@ -35,38 +36,41 @@ export function Pages(): ReactNode {
           {t.pdfFailed} {pdf.message}
         </p>
       )}
-      <section
-        ref={view.scrollRef}
-        className="pdf-pages"
-        aria-label={t.pages}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and takes the keys that select text
-        tabIndex={0}
-        onKeyDown={(event) => selectByKey(event, workspace)}
-      >
-        <div style={{ width, height }}>
-          {visible.map(({ index, start, size }) => {
-            const page = view.pages[index];
-            if (!page) return null;
-            const { number, rotation, turn } = page;
-            return (
-              <div key={number} className="pdf-page" data-page={number} style={{ top: start, width, height: size }}>
-                {pdf && !(pdf instanceof Error) && (
-                  <PageCanvas
-                    pdf={pdf}
-                    number={number}
-                    rotation={rotation + turn}
-                    width={width}
-                    onDrawn={view.onDrawn}
-                  />
-                )}
-                <PageOverlay page={page} drag={drag} />
-                <OtherMeeting page={page} part="before" />
-                <OtherMeeting page={page} part="after" />
-              </div>
-            );
-          })}
-        </div>
-      </section>
+      <div className="page-columns">
+        <section
+          ref={view.scrollRef}
+          className="pdf-pages"
+          aria-label={t.pages}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and takes the keys that select text
+          tabIndex={0}
+          onKeyDown={(event) => selectByKey(event, workspace)}
+        >
+          <div style={{ width, height }}>
+            {visible.map(({ index, start, size }) => {
+              const page = view.pages[index];
+              if (!page) return null;
+              const { number, rotation, turn } = page;
+              return (
+                <div key={number} className="pdf-page" data-page={number} style={{ top: start, width, height: size }}>
+                  {pdf && !(pdf instanceof Error) && (
+                    <PageCanvas
+                      pdf={pdf}
+                      number={number}
+                      rotation={rotation + turn}
+                      width={width}
+                      onDrawn={view.onDrawn}
+                    />
+                  )}
+                  <PageOverlay page={page} drag={drag} />
+                  <OtherMeeting page={page} part="before" />
+                  <OtherMeeting page={page} part="after" />
+                </div>
+              );
+            })}
+          </div>
+        </section>
+        {view.hasTranscript && view.text && <Transcript text={view.text} />}
+      </div>
     </>
   );
 }

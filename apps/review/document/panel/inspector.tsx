@@ -67,6 +67,7 @@ function Selected(): ReactNode {
             // On a warning, Y only dismisses.
             ...((fact.mask || (fact.issue && !isPassage(fact))) && marked.length === 0 ? [] : ['accept' as const]),
             'dismiss',
+            ...(fact.issue?.code === 'NO_ATTENDANCE' ? ['signers' as const] : []),
             'decision',
             'vote',
             'edit',
@@ -88,7 +89,7 @@ function Selected(): ReactNode {
         {canReview && <strong>{t.doubts(doubtCount(doubts))} </strong>}
         {canRead ? t.readHint : t.publicHint} {canReview && t.reviewHint}
       </p>
-      <CommandRow names={['nextFact', 'nextCheck', 'selectText', 'preview', 'clearNext']} />
+      <CommandRow names={['nextFact', 'nextCheck', 'selectText', 'signers', 'preview', 'clearNext']} />
     </>
   );
 }
