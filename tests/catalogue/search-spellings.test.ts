@@ -21,7 +21,7 @@ const pairs = {
   sv: [['hvarjehanda', 'varjehanda']],
   nl: [['vryheid', 'vrijheid']],
 };
-const others = ['Bom', 'Boom'];
+const others = ['Te', 'Tee'];
 const folder = mkdtempSync(path.join(os.tmpdir(), 'minutebook-'));
 const file = path.join(folder, 'catalogue.sqlite');
 
@@ -44,7 +44,7 @@ it.each(Object.values(pairs).flat())('%s and %s find each other', (old, modern) 
   for (const word of [old, modern]) expect(titlesFor(word)).toEqual([old, modern].sort());
 });
 
-it('finds an inflected form in the other spelling, and keeps modern words apart', () => {
+it('finds an inflected form in the other spelling, and keeps short words apart', () => {
   expect(titlesFor('beskæftigelsen')).toEqual(['Beskjæftigelse', 'Beskæftigelse']);
-  expect(titlesFor('boom', 'nl')).toEqual(['Boom']);
+  expect(titlesFor('te', 'da')).toEqual(['Te']);
 });
