@@ -3,7 +3,9 @@
 import type { Attendance } from '../../schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { overlap } from '../annotations/spans.ts';
+import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { participationOf } from '../parse/people/participants.ts';
+import { hasPhrase } from '../text/phrases/matcher.ts';
 import { buildAttachments } from './attachments.ts';
 import { buildAttendance } from './attendance.ts';
 import { buildFacts } from './build.ts';
@@ -18,6 +20,9 @@ import { outlineOf } from './outline.ts';
 import { placeFacts } from './placement.ts';
 import { withParticipants, withPresence } from './presence.ts';
 import { voteBuilder } from './votes.ts';
+
+/** Characters of an opening sentence. */
+const openingLength = 150;
 
 const drafts = new WeakMap<Annotated, Draft>();
 
@@ -52,11 +57,12 @@ function draftOf(input: Annotated): Draft {
     segmented.lexicon,
   );
   const hasDecisions = items.some(({ decisions }) => decisions.length > 0);
-  // Old minutes have no title: they are an entry of a book, or say who met and what was decided.
+  // Old minutes have no title: they are an entry of a book, say who met and what was decided, or open with "held".
   const isDated = meeting.date !== null;
-  const isUntitled = segmented.layout.info.slice
-    ? hasDecisions || isDated
-    : hasDecisions && (isDated || attendance.length > 0);
+  const isHeld = hasPhrase(meetingMatchers(segmented.lexicon).held, segmented.folded.slice(0, openingLength));
+  const isUntitled =
+    (isHeld && meeting.body !== null) ||
+    (segmented.layout.info.slice ? hasDecisions || isDated : hasDecisions && (isDated || attendance.length > 0));
   const decides = segmented.kind === 'agenda' ? hasDecisions : segmented.kind === 'other' && isUntitled;
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly FactAnnotation[]) =>

@@ -101,6 +101,16 @@ describe.each(Object.entries(books))('a book with %s', (name, entryOf) => {
   });
 });
 
+it('takes one old meeting without a title or a date for minutes', async () => {
+  const lines = [
+    'Sogneraadet afholdt i Dag Møde hvor følgende',
+    'behandledes.',
+    '',
+    'Skattelisten forelaa til Underskrift.',
+  ];
+  expect((await extractPages(documentOf(lines))).record.documentKind).toBe('minutes');
+});
+
 describe('a printed edition', () => {
   const acts = books['a heading above a long formula'] ?? (() => []);
   const preface = [
