@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import PQueue from 'p-queue';
 import * as z from 'zod';
 import type { DocumentInput } from '../../schemas/input.ts';
 import { pageTranscription } from '../../schemas/pages.ts';
@@ -11,8 +12,11 @@ import { appendInput } from '../inputs/repository.ts';
 import { orCorruption } from '../store/faults.ts';
 import { markTranscriptions } from '../store/format.ts';
 import { keys } from '../store/keys.ts';
-import type { Store } from '../store/store.ts';
+import type { Body, Store } from '../store/store.ts';
 import { type TranscribedPage, transcribedPage } from './model.ts';
+
+/** Each waits for the disk or the network, and a volume has thousands. */
+const writesAtOnce = 8;
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 
@@ -72,10 +76,18 @@ export function transcriptionKey(inputs: readonly DocumentInput[]): string {
 export async function supplyTranscription(store: Store, id: string, pages: readonly NewPage[] = []): Promise<boolean> {
   if (pages.length === 0) return false;
   await markTranscriptions(store);
+  const objects = new Map<string, Body>();
   for (const { entry, bytes, file } of pages) {
-    await store.putIfAbsent(keys.transcriptionFile(id, entry.sha256), () => readFile(file));
-    await store.putIfAbsent(keys.transcribedPage(id, entry.content), bytes);
+    objects.set(keys.transcriptionFile(id, entry.sha256), () => readFile(file));
+    objects.set(keys.transcribedPage(id, entry.content), bytes);
   }
+  const writes = Array.from(
+    objects,
+    ([key, body]) =>
+      () =>
+        store.putIfAbsent(key, body),
+  );
+  await new PQueue({ concurrency: writesAtOnce }).addAll(writes);
   const appended = await appendInput(store, id, (inputs) => {
     const earlier = entriesOf(inputs.findLast(isTranscription));
     const byPage = new Map([...earlier, ...pages.map(({ entry }) => entry)].map((entry) => [entry.page, entry]));

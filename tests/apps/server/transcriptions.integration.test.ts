@@ -53,6 +53,18 @@ describe.each(['alone', 'cluster'])('%s', (mode) => {
     await untilRecordHas(idOf(answer), 'rushes');
   });
 
+  it('takes the good images of a ZIP file with a damaged image and a million empty pages', async () => {
+    const empty = `<alto><Layout>${'<Page/>'.repeat(1e6)}</Layout></alto>`;
+    const image = Buffer.concat([Buffer.from(files['2.jpg'] ?? ''), Buffer.alloc(1)]);
+    const own = { '1.jpg': image, '1.xml': files['page/2.xml'] ?? '', '2.jpg': 'cut off', '2.xml': empty };
+    const { documents } = await upload({ 'other.zip': zipSync(bytesOf(own)) });
+    expect(documents).toMatchObject([
+      { result: 'taken', name: '1.jpg' },
+      { result: 'refused', name: '2.jpg' },
+      { result: 'refused', name: '2.xml', problem: { code: 'limit' } },
+    ]);
+  });
+
   it('takes a transcription beside its image in one request', async () => {
     const answer = await upload({ '1.xml': corrected, '1.jpg': files['1.jpg'] ?? '', 'other.hocr': '' });
     const taken = { result: 'taken', id: idOf(answer) };

@@ -99,6 +99,15 @@ it('runs OCR on a page whose transcription is of another image, and says so', as
   expect(stderr).toContain('The transcription 2.xml does not fit page 2');
 });
 
+it('reports each image of a folder that cannot be joined', async () => {
+  const folder = writeFiles(newFolder(), { ...exportOf(pages), '3.jpg': 'cut off' });
+  const report = path.join(newFolder(), 'report.csv');
+  const { records, stderr } = await extracted(folder, '--report', report);
+  expect(records.map(({ file }) => file.name)).toEqual(['1.jpg', '2.jpg']);
+  expect(stderr).toContain('each image is a document of its own');
+  expect(fs.readFileSync(report, 'utf8').match(/\d\.jpg,\w+/g)).toEqual(['1.jpg,read', '2.jpg,read', '3.jpg,failed']);
+});
+
 describe('in a store', () => {
   const { store, run, json } = cliFor(newFolder());
   const files = exportOf(pages);
