@@ -1,6 +1,7 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 import { overlap, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
@@ -75,6 +76,9 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
+    // "No vote was taken" negates the vote, not the matter.
+    const isUnvoted = decision.outcome === 'rejected' && hasPhrase(voteMatchers(lexicon).unvoted, unit.folded);
+    if (isUnvoted && outcomeIn(segmented, [unit])?.outcome !== 'rejected') return false;
     if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
