@@ -36,8 +36,8 @@ function fontEnd(title: Span, outline: Outline): number | undefined {
   const own = blocks.slice(indexAfter(blocks, title.start), at + 1).flatMap(({ lines }) => lines);
   const plain = plainFrom(own);
   if (own[0]?.source === 'ocr' || !/\p{L}{2}/u.test(text.slice(title.start, plain ?? title.end))) return undefined;
-  if (plain !== undefined)
-    return plain < title.end && /^\p{Lu}.*[.:]$/su.test(text.slice(plain, blocks[at]?.end)) ? plain : undefined;
+  const rest = text.slice(plain, blocks[at]?.end);
+  if (plain !== undefined) return plain < title.end && /^\p{Lu}/u.test(rest) && /[.:]$/u.test(rest) ? plain : undefined;
   const wraps = (above: Block | undefined, below: Block | undefined): boolean => {
     if (!above || !below || plainFrom(below.lines) !== undefined || outline.compare(above, below) !== 0) return false;
     const lastWord = lastLine(above).words.at(-1)?.word.text ?? '';
