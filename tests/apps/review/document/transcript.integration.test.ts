@@ -20,15 +20,16 @@ const minutes = (year: number, signatures: string[]) =>
 /** The left edge of a phrase's first character, or the right edge of its last. */
 const pointAt = (phrase: string, edge: 'left' | 'right') =>
   page.locator('.transcript p', { hasText: phrase }).evaluate(
-    (line, [phrase, edge]) => {
-      const node = [...line.childNodes].find((child) => child.textContent.includes(phrase));
+    (line, { phrase, edge }): [number, number] => {
+      const node = [...line.childNodes].find((child) => child.textContent?.includes(phrase)) ?? line;
+      const start = node.textContent?.indexOf(phrase) ?? 0;
       const range = new Range();
-      range.setStart(node, node.textContent.indexOf(phrase));
-      range.setEnd(node, node.textContent.indexOf(phrase) + phrase.length);
+      range.setStart(node, start);
+      range.setEnd(node, start + phrase.length);
       const box = range.getBoundingClientRect();
       return [box[edge], box.top + box.height / 2];
     },
-    [phrase, edge],
+    { phrase, edge },
   );
 
 describe('the transcript', () => {
@@ -48,7 +49,7 @@ describe('the transcript', () => {
     await page.locator('.text-selection rect').first().waitFor();
 
     await correct(page, 'd');
-    expect((await recordOf(server, id)).items[0].decisions.map(({ text }) => text)).toContain(selected);
+    expect((await recordOf(server, id)).items[0]?.decisions.map(({ text }) => text)).toContain(selected);
     await page.locator('.transcript:not(.selecting) mark').first().waitFor();
     expect((await page.locator('.transcript mark').allTextContents()).join(' ')).toBe(selected);
     expect(await axeFindings(page)).toEqual([]);
