@@ -7,7 +7,6 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Layout } from '../../layout/model.ts';
 import { fold } from '../../text/folding.ts';
 import { mayBeName } from '../../text/names/name-gaps.ts';
-import { isNameTail } from '../../text/names/name-suffixes.ts';
 import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
@@ -16,9 +15,10 @@ import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
-import { afterAddress, bareName, isTitle, looksLikeName } from './names.ts';
+import { isTitle, looksLikeName } from './names.ts';
 import { countedAs } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
+import { type Voter, votersIn } from './voters.ts';
 
 export interface NamedVote {
   /** The voter's name, or the letter of a whole party. */
@@ -133,8 +133,6 @@ function listUnder(text: string, head: ListHead, end: number, lexicon: Lexicon):
     counts: key === null || number === null ? noCounts : { ...noCounts, [key]: number },
   };
 }
-
-type Voter = Omit<NamedVote, 'option'>;
 
 interface Entries {
   readonly votes: readonly Voter[];
@@ -266,42 +264,4 @@ function withoutGroup(text: string, part: Part, group: Group | null, lexicon: Le
 function ofGroup(voter: Voter, group: Group | null): Voter {
   if (!group || (group.party === null && voter.heads === 'one' && voter.party !== null)) return voter;
   return group.party === null ? { ...voter, heads: 'unknown' } : { ...voter, party: voter.party ?? group.party };
-}
-
-const footnoteMark = /(?<=[\p{L})])\s?[*†‡¹²³⁴]{1,3}\.?$/u;
-
-const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
-
-/** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
-export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
-  const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
-  const start = span.start + lead;
-  const entry = text.slice(start, span.end).trimEnd().replace(footnoteMark, '');
-  const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
-  if (/^\([^()]{1,400}\)$/u.test(printed)) {
-    const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);
-    return voters.flatMap((part) => single(text, part, null, lexicon) ?? []);
-  }
-  const folded = printed.toLowerCase();
-  if (lexicon.language.general.none.some((word) => word === folded)) return [];
-  const bracket = /^([^()]{1,60}?)\s{0,2}\(([^()]{1,400})\)$/u.exec(printed);
-  const outer = bracket?.[1] ?? printed;
-  if (!bracket) return single(text, { start, end: start + printed.length }, null, lexicon);
-  const inner = { start: start + printed.indexOf('(') + 1, end: start + printed.length - 1 };
-  if (!party.test(outer)) return single(text, { start, end: start + outer.length }, bracket[2] ?? null, lexicon);
-  const names = partsOf(text, inner, lexicon).flatMap((part) => single(text, part, outer, lexicon) ?? []);
-  return names.length ? names : null;
-}
-
-function single(text: string, span: Span, of: string | null, lexicon: Lexicon): Voter[] | null {
-  const printed = text.slice(span.start, span.end).trim();
-  if (party.test(printed) && printed.length < 4 && of === null) {
-    const start = span.start + text.slice(span.start, span.end).indexOf(printed);
-    const heads = /\p{Ll}|\p{Lu}{2}/u.test(printed) ? 'one-if-known' : 'unknown';
-    return [{ name: { start, end: start + printed.length }, party: printed, heads }];
-  }
-  const named = afterAddress(text, span, lexicon);
-  if (!looksLikeName(text.slice(named.start, named.end).replace(/!$/u, ''))) return null;
-  const name = bareName(text, named, lexicon);
-  return name ? [{ name, party: of, heads: 'one' }] : [];
 }

@@ -9,18 +9,17 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Layout } from '../../layout/model.ts';
 import { headerFinder } from '../../layout/tables/column-headers.ts';
 import type { Span } from '../../text/span.ts';
-import { type NamedVote, type Tally, votersIn } from './ballots.ts';
+import type { Tally } from './ballots.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { countedAs, optionsOf } from './options.ts';
 import { type Cell, type CellRow, cellRowsIn } from './table-cells.ts';
+import { type Voter, votersIn } from './voters.ts';
 
 /** Minimum members of such a table: a cross below two sides may be an answer on a form. */
 const fewestMembers = 3;
 
 /** The last two are the ticks of Wingdings. */
 const mark = /^[x×✓✗✘✔√☒☑•●\uF0FC\uF0FE]$/u;
-
-type Voter = Omit<NamedVote, 'option'>;
 
 interface Reader {
   optionOf(cell: Cell | undefined): BallotOption | null;

@@ -8,11 +8,12 @@ import { fold } from '../../text/folding.ts';
 import { keywordSearch } from '../../text/phrases/keyword-search.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type NamedVote, votersIn } from './ballots.ts';
+import type { NamedVote } from './ballots.ts';
 import { numberOf, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { afterAddress, followsTitle, nameAfter } from './names.ts';
 import { countedAs, leadsOf, optionsOf } from './options.ts';
+import { votersIn } from './voters.ts';
 
 /** Maximum names read after one lead, and maximum characters of a list in brackets. */
 const longest = { names: 30, brackets: 400 } as const;

@@ -6,9 +6,10 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Span } from '../../text/span.ts';
-import { type NamedVote, type Tally, votersIn } from './ballots.ts';
+import type { NamedVote, Tally } from './ballots.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { type CountKey, countedAs, optionsOf, totalsOf } from './options.ts';
+import { votersIn } from './voters.ts';
 
 /** Minimum and maximum sides that a table counts: one alone may be any heading over a number. */
 const sides = { fewest: 2, most: 6 } as const;

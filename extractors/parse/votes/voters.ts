@@ -1,0 +1,47 @@
+// Reads the voters in one entry of a list.
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { isNameTail } from '../../text/names/name-suffixes.ts';
+import type { Span } from '../../text/span.ts';
+import type { NamedVote } from './ballots.ts';
+import { partsOf } from './list-entries.ts';
+import { afterAddress, bareName, looksLikeName } from './names.ts';
+
+export type Voter = Omit<NamedVote, 'option'>;
+
+const footnoteMark = /(?<=[\p{L})])\s?[*†‡¹²³⁴]{1,3}\.?$/u;
+
+const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
+
+/** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
+export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
+  const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
+  const start = span.start + lead;
+  const entry = text.slice(start, span.end).trimEnd().replace(footnoteMark, '');
+  const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
+  if (/^\([^()]{1,400}\)$/u.test(printed)) {
+    const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);
+    return voters.flatMap((part) => single(text, part, null, lexicon) ?? []);
+  }
+  const folded = printed.toLowerCase();
+  if (lexicon.language.general.none.some((word) => word === folded)) return [];
+  const bracket = /^([^()]{1,60}?)\s{0,2}\(([^()]{1,400})\)$/u.exec(printed);
+  const outer = bracket?.[1] ?? printed;
+  if (!bracket) return single(text, { start, end: start + printed.length }, null, lexicon);
+  const inner = { start: start + printed.indexOf('(') + 1, end: start + printed.length - 1 };
+  if (!party.test(outer)) return single(text, { start, end: start + outer.length }, bracket[2] ?? null, lexicon);
+  const names = partsOf(text, inner, lexicon).flatMap((part) => single(text, part, outer, lexicon) ?? []);
+  return names.length ? names : null;
+}
+
+function single(text: string, span: Span, of: string | null, lexicon: Lexicon): Voter[] | null {
+  const printed = text.slice(span.start, span.end).trim();
+  if (party.test(printed) && printed.length < 4 && of === null) {
+    const start = span.start + text.slice(span.start, span.end).indexOf(printed);
+    const heads = /\p{Ll}|\p{Lu}{2}/u.test(printed) ? 'one-if-known' : 'unknown';
+    return [{ name: { start, end: start + printed.length }, party: printed, heads }];
+  }
+  const named = afterAddress(text, span, lexicon);
+  if (!looksLikeName(text.slice(named.start, named.end).replace(/!$/u, ''))) return null;
+  const name = bareName(text, named, lexicon);
+  return name ? [{ name, party: of, heads: 'one' }] : [];
+}
