@@ -21,6 +21,8 @@ export interface RuleReading extends Pick<MinutesFacts, 'approvalStatus' | 'cont
   readonly fields: { readonly [Field in OtherField]: LocatedValue<NonNullable<Meeting[Field]>> | null };
   readonly quorum: Meeting['quorum'];
   readonly mentions: readonly Mention[];
+  /** Text in and around the attendance lists that names no attendee, such as titles and the heads of columns. */
+  readonly notPeople: readonly Span[];
   readonly movements: readonly Movement[];
 }
 

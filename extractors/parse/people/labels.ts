@@ -19,7 +19,7 @@ import { attendanceThresholds as t } from './thresholds.ts';
 export type Label =
   | { readonly kind: 'list'; readonly status: ListStatus; readonly of: ListOf }
   | { readonly kind: 'office'; readonly office: Office }
-  | { readonly kind: 'stop' };
+  | { readonly kind: 'stop'; readonly isUnknown?: boolean };
 
 interface LabelMatchers {
   readonly lists: PhraseMatcher<{ readonly status: ListStatus; readonly of: ListOf }>;

@@ -1,46 +1,101 @@
-// Chooses the attachments.
-
+// Chooses the attachments. The network proposes names, and the lists that the rules have read row by row overrule it.
 import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { indexAfter } from '../../annotations/spans.ts';
-import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
+import { attachmentMatchers } from '../../parse/attachments/matchers.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '../../sources/tagger/decode/choice.ts';
-import type { Verdict } from '../../sources/tagger/verdicts.ts';
+import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
+
+type Attachment = Reading<AttachmentAnnotation>;
+
+const constraints = { entryInOneRow, listsHaveRows, namesDocument, listIsComplete, listedOnce };
 
 /** In an item with a list of attachments, a name outside the list needs this probability. */
 const minUnlisted = 0.6;
 
 export function resolveAttachments(context: Outlined): Resolved<AttachmentAnnotation> {
-  return constrained(proposedAttachments(context), {}, context);
+  const proposed = accepted(context, 'attachment').map(
+    (candidate): Attachment => ({
+      ...sourced(candidate, sameVerdict(candidate)?.entry),
+      candidate,
+      role: 'attachment',
+    }),
+  );
+  return constrained(proposed, constraints, context);
 }
 
-/** The rules parse the entry of a list better than the network does, which may take it in pieces. */
-function proposedAttachments(tagging: Outlined): Reading<AttachmentAnnotation>[] {
-  const { headings } = tagging;
-  const { layout, lexicon } = tagging.rules.segmented;
-  // The last word of "See the attached appendix." names no document.
-  const unnamed = new Set(['', ...lexicon.language.attachments.nouns.map(textKey)]);
-  const names = accepted(tagging, 'attachment', ({ rule }) => rule === 'attachment-list').filter(
-    ({ start, end }) => !unnamed.has(textKey(layout.text.slice(start, end))),
-  );
-  const entryOf = ({ verdict }: Candidate): Verdict | undefined =>
-    verdict?.rule === 'attachment-list' ? verdict : undefined;
-  const itemOf = ({ start }: Candidate): number => indexAfter(headings, start);
-  const withList = new Set(names.filter(entryOf).map(itemOf));
-  // The text of an item mostly refers to the documents that its list names.
-  const own = names.filter((name) => entryOf(name) || !withList.has(itemOf(name)) || name.probability >= minUnlisted);
-  const entries = Map.groupBy(own, (name) => entryOf(name) ?? name);
-  return [...entries].flatMap(([entry, pieces]) => {
-    const [best] = pieces.toSorted((a, b) => b.probability - a.probability);
-    return best
-      ? [
-          {
-            ...sourced(best, 'entry' in entry ? entry.entry : sameVerdict(best)?.entry),
-            candidate: best,
-            role: 'attachment',
-          },
-        ]
-      : [];
+/** "Lease⏎Site map": a paragraph that begins with a capital begins another name. */
+function entryInOneRow(readings: readonly Attachment[], { rules }: Outlined): Attachment[] {
+  const { text } = rules.segmented.layout;
+  return readings.flatMap((each) => {
+    const rows = [...text.slice(each.start, each.end).matchAll(/(?:[^\n]|\n(?!\p{Lu})){1,2000}/gu)];
+    if (rows.length < 2) return [each];
+    return rows.map(({ index, 0: row }) => ({
+      ...each,
+      ...trimmed(text, { start: each.start + index, end: each.start + index + row.length }),
+    }));
   });
+}
+
+/** Each entry of a list is one attachment, which the network may miss, or take in pieces or with its number. */
+function listsHaveRows(readings: readonly Attachment[], { rules, isAdapted }: Outlined): Attachment[] {
+  const namesAt = overlapIndex(readings);
+  const entries = ruleAnnotations(rules.annotations, 'attachment').filter(({ rule }) => rule === 'attachment-list');
+  const listed = entries.flatMap(({ start, end, entry, reference, under, confidence: ruled }): Attachment[] => {
+    const [best] = namesAt({ start, end }).sort((a, b) => b.confidence - a.confidence);
+    if (!best && isAdapted) return [];
+    const confidence = Math.max(best?.confidence ?? 0, ((best?.confidence ?? 0) + ruled) / 2);
+    return [
+      {
+        start,
+        end,
+        role: 'attachment',
+        source: 'tagger',
+        confidence,
+        candidate: best?.candidate,
+        entry,
+        reference,
+        under,
+      },
+    ];
+  });
+  const entryAt = overlapIndex(entries.map((each): Span => each.entry ?? each));
+  return [...listed, ...readings.filter((each) => entryAt(each).length === 0)];
+}
+
+/** "See the attached appendix." and "Appendices: There are no appendices." name no document. */
+function namesDocument(readings: readonly Attachment[], { rules }: Outlined): Attachment[] {
+  const { layout, folded, lexicon } = rules.segmented;
+  const { notListed, negations } = attachmentMatchers(lexicon);
+  const unnamed = new Set(['', ...lexicon.language.attachments.nouns.map(textKey)]);
+  const isDenied = ({ start, end }: Span): boolean => {
+    const from = layout.text.lastIndexOf('\n', start) + 1;
+    const line = folded.slice(from, layout.text.indexOf('\n', end)).replace(/^[^:]{1,40}:\s/u, '');
+    const above = folded.slice(layout.text.lastIndexOf('\n', from - 2) + 1, from);
+    const isNone = wholeIn(notListed, line.replace(/\.$/u, '')) !== null;
+    return isNone || (/^.{1,60}\):?\s$/u.test(above) && hasPhrase(negations, above));
+  };
+  return readings.filter((each) => each.entry || !(unnamed.has(textKey(sliceOf(layout.text, each))) || isDenied(each)));
+}
+
+/** The text of an item mostly refers to the documents that its list names. */
+function listIsComplete(readings: readonly Attachment[], { headings }: Outlined): Attachment[] {
+  const withList = new Set(readings.filter(({ entry }) => entry).map(({ start }) => indexAfter(headings, start)));
+  return readings.filter(
+    ({ entry, start, confidence }) => entry || confidence >= minUnlisted || !withList.has(indexAfter(headings, start)),
+  );
+}
+
+/** An item that names a document again, as the history of a case does body by body, has it once. */
+function listedOnce(readings: readonly Attachment[], { headings, rules }: Outlined): Attachment[] {
+  const same = Map.groupBy(
+    readings,
+    (each) => `${indexAfter(headings, each.start)} ${textKey(sliceOf(rules.segmented.layout.text, each))}`,
+  );
+  return [...same.values()].flatMap((all) =>
+    all.some(({ entry }) => entry) ? all.filter(({ entry }) => entry) : all.slice(0, 1),
+  );
 }

@@ -1,7 +1,8 @@
 // The names below a label such as "Absent:" have its status, also where remarks keep the rules from reading the list.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
 import { labelOf } from '../../parse/people/labels.ts';
+import { isInBracket } from '../../parse/people/name-ends.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -9,6 +10,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** Words of a paragraph for each name in it: titles and a reason, but no sentence. */
 const wordsPerName = 8;
+/** Characters before a name in which its label is sought. */
+const labelReach = 260;
 
 /** The list ends at the first paragraph without a name, or with a label. A lone surname within it is a name too. */
 export function absentListRunsOn(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
@@ -48,4 +51,25 @@ export function absentListRunsOn(readings: readonly Attendee[], { rules: { segme
     }
   }
   return readings.flatMap((each) => changed.get(each) ?? each);
+}
+
+/**
+ * The same after a label on its line: "Proxies: from Bo Ek to Ann Holm". But a name in the brackets after an absent
+ * person is someone who came instead: "Bo Ek (Ida Lund attended as his deputy)".
+ */
+export function absenceLabelHolds(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.map((each) => {
+    if (each.entry) return each;
+    const before = folded.slice(withinLine(layout.text, each, labelReach).start, each.start);
+    const [, printed = '', between = ''] = /^([^:]{3,60}):([^:.]{0,200})$/u.exec(before) ?? [];
+    const label = labelOf(printed, lexicon, false);
+    if (label?.kind !== 'list' || (label.status !== 'absent' && label.status !== 'excused')) return each;
+    const isRemark = isInBracket(layout.text, { start: each.start - between.length, end: each.start });
+    if (isRemark) return each.status === 'present' ? each : { ...each, status: 'unknown' };
+    const isFirst = readings.every(
+      (other) => !other.entry || other.end > each.start || other.end < each.start - between.length,
+    );
+    return isFirst && each.status === 'present' ? { ...each, status: label.status } : each;
+  });
 }

@@ -21,7 +21,7 @@ import { approvalStatusOf } from './meeting/meeting-kind.ts';
 export function applyRules(printed: Segmented): Annotated {
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
-  const { attendees, statements, mentions, movements } = attendanceOf(segmented);
+  const { attendees, statements, ...people } = attendanceOf(segmented);
   const find = attendeeFinder(attendees, segmented);
   const context: FactContext = {
     ...header.context,
@@ -32,7 +32,7 @@ export function applyRules(printed: Segmented): Annotated {
   return {
     segmented,
     reading: {
-      ...{ context, fields: header.fields, mentions, movements },
+      ...{ context, fields: header.fields, ...people },
       approvalStatus: approvalStatusOf(segmented),
       quorum: quorumOf(segmented),
     },

@@ -14,7 +14,7 @@ import { gather } from './collect-mentions.ts';
 import type { Person } from './people/people.ts';
 import { findPerson, peopleOf, settleChair } from './people/people.ts';
 
-interface Attendance extends Pick<RuleReading, 'mentions' | 'movements'> {
+interface Attendance extends Pick<RuleReading, 'mentions' | 'movements' | 'notPeople'> {
   /** In the order of their first mention. */
   readonly attendees: readonly AttendeeAnnotation[];
   /** Attendance text, which is excluded from decisions and counted in coverage. */
@@ -23,7 +23,7 @@ interface Attendance extends Pick<RuleReading, 'mentions' | 'movements'> {
 
 /** Status and role follow the labelling conventions of the gold records. */
 export function attendanceOf(segmented: Segmented): Attendance {
-  const { mentions: listed, passages, spans } = gather(segmented);
+  const { mentions: listed, passages, spans, notPeople } = gather(segmented);
   const { mentions, inItems } = participationOf(segmented, listed, 11e9);
   const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
@@ -40,6 +40,7 @@ export function attendanceOf(segmented: Segmented): Attendance {
     statements: spans.filter((span) => !inItems.some(({ end }) => span.start < end && end <= span.end)),
     mentions: listed,
     movements,
+    notPeople,
   };
 }
 

@@ -6,6 +6,7 @@ import type { Span } from '../../../text/span.ts';
 import { type Chunk, chunksOf } from './chunks/chunks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
+import { linesOf } from './lists/entries.ts';
 import { listedPeople } from './lists/lists.ts';
 import { withRowPatterns } from './lists/row-patterns.ts';
 import { officeHolders } from './offices/office-holders.ts';
@@ -20,6 +21,7 @@ export interface Gathering {
   /** Spans of the zone that were searched for sentences. */
   readonly passages: readonly ZoneBlock[];
   readonly spans: readonly Span[];
+  readonly notPeople: readonly Span[];
 }
 
 /** Widely spaced ids keep the lists of different rules distinct. */
@@ -50,6 +52,7 @@ export function gather(segmented: Segmented): Gathering {
   const spans = [...reported, swapped].flatMap((rule) => rule.spans);
   return {
     passages,
+    notPeople: [...notPeopleIn(printed, read), ...lists.flatMap(aroundName)],
     mentions: [
       ...lists,
       ...lists.flatMap(({ substituteFor }) =>
@@ -60,6 +63,23 @@ export function gather(segmented: Segmented): Gathering {
     ],
     spans: spans.sort((a, b) => a.start - b.start),
   };
+}
+
+/** Labels, the line after a label such as "Copy to:", and what the pattern of a list or column does not read as a person. */
+function notPeopleIn(printed: readonly Chunk[], read: readonly Chunk[]): Span[] {
+  const kept = new Set(read.map(({ zone }) => zone));
+  return [
+    ...printed.filter(({ zone }) => !kept.has(zone)).map(({ value }) => value),
+    ...read.flatMap(({ label, labelSpan, value, parts, zone }) => {
+      if (label?.kind === 'stop') return label.isUnknown ? [] : linesOf(zone.block.lines, value).slice(0, 1);
+      return [...(labelSpan ? [labelSpan] : []), ...(parts ? [value] : [])];
+    }),
+  ];
+}
+
+/** A remark may name a substitute. */
+function aroundName({ person: { titles, span, remarks } }: Mention): Span[] {
+  return [...titles, { start: span.start, end: Math.min(span.end, ...remarks.map(({ start }) => start)) }];
 }
 
 /** Lists, excluding text already matched as sentences. */

@@ -56,8 +56,7 @@ export function unquoted(tagging: Tagging, role: 'decision' | 'vote', isCertain?
 }
 
 /** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */
-export function acceptedOnce(tagging: Tagging, role: Role, isCertain?: Certain): Candidate[] {
-  const { rules, candidates } = tagging;
+export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candidate[] {
   const own = candidates.filter((each) => each.role === role).sort((a, b) => b.probability - a.probability);
   return [...Map.groupBy(own, (each) => textKey(sliceOf(rules.segmented.layout.text, each))).values()]
     .flatMap((mentions) => {
@@ -69,7 +68,7 @@ export function acceptedOnce(tagging: Tagging, role: Role, isCertain?: Certain):
       const best = (role === 'attendee' && mentions.find(({ agreement }) => agreement > 0)) || mentions[0];
       return best ? [{ ...best, probability }] : [];
     })
-    .filter((each) => isChosen(each, tagging, isCertain))
+    .filter(isAccepted)
     .sort(byStart);
 }
 

@@ -121,7 +121,7 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
       (start === zone.start &&
       /^:(?:\s|$)/u.test(ahead.slice(colon)) &&
       isHeadLike(layout.text.slice(start, start + colon))
-        ? { kind: 'stop' as const }
+        ? { kind: 'stop' as const, isUnknown: true }
         : null);
     if (known) return { start, labelEnd: start + colon + 1, valueStart: start + colon + 1, label: known };
   }

@@ -1,0 +1,69 @@
+// Constraints on the names that only the network has found.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { textKey } from '../../annotations/quotes.ts';
+import { overlapIndex } from '../../annotations/spans.ts';
+import { degrees } from '../../languages/international.ts';
+import { nameOf } from '../../parse/people/entries.ts';
+import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { isSuffix } from '../../text/names/name-suffixes.ts';
+import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
+import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Its words, without particles. */
+export function nameLength(name: string): number {
+  return name.split(/\s+/u).filter((word) => /\p{Lu}/u.test(word)).length;
+}
+
+/** A name ends with its cell, and with its line where the next line has a whole name too: "Ann Holm⏎Bo Ek". */
+export function nameInOneRow(readings: readonly Attendee[], { rules }: Tagging): Attendee[] {
+  const { layout } = rules.segmented;
+  const isFull = (span: Span): boolean => nameLength(sliceOf(layout.text, span)) > 1;
+  return readings.flatMap((each) => {
+    const lines = linesIn(layout, each).map(({ words }) =>
+      trimmed(layout.text, {
+        start: Math.max(each.start, words[0]?.start ?? 0),
+        end: Math.min(each.end, words.at(-1)?.end ?? 0),
+      }),
+    );
+    const full = lines.filter(isFull);
+    const isSplit = full.length > 1 || (full.length === 1 && /[\t\n]/u.test(layout.text.slice(each.start, each.end)));
+    return isSplit ? full.map((line) => ({ ...each, ...line })) : [each];
+  });
+}
+
+/**
+ * Degrees, parties, the heads of columns, distribution lists and what an entry says about its person are not attendees:
+ * "Ann Holm, MPA", "Bo Ek, Senator Ida Lund". Nor is "Karl D?hl", which is reported as an entry that could not be read.
+ */
+export function onlyPeople(readings: readonly Attendee[], { rules, isAdapted }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = rules.segmented;
+  const explained = overlapIndex(isAdapted ? [] : rules.reading.notPeople);
+  return readings.filter((each) => {
+    const name = sliceOf(layout.text, each);
+    if (each.entry) return true;
+    const isLegible = /\p{L}/u.test(name) && !/\p{L}[?#\uFFFD]\p{L}/u.test(layout.text.slice(each.start, each.end + 2));
+    const isDegree = name.split(' ').every((word) => degrees.has(word) || isSuffix(word));
+    const isExplained = [each.start, each.end - 1].every((at) => explained({ start: at, end: at + 1 }).length > 0);
+    return isLegible && !isDegree && !isExplained && !isPartyName(sliceOf(folded, each), nameWordsOf(lexicon));
+  });
+}
+
+/** "Holm" or "HOLM Ann" elsewhere is the Ann Holm of the list. */
+export function namedOnce(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const named = readings.map((reading) => ({ reading, words: textKey(nameOf(reading, segmented)).split(' ') }));
+  const byWord = Map.groupBy(
+    named.flatMap((name) => name.words.map((word) => ({ word, ...name }))),
+    ({ word }) => word,
+  );
+  const isRepeated = ({ reading, words }: (typeof named)[number]): boolean =>
+    (byWord.get(words[0] ?? '') ?? []).some(
+      (other) =>
+        (other.reading.entry || other.words.length > words.length) &&
+        other.reading !== reading &&
+        words.every((word) => other.words.includes(word)),
+    );
+  return named.filter((name) => name.reading.entry || !isRepeated(name)).map(({ reading }) => reading);
+}

@@ -1,0 +1,95 @@
+// Lets the entries that the rules have read overrule the network's names.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
+import { overlapIndex } from '../../annotations/spans.ts';
+import type { Mention } from '../../parse/people/mentions.ts';
+import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
+import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import { sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameLength } from './names.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** The probability from which the network may give an office where the entry prints none. */
+const minOffice = 0.8;
+
+/**
+ * An entry that has the form of the others in its list is a person, whatever the network says. Any entry gives the
+ * network's name its extent and status, unless it is two names without a separator.
+ *
+ *   Holm, Ann      the network may read "Ann Ek"
+ *   Ek, Bo
+ */
+export function listsHaveRows(readings: readonly Attendee[], { rules, candidates, isAdapted }: Tagging): Attendee[] {
+  const { text } = rules.segmented.layout;
+  const lists = Map.groupBy(rules.reading.mentions, ({ list }) => list);
+  const listAt = new Map(
+    rules.reading.mentions.toReversed().map(({ person, list }) => [person.nameSpan.start, lists.get(list)]),
+  );
+  const [namesAt, scoredAt] = [
+    overlapIndex(readings),
+    overlapIndex(candidates.filter(({ role }) => role === 'attendee')),
+  ];
+  const replaced = new Set<Attendee>();
+  const listed = ruleAnnotations(rules.annotations, 'attendee').flatMap((ruled): Attendee[] => {
+    const { name = '', nameSpan = ruled } = ruled.entry ?? {};
+    const list = listAt.get(nameSpan.start) ?? [];
+    const names = namesAt(nameSpan);
+    const isRegular = !isAdapted && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
+    const lengths = names.map((each) => nameLength(sliceOf(text, each)));
+    const isFused = lengths.filter((length) => length > 1).length > 1 && nameLength(name) >= 2 * usualLength(list);
+    const isCutShort = !isRegular && nameLength(name) === 1 && lengths.some((length) => length > 1);
+    if (isFused || isCutShort)
+      return names
+        .filter((each) => !replaced.has(each) && replaced.add(each))
+        .map((each) => ({ ...each, status: ruled.status }));
+    if (!isRegular && names.length === 0) return [];
+    for (const each of names) replaced.add(each);
+    const [candidate] = [...names.flatMap((each) => each.candidate ?? []), ...scoredAt(nameSpan)].sort(
+      (a, b) => b.probability - a.probability,
+    );
+    const probability = candidate?.probability ?? 0;
+    const { start, end, status, entry, substituteFor } = ruled;
+    const confidence = isRegular ? Math.max(probability, (probability + ruled.confidence) / 2) : probability;
+    return [
+      {
+        start,
+        end,
+        role: 'attendee',
+        source: 'tagger',
+        confidence,
+        candidate,
+        status,
+        office: officeOf(ruled, candidate, isAdapted),
+        entry,
+        substituteFor,
+      },
+    ];
+  });
+  return [...listed, ...readings.filter((each) => !replaced.has(each))];
+}
+
+/** The median number of words in the names of a list. */
+function usualLength(list: readonly Mention[]): number {
+  return list.map(({ person }) => nameLength(person.name)).sort((a, b) => a - b)[(list.length - 1) >> 1] ?? 2;
+}
+
+/** One word among full names is more often a place, a party or a heading. */
+function hasFormOf(list: readonly Mention[], name: string): boolean {
+  return (
+    nameLength(name) > 1 ||
+    (list.length > 0 && list.every(({ person }) => nameLength(person.name) === 1 || person.titles.length > 0))
+  );
+}
+
+function officeOf(
+  { office }: AttendeeAnnotation,
+  candidate: Candidate | undefined,
+  isAdapted = false,
+): AttendeeAnnotation['office'] {
+  const { value = office, probability } = bestValue(attributes.office.values, candidate?.values.office);
+  const isPrinted = office !== 'member' && office !== 'unknown';
+  return (isAdapted || !isPrinted) && probability >= minOffice ? value : office;
+}
