@@ -90,6 +90,6 @@ function officeOf(
   isAdapted = false,
 ): AttendeeAnnotation['office'] {
   const { value = office, probability } = bestValue(attributes.office.values, candidate?.values.office);
-  const isPrinted = office !== 'member' && office !== 'unknown';
-  return (isAdapted || !isPrinted) && probability >= minOffice ? value : office;
+  const isOpen = office === 'unknown' || ((isAdapted || office === 'member') && probability >= minOffice);
+  return isOpen ? value : office;
 }

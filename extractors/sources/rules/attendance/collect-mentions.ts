@@ -52,7 +52,11 @@ export function gather(segmented: Segmented): Gathering {
   const spans = [...reported, swapped].flatMap((rule) => rule.spans);
   return {
     passages,
-    notPeople: [...notPeopleIn(printed, read), ...lists.flatMap(aroundName)],
+    notPeople: [
+      ...notPeopleIn(printed, read),
+      ...grids.spans,
+      ...lists.flatMap((mention) => aroundName(mention, segmented.layout.text)),
+    ],
     mentions: [
       ...lists,
       ...lists.flatMap(({ substituteFor }) =>
@@ -77,9 +81,10 @@ function notPeopleIn(printed: readonly Chunk[], read: readonly Chunk[]): Span[] 
   ];
 }
 
-/** A remark may name a substitute. */
-function aroundName({ person: { titles, span, remarks } }: Mention): Span[] {
-  return [...titles, { start: span.start, end: Math.min(span.end, ...remarks.map(({ start }) => start)) }];
+/** Up to its first remark or bracket: a substitute, or someone after a missing comma, may follow. */
+function aroundName({ person: { titles, span, remarks } }: Mention, text: string): Span[] {
+  const bracket = span.start + text.slice(span.start, span.end).search(/\(|$/u);
+  return [...titles, { start: span.start, end: Math.min(bracket, ...remarks.map(({ start }) => start)) }];
 }
 
 /** Lists, excluding text already matched as sentences. */
