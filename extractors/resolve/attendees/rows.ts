@@ -39,7 +39,9 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     const names = namesAt(nameSpan);
     const isRegular = !isAdapted && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
-    const isFused = lengths.filter((length) => length > 1).length > 1 && nameLength(name) >= 2 * usualLength(list);
+    const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);
+    const isFused =
+      mayBeTwo && lengths.filter((length) => length > 1).length > 1 && nameLength(name) >= 2 * usualLength(list);
     const isCutShort = !isRegular && nameLength(name) === 1 && lengths.some((length) => length > 1);
     if (isFused || isCutShort)
       return names

@@ -82,9 +82,9 @@ function notPeopleIn(printed: readonly Chunk[], read: readonly Chunk[]): Span[] 
 }
 
 /** Up to its first remark or bracket: a substitute, or someone after a missing comma, may follow. */
-function aroundName({ person: { titles, span, remarks } }: Mention, text: string): Span[] {
-  const bracket = span.start + text.slice(span.start, span.end).search(/\(|$/u);
-  return [...titles, { start: span.start, end: Math.min(bracket, ...remarks.map(({ start }) => start)) }];
+function aroundName({ person: { titles, span, nameSpan, remarks } }: Mention, text: string): Span[] {
+  const bracket = nameSpan.end + text.slice(nameSpan.end, span.end).search(/\(|$/u);
+  return [...titles, { start: nameSpan.end, end: Math.min(bracket, ...remarks.map(({ start }) => start)) }];
 }
 
 /** Lists, excluding text already matched as sentences. */
