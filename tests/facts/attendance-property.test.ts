@@ -125,7 +125,7 @@ describe('a printed total', { timeout: 120_000 }, () => {
       expect(warnings(wrong)).toMatchObject([{ severity: 'warning' }]);
       expect(statuses(wrong)).toBe(statuses(right));
       expect(wrong.attendance[0]?.confidence).toBeLessThan(right.attendance[0]?.confidence ?? 0);
-      expect(wrong.extraction.quality).toBeLessThan(right.extraction.quality);
+      expect(wrong.extraction.quality).toBeLessThan(right.extraction.quality ?? 0);
       expect(wrong.extraction.grade).not.toBe('excellent');
     },
   );
