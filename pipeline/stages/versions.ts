@@ -7,17 +7,17 @@ import { engineVersion } from '../ocr/engine/version.ts';
 /** In the order in which a document passes them. Raised whenever the same input may give another output. */
 const versions = {
   intake: '1',
-  read: `6 pdfjs ${pdfjs.version}`,
+  read: `7 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
-  'lay out': '12',
-  split: '3',
-  segment: '14',
-  extract: '13',
-  tag: `4 ${checksums['network.onnx']}`,
-  annotate: '7',
-  assemble: '4',
-  validate: '8',
+  'lay out': '13',
+  split: '4',
+  segment: '15',
+  extract: '14',
+  tag: `5 ${checksums['network.onnx']}`,
+  annotate: '8',
+  assemble: '5',
+  validate: '9',
   emit: '3',
 };
 
