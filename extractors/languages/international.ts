@@ -1,5 +1,8 @@
 // Word lists that apply to every language: parts of names, postal addresses and old names of months.
 
+/** Particles that end a name printed surname first: "Berg, Otto van den". */
+export const invertedParticles: ReadonlySet<string> = new Set('van von de den der ten ter'.split(' '));
+
 /** Particles within names of any country, in lowercase. */
 export const nameParticles: ReadonlySet<string> = new Set(
   "van von der den de del della di da dos das do du des la le el al af av zu zum zur ten ter te 't bin ibn ben y e op vom st st. san".split(

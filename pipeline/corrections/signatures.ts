@@ -22,7 +22,7 @@ export function signersIn({ layout, lexicon }: Segmented, selection: Span): Span
       Math.max(selection.start, words[0]?.start ?? 0),
       Math.min(selection.end, words.at(-1)?.end ?? 0),
     ];
-    const own = Array.from(text.slice(start, end).matchAll(/\S+/gu), ({ 0: word, index }) => ({
+    const own = Array.from(text.slice(start, end).matchAll(/\S{1,200}/gu), ({ 0: word, index }) => ({
       text: word,
       start: start + index,
       end: start + index + word.length,

@@ -20,12 +20,7 @@ import { countedAs } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 import { type Voter, votersIn } from './voters.ts';
 
-export interface NamedVote {
-  /** The voter's name, or the letter of a whole party. */
-  readonly name: Span;
-  readonly party: string | null;
-  /** How many people it counts as: one, an unknown number for a party, or one if the name is a person's. */
-  readonly heads: 'one' | 'unknown' | 'one-if-known';
+export interface NamedVote extends Voter {
   readonly option: BallotOption;
 }
 

@@ -2,11 +2,16 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import { isNameTail } from '../../text/names/name-suffixes.ts';
 import type { Span } from '../../text/span.ts';
-import type { NamedVote } from './ballots.ts';
 import { partsOf } from './list-entries.ts';
 import { afterAddress, bareName, looksLikeName } from './names.ts';
 
-export type Voter = Omit<NamedVote, 'option'>;
+export interface Voter {
+  /** The voter's name, or the letter of a whole party. */
+  readonly name: Span;
+  readonly party: string | null;
+  /** How many people it counts as: one, an unknown number for a party, or one if the name is a person's. */
+  readonly heads: 'one' | 'unknown' | 'one-if-known';
+}
 
 const footnoteMark = /(?<=[\p{L})])\s?[*†‡¹²³⁴]{1,3}\.?$/u;
 

@@ -1,13 +1,13 @@
 // Assembles people, with their titles, parties and remarks, from the classified pieces of a list.
 
-import { degrees } from '../../languages/international.ts';
 import { spacePartCount } from '../characters.ts';
 import { fold } from '../folding.ts';
 import { type Span, sliceOf } from '../span.ts';
+import { afterName } from './after-name.ts';
 import { core, type Piece } from './name-pieces.ts';
 import type { Reading, Rest } from './name-readings.ts';
 import { areInitialsOf, isInitials } from './name-shape.ts';
-import { isPartyName, type NameWords } from './name-words.ts';
+import type { NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
 
 /** A person while the list is read. */
@@ -47,7 +47,8 @@ type NameReading = Extract<Reading, { kind: 'name' }>;
 export function draftsOf(text: string, readings: readonly Reading[], words: NameWords): DraftPart[] {
   const list: Assembly = { text, words, parts: [], open: null, waiting: [], last: null, absorbed: null };
   readings.forEach((printed, i) => {
-    const reading = afterName(list, printed);
+    const last = list.parts.at(-1);
+    const reading = last?.kind === 'person' ? afterName(last.person.name, printed, text, words) : printed;
     if (reading.piece.before === 'strong') {
       list.open = null;
       list.absorbed = null;
@@ -59,20 +60,6 @@ export function draftsOf(text: string, readings: readonly Reading[], words: Name
   });
   dropWaiting(list);
   return list.parts;
-}
-
-/** `Ann Holm, BA MPA`, `Bo Ek, Green Party`: after a full name, degrees and parties are not people. */
-function afterName({ text, words, parts }: Assembly, reading: Reading): Reading {
-  const { piece } = reading;
-  const last = parts.at(-1);
-  const open = last?.kind === 'person' ? last.person : null;
-  if (!open?.name.includes(' ')) return reading;
-  const printed = sliceOf(text, core(piece)).trim();
-  if (printed.split(' ').every((word) => degrees.has(word.replaceAll('.', ''))) && !areInitialsOf(printed, open.name))
-    return { kind: 'honour', piece };
-  return (piece.before === 'comma' || piece.before === 'dash') && isPartyName(fold(printed), words)
-    ? { kind: 'party', piece }
-    : reading;
 }
 
 const attached: ReadonlySet<Reading['kind']> = new Set([

@@ -1,5 +1,5 @@
 // Counts how many leading words of a line look like a person's name.
-import { ambiguousGivenNames, nameParticles, nameSuffixes } from '../../languages/international.ts';
+import { ambiguousGivenNames, invertedParticles, nameParticles, nameSuffixes } from '../../languages/international.ts';
 import { hasWord, nonSpaceRuns } from '../characters.ts';
 import type { Span } from '../span.ts';
 import type { NameWords } from './name-words.ts';
@@ -16,9 +16,6 @@ const initial = /^\p{Lu}(?:\.?\p{Lu}\.?)?\.?$|^(?:\p{Lu}\p{Ll}?\.){2,6}$/u;
 
 /** The "v." of "G. v. Ek" and the "v.d." of "J. v.d. Ek". After a whole name, it more often means "by" or "versus". */
 const abbreviatedParticle = /^(?:\p{Ll}\.){1,2}$/u;
-
-/** Particles that end a name printed surname first: "Berg, Otto van den". */
-const invertedParticle = /^(?:v[ao]n|de[nr]?|te[nr])$/u;
 
 /** The words of a span with their offsets, without lone punctuation. */
 export function wordsIn(text: string, span: Span): Span[] {
@@ -39,7 +36,7 @@ export function nameLength(text: string, tokens: readonly Span[], words: NameWor
       isParticleFollowed(next, words, i > 0 && i + 2 === tokens.length)
     )
       continue;
-    if (length > 0 && tokens.slice(i).every((_, k) => invertedParticle.test(wordAt(text, tokens, i + k))))
+    if (length > 0 && tokens.slice(i).every((_, k) => invertedParticles.has(wordAt(text, tokens, i + k))))
       return tokens.length;
     if (abbreviatedParticle.test(word) && length > 0 && initial.test(wordAt(text, tokens, length - 1))) continue;
     if (
