@@ -10,7 +10,7 @@ const cp850 =
 
 /** Letters that are not part of a number, and punctuation and currency signs in their usual places. */
 const plausible =
-  /(?<!\d)[æøåäöüßéèêëàáâãçñíóôõúÆØÅÄÖÜÉ](?!\d)|(?<=\d)[èé]|[’–§]|(?<!\p{L})[„“‘«]|[”»…°½£€](?!\p{L})|(?<!\p{L})—|—(?!\p{L})/gu;
+  /(?<!\d)[æøåäöüßéèêëàáâãçñíóôõúÆØÅÄÖÜÉ](?!\d)|(?<=\d)[èé]|[’–§]|(?<!\p{L})[„“«]|‘(?=[^’]{1,200}’)|[”»…°½£€](?!\p{L})|(?<!\p{L})—|—(?!\p{L})/gu;
 
 /** UTF-8 if the bytes are valid as such, otherwise the encoding that gives the most Western European letters. */
 export function decodeText(bytes: Buffer, preferred: LegacyEncoding): string {

@@ -66,7 +66,9 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
       hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
     if (!candidate || isGrounded(outcome)) return decision;
     const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
-    const isSupported = next === 'adopted' || rare.has(next) || next === outcomeIn(segmented, texts)?.outcome;
+    const stated = [candidate.verdict?.outcome, outcomeIn(segmented, texts)?.outcome];
+    const isWon = outcome === 'elected' || votes.some(({ result }) => result === 'pass');
+    const isSupported = rare.has(next) || stated.includes(next) || (next === 'adopted' && isWon);
     return withOutcome(decision, isSupported ? next : 'unknown');
   });
 }

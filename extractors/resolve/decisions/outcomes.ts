@@ -15,6 +15,8 @@ export const dropped: ReadonlySet<string | undefined> = new Set(['rejected', 'wi
 const statedOdds = 6;
 /** A less likely outcome is unknown. */
 const minProbability = 0.4;
+/** So is an adoption or election, if the motion was dropped with a higher probability than this. */
+const maxDropped = 0.35;
 
 export function decisionAt(candidate: Candidate, segmented: Segmented): Decision {
   return {
@@ -41,5 +43,7 @@ export function likelyOutcome(
     isAllowed(each) ? (values.outcome?.[i] ?? 0) * statedOdds ** support(each) : 0,
   );
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
-  return probability > minProbability * odds.reduce((a, b) => a + b, 0) ? value : 'unknown';
+  const total = odds.reduce((a, b) => a + b, 0);
+  const against = odds.reduce((sum, each, i) => sum + (carried.has(value) && dropped.has(outcomes[i]) ? each : 0), 0);
+  return probability > minProbability * total && against <= maxDropped * total ? value : 'unknown';
 }

@@ -5,6 +5,7 @@ import { spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { hasBothSides, noCounts, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { countAt } from '../../parse/votes/vote-text.ts';
 import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
@@ -37,7 +38,15 @@ function sizeOfBody(vote: Vote, votes: readonly Vote[], context: VoteContext): {
 
 /** "Re-elected with 13 votes": the parser finds a number of votes, and the network only says whose they are. */
 export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
-  const free = unassignedCounts(vote, context.rules.segmented);
+  const { segmented } = context.rules;
+  // A profile has learned its template's labels, which the parser may not know.
+  const taught = countedOptions.flatMap((option) =>
+    context.isAdapted ? spansIn(accepted(context, option), vote) : [],
+  );
+  const free =
+    taught.length > 0
+      ? taught.flatMap(({ start, end }) => (countAt(segmented, { start, end }) === null ? [] : { start, end }))
+      : unassignedCounts(vote, segmented);
   const parts = (free.length > 0 ? countedOptions : []).flatMap((option) => {
     const at = free.findIndex((number) => spansIn(accepted(context, option), number).length > 0);
     return at < 0 || read(vote, context).counts[option] !== null ? [] : [[option, free.splice(at, 1)[0]] as const];
