@@ -1,7 +1,7 @@
 // Constraints on the outcome of a decision.
 import type { Outcome } from '../../../schemas/record.ts';
 import { passagesOf } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
+import { hull, spansIn } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
@@ -54,7 +54,7 @@ export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: D
 /** "The council supports the application." is no refusal, whatever the network says: no word or vote says so. */
 export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
-  return decisions.map((decision, i) => {
+  return decisions.flatMap((decision, i) => {
     const { candidate, outcome = 'unknown', outcomeWords } = decision;
     const votes = votesOn(decision, decisions[i + 1], context);
     const texts = [...passagesOf(decision), ...votes, ...(outcomeWords ? [outcomeWords] : [])];
@@ -67,7 +67,9 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
     if (!candidate || isGrounded(outcome)) return decision;
     const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
     const stated = [candidate.verdict?.outcome, outcomeIn(segmented, texts)?.outcome];
-    const isWon = outcome === 'elected' || votes.some(({ result }) => result === 'pass');
+    const isWon = votes.some(({ result }) => result === 'pass');
+    // Names alone look like an election, and are no decision.
+    if (outcome === 'elected' && !stated.some(Boolean) && (!isWon || spansIn(decisions, item).length > 1)) return [];
     const isSupported = rare.has(next) || stated.includes(next) || (next === 'adopted' && isWon);
     return withOutcome(decision, isSupported ? next : 'unknown');
   });

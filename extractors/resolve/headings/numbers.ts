@@ -1,7 +1,9 @@
 // Completes the sequences of item numbers, and derives the levels from them.
 import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
 import { candidatesOf } from '../../segment/headings/candidates.ts';
+import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
+import type { Span } from '../../text/span.ts';
 import { type Heading, maxMarkGap, numberOf, type Outline, withoutColon } from './outline.ts';
 
 /** The confidence of a heading that only the sequence of numbers shows. */
@@ -27,21 +29,27 @@ export function missingNumber(headings: readonly Heading[], outline: Outline): r
   if (wanted.length === 0) return headings;
   const titles = new Map(candidatesOf(layout, folded, lexicon).map(({ at, title }) => [at, title]));
   const candidates = outline.candidates.filter(({ role }) => role === 'heading');
-  const added = wanted.map((entry): Heading => {
-    const [number, title] = [numberOf(entry), titles.get(entry.index)];
-    const own = {
-      role: 'heading',
-      source: 'tagger',
-      confidence: inferred,
-      from: entry.start,
-      number,
-      level: 1,
-    } as const;
-    const tagged = title && spansIn(candidates, title).find(({ start }) => start === title.start);
-    if (title) return { ...own, ...withoutColon(tagged ?? title, layout.text) };
-    const message = `Number ${entry.mark.text} is printed between the items, but its heading could not be read.`;
-    return { ...own, ...number, isDropped: true, contradiction: { code: 'ITEM_NUMBER_GAP', message } };
-  });
+  // A book may number its decisions as well, in a column beside the matters.
+  const decisions = accepted(outline, 'decision');
+  const isDecision = (title: Span | undefined): boolean =>
+    title !== undefined && spansIn(decisions, title).some(({ start }) => start <= title.start);
+  const added = wanted
+    .filter(({ index }) => !isDecision(titles.get(index)))
+    .map((entry): Heading => {
+      const [number, title] = [numberOf(entry), titles.get(entry.index)];
+      const own = {
+        role: 'heading',
+        source: 'tagger',
+        confidence: inferred,
+        from: entry.start,
+        number,
+        level: 1,
+      } as const;
+      const tagged = title && spansIn(candidates, title).find(({ start }) => start === title.start);
+      if (title) return { ...own, ...withoutColon(tagged ?? title, layout.text) };
+      const message = `Number ${entry.mark.text} is printed between the items, but its heading could not be read.`;
+      return { ...own, ...number, isDropped: true, contradiction: { code: 'ITEM_NUMBER_GAP', message } };
+    });
   const isReplaced = (heading: Heading): boolean =>
     added.some(({ from, end, isDropped }) => !isDropped && overlap(heading, { start: from, end }) > 0);
   return [...headings.filter((heading) => !isReplaced(heading)), ...added];
