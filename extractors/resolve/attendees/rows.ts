@@ -37,7 +37,9 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     const { name = '', nameSpan = ruled } = ruled.entry ?? {};
     const list = listAt.get(nameSpan.start) ?? [];
     const names = namesAt(nameSpan);
-    const isRegular = !isAdapted && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
+    // A run of capitalised words in which the network sees nobody is seldom a list of people.
+    const isList = list.some(({ person }) => namesAt(person.nameSpan).length > 0);
+    const isRegular = !isAdapted && isList && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
     const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);
     const isFused =

@@ -2,6 +2,7 @@
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, indexAfter, sameSpan, sharedLength } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -16,7 +17,7 @@ const maxResultLength = 80;
 /** Characters before the words of a motion in which it is said to be moved. */
 const moverReach = 30;
 /** The share of words from which a candidate stands for the whole text under a label. */
-const minShared = 0.3;
+const minShared = 0.6;
 /** The probability from which a passage continues the decision before it. */
 const minFurther = 0.6;
 
@@ -93,7 +94,8 @@ function withPassage(first: Decision, second: Decision): Decision {
   return { ...first, end: second.end, passages };
 }
 
-function isResultOf(motion: Decision, next: Decision, { layout, folded, lexicon }: Segmented): boolean {
+function isResultOf(motion: Decision, next: Decision, segmented: Segmented): boolean {
+  const { layout, folded, lexicon } = segmented;
   const [verdict, nextVerdict] = [motion.candidate?.verdict, next.candidate?.verdict];
   if (verdict && verdict === nextVerdict)
     return dropped.has(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
@@ -102,7 +104,10 @@ function isResultOf(motion: Decision, next: Decision, { layout, folded, lexicon 
   const isMoved = hasPhrase(decisionMatchers(lexicon).proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
   const isAdjacent = !/\p{L}/u.test(layout.text.slice(motion.end, next.start));
   if ((verdict?.outcome ?? 'unknown') !== 'unknown') return false;
-  const isBare = lacksSubject(sliceOf(folded, next), lexicon) && !lacksSubject(sliceOf(folded, motion), lexicon);
+  const isBare =
+    outcomeIn(segmented, [next]) !== null &&
+    lacksSubject(sliceOf(folded, next), lexicon) &&
+    !lacksSubject(sliceOf(folded, motion), lexicon);
   return isBare
     ? isMoved || (isAdjacent && !nextVerdict?.rule.includes('label'))
     : isMoved && isAdjacent && dropped.has(next.outcome);

@@ -2,6 +2,7 @@
 import { overlap, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { unitsIn } from '../../parse/statements/units.ts';
@@ -9,7 +10,7 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround, votesOn } from './context.ts';
 import { carried } from './outcomes.ts';
@@ -80,6 +81,8 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const isUnvoted = decision.outcome === 'rejected' && hasPhrase(voteMatchers(lexicon).unvoted, unit.folded);
     if (isUnvoted && outcomeIn(segmented, [unit])?.outcome !== 'rejected') return false;
     if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
+    if (decision.outcome === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
+      return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
