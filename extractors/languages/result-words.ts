@@ -46,6 +46,10 @@ export const resultWords = z.strictObject({
   pulled: phrases,
   /** Motions on how the meeting proceeds, whose result is not that of the item. */
   procedural: phrases,
+  /** What a body may decide to do with a matter, which is then the outcome: "agreed [to defer]". */
+  effects: rows(z.enum(['postponed', 'rejected', 'recommended', 'referred'])),
+  /** Negations that approve: "no objection". */
+  unopposed: phrases,
   /** Stems, one of which a text needs in order to have the outcome. They are too broad to state it. */
   grounds: rows(z.enum(['rejected', 'withdrawn', 'postponed', 'elected'])),
 });

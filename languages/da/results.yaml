@@ -51,3 +51,9 @@ grounds:
 procedural:
   [forslag* om (afslutning af debatten|at afslutte debatten|navneopråb|skriftlig afstemning|pause|delt afstemning),
   procedureforslag*]
+effects:
+  - postponed: [at udsætte]
+  - rejected: [at (afslå|afslaa|afvise|nægte)]
+  - recommended: [at anbefale]
+  - referred: [at (henvise|oversende|overlade)]
+unopposed: [intet at (indvende|erindre), ingen (indvending*|indsigelse*)]

@@ -45,3 +45,9 @@ grounds:
       '*vorsitz*', '*prüfer*', schriftführ*, stellvertr*]
 procedural: [antrag zur geschäftsordnung, (schluss|ende) der (debatte|aussprache|rednerliste), sitzungsunterbrechung,
   ordnungsantrag*]
+effects:
+  - postponed: [zu vertagen, zurückzustellen]
+  - rejected: [abzulehnen, abzuweisen]
+  - recommended: [zu empfehlen]
+  - referred: [zu (verweisen|überweisen)]
+unopposed: [(keine|keinen) (einwand|einwände|einwendung*|bedenken), nichts (einzuwenden|zu erinnern)]

@@ -74,3 +74,9 @@ procedural: [call (the|for the) question, previous question, '(close|end|limit|e
   question be now put, '(suspend|waive) [the] (rules|standing orders|reading)',
   '(open|close|reopen) the [public] hearing', divide the question,
   to (recess|adjourn|amend the motion|amend the main motion)]
+effects:
+  - postponed: [to (postpone|defer)]
+  - rejected: [to (reject|deny|refuse)]
+  - recommended: [to recommend]
+  - referred: [to refer]
+unopposed: [no (objection*|opposition)]

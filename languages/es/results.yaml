@@ -34,3 +34,9 @@ grounds:
   - elected: ['*eleg*', '*elig*', '*elec*', nombr*, design*, proclam*, '*president*', secretari*, tesorer*, vocal*,
       represent*, miembro*]
 procedural: [cuestión de orden, moción de orden, cierre del debate, '(declaración|ratificación) de [la] urgencia']
+effects:
+  - postponed: [aplazar, posponer]
+  - rejected: [denegar, desestimar, rechazar]
+  - recommended: [recomendar]
+  - referred: [remitir a]
+unopposed: [(sin|ninguna) (objeción|objeciones|oposición)]

@@ -30,3 +30,9 @@ grounds:
   - postponed: [pöydä*, siir*, lykä*, lykk*, seuraava*, myöhem*, odot*, jatk*, uudelleen]
   - elected: [vali*, vaali*, nime*, nimi*, '*puheenjohtaj*', sihteeri*, '*tarkastaj*', '*jäsen*', edustaj*]
 procedural: [menettelytapaehdotu*, keskustelun päättämi*, kokoustau*]
+effects:
+  - postponed: [jättää … pöydälle]
+  - rejected: [hylätä]
+  - recommended: [suositella]
+  - referred: [lähettää … valmisteltavaksi]
+unopposed: [ei … (huomautettavaa|huomauttamista)]

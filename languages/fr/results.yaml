@@ -36,3 +36,9 @@ grounds:
   - elected: [élu*, éli*, réél*, élect*, nomm*, nomin*, désign*, recond*, proclam*, '*président*', secrétaire*,
       trésori*, délégu*, membre*, représent*]
 procedural: [motion d'ordre, question préalable, clôture (du débat|des débats), suspension de séance, sous-amendement*]
+effects:
+  - postponed: [de reporter, d'ajourner]
+  - rejected: [de (rejeter|refuser)]
+  - recommended: [de recommander]
+  - referred: [de renvoyer]
+unopposed: [(aucune|pas d'|sans) (objection*|opposition)]

@@ -37,3 +37,9 @@ grounds:
   - elected: ['*koz*', '*kies*', '*kiez*', '*noem*', (aanwez*|aangewez*|aantewez*), (aanstel*|aangestel*|aantestel*),
       '*voorzit*', secretar*, penningm*, lid, leden, '*commissie']
 procedural: [ordevoorstel*, voorstel van orde, subamendement*, (sluiting van|sluiten van) de beraadslaging]
+effects:
+  - postponed: [aan te houden, uit te stellen]
+  - rejected: [af te wijzen]
+  - recommended: [aan te bevelen]
+  - referred: [te verwijzen]
+unopposed: [geen (bezwaar|bezwaren|bedenking*)]

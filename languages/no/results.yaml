@@ -42,3 +42,9 @@ grounds:
       '*leder*', '*leiar*', vara*, '*revisor*', referent*, represent*]
 procedural: [(sette|satt) strek, forslag* om (skriftlig avstemning|navneopprop|gruppemøte|pause),
   forslag til forretningsorden]
+effects:
+  - postponed: [å (utsette|utsetje)]
+  - rejected: [å (avslå|avvise)]
+  - recommended: [å (anbefale|tilrå)]
+  - referred: [å (oversende|henvise)]
+unopposed: [ingen (innvending*|merknad*)]

@@ -34,3 +34,9 @@ grounds:
   - elected: ['*eleit*', '*eleg*', '*eleiç*', nome*, design*, indic*, '*president*', secretári*, tesoureir*, represent*,
       membro*]
 procedural: [ponto de ordem, questão de ordem, encerramento (do debate|da discussão)]
+effects:
+  - postponed: [adiar]
+  - rejected: [indeferir, rejeitar]
+  - recommended: [recomendar]
+  - referred: [remeter (a|à|ao)]
+unopposed: [(sem|nenhuma) (objeção|objeções|oposição), nada a opor]

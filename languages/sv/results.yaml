@@ -39,3 +39,9 @@ grounds:
   - elected: ['*val*', '*välj*', utse*, utsåg*, utnämn*, förordn*, konstitu*, '*ordförande*', '*justera*', sekreter*,
       '*revisor*', '*suppleant*', ersätt*, ledam*]
 procedural: [streck i debatten, ordningsfråga*, (yrkande*|förslag*) om (ajournering|votering|sluten omröstning)]
+effects:
+  - postponed: [att (bordlägga|uppskjuta|skjuta upp)]
+  - rejected: [att (avslå|avvisa)]
+  - recommended: [att (rekommendera|tillstyrka)]
+  - referred: [att (remittera|hänskjuta)]
+unopposed: [(inget|intet) att (erinra|invända), (inga|ingen) (invändning*|erinran)]

@@ -12,6 +12,7 @@ describe('a rare outcome', () => {
   it.each<[FrameName, string]>([
     ['da', 'Rådet støtter ansøgningen.'],
     ['da', 'Det ansøgte tillades.'],
+    ['da', 'Rådet havde intet at indvende mod regnskabet.'],
     ['da', 'Udvalget ser velvilligt på henvendelsen.'],
     ['de', 'Es wird beschlossen, dem Gesuche zu entsprechen.'],
     ['en', 'Ann Ek agreed to bring the urn.'],
@@ -24,6 +25,8 @@ describe('a rare outcome', () => {
     ['da', '!Beslutning\nAnsøgningen blev afslået.', 'rejected'],
     ['de', '!Beschluss:\nDer Punkt wird vertagt.', 'postponed'],
     ['fr', 'La motion est retirée.', 'withdrawn'],
+    ['da', 'Det vedtoges at udsætte sagen indtil videre.', 'postponed'],
+    ['en', 'It was agreed to refuse the request.', 'rejected'],
     ['en', 'Maria Brandt was elected Vice-Chair.', 'elected'],
   ])('stands where they do: %s %s', async (language, text, outcome) => {
     expect(await outcomesIn(language, text)).toEqual([outcome]);

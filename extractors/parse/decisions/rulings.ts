@@ -19,6 +19,8 @@ import { decisionMatchers } from './matchers.ts';
 export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) => ({
   rulings: phraseMatcher(results.rulings),
   thresholds: phraseMatcher(results.thresholds),
+  effects: phraseMatcher(results.effects),
+  unopposed: listMatcher(results.unopposed),
   amendments: listMatcher(results.amendments),
   conditions: listMatcher(results.conditions),
   negations: listMatcher(results.negations),

@@ -5,6 +5,7 @@ import { overlapIndex } from '../../annotations/spans.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { eraOf } from '../../sources/tagger/features/era.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
@@ -32,13 +33,14 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     overlapIndex(readings),
     overlapIndex(candidates.filter(({ role }) => role === 'attendee')),
   ];
+  const isOld = eraOf(rules) === 'old';
   const replaced = new Set<Attendee>();
   const listed = ruleAnnotations(rules.annotations, 'attendee').flatMap((ruled): Attendee[] => {
     const { name = '', nameSpan = ruled } = ruled.entry ?? {};
     const list = listAt.get(nameSpan.start) ?? [];
     const names = namesAt(nameSpan);
-    // A run of capitalised words in which the network sees nobody is seldom a list of people.
-    const isList = list.some(({ person }) => namesAt(person.nameSpan).length > 0);
+    // Old minutes seldom print lists, so there the network must have found one of the names.
+    const isList = !isOld || list.some(({ person }) => namesAt(person.nameSpan).length > 0);
     const isRegular = !isAdapted && isList && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
     const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);

@@ -8,6 +8,7 @@ import {
   dittoRepeats,
   lostRivalIsNotOutcome,
   outcomeAgreesWithVote,
+  outcomeFollowsEffect,
   rareOutcomeHasGrounds,
   rulesFollowMotion,
 } from './grounds.ts';
@@ -41,6 +42,7 @@ const constraints = {
   rulesFollowMotion,
   lostRivalIsNotOutcome,
   rareOutcomeHasGrounds,
+  outcomeFollowsEffect,
   outcomeAgreesWithVote,
   dittoRepeats,
 };

@@ -4,9 +4,11 @@ import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { wordCount } from '../../text/characters.ts';
+import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
@@ -14,6 +16,9 @@ import { carried, dropped, likelyOutcome } from './outcomes.ts';
 
 /** Words in a sentence that only states an outcome: "Godkendt." */
 const maxBareWords = 2;
+
+/** Words of deciding before what is decided: "Sogneraadet vedtog enstemmigt". */
+const maxLeadWords = 4;
 
 const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
 
@@ -72,6 +77,31 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
     if (outcome === 'elected' && !stated.some(Boolean) && (!isWon || spansIn(decisions, item).length > 1)) return [];
     const isSupported = rare.has(next) || stated.includes(next) || (next === 'adopted' && isWon);
     return withOutcome(decision, isSupported ? next : 'unknown');
+  });
+}
+
+/** "It was agreed to defer the plan." postpones it, and "There was no objection." rejects nothing. */
+export function outcomeFollowsEffect(
+  decisions: readonly Decision[],
+  { rules: { segmented } }: DecisionContext,
+): Decision[] {
+  const { layout, folded, lexicon } = segmented;
+  const { effects, unopposed, negations } = resultMatchers(lexicon);
+  return decisions.map((decision) => {
+    const [sentence = decision, more] = sentencesIn(layout.text, decision, lexicon);
+    const words = sliceOf(folded, sentence);
+    const stated = outcomeIn(segmented, [decision])?.outcome;
+    if (decision.outcome === 'rejected')
+      return !more &&
+        stated !== 'rejected' &&
+        decision.candidate?.verdict?.outcome !== 'rejected' &&
+        hasPhrase(unopposed, words)
+        ? withOutcome(decision, 'adopted')
+        : decision;
+    const effect = firstPhrase(effects, words);
+    const lead = words.slice(0, effect?.start);
+    const isDirect = wordCount(lead) <= maxLeadWords && !hasPhrase(negations, lead);
+    return decision.outcome === 'adopted' && !more && isDirect ? withOutcome(decision, effect?.meaning) : decision;
   });
 }
 
