@@ -1,6 +1,7 @@
 // Handles one OCR request: renders the page, reads it and converts the result to points.
 import fs from 'node:fs';
 import { inspectionFactor, type OcrLimits } from '../limits.ts';
+import { withCache } from './engine/cached.ts';
 import type { Engine } from './engine/engine.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
 import { erasedWords } from './inspect/erased-words.ts';
@@ -39,7 +40,8 @@ export async function processPage(
     };
     return { ...failedPage(page, [], null), inspection: found };
   }
-  const reading = await readImage(placed, engine, languages);
+  // With a page's own words erased, a picture that recurs in the same place leaves the same image.
+  const reading = await readImage(placed, erase.length > 0 ? withCache(engine) : engine, languages);
   const text = wordsInPoints(reading);
   return {
     page,
