@@ -5,6 +5,7 @@ import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { overlap } from '../annotations/spans.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { participationOf } from '../parse/people/participants.ts';
+import { eraOf } from '../sources/tagger/features/era.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import { buildAttachments } from './attachments.ts';
 import { buildAttendance } from './attendance.ts';
@@ -60,9 +61,10 @@ function draftOf(input: Annotated): Draft {
   // Old minutes have no title: they are an entry of a book, say who met and what was decided, or open with "held".
   const isDated = meeting.date !== null;
   const isHeld = hasPhrase(meetingMatchers(segmented.lexicon).held, segmented.folded.slice(0, openingLength));
+  const isOld = isDated && eraOf(input) === 'old';
   const isUntitled =
     (isHeld && meeting.body !== null) ||
-    (segmented.layout.info.slice ? hasDecisions || isDated : hasDecisions && (isDated || attendance.length > 0));
+    (segmented.layout.info.slice ? hasDecisions || isDated : hasDecisions && (isOld || attendance.length > 0));
   const decides = segmented.kind === 'agenda' ? hasDecisions : segmented.kind === 'other' && isUntitled;
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly FactAnnotation[]) =>

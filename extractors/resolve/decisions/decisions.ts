@@ -19,6 +19,7 @@ import {
   amendmentIsPartOfMotion,
   backgroundIsNotDecided,
   earlierMeetingIsNotThis,
+  openTextIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,
 } from './undecided.ts';
@@ -30,6 +31,7 @@ const constraints = {
   recommendationIsNotDecided,
   backgroundIsNotDecided,
   reportIsNotDecided,
+  openTextIsNotDecided,
   amendmentIsPartOfMotion,
   labelHasDecision,
   voteImpliesDecision,

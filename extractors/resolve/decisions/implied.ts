@@ -1,6 +1,8 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
+import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
 import { byStart, overlap, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import type { Span } from '../../text/span.ts';
@@ -23,14 +25,21 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
   return withLikeliest(decisions, own, own, context);
 }
 
-/** "Carried 6-0." in an item without a decision. */
+/** "Carried 6-0." in an item without a decision, if a parser can read the vote. */
 export function voteImpliesDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const settled = context.votes.filter(({ result }) => result === 'pass' || result === 'fail');
+  const { segmented, reading } = context.rules;
+  const isParsed = (vote: VoteAnnotation): boolean => {
+    const facts = factsIn(passagesOf(vote), { segmented, context: reading.context });
+    return Boolean(
+      facts.result ?? facts.majority ?? facts.counts.yes ?? facts.ballots[0] ?? outcomeIn(segmented, [vote]),
+    );
+  };
+  const settled = context.votes.filter((vote) => (vote.result === 'pass' || vote.result === 'fail') && isParsed(vote));
   const candidates = context.candidates.filter(({ role }) => role === 'decision');
   const found = withLikeliest(decisions, settled, candidates, context).toSorted(byStart);
   // Without a candidate, the words of the vote are all that the minutes say.
   const stated = settled.flatMap(({ start, end, source, confidence }): Decision[] => {
-    const outcome = outcomeIn(context.rules.segmented, [{ start, end }])?.outcome;
+    const outcome = outcomeIn(segmented, [{ start, end }])?.outcome;
     const isAlone = spansIn(found, itemAround({ start, end }, context)).length === 0;
     return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', outcome }] : [];
   });

@@ -1,5 +1,6 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 import { overlap, spansIn } from '../../annotations/spans.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
@@ -10,13 +11,24 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
-import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findDates } from '../../text/dates.ts';
+import { hasPhrase, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround, votesOn } from './context.ts';
 import { carried } from './outcomes.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
 const maxReportWords = 20;
+
+/** Words before the date of a stamp: "Approved on". */
+const maxStampWords = 2;
+/** Characters after a sentence in which the blank for its date may begin. */
+const blankReach = 5;
+
+const minutesWords = perLexicon(({ language }: Lexicon) =>
+  phraseMatcher(language.items.kinds.filter(([kind]) => kind === 'minutes')),
+);
 
 const liesIn = (decision: Span, span: Span): boolean => 2 * overlap(decision, span) > decision.end - decision.start;
 
@@ -86,6 +98,24 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
+  });
+}
+
+/** "Should the hall be sold?" and the stamp "These minutes were approved on ______" or on a later day. */
+export function openTextIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented, reading } = context.rules;
+  const { folded, lexicon } = segmented;
+  const { meetingDate } = reading.context;
+  return decisions.filter((decision) => {
+    if (decision.candidate?.verdict || votesOn(decision, undefined, context).some(({ end }) => end > decision.end))
+      return true;
+    const words = sliceOf(folded, decision);
+    const isLast = itemAround(decision, context).end > folded.length;
+    const later = findDates(words, lexicon.calendar).find(({ iso }) => iso && meetingDate && iso > meetingDate);
+    const lead = words.slice(0, later?.start);
+    const isStamp = later && (wordCount(lead) <= maxStampWords || hasPhrase(minutesWords(lexicon), lead));
+    const hasBlank = /_{4}|\.{8}/u.test(folded.slice(decision.start, decision.end + blankReach));
+    return !(words.endsWith('?') || (isLast && (isStamp || (hasBlank && hasPhrase(minutesWords(lexicon), words)))));
   });
 }
 

@@ -8,7 +8,7 @@ import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
 import { isCounted, read, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 
@@ -26,6 +26,16 @@ export function oneVotePerMotion(votes: readonly Vote[], { headings }: VoteConte
     else kept.push(vote);
   }
   return kept;
+}
+
+/** "Abstained: V.⏎Background": the label of the next section is no voter. */
+export function voteEndsBeforeLabel(votes: readonly Vote[], { rules: { segmented } }: VoteContext): Vote[] {
+  const labels = segmented.items.flatMap(({ sections }) => sections.flatMap(({ heading }) => heading ?? []));
+  return votes.map((vote) => {
+    const label = spansIn(labels, vote).find(({ start, end }) => start > vote.start && end >= vote.end);
+    if (!label) return vote;
+    return { ...vote, end: trimmed(segmented.layout.text, { start: vote.start, end: label.start }).end };
+  });
 }
 
 /** "Ja: 22 Nein: 0" is one whole vote, whether the network marks a part of it, two parts or none. */

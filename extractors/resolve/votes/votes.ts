@@ -16,12 +16,19 @@ import {
   tallyAddsUp,
   wordsStateResult,
 } from './counts.ts';
-import { earlierMeetingIsNotThis, oneVotePerMotion, oneVotePerTally, voteWasHeld } from './extent.ts';
+import {
+  earlierMeetingIsNotThis,
+  oneVotePerMotion,
+  oneVotePerTally,
+  voteEndsBeforeLabel,
+  voteWasHeld,
+} from './extent.ts';
 
 type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
 /** The later overrules the earlier. */
 const constraints: Constraints = {
+  voteEndsBeforeLabel,
   oneVotePerMotion,
   oneVotePerTally,
   earlierMeetingIsNotThis,

@@ -117,7 +117,7 @@ function readings(section: Section, segmented: Segmented): [Chunk, Chunk[]][] {
     if (!isOther || lists.length > 0) return [head, isOther ? [] : [head]];
     return [head, [{ ...head, parts: [{ kind: 'other', span: head.value, glued: false }] }]];
   });
-  const table = { kinds, lists, heads: section.heads };
+  const table = { kinds, lists, heads: section.heads, labels: section.rows.flat().filter(isBareLabel) };
   return [
     ...heads,
     ...section.rows.flatMap((row) =>
@@ -131,12 +131,14 @@ interface Columns {
   readonly heads: readonly Chunk[];
   /** The heads that are labels of the people below them. */
   readonly lists: readonly Chunk[];
+  /** Labels further down a column, each of which ends the reach of its head. */
+  readonly labels: readonly Chunk[];
 }
 
 function cellReading(
   cell: Chunk,
   row: readonly Chunk[],
-  { kinds, heads, lists }: Columns,
+  { kinds, heads, lists, labels }: Columns,
   segmented: Segmented,
 ): Chunk[] {
   const [name, given, party] = (['name', 'given', 'party'] as const).map((kind) =>
@@ -149,7 +151,8 @@ function cellReading(
   if (cell === given || cell === lead || kind === 'proxy') return [];
   if (kind === 'name') {
     const whole = given && cell === name ? joined(cell, given, segmented) : cell;
-    return [{ ...whole, head: lists.find((each) => each === head), lead: lead?.value }];
+    const isRelabelled = labels.some((each) => columnOf(each) === columnOf(cell) && each.zone.start < cell.zone.start);
+    return [{ ...whole, head: lists.find((each) => each === head && !isRelabelled), lead: lead?.value }];
   }
   const isList = kind === 'detail' && !head && hasFullName(cell, segmented) && peopleIn(cell, segmented).length > 1;
   if (columnOf(cell) < columnOf(name) || isList) return [cell];
