@@ -1,4 +1,4 @@
-// F1 floors on the labelled sets, OCR included. Each is about two points under its figure in docs/accuracy.md.
+// F1 floors on the documents of the labelled sets that have a text layer. Each is about two points under today's score.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts';
@@ -30,29 +30,36 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
     return pages;
   }
 
+  /** Other tests cover OCR, which would take most of the time. */
+  async function withText(set: string): Promise<GoldDocument[]> {
+    const golds = await readGold(path.join(shared, set));
+    const read = await Promise.all(golds.map(pagesOf));
+    return golds.filter((_, i) => read[i]?.pages[0]?.textSource === 'text-layer');
+  }
+
   const score = async (golds: readonly GoldDocument[]) =>
     (await evaluate(golds, async (document) => (await extractPages(await pagesOf(document))).record)).overall;
 
   beforeAll(async () => {
-    reader = await openPageReader(defaultConfiguration, 2);
-    series = await readGold(path.join(shared, 'series'));
+    reader = await openPageReader({ ...defaultConfiguration, ocr: 'never' }, 2);
+    series = await withText('series');
   });
   afterAll(() => reader.close());
 
   it('the validation set', async () => {
-    const golds = await readGold(path.join(shared, 'validation'));
-    expect(await score([...golds, ...series.filter(({ folder }) => isHeldOut(folder))])).toBeGreaterThan(0.662);
+    const golds = await withText('validation');
+    expect(await score([...golds, ...series.filter(({ folder }) => isHeldOut(folder))])).toBeGreaterThan(0.68);
   });
 
   it.each([
-    ['corpus/dev', 0.89],
-    ['municipal', 0.908],
+    ['corpus/dev', 0.85],
+    ['municipal', 0.934],
   ])('the regression set %s', async (set, floor) => {
-    expect(await score(await readGold(path.join(shared, set)))).toBeGreaterThan(floor);
+    expect(await score(await withText(set))).toBeGreaterThan(floor);
   });
 
   it.each(['series', 'corpus/dev', 'municipal'])('no single meeting of %s is split', async (set) => {
-    for (const document of await readGold(path.join(shared, set))) {
+    for (const document of await withText(set)) {
       if (/\btwo meetings\b/iu.test(document.gold.doubts ?? '')) continue;
       expect(findBoundaries(layOut(await pagesOf(document))), document.name).toEqual([]);
     }
@@ -73,15 +80,14 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
 
   it('later minutes after two examples', async () => {
     const { profile, organizations } = await evaluateLearning(seriesOf(series, 2), pagesOf);
-    expect(profile.overall).toBeGreaterThan(0.762);
-    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.72);
+    expect(profile.overall).toBeGreaterThan(0.87);
+    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.8);
   });
 
-  it('gold annotations through the assembler, on text layers', async () => {
+  it('gold annotations through the assembler', async () => {
     const tallies: Tallies[] = [];
     for (const document of series) {
       const pages = await pagesOf(document);
-      if (pages.pages.some(({ textSource }) => textSource === 'ocr')) continue;
       const facts = assembleAligned(alignGold(document.gold, await extractRuleFacts(pages)));
       tallies.push(compareRecord(document.gold, facts).tallies);
     }

@@ -7,11 +7,10 @@ import { levelFollowsNumber, missingNumber } from './numbers.ts';
 import { outlineOf, proposedHeadings } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
-import { referenceIsNoTitle, titleEndsBeforeLabel, titleFollowsNumber, titleKeepsItsFont } from './titles.ts';
+import { referenceIsNoTitle, titleEndsBeforeLabel, titleKeepsItsFont } from './titles.ts';
 
 /** A later one overrules an earlier one. */
 const constraints = {
-  titleFollowsNumber,
   titleKeepsItsFont,
   titleEndsBeforeLabel,
   referenceIsNoTitle,

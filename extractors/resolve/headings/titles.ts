@@ -1,5 +1,5 @@
 // Corrects where titles begin and end.
-import { headingSpan, indexAfter, spansIn } from '../../annotations/spans.ts';
+import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
 import { isItemLabel } from '../../segment/outline/labelled-items.ts';
@@ -31,17 +31,6 @@ export function titleEndsBeforeLabel(headings: readonly Heading[], outline: Outl
     const blocks = spansIn(outline.layout.blocks, heading);
     const last = blocks[blocks.findIndex((block, i) => i > 0 && isItemLabel(outline, block)) - 1];
     return last ? { ...heading, end: last.end } : heading;
-  });
-}
-
-/** "1. Pier" above "The plan was adopted." is the title, and the sentence its text. */
-export function titleFollowsNumber(headings: readonly Heading[], { items, layout }: Outline): Heading[] {
-  const numbered = new Map(items.filter(({ numberSpan }) => numberSpan).map((item) => [item.body.start, item]));
-  return headings.map((heading, i) => {
-    const item = heading.number ? undefined : numbered.get(heading.start);
-    const isFree = item && (headings[i - 1]?.end ?? 0) <= item.heading.start;
-    if (!isFree || layout.text[heading.end - 1] !== '.') return heading;
-    return { ...heading, ...headingSpan(item), from: item.heading.start, number: item.numberSpan };
   });
 }
 
