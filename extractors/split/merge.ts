@@ -73,7 +73,10 @@ function isSameOpening(text: RowText, one: Header, other: Header): boolean {
 
 /** It has a heading more, or leaves signatures with their meeting. */
 function startsBetter(text: RowText, recurring: Header, header: Header): boolean {
-  if (recurring.from <= header.from) return recurring.dates[0] === header.dates[0];
+  // A plain line at the foot of the page before a title ends the signatures: "Secretary⏎Harbour Society".
+  const isFoot =
+    header.opensPage && !recurring.opensPage && !text.rows.slice(recurring.from, header.from).some(isEmphasised);
+  if (recurring.from <= header.from) return !isFoot && recurring.dates[0] === header.dates[0];
   const between = text.rows.slice(header.from, recurring.from);
   return (
     header.from > 0 &&

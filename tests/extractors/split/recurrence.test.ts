@@ -101,6 +101,20 @@ describe.each(Object.entries(books))('a book with %s', (name, entryOf) => {
   });
 });
 
+it('leaves the last line of a signature with its meeting, although the letterhead has the same words', () => {
+  const pages = days.map((day) => [
+    'Eastby Boat Club',
+    '!MINUTES OF THE MEETING',
+    `The meeting of the Eastby Boat Club was held on May ${day}, 1983.`,
+    ...items,
+    'Respectfully submitted,',
+    'Ann Reed, Secretary',
+  ]);
+  const [first = [], second = [], third = [], ...later] = pages;
+  const volume = documentOf(first, [...second, 'Eastby Boat Club'], third.slice(1), ...later);
+  expect(findBoundaries(layOut(volume))).toEqual([2, 3, 4, 5].map((page) => ({ ...startOfFile, page })));
+});
+
 it('takes one old meeting without a title or a date for minutes', async () => {
   const lines = [
     'Sogneraadet afholdt i Dag Møde hvor følgende',
