@@ -105,7 +105,7 @@ await runCommand(
   commandWithSources('npm run train --')
     .option('--out <folder>', 'write the model there, and leave the installed one as it is')
     .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
-    .option('--epochs <count>', 'passes over the documents for each network', atLeast(1), '8')
+    .option('--epochs <count>', 'passes over the documents for each network', atLeast(1), '10')
     .option('--seed <number>', 'seed of the weights and of the order of documents', atLeast(0), '0')
     .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
     .action(train),

@@ -37,7 +37,7 @@ const labels = [
   '!Appendix: Lease',
 ];
 
-testFacts(import.meta.filename, 4, [
+testFacts(import.meta.filename, 2, [
   ...rows('references', reader('da', inFirstItem, fieldsOf('name', 'reference', 'caseNumber', 'public')), [
     [
       '!Bilag:\n1 - 3366958     Åben        Notat til udvalget.pptx (132893/22) (H)',

@@ -41,7 +41,7 @@ const participants: [FrameName, string][] = [
   ['fi', 'Eva-Maria Falk oli läsnä tämän asian käsittelyn ajan.'],
 ];
 
-testFacts(import.meta.filename, 3, [
+testFacts(import.meta.filename, 2, [
   ...rows('da', reader('da', asAttendance, changes), [
     [
       'Til stede: Anna Holm, Bo Ek\nAnna Holm forlod mødet kl. 17.20 under behandling af punkt 2.',

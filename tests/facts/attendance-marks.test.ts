@@ -3,7 +3,7 @@ import { asAttendance, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 3, [
+testFacts(import.meta.filename, 1, [
   ...rows('da', reader('da', asAttendance, people), [
     [
       'Navn            Til stede   Afbud\nAnna Holm       x\nBo Ek                       x\nCarla Dam       x',

@@ -53,7 +53,7 @@ const isReadOrReported = (record: MinutesRecord) =>
   names(record).includes('The Vu') ||
   record.issues.some(({ code, message }) => code === 'NAME_UNRESOLVED' && message.includes('The Vu'));
 
-testFacts(import.meta.filename, 2, [
+testFacts(import.meta.filename, 1, [
   ...singleNames.flatMap(([code, name]) =>
     rows(code, reader(code, listed, names), [[`Anna Holm, ${name}, Ida Berg`, `Anna Holm; ${name}; Ida Berg`]]),
   ),

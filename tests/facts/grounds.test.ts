@@ -41,6 +41,7 @@ it.each<[FrameName, string]>([
   ['da', '!Beslutning i Kulturudvalget den 6. april 2021\nGodkendt.'],
   ['en', 'If the plan is approved, the bridge will be painted.'],
   ['da', 'På sidste møde blev farven vedtaget.'],
+  ['en', 'Should the council authorize the clerk to sell the old hall?'],
 ])('nothing is decided here: %s %s', async (language, text) => {
   expect(await outcomesIn(language, text)).toEqual([]);
 });

@@ -21,10 +21,8 @@ import { carried } from './outcomes.ts';
 /** A longer sentence may hold both a condition and a decision. */
 const maxReportWords = 20;
 
-/** Words before the date of a stamp: "Approved on". */
-const maxStampWords = 2;
-/** Characters after a sentence in which the blank for its date may begin. */
-const blankReach = 5;
+/** Words before the date of a stamp: "Approved". */
+const maxStampWords = 1;
 
 const minutesWords = perLexicon(({ language }: Lexicon) =>
   phraseMatcher(language.items.kinds.filter(([kind]) => kind === 'minutes')),
@@ -107,15 +105,17 @@ export function openTextIsNotDecided(decisions: readonly Decision[], context: De
   const { folded, lexicon } = segmented;
   const { meetingDate } = reading.context;
   return decisions.filter((decision) => {
-    if (decision.candidate?.verdict || votesOn(decision, undefined, context).some(({ end }) => end > decision.end))
-      return true;
+    if (isFormal(decision) || votesOn(decision, undefined, context).some(({ end }) => end > decision.end)) return true;
     const words = sliceOf(folded, decision);
-    const isLast = itemAround(decision, context).end > folded.length;
+    if (words.endsWith('?')) return false;
     const later = findDates(words, lexicon.calendar).find(({ iso }) => iso && meetingDate && iso > meetingDate);
     const lead = words.slice(0, later?.start);
-    const isStamp = later && (wordCount(lead) <= maxStampWords || hasPhrase(minutesWords(lexicon), lead));
-    const hasBlank = /_{4}|\.{8}/u.test(folded.slice(decision.start, decision.end + blankReach));
-    return !(words.endsWith('?') || (isLast && (isStamp || (hasBlank && hasPhrase(minutesWords(lexicon), words)))));
+    const isOfMinutes = hasPhrase(minutesWords(lexicon), lead);
+    const isStamp = later && later.end >= words.length - 1 && (isOfMinutes || wordCount(lead) <= maxStampWords);
+    // The layout stage drops a ruled blank, which leaves the sentence unfinished.
+    const hasBlank =
+      /\.{8}/u.test(words) || lexicon.language.general.functionWords.includes(words.split(' ').at(-1) ?? '');
+    return decision.outcome !== 'adopted' || !(isStamp || (isOfMinutes && hasBlank));
   });
 }
 

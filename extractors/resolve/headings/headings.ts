@@ -3,7 +3,7 @@ import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { marginHeads } from './margin-headings.ts';
-import { levelFollowsNumber, missingNumber } from './numbers.ts';
+import { levelFollowsNumber, missingNumber, sequenceStartsAtOne } from './numbers.ts';
 import { outlineOf, proposedHeadings } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
@@ -19,6 +19,7 @@ const constraints = {
   labelIsNoItem,
   sectionIsNoItem,
   missingNumber,
+  sequenceStartsAtOne,
   continuationIsNoItem,
   agendaIsNoItem,
   levelFollowsNumber,

@@ -1,5 +1,5 @@
 // Completes the sequences of item numbers, and derives the levels from them.
-import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { headingSpan, indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
 import { candidatesOf } from '../../segment/headings/candidates.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
@@ -53,6 +53,15 @@ export function missingNumber(headings: readonly Heading[], outline: Outline): r
   const isReplaced = (heading: Heading): boolean =>
     added.some(({ from, end, isDropped }) => !isDropped && overlap(heading, { start: from, end }) > 0);
   return [...headings.filter((heading) => !isReplaced(heading)), ...added];
+}
+
+/** Above a first heading numbered 2, the item that the rules have numbered 1 is one too. */
+export function sequenceStartsAtOne(headings: readonly Heading[], { items, entryOf }: Outline): readonly Heading[] {
+  const [[first], [item, second]] = [headings, items];
+  const isSecond = first && second && entryOf(first)?.value === 2 && overlap(first, second.heading) > 0;
+  if (!isSecond || item?.number !== '1' || item.heading.end > first.from) return headings;
+  const own = { role: 'heading', source: 'tagger', confidence: inferred, level: 1 } as const;
+  return [{ ...own, ...headingSpan(item), from: item.heading.start, number: item.numberSpan }, ...headings];
 }
 
 /** The headings of one list share a level. "7.A" below "7", "a)" between "1." and "2.", and lesser type are sub-items. */

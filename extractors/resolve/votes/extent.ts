@@ -34,7 +34,9 @@ export function voteEndsBeforeLabel(votes: readonly Vote[], { rules: { segmented
   return votes.map((vote) => {
     const label = spansIn(labels, vote).find(({ start, end }) => start > vote.start && end >= vote.end);
     if (!label) return vote;
-    return { ...vote, end: trimmed(segmented.layout.text, { start: vote.start, end: label.start }).end };
+    const { end } = trimmed(segmented.layout.text, { start: vote.start, end: label.start });
+    const kept = textOf(vote).filter(({ start }) => start < end);
+    return { ...vote, end, passages: kept.map((each) => ({ start: each.start, end: Math.min(each.end, end) })) };
   });
 }
 

@@ -28,9 +28,9 @@ type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
 /** The later overrules the earlier. */
 const constraints: Constraints = {
-  voteEndsBeforeLabel,
   oneVotePerMotion,
   oneVotePerTally,
+  voteEndsBeforeLabel,
   earlierMeetingIsNotThis,
   moversPrecedeVote,
   voteWasHeld,

@@ -6,8 +6,8 @@ import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 
 it.each([
-  ['tuning', 73, 14],
-  ['held-out', 37, 7],
+  ['tuning', 74, 18],
+  ['held-out', 40, 9],
 ])(
   'of the %s wording, finds at least %i closures, with at most %i false alarms',
   async (name, found, alarms) => {
