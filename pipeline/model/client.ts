@@ -1,7 +1,7 @@
 // Sends requests to the configured OpenAI-compatible endpoint, and to no other.
 import { type Body, blamesLimit, limitNames, refusedParameter, withBothLimits, without } from './parameters.ts';
 import { completionReply, errorReply, isTooLong, type Reply } from './reply.ts';
-import type { ModelRequest } from './request.ts';
+import { type ModelRequest, withSchemaInPrompt } from './request.ts';
 import { checkedUrl, type Endpoint } from './settings.ts';
 
 /** Rejects only when the signal aborts. */
@@ -61,9 +61,10 @@ export async function openClient({ url, timeoutSeconds }: Endpoint): Promise<Mod
   };
   /** Parameters that this endpoint does not take. */
   const refused = new Set<string>();
-  return async (request, signal) => {
+  const ask = async (request: ModelRequest, signal: AbortSignal, hasSchema: boolean): Promise<Reply> => {
     let body = without(withBothLimits(request.body), refused);
     for (;;) {
+      if (hasSchema || !('response_format' in body)) body = withSchemaInPrompt({ ...request, body });
       const { reply, refusal } = await post(body, request, signal);
       if (refusal === undefined) return reply;
       if (isTooLong(reply)) {
@@ -75,6 +76,18 @@ export async function openClient({ url, timeoutSeconds }: Endpoint): Promise<Mod
         body = without(body, refused.add(name));
       }
     }
+  };
+  /** Whether the endpoint is known to ignore `response_format`. Others show it by an answer that breaks the schema. */
+  let needsSchema = new URL(baseURL).hostname === 'api.anthropic.com';
+  return async (request, signal) => {
+    const hadSchema = needsSchema;
+    const first = await ask(request, signal, hadSchema);
+    const isInvalid = 'failure' in first && first.failure === 'invalid';
+    if (!isInvalid || hadSchema || refused.has('response_format') || !('response_format' in request.body)) return first;
+    const second = await ask(request, signal, true);
+    needsSchema ||= 'answer' in second;
+    const [a, b] = [first.tokens, second.tokens];
+    return { ...second, tokens: a && b ? { input: a.input + b.input, output: a.output + b.output } : (a ?? b) };
   };
 }
 

@@ -17,7 +17,12 @@ export function without(body: Body, names: ReadonlySet<string>): Body {
  * default temperature. A temperature that the user chose is never dropped.
  */
 export function refusedParameter(body: Body, error: string): string | undefined {
-  const optional = ['max_tokens', 'max_completion_tokens', ...(body.temperature === 0 ? ['temperature'] : [])];
+  const optional = [
+    'max_tokens',
+    'max_completion_tokens',
+    'response_format',
+    ...(body.temperature === 0 ? ['temperature'] : []),
+  ];
   return optional.find((name) => name in body && error.includes(name));
 }
 

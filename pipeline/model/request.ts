@@ -18,12 +18,26 @@ export interface ModelRequest {
   /** Of the body. */
   readonly hash: string;
   readonly body: Readonly<Record<string, unknown>>;
+  /** The part of the document that the body holds. */
+  readonly text: string;
   readonly estimate: Tokens;
   /** A server that counts fewer prompt tokens has not read the whole prompt. */
   readonly minTokens: number;
 }
 
 const { $schema: _dialect, ...schema } = z.toJSONSchema(modelAnswer);
+
+/** For an endpoint that does not pass `response_format` on to the model. The request's hash stays the same. */
+export function withSchemaInPrompt({ body, text }: ModelRequest): ModelRequest['body'] {
+  const system = `${prompt}\n\n# JSON Schema of the answer\n${JSON.stringify(schema)}`;
+  return {
+    ...body,
+    messages: [
+      { role: 'system', content: system },
+      { role: 'user', content: text },
+    ],
+  };
+}
 
 /** The output limit ends a model that repeats itself. */
 const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
@@ -59,5 +73,5 @@ export function requestFor(chunk: Chunk, all: Chunk, { model, parameters }: Requ
   const instructions = (prompt.length + JSON.stringify(schema).length) / bytesPerToken.instructions;
   const document = Buffer.byteLength(content) / bytesPerToken.document;
   const estimate = { input: Math.ceil(instructions + document), output: Math.ceil(document * outputPerDocumentToken) };
-  return { hash: digest(body), body, estimate, minTokens: minTokensOf(`${prompt}\n${content}`) };
+  return { hash: digest(body), body, text: content, estimate, minTokens: minTokensOf(`${prompt}\n${content}`) };
 }

@@ -24,7 +24,7 @@ async function siteWith(url?: string) {
 }
 
 it('lets a reviewer ask the model once, and revert its answer', async () => {
-  using model = await startScriptedModel((text, earlier) => completion(earlier ? answerTo(text) : ''));
+  using model = await startScriptedModel((text, earlier) => completion(earlier > 1 ? answerTo(text) : ''));
   const { call, record, reader } = await siteWith(model.url);
   expect(await call('GET')).toEqual({
     model: { name: 'scripted', host: new URL(model.url).host, sendConfidential: false },
@@ -32,7 +32,7 @@ it('lets a reviewer ask the model once, and revert its answer', async () => {
   expect(await call('POST', reader)).toMatchObject({ status: 403 });
   expect(await call('POST')).toMatchObject({ status: 502, code: 'model_failed' });
   expect(await Promise.all([call('POST'), call('POST')])).toContainEqual({ status: 'applied', message: null });
-  expect(model.received).toHaveLength(2);
+  expect(model.received).toHaveLength(3);
   expect(decisionsOf(await record())).toContain(missed);
   expect(await call('DELETE')).toMatchObject({ status: 'reverted' });
   expect(decisionsOf(await record())).not.toContain(missed);

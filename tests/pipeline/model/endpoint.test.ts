@@ -78,7 +78,7 @@ describe('recovery', () => {
 
   it('clears the issue when a later run succeeds, here with reasoning and a code fence', async () => {
     const fenced = (text: string) => `<think>{hm}</think>\`\`\`json\n${JSON.stringify(answerTo(text))}\n\`\`\``;
-    const { run, record } = await against((text, earlier) => completion(earlier ? fenced(text) : ''));
+    const { run, record } = await against((text, earlier) => completion(earlier > 1 ? fenced(text) : ''));
     expect([(await run()).status, (await run()).status]).toEqual(['failed', 'applied']);
     expect(modelIssues(await record())).toEqual([]);
   });
@@ -129,6 +129,17 @@ describe('an endpoint with rules of its own', () => {
       [undefined, undefined, 12_000],
       [undefined, undefined, 12_000],
     ]);
+  });
+
+  it.each(['ignores', 'refuses'])('gets the schema in the prompt if it %s response_format', async (kind) => {
+    const hasSchema = (body: object = {}) => JSON.stringify(body).includes('# JSON Schema of the answer');
+    const server = await against((text, earlier) => {
+      const body = server.received[earlier]?.body ?? {};
+      if (kind === 'refuses' && 'response_format' in body) return error(400, { message: 'No response_format here' });
+      return hasSchema(body) ? good(text) : completion({ items: 'three' });
+    });
+    expect((await server.assistWith(server.send, { chunkSize: 300 })).status).toBe('applied');
+    expect(server.received.map(({ body }) => hasSchema(body))).toEqual([false, true, true]);
   });
 
   it('fails with advice if it refuses the temperature that the user chose', async () => {
