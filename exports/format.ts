@@ -35,7 +35,11 @@ export interface ExportWriter {
   seal?(summary: ExportSummary): Promise<ExportSummary>;
 }
 
+export type OfficeLanguage = 'en' | 'da';
+
 export interface ExportSettings {
+  /** Set for a download that people open: the language of its headings and file names. */
+  readonly office?: OfficeLanguage | undefined;
   /** Address under which what is written will be found, with a final slash: for formats whose ids are addresses. */
   readonly baseUrl: string;
   /** IANA name of the zone of the printed times. Default: UTC. */

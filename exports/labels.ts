@@ -1,5 +1,5 @@
-// The English and Danish names of outcomes and ballots, for the website and the review app.
-import type { BallotOption, Outcome } from '../schemas/record.ts';
+// The English and Danish names of a record's enumerated values, for the website, the workbook and the review app.
+import type { Attendance, BallotOption, Outcome, Vote } from '../schemas/record.ts';
 
 type Labels<Value extends string> = Readonly<Record<'en' | 'da', Readonly<Record<Value, string>>>>;
 
@@ -55,4 +55,57 @@ export const ballotLabels: Labels<BallotOption> = {
     'not-voting': 'Stemte ikke',
     other: 'Andet',
   },
+};
+
+export const attendanceLabels: Labels<Attendance['status']> = {
+  en: {
+    present: 'Present',
+    absent: 'Absent',
+    excused: 'Excused',
+    substituted: 'Substituted',
+    partial: 'Partly present',
+    remote: 'Remote',
+    unknown: 'Unknown',
+  },
+  da: {
+    present: 'Til stede',
+    absent: 'Fraværende',
+    excused: 'Afbud',
+    substituted: 'Ved stedfortræder',
+    partial: 'Delvist til stede',
+    remote: 'Online',
+    unknown: 'Ukendt',
+  },
+};
+
+export const roleLabels: Labels<Attendance['role']> = {
+  en: {
+    chair: 'Chair',
+    'vice-chair': 'Vice-chair',
+    secretary: 'Secretary',
+    'keeper-of-minutes': 'Minute-taker',
+    teller: 'Teller',
+    member: 'Member',
+    substitute: 'Substitute',
+    staff: 'Staff',
+    guest: 'Guest',
+    unknown: 'Unknown',
+  },
+  da: {
+    chair: 'Formand/dirigent',
+    'vice-chair': 'Næstformand',
+    secretary: 'Sekretær',
+    'keeper-of-minutes': 'Referent',
+    teller: 'Stemmetæller',
+    member: 'Medlem',
+    substitute: 'Stedfortræder',
+    staff: 'Ansat',
+    guest: 'Gæst',
+    unknown: 'Ukendt',
+  },
+};
+
+export const resultLabels: Labels<NonNullable<Vote['result']>> = {
+  en: { pass: 'Passed', fail: 'Failed', tied: 'Tied' },
+  da: { pass: 'Vedtaget', fail: 'Faldet', tied: 'Stemmelighed' },
 };

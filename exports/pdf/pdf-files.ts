@@ -8,6 +8,7 @@ import { readVersion } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ExportSettings, ExportWriter, Shown } from '../format.ts';
 import { exportLimits } from '../limits.ts';
+import { pdfNamer } from '../office/pdf-names.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';
 import type { TextFile } from '../output/text-file.ts';
@@ -21,7 +22,7 @@ const consequences: Readonly<Record<Result, string>> = {
 
 export async function openPdfFiles(
   folder: OutFolder,
-  { onlyPublic, onProblem }: ExportSettings,
+  { onlyPublic, onProblem, office }: ExportSettings,
   store: Store,
   signal: AbortSignal,
 ): Promise<ExportWriter> {
@@ -29,6 +30,7 @@ export async function openPdfFiles(
   const close = async (): Promise<void> => void (await Promise.all([publicPdfs.close(), writer.close()]));
   folder.onDiscard(close);
   const removals = openRemovals(folder);
+  const readableName = office && pdfNamer(office);
   const counts = { unchanged: 0, skipped: 0 };
   let skippedItems = 0;
   let problems: TextFile | null = null;
@@ -56,7 +58,9 @@ export async function openPdfFiles(
   return {
     async add(shown) {
       const { id, items } = shown.record;
-      const file = await folder.filePath(`${id.slice(0, exportLimits.shardDigits)}/${id}.pdf`);
+      const file = await folder.filePath(
+        readableName?.(shown.record) ?? `${id.slice(0, exportLimits.shardDigits)}/${id}.pdf`,
+      );
       const problem = await problemOf((onlyPublic ? writePublic : writeSearchable)(shown, file));
       if (problem === null) return;
       await report(shown, 'skipped', problem);

@@ -95,7 +95,9 @@ function table(): string {
   const comparisons = Object.values(formats).map(compare);
   const kinds = [...(comparisons[0]?.kept.keys() ?? [])].sort();
   const rows = kinds.map((kind) => [`\`${kind}\``, ...comparisons.map(({ kept }) => kept.get(kind) ?? 'lost')]);
-  const lines = [['fact', ...Object.keys(formats)], ['---', ...Object.keys(formats).map(() => '---')], ...rows];
+  const alike = Map.groupBy(rows, (row) => row.slice(1).join(' | '));
+  const groups = Array.from(alike, ([verdicts, group]) => [group.map(([kind]) => kind).join(', '), verdicts]);
+  const lines = [['facts', ...Object.keys(formats)], ['---', ...Object.keys(formats).map(() => '---')], ...groups];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 

@@ -6,7 +6,7 @@ import type { BuildList } from '../../server/publishing/build-routes.ts';
 import type { BuildRequest, BuildStatus } from '../../server/publishing/schemas.ts';
 import type { SiteSettings } from '../../server/publishing/settings.ts';
 import { api, request } from '../frame/api.ts';
-import { useMessages } from '../frame/language.tsx';
+import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { Failure } from '../manage/notices.tsx';
 import { ProgressBar, pollInterval } from '../teach/progress.tsx';
@@ -31,7 +31,9 @@ export function Builds(): ReactNode {
     gcTime: 0,
   });
   const [edited, setEdited] = useState<SiteSettings | null>(null);
-  const [format, setFormat] = useState<keyof typeof t.formats>('csv');
+  const [format, setFormat] = useState<keyof typeof t.formats>('xlsx');
+  const { language } = useLanguage();
+  const office = (format === 'xlsx' || format === 'pdf') && { office: language };
   const [all, setAll] = useState(false);
   return (
     <div className="stack manage">
@@ -47,7 +49,7 @@ export function Builds(): ReactNode {
           </BuildForm>
         )}
       </QueryState>
-      <BuildForm list={data} body={{ kind: 'export', format, all }}>
+      <BuildForm list={data} body={{ kind: 'export', format: format === 'xlsx' ? 'csv' : format, all, ...office }}>
         <select
           aria-label={t.format}
           value={format}
@@ -59,6 +61,7 @@ export function Builds(): ReactNode {
             </option>
           ))}
         </select>
+        {format === 'bagit' && <p className="notice warning">{t.bagit}</p>}
         <label className="check">
           <input type="checkbox" checked={all} required={format === 'bagit'} onChange={() => setAll(!all)} />
           {t.all}
@@ -147,7 +150,7 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
             </a>
           )}
           <a className="button" href={`/v1/builds/${id}/download`} download>
-            {t.download} {format && `(${format})`}
+            {build.office && format === 'csv' ? t.downloadWorkbook : `${t.download}${format ? ` (${format})` : ''}`}
           </a>
           {kind === 'site' && !isInFolder && <p className="muted">{t.upload}</p>}
         </div>

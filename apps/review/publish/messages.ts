@@ -96,13 +96,16 @@ export const messages = defineMessages({
     siteFolder: 'It is written to',
     format: 'Format',
     formats: {
-      csv: 'Spreadsheets (CSV)',
+      xlsx: 'Spreadsheet (Excel)',
       pdf: 'PDF files',
+      csv: 'Tables for programs (CSV)',
       ndjson: 'JSON',
       parquet: 'Parquet',
       'akoma-ntoso': 'Akoma Ntoso (XML)',
       bagit: 'Deposit package (BagIt)',
     },
+    bagit:
+      'A deposit package preserves the original files unchanged, so closed business and masked text cannot be left out. Tick the box below, and give the package only to the archive that keeps it. For the public, choose PDF files.',
     all: 'For internal use: include all documents, closed business and masked text',
     internal: 'It includes closed business and masked text, so do not publish it.',
     steps: { read: 'Reading documents…', pdf: 'Making PDFs…', pages: 'Writing pages…', search: 'Indexing…' },
@@ -119,6 +122,7 @@ export const messages = defineMessages({
     outdated: 'Documents have changed since this was built. Build it again, or it may show what you have since hidden.',
     openSite: 'Preview the website',
     download: 'Download ZIP',
+    downloadWorkbook: 'Download the spreadsheet',
     upload: 'It is not online yet. Unpack the ZIP file at your web host, in place of all earlier files of the site.',
   },
   da: {
@@ -210,13 +214,16 @@ export const messages = defineMessages({
     siteFolder: 'Den skrives til',
     format: 'Format',
     formats: {
-      csv: 'Regneark (CSV)',
+      xlsx: 'Regneark (Excel)',
       pdf: 'PDF-filer',
+      csv: 'Tabeller til programmer (CSV)',
       ndjson: 'JSON',
       parquet: 'Parquet',
       'akoma-ntoso': 'Akoma Ntoso (XML)',
       bagit: 'Afleveringspakke (BagIt)',
     },
+    bagit:
+      'En afleveringspakke bevarer originalfilerne uændret, så lukkede sager og maskeret tekst kan ikke udelades. Sæt kryds nedenfor, og giv kun pakken til det arkiv, der skal opbevare den. Vælg PDF-filer til offentligheden.',
     all: 'Til intern brug: medtag alle dokumenter, lukkede sager og maskeret tekst',
     internal: 'Den indeholder lukkede sager og maskeret tekst og må ikke offentliggøres.',
     steps: { read: 'Læser dokumenter…', pdf: 'Laver PDF-filer…', pages: 'Skriver sider…', search: 'Indekserer…' },
@@ -234,6 +241,7 @@ export const messages = defineMessages({
       'Dokumenter er ændret, siden dette blev bygget. Byg igen, ellers kan det vise noget, du siden har skjult.',
     openSite: 'Se hjemmesiden',
     download: 'Hent ZIP',
+    downloadWorkbook: 'Hent regnearket',
     upload:
       'Den er ikke online endnu. Pak ZIP-filen ud på dit webhotel i stedet for alle hjemmesidens tidligere filer.',
   },

@@ -60,11 +60,17 @@ async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
   const response = { 200: content('application/zip', z.string(), 'The files.'), ...errorResponses };
   app.get(
     '/v1/builds/:id/download',
-    { config, schema: { summary: 'The result of a build as a ZIP file', params, response } },
+    { config, schema: { summary: 'The result of a build as a ZIP file, or the workbook itself', params, response } },
     (request, reply) => {
       const { status, out, paths } = builds.get(params.parse(request.params).id);
       if (paths.size === 0) throw new HttpError('not_found', 'This build has no result.');
-      const name = `minutebook-${status.format ?? 'site'}${status.all ? '-internal' : ''}.zip`;
+      const suffix = status.all ? '-internal' : '';
+      const workbook = status.office && paths.values().find((file) => file.endsWith('.xlsx'));
+      if (workbook)
+        return reply
+          .header('content-disposition', `attachment; filename="minutebook${suffix}.xlsx"`)
+          .sendFile(workbook, out);
+      const name = `minutebook-${status.format ?? 'site'}${suffix}.zip`;
       return reply
         .type('application/zip')
         .header('content-disposition', `attachment; filename="${name}"`)

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { exportStore } from '../../../exports/export.ts';
 import { exportFormats } from '../../../exports/formats.ts';
+import { workbook } from '../../../exports/office/workbook.ts';
 import { unknownAddress } from '../../../exports/oparl/addresses.ts';
 import { countDocuments } from '../../../exports/selection/documents.ts';
 import { everything } from '../../../exports/selection/filter.ts';
@@ -49,15 +50,14 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
 
 async function buildExport(
   { store, signal, startStep }: Run,
-  name: string,
-  all: boolean,
+  { format: name, all, office }: Extract<BuildRequest, { kind: 'export' }>,
   out: string,
 ): Promise<Report> {
-  const format = exportFormats.find((each) => each.name === name);
+  const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null };
   const problems: string[] = [];
-  const settings = { baseUrl: unknownAddress, onProblem: (message: string) => void problems.push(message) };
+  const settings = { baseUrl: unknownAddress, office, onProblem: (message: string) => void problems.push(message) };
   const onDocument = startStep('read', await countDocuments(store, selection));
   const { documents, uncleared } = await exportStore({ store, format, selection, settings, out, signal, onDocument });
   const paths = fs
@@ -78,9 +78,7 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   // The cache of a temporary site goes when the site does.
   const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
   const run = { store: await openStore(address, { create: false }), address, jobs, catalogue, signal, startStep };
-  return request.kind === 'site'
-    ? buildSite(run, request.settings, order)
-    : buildExport(run, request.format, request.all === true, out);
+  return request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, out);
 }
 export type PublisherMethods = { build: typeof build };
 

@@ -7,6 +7,10 @@ const exportRequest = z.strictObject({
   kind: z.literal('export'),
   format: z.enum(exportFormats.map(({ name }) => name)),
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
+  office: z
+    .enum(['en', 'da'])
+    .optional()
+    .describe('in this language, `csv` becomes one Excel workbook, and `pdf` files are named by date and body'),
 });
 
 export const buildRequest = z.discriminatedUnion('kind', [

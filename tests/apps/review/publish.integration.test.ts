@@ -164,6 +164,7 @@ it('builds a website that can be previewed, downloaded and hosted', async () => 
 });
 
 it('exports the cleared documents, and everything only on request', async () => {
+  await data.getByLabel('Format').selectOption('csv');
   await button('Prepare the download').click();
   await data.getByText('The download has 2 documents.').waitFor();
   const { text } = await download(data);

@@ -1,0 +1,136 @@
+// The sheets of the workbook: their names and columns in each language, and the rows that a record gives them.
+import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { decisionText } from '../decision-text.ts';
+import type { OfficeLanguage } from '../format.ts';
+import { attendanceLabels, ballotLabels, outcomeLabels, resultLabels, roleLabels } from '../labels.ts';
+
+export type Value = string | number | null | undefined;
+export type Column = Readonly<Record<OfficeLanguage, string>> & { readonly width: number };
+
+interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
+  readonly columns: readonly Column[];
+  rows(record: MinutesRecord, language: OfficeLanguage): Value[][];
+}
+
+const column = (en: string, da: string, width = 14): Column => ({ en, da, width });
+
+/** Every row starts with these, so that no question needs a second sheet. */
+export const leadingColumns: readonly Column[] = [column('Date', 'Dato', 12), column('Body', 'Organ', 26)];
+export const trailingColumns: readonly Column[] = [
+  column('Organisation', 'Organisation', 26),
+  column('Reviewed', 'Gennemgået'),
+  column('Superseded', 'Erstattet'),
+  column('File', 'Fil', 26),
+  column('Document', 'Dokument'),
+];
+
+const itemColumns = [column('Item', 'Punkt', 8), column('Title', 'Titel', 36)];
+const placeColumns = [column('Case number', 'Sagsnummer'), column('Page', 'Side', 7)];
+const countColumns = [column('For', 'For', 7), column('Against', 'Imod', 9), column('Abstained', 'Undlod', 11)];
+
+const lines = (texts: readonly Value[]): string => texts.filter(Boolean).join('\n');
+const countsOf = (vote?: Vote): Value[] => [vote?.counts.yes, vote?.counts.no, vote?.counts.abstain];
+
+function perItem<Fact extends Pick<Item, 'evidence'>>(
+  factsOf: (item: Item) => readonly Fact[],
+  cells: (fact: Fact, language: OfficeLanguage, item: Item) => Value[],
+): Sheet['rows'] {
+  return ({ items }, language) =>
+    items.flatMap((item) =>
+      factsOf(item).map((fact) => [
+        item.number,
+        item.title,
+        ...cells(fact, language, item),
+        item.caseNumber,
+        fact.evidence[0]?.page ?? item.pageStart,
+      ]),
+    );
+}
+
+export const sheets: readonly Sheet[] = [
+  {
+    en: 'Decisions',
+    da: 'Beslutninger',
+    columns: [
+      ...itemColumns,
+      column('Decision', 'Beslutning', 60),
+      column('Outcome', 'Udfald', 20),
+      column('Confidence, %', 'Sikkerhed, %', 15),
+      ...countColumns,
+      column('Dissent', 'Mindretal', 24),
+      ...placeColumns,
+    ],
+    rows: perItem(
+      (item) => item.decisions,
+      (decision, language, item) => {
+        const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
+        return [
+          decisionText(decision),
+          decision.outcome === 'unknown' ? null : outcomeLabels[language][decision.outcome],
+          Math.round(decision.confidence * 100),
+          // Of several votes, none is known to be the deciding one.
+          ...countsOf(votes.length === 1 ? votes[0] : undefined),
+          lines(decision.dissent.map(({ person, group, text }) => person ?? group ?? text)),
+        ];
+      },
+    ),
+  },
+  {
+    en: 'Items',
+    da: 'Punkter',
+    columns: [
+      ...itemColumns,
+      column('Decisions', 'Beslutninger', 60),
+      column('Attachments', 'Bilag', 36),
+      ...placeColumns,
+    ],
+    rows: perItem(
+      (item) => [item],
+      ({ decisions, attachments }) => [lines(decisions.map(decisionText)), lines(attachments.map(({ name }) => name))],
+    ),
+  },
+  {
+    en: 'Votes',
+    da: 'Afstemninger',
+    columns: [
+      ...itemColumns,
+      column('Motion', 'Forslag', 40),
+      column('Result', 'Resultat'),
+      ...countColumns,
+      column('Named votes', 'Navngivne stemmer', 36),
+      ...placeColumns,
+    ],
+    rows: perItem(
+      (item) => item.votes,
+      (vote, language) => [
+        vote.motion,
+        vote.result && resultLabels[language][vote.result],
+        ...countsOf(vote),
+        lines(vote.ballots.map(({ name, option }) => `${name}: ${ballotLabels[language][option]}`)),
+      ],
+    ),
+  },
+  {
+    en: 'Attendance',
+    da: 'Fremmøde',
+    columns: [
+      column('Name', 'Navn', 28),
+      column('Party', 'Parti'),
+      column('Role', 'Rolle', 18),
+      column('Status', 'Status', 18),
+    ],
+    rows: ({ attendance }, language) =>
+      attendance.map(({ name, party, role, status }) => [
+        name,
+        party,
+        roleLabels[language][role],
+        attendanceLabels[language][status],
+      ]),
+  },
+  {
+    en: 'Meetings',
+    da: 'Møder',
+    columns: [column('Start', 'Start', 8), column('Place', 'Sted', 30), column('Items', 'Punkter', 9)],
+    rows: ({ meeting, items }) => [[meeting.startTime, meeting.location, items.length]],
+  },
+];

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import readExcelFile from 'read-excel-file/node';
+import { afterAll, expect, it } from 'vitest';
+import { exportStore } from '../../exports/export.ts';
+import { pdfNamer } from '../../exports/office/pdf-names.ts';
+import { workbook } from '../../exports/office/workbook.ts';
+import { emptyFolder, removeFolders, selection } from './exporting.ts';
+import { decision, inventedRecord, item, storeOf } from './invented.ts';
+
+afterAll(removeFolders);
+
+it('keeps text as text in the workbook, and names the meeting in every row', async () => {
+  const texts = ['=1+1', '007', '<b>Æblegården</b> & søn', 'x'.repeat(40_000)];
+  const decisions = texts.map((text, index) => decision(`i1.d${index + 1}`, text));
+  const record = inventedRecord('one', { items: [item('i1', '@SUM(A1)', { number: '2.10', decisions })] });
+  const out = path.join(emptyFolder(), 'out');
+  await exportStore({
+    store: await storeOf([record]),
+    format: workbook,
+    selection,
+    settings: { baseUrl: '', office: 'da' },
+    out,
+    signal: new AbortController().signal,
+    onDocument: () => undefined,
+  });
+  const bytes = readFileSync(path.join(out, 'minutebook.xlsx'));
+  const sheets = await readExcelFile(bytes);
+  const { date, body } = record.meeting;
+  expect(sheets[0]?.data.map((row) => row.slice(0, 5))).toEqual([
+    ['Dato', 'Organ', 'Punkt', 'Titel', 'Beslutning'],
+    ...texts.with(3, `${'x'.repeat(32_766)}…`).map((text) => [date, body, '2.10', '@SUM(A1)', text]),
+  ]);
+  for (const { data } of sheets) for (const row of data.slice(1)) expect(row.slice(0, 2)).toEqual([date, body]);
+  for (const part of Object.values(unzipSync(bytes))) expect(strFromU8(part)).not.toMatch(/<f[ >]/);
+});
+
+it('gives PDFs distinct names that every system takes', () => {
+  const record = inventedRecord('one');
+  const name = pdfNamer('en');
+  const named = (date: string | null, body: string) => name({ ...record, meeting: { ...record.meeting, date, body } });
+  expect(named('1950-03-04', 'Byrådet')).toBe('1950-03-04 Byrådet.pdf');
+  expect(named('1950-03-04', 'BYRÅDET')).toBe('1950-03-04 BYRÅDET (2).pdf');
+  expect(named(null, '../Plan/Miljø: "A"?\n')).toBe('Undated Plan Miljø A.pdf');
+  expect(Buffer.byteLength(named('1950-03-04', '𝒜'.repeat(300)))).toBeLessThan(255);
+});
