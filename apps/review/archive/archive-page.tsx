@@ -16,12 +16,14 @@ import { CoverageChart } from './coverage-chart.tsx';
 import { DocumentList, filterNames } from './document-list.tsx';
 import { FailuresDialog } from './failures-dialog.tsx';
 import { messages } from './messages.ts';
+import { ModelRunButton } from './model/run-dialog.tsx';
 import { UploadButton } from './upload/upload-button.tsx';
 import { UploadList } from './upload/upload-list.tsx';
 
 export function ArchivePage(): ReactNode {
   const t = useMessages(messages);
   const canUpload = useCan('write');
+  const canReview = useCan('review');
   const filters = useFilters(filterNames);
   const query = useCatalogue<Overview>('/v1/overview');
   useTitle(t.title);
@@ -33,6 +35,7 @@ export function ArchivePage(): ReactNode {
           <h1>{t.title}</h1>
           {query.data && <Counts overview={query.data} />}
           {!!query.data?.documents && <MergeButton subject="body" />}
+          {!!query.data?.documents && canReview && <ModelRunButton filters={filters.values} />}
         </div>
         {canUpload && <UploadButton />}
       </div>

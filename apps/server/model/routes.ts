@@ -1,17 +1,16 @@
 // Routes that let a reviewer send a document to the configured language model, and take its answer out again.
 import PQueue from 'p-queue';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type Assisted, assistDocument, revertDocument } from '../../../pipeline/model/assist.ts';
+import { type Assisted, assistDocument, revertDocument, type Send } from '../../../pipeline/model/assist.ts';
 import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
 import { assistResult, configuredModel } from '../../../schemas/model.ts';
 import type { App, ServerContext } from '../app.ts';
-import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
+import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';
-import { requireRecord } from './corrections.ts';
-
-/** Documents with the model at a time. Bulk work belongs to `minutebook assist`. */
-const concurrency = 2;
+import { concurrency } from './run.ts';
+import { addRunRoutes, requireModel } from './run-routes.ts';
+import { outgoingText } from './schemas.ts';
 
 export function addAssistRoutes(app: App, context: ServerContext): void {
   const { store, rebuilder, model } = context;
@@ -36,6 +35,28 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
           }
         : null,
     }),
+  );
+  addRunRoutes(app, context, assist);
+  app.get(
+    '/v1/documents/:id/assist',
+    {
+      config,
+      schema: {
+        summary: 'The text that would be sent to the language model',
+        params: documentPath,
+        response: { 200: outgoingText, ...errorResponses },
+      },
+    },
+    async ({ params: { id } }) => {
+      await requireRecord(context, id);
+      const texts: string[] = [];
+      const send: Send = async ({ text }) => {
+        texts.push(text);
+        return null;
+      };
+      await assistDocument(id, { store, rebuilder: null, settings: requireModel(context).request, send });
+      return { texts };
+    },
   );
   app.post(
     '/v1/documents/:id/assist',
@@ -65,17 +86,17 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
 }
 
 /** A repeated request joins the running one, so that it is not paid for twice. */
-function assistant({ store, rebuilder, model, closing }: ServerContext): (id: string) => Promise<Assisted> {
+function assistant(context: ServerContext): (id: string, signal?: AbortSignal) => Promise<Assisted> {
+  const { store, rebuilder, closing } = context;
   const queue = new PQueue({ concurrency });
   const running = new Map<string, Promise<Assisted>>();
   let opened: Promise<ModelClient> | undefined;
-  return async (id) => {
-    if (!model)
-      throw new HttpError('not_found', 'No model is configured. Start the server with --model and --model-url.');
+  return async (id, signal = closing) => {
+    const model = requireModel(context);
     opened ??= openClient(model.endpoint);
     const client = await opened;
     const run = (): Promise<Assisted> =>
-      assistDocument(id, { store, rebuilder, settings: model.request, send: (request) => client(request, closing) });
+      assistDocument(id, { store, rebuilder, settings: model.request, send: (request) => client(request, signal) });
     const result = running.get(id) ?? queue.add(run).finally(() => running.delete(id));
     running.set(id, result);
     return result;

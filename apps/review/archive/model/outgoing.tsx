@@ -1,0 +1,51 @@
+// Shows the exact text that a run would send of one of its meetings.
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import type { OutgoingText, RunDocuments, RunStatus } from '../../../server/model/schemas.ts';
+import { api } from '../../frame/api.ts';
+import { useCatalogue } from '../../frame/catalogue.ts';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { QueryState } from '../../ui/states.tsx';
+import { messages } from './messages.ts';
+
+export function Outgoing({ run }: { readonly run: RunStatus }): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const [id, setId] = useState('');
+  const documents = useCatalogue<RunDocuments>(`/v1/model/runs/${run.id}`).data?.documents ?? [];
+  const text = useQuery({
+    queryKey: ['catalogue', 'outgoing', id],
+    queryFn: () => api<OutgoingText>(`/v1/documents/${id}/assist`),
+    enabled: id !== '',
+    gcTime: 0,
+  });
+  return (
+    <>
+      <select aria-label={t.preview} value={id} onChange={({ target }) => setId(target.value)}>
+        <option value="">{t.preview}…</option>
+        {documents.map((row) => (
+          <option key={row.id} value={row.id}>
+            {format.date(row.date)} · {row.body ?? row.name}
+          </option>
+        ))}
+      </select>
+      {documents.length > 0 && documents.length < run.estimate.documents && (
+        <p className="muted">{t.firstOnly(documents.length)}</p>
+      )}
+      {id && (
+        <QueryState query={text}>
+          {({ texts }) => (
+            <textarea
+              className="model-text"
+              aria-label={t.text}
+              readOnly
+              rows={9}
+              value={texts.join('\n\n') || t.stored}
+            />
+          )}
+        </QueryState>
+      )}
+    </>
+  );
+}
