@@ -2,10 +2,10 @@
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
+import { eraOf } from '../../assemble/era.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
-import { eraOf } from '../../sources/tagger/features/era.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';

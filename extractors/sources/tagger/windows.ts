@@ -2,9 +2,9 @@
 
 import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
+import { eraOf } from '../../assemble/era.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Bag, type BagName, bagOf } from './features/bags.ts';
-import { eraOf } from './features/era.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
 import { meetingMarker, verdictMarks } from './features/verdicts.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';

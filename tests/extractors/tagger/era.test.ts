@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { eraOf } from '../../../extractors/sources/tagger/features/era.ts';
+import { eraOf } from '../../../extractors/assemble/era.ts';
 import { extractRuleFacts } from '../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 

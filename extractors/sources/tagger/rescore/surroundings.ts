@@ -1,10 +1,10 @@
 // Features of any candidate: what the network and the rules say of it, and which other candidates lie at or near it.
 import { indexAfter, overlap, spansIn } from '../../../annotations/spans.ts';
+import { eraOf } from '../../../assemble/era.ts';
 import type { Features } from '../../../confidence/features.ts';
 import type { Span } from '../../../text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
-import { eraOf } from '../features/era.ts';
 import type { Role } from '../labels.ts';
 
 /** The value of a feature that does not apply, such as the probability of the entry before a list's first. */

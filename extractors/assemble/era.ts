@@ -1,5 +1,5 @@
 // Tells old minutes from modern ones. In the old a sentence may open an item; in the modern it seldom does.
-import type { Annotated } from '../../../assemble/draft.ts';
+import type { Annotated } from './draft.ts';
 
 export type Era = 'old' | 'modern' | 'unknown';
 
