@@ -11,7 +11,7 @@ export function pdfNamer(language: OfficeLanguage): (record: MinutesRecord) => s
   const taken = new Set<string>();
   return ({ meeting: { date, body, organization }, file }) => {
     const subject = (body ?? organization ?? file.name.replace(/\.pdf$/i, '')).normalize('NFC');
-    const words = [...subject.replaceAll(/[\p{C}\s<>:"/\\|?*.]+/gu, ' ').trim()].slice(0, maxLength).join('');
+    const words = [...subject.replaceAll(/[\p{C}\s<>:"/\\|?*.█]+/gu, ' ').trim()].slice(0, maxLength).join('');
     const stem = `${date ?? undated[language]} ${words}`.trim();
     for (let copy = 1; ; copy++) {
       const name = copy === 1 ? `${stem}.pdf` : `${stem} (${copy}).pdf`;

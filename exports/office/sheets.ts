@@ -18,15 +18,16 @@ const column = (en: string, da: string, width = 14): Column => ({ en, da, width 
 export const leadingColumns: readonly Column[] = [column('Date', 'Dato', 12), column('Body', 'Organ', 26)];
 export const trailingColumns: readonly Column[] = [
   column('Organisation', 'Organisation', 26),
-  column('Reviewed', 'Gennemgået'),
   column('Superseded', 'Erstattet'),
   column('File', 'Fil', 26),
-  column('Document', 'Dokument'),
+  column('Document', 'Dokument', 15),
 ];
+/** Not in a public workbook, because the public view leaves out reviews. */
+export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
 
-const itemColumns = [column('Item', 'Punkt', 8), column('Title', 'Titel', 36)];
-const placeColumns = [column('Case number', 'Sagsnummer'), column('Page', 'Side', 7)];
-const countColumns = [column('For', 'For', 7), column('Against', 'Imod', 9), column('Abstained', 'Undlod', 11)];
+const itemColumns = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
+const placeColumns = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];
+const countColumns = [column('For', 'For', 7), column('Against', 'Imod', 11), column('Abstained', 'Undlod', 13)];
 
 const lines = (texts: readonly Value[]): string => texts.filter(Boolean).join('\n');
 const countsOf = (vote?: Vote): Value[] => [vote?.counts.yes, vote?.counts.no, vote?.counts.abstain];
@@ -55,7 +56,7 @@ export const sheets: readonly Sheet[] = [
       ...itemColumns,
       column('Decision', 'Beslutning', 60),
       column('Outcome', 'Udfald', 20),
-      column('Confidence, %', 'Sikkerhed, %', 15),
+      column('Confidence, %', 'Sikkerhed, %', 17),
       ...countColumns,
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
@@ -130,7 +131,7 @@ export const sheets: readonly Sheet[] = [
   {
     en: 'Meetings',
     da: 'Møder',
-    columns: [column('Start', 'Start', 8), column('Place', 'Sted', 30), column('Items', 'Punkter', 9)],
+    columns: [column('Start', 'Start', 9), column('Place', 'Sted', 30), column('Items', 'Punkter', 11)],
     rows: ({ meeting, items }) => [[meeting.startTime, meeting.location, items.length]],
   },
 ];

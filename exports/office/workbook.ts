@@ -3,7 +3,8 @@ import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { exportedTables, type Gathering, openGathering, type TableRow } from '../tabular/gathering.ts';
-import { leadingColumns, sheets, trailingColumns, type Value } from './sheets.ts';
+import { filterButtons } from './filters.ts';
+import { leadingColumns, reviewedColumn, sheets, trailingColumns, type Value } from './sheets.ts';
 
 /** Of all sheets together, because a workbook is built in memory. */
 const maxRows = 250_000;
@@ -14,7 +15,8 @@ const answers = { en: ['No', 'Yes'], da: ['Nej', 'Ja'] } as const;
 
 interface Entry {
   readonly file: string;
-  readonly isReviewed: boolean;
+  /** Null in the public view. */
+  readonly isReviewed: boolean | null;
   /** By sheet. */
   readonly rows: readonly Value[][][];
 }
@@ -23,7 +25,7 @@ export const workbook: ExportFormat = {
   name: 'xlsx',
   summary: 'an Excel workbook',
   publicByDefault: false,
-  async open(folder, { office: language = 'en' }) {
+  async open(folder, { office: language = 'en', onlyPublic }) {
     const gathering = openGathering(await folder.filePath('gathering.sqlite'));
     folder.onDiscard(gathering.close);
     const entries = new Map<string, Entry>();
@@ -36,7 +38,8 @@ export const workbook: ExportFormat = {
         if (rowCount > maxRows)
           throw new MinutebookError('bad_args', `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`);
         gathering.add(shown);
-        entries.set(record.id, { file: record.file.name, isReviewed: record.review?.status === 'reviewed', rows });
+        const isReviewed = onlyPublic ? null : record.review?.status === 'reviewed';
+        entries.set(record.id, { file: record.file.name, isReviewed, rows });
       },
       remove: async () => undefined,
       async finish(edits = []) {
@@ -44,7 +47,12 @@ export const workbook: ExportFormat = {
         const meetings = meetingsOf(gathering);
         await gathering.close();
         const content = sheets.map((sheet, index) => {
-          const columns = [...leadingColumns, ...sheet.columns, ...trailingColumns];
+          const columns = [
+            ...leadingColumns,
+            ...sheet.columns,
+            ...trailingColumns,
+            ...(onlyPublic ? [] : [reviewedColumn]),
+          ];
           const header = columns.map((column): Cell => ({ value: column[language], fontWeight: 'bold' }));
           const rows = meetings.flatMap((meeting) => rowsOf(meeting, entries.get(String(meeting.id)), index, language));
           return {
@@ -55,15 +63,17 @@ export const workbook: ExportFormat = {
             orientation: 'landscape' as const,
           };
         });
-        await writeExcelFile(content, { fontFamily: 'Calibri', fontSize: 11 }).toFile(
-          await folder.filePath('minutebook.xlsx'),
-        );
+        await writeExcelFile(content, {
+          fontFamily: 'Calibri',
+          fontSize: 11,
+          features: [filterButtons(content)],
+        }).toFile(await folder.filePath('minutebook.xlsx'));
       },
     };
   },
 };
 
-/** By date, with the names of bodies as users have merged them. */
+/** By date, undated ones last, with the names of bodies as users have merged them. */
 function meetingsOf(gathering: Gathering): TableRow[] {
   const table = (name: string): TableRow[] =>
     exportedTables.filter((each) => each.name === name).flatMap((each) => [...gathering.rows(each)]);
@@ -73,28 +83,27 @@ function meetingsOf(gathering: Gathering): TableRow[] {
       const body = bodies.get(meeting.body_id);
       return { ...meeting, ...(body && { body: body.name ?? null, organization: body.organization ?? null }) };
     })
-    .sort((a, b) => String(a.date ?? '').localeCompare(String(b.date ?? ''), 'en'));
+    .sort((a, b) => String(a.date ?? 'undated').localeCompare(String(b.date ?? 'undated'), 'en'));
 }
 
 function rowsOf(meeting: TableRow, entry: Entry | undefined, sheet: number, language: OfficeLanguage): Cell[][] {
   if (!entry) return [];
   const text = (name: string): Value => meeting[name]?.toString();
-  const [leading, flags] = [
-    [text('date'), text('body')],
-    [entry.isReviewed, !!meeting.superseded_by],
-  ];
+  const answer = (flag: boolean): string => answers[language][flag ? 1 : 0];
+  const leading = [text('date'), text('body') ?? text('organization')];
   const trailing = [
     text('organization'),
-    ...flags.map((flag) => answers[language][flag ? 1 : 0]),
+    answer(!!meeting.superseded_by),
     entry.file,
     text('id')?.toString().slice(0, 12),
+    ...(entry.isReviewed === null ? [] : [answer(entry.isReviewed)]),
   ];
   return (entry.rows[sheet] ?? []).map((row) => [...leading, ...row, ...trailing].map(cellOf));
 }
 
 /** The text format keeps a string from becoming a number, date or formula, even when the cell is edited. */
 function cellOf(value: Value): Cell {
-  if (typeof value === 'number') return { value, type: Number, alignVertical: 'top' };
+  if (typeof value === 'number') return { value, type: Number, align: 'left', alignVertical: 'top' };
   if (!value) return null;
   const text = value.length > maxCellLength ? `${value.slice(0, maxCellLength - 1)}…` : value;
   return { value: text, type: String, format: '@', wrap: true, alignVertical: 'top' };

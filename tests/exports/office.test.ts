@@ -6,26 +6,31 @@ import { afterAll, expect, it } from 'vitest';
 import { exportStore } from '../../exports/export.ts';
 import { pdfNamer } from '../../exports/office/pdf-names.ts';
 import { workbook } from '../../exports/office/workbook.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { emptyFolder, removeFolders, selection } from './exporting.ts';
-import { decision, inventedRecord, item, storeOf } from './invented.ts';
+import { decision, idOf, inventedRecord, item, storeOf } from './invented.ts';
 
 afterAll(removeFolders);
 
-it('keeps text as text in the workbook, and names the meeting in every row', async () => {
-  const texts = ['=1+1', '007', '<b>Æblegården</b> & søn', 'x'.repeat(40_000)];
-  const decisions = texts.map((text, index) => decision(`i1.d${index + 1}`, text));
-  const record = inventedRecord('one', { items: [item('i1', '@SUM(A1)', { number: '2.10', decisions })] });
+async function workbookOf(records: MinutesRecord[], onlyPublic = false) {
   const out = path.join(emptyFolder(), 'out');
   await exportStore({
-    store: await storeOf([record]),
+    store: await storeOf(records),
     format: workbook,
-    selection,
+    selection: { ...selection, onlyPublic },
     settings: { baseUrl: '', office: 'da' },
     out,
     signal: new AbortController().signal,
     onDocument: () => undefined,
   });
-  const bytes = readFileSync(path.join(out, 'minutebook.xlsx'));
+  return readFileSync(path.join(out, 'minutebook.xlsx'));
+}
+
+it('keeps text as text in the workbook, and names the meeting in every row', async () => {
+  const texts = ['=1+1', '007', '<b>Æblegården</b> & søn', 'x'.repeat(40_000)];
+  const decisions = texts.map((text, index) => decision(`i1.d${index + 1}`, text));
+  const record = inventedRecord('one', { items: [item('i1', '@SUM(A1)', { number: '2.10', decisions })] });
+  const bytes = await workbookOf([record]);
   const sheets = await readExcelFile(bytes);
   const { date, body } = record.meeting;
   expect(sheets[0]?.data.map((row) => row.slice(0, 5))).toEqual([
@@ -36,6 +41,31 @@ it('keeps text as text in the workbook, and names the meeting in every row', asy
   for (const part of Object.values(unzipSync(bytes))) expect(strFromU8(part)).not.toMatch(/<f[ >]/);
 });
 
+it('lists undated meetings last, under their organisation if they name no body, with filter buttons', async () => {
+  const dated = inventedRecord('one');
+  const undated = inventedRecord('two', {
+    items: [],
+    attendance: [],
+    attendanceChanges: [],
+    meeting: { ...dated.meeting, date: null, body: null, organization: 'Roklubben' },
+  });
+  const bytes = await workbookOf([undated, dated]);
+  const meetings = (await readExcelFile(bytes)).at(-1)?.data ?? [];
+  expect(meetings.map((row) => [row[0], row[1], row.at(-1)])).toEqual([
+    ['Dato', 'Organ', 'Gennemgået'],
+    [dated.meeting.date, dated.meeting.body, 'Nej'],
+    [null, 'Roklubben', 'Nej'],
+  ]);
+  const part = (name: string) => strFromU8(unzipSync(bytes)[`xl/${name}.xml`] ?? new Uint8Array());
+  expect(part('worksheets/sheet5')).toContain('</sheetData><autoFilter ref="A1:J3"/>');
+  expect(part('workbook')).toContain(`localSheetId="4" hidden="1">'Møder'!$A$1:$J$3<`);
+});
+
+it('does not call a meeting unreviewed because the public view hides its review', async () => {
+  const sheets = await readExcelFile(await workbookOf([inventedRecord('one', { closures: [] })], true));
+  expect(sheets.at(-1)?.data.map((row) => row.at(-1))).toEqual(['Dokument', idOf('one').slice(0, 12)]);
+});
+
 it('gives PDFs distinct names that every system takes', () => {
   const record = inventedRecord('one');
   const name = pdfNamer('en');
@@ -43,5 +73,6 @@ it('gives PDFs distinct names that every system takes', () => {
   expect(named('1950-03-04', 'Byrådet')).toBe('1950-03-04 Byrådet.pdf');
   expect(named('1950-03-04', 'BYRÅDET')).toBe('1950-03-04 BYRÅDET (2).pdf');
   expect(named(null, '../Plan/Miljø: "A"?\n')).toBe('Undated Plan Miljø A.pdf');
+  expect(named('1950-03-04', '█████')).toBe('1950-03-04.pdf');
   expect(Buffer.byteLength(named('1950-03-04', '𝒜'.repeat(300)))).toBeLessThan(255);
 });

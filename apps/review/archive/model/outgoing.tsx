@@ -26,7 +26,7 @@ export function Outgoing({ run }: { readonly run: RunStatus }): ReactNode {
         <option value="">{t.preview}…</option>
         {documents.map((row) => (
           <option key={row.id} value={row.id}>
-            {format.date(row.date)} · {row.body ?? row.name}
+            {row.date ? `${format.date(row.date)} · ${row.body ?? row.name}` : row.name}
           </option>
         ))}
       </select>
