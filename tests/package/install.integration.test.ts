@@ -1,4 +1,4 @@
-// Installs the package into empty folders with Node.js 20 as the system's Node.js, and uses it.
+// Installs the package with Node.js 20 as the system's Node.js, and uses it. Its dependencies are installed once.
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
 import { packageRoot } from '../../pipeline/config/installation.ts';
+import { hashesBelow } from '../apps/command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-install-'));
 const inRepository = (file: string) => path.join(packageRoot, file);
@@ -58,19 +59,31 @@ async function gitUrl() {
   return `git+${pathToFileURL(repository)}`;
 }
 
-const sources = { tarball: '', git: '' };
+const prefix = path.join(scratch, 'global æ');
+const folder = emptyProject('local æ');
+const installed = {
+  git: path.join(prefix, 'lib', 'node_modules', 'minutebook'),
+  tarball: path.join(folder, 'node_modules', 'minutebook'),
+};
+const minutebook = (...args: string[]) => run(folder, path.join(folder, 'node_modules', '.bin', 'minutebook'), ...args);
+let tarball: string;
 
 beforeAll(async () => {
   await install(emptyProject('node20'), 'node@20');
   expect(await run(scratch, 'node', '--version')).toMatch(/^v20\./);
   const packed = await run(packageRoot, 'npm', 'pack', '--silent', '--pack-destination', scratch);
-  sources.tarball = path.join(scratch, packed.trim());
-  sources.git = await gitUrl();
+  tarball = path.join(scratch, packed.trim());
+  // A global install from git is the one that scripts/prepare.mjs must repair.
+  await install(scratch, await gitUrl(), '--global', '--prefix', prefix);
+  // npm keeps the dependencies that it finds in a project, if they are the versions that the tarball asks for.
+  await run(folder, 'cp', '-al', path.join(installed.git, 'node_modules'), 'node_modules');
+  await install(folder, tarball, '--ignore-scripts');
+  fs.cpSync(inRepository(`${text}/source.pdf`), path.join(folder, 'minutes', 'meeting.pdf'));
 });
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 
 it('packs compiled code and declarations, and no sources or tests', async () => {
-  const files = (await run(scratch, 'tar', '-tzf', sources.tarball)).trim().split('\n');
+  const files = (await run(scratch, 'tar', '-tzf', tarball)).trim().split('\n');
   expect(files).toEqual(
     expect.arrayContaining([
       'package/dist/index.js',
@@ -82,28 +95,26 @@ it('packs compiled code and declarations, and no sources or tests', async () => 
   expect(files.filter((file) => /(?<!\.d)\.ts$|\/tests\//.test(file))).toEqual([]);
 });
 
-// A global install from git is the one that scripts/prepare.mjs must repair.
-describe.each([
-  ['tarball', 'local', ['--ignore-scripts']],
-  ['git', 'global', []],
-] as const)('the %s, in a %s install', (source, scope, flags) => {
-  const folder = emptyProject(`${source} ${scope} æ`);
-  const prefix = path.join(folder, 'prefix');
-  const bin = scope === 'global' ? path.join(prefix, 'bin') : path.join(folder, 'node_modules', '.bin');
-  const installed = () => path.resolve(fs.realpathSync(path.join(bin, 'minutebook')), '../..');
-  const minutebook = (...args: string[]) => run(folder, path.join(bin, 'minutebook'), ...args);
-
-  beforeAll(async () => {
-    await install(folder, sources[source], ...flags, ...(scope === 'global' ? ['--global', '--prefix', prefix] : []));
-    if (scope === 'global') {
-      // As `npm link minutebook` does, so that the project can import it.
-      fs.mkdirSync(path.join(folder, 'node_modules'), { recursive: true });
-      fs.symlinkSync(installed(), path.join(folder, 'node_modules', 'minutebook'));
-    }
-    fs.cpSync(inRepository(`${text}/source.pdf`), path.join(folder, 'minutes', 'meeting.pdf'));
+describe('the git URL, in a global install', () => {
+  it('has the files of the tarball', () => {
+    const [git, packed] = [installed.git, installed.tarball].map((root) =>
+      hashesBelow(root, (file) => !file.startsWith('node_modules')),
+    );
+    expect(git).toEqual(packed);
   });
-  afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
+  it.each([text, scan])('extracts the golden record of %s', async (golden) => {
+    const record = await run(
+      scratch,
+      path.join(prefix, 'bin', 'minutebook'),
+      'extract',
+      inRepository(`${golden}/source.pdf`),
+    );
+    expect(record).toBe(read(`${golden}/expected.json`));
+  });
+});
+
+describe('the tarball, in a local install', () => {
   it.each([text, scan])('extracts the golden record of %s, with the packed tagger', async (golden) => {
     const record = await minutebook('extract', inRepository(`${golden}/source.pdf`));
     expect(record).toBe(read(`${golden}/expected.json`));
@@ -129,7 +140,7 @@ describe.each([
 
   it('loads every compiled chunk with the installed dependencies', async () => {
     const script = "for (const name of fs.readdirSync('.')) await import('./' + name); console.log('loaded');";
-    expect(await run(path.join(installed(), 'dist/chunks'), process.execPath, '--eval', script)).toBe('loaded\n');
+    expect(await run(path.join(installed.tarball, 'dist/chunks'), process.execPath, '--eval', script)).toBe('loaded\n');
   });
 
   const example = (language: string) => read('docs/library.md').split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
