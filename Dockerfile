@@ -36,6 +36,7 @@ COPY --from=build /app/node_modules ./node_modules
 COPY --from=build /app/dist ./dist
 COPY package.json ./
 COPY bin ./bin
+COPY docs ./docs
 COPY models ./models
 COPY fixtures/golden ./fixtures/golden
 COPY fixtures/minute-book/export ./fixtures/minute-book/export

@@ -40,7 +40,15 @@ export type ArchiveMask = z.infer<typeof archiveMask>;
 export const archiveMaskUpdate = z.strictObject({
   mask: archiveMask,
   documents: z
-    .array(z.strictObject({ id: z.string(), name: z.string(), places: z.int(), doubts: z.int() }))
+    .array(
+      z.strictObject({
+        id: z.string(),
+        name: z.string(),
+        date: z.string().nullable(),
+        places: z.int(),
+        doubts: z.int(),
+      }),
+    )
     .describe('the meetings in which it hides text or has doubtful matches'),
   failed: z.array(z.strictObject({ id: z.string(), message: z.string() })).describe('files that keep their old record'),
 });

@@ -23,8 +23,8 @@ export async function bundleApp(outDir: string = reviewAppFolder): Promise<void>
       reportCompressedSize: false,
       // "use client" in dependencies matters only to server rendering.
       rolldownOptions: { checks: { moduleLevelDirective: false, pluginTimings: false } },
-      // Kilobytes. pdf.js is one large module, loaded by the document page only.
-      chunkSizeWarningLimit: 1_000,
+      // Kilobytes. pdf.js and the word lists are large modules, loaded by the document page only.
+      chunkSizeWarningLimit: 1_500,
     },
   });
 }

@@ -35,7 +35,12 @@ try {
     const tasks = tasksOf(record, listed, gold, found.rules);
     const { text: printed, bodyEnd, lines } = found.rules.segmented.layout;
     const spans = lines.map(({ words, page }) => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0, page }));
-    const text = { text: printed, bodyEnd, lines: spans.sort((a, b) => a.start - b.start) };
+    const text = {
+      text: printed,
+      bodyEnd,
+      lines: spans.sort((a, b) => a.start - b.start),
+      lexicon: found.rules.segmented.lexicon,
+    };
     for (const [label, model] of Object.entries(models)) {
       const { before = 0, after = 0 } = actions.get(label) ?? {};
       actions.set(label, {

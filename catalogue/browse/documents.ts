@@ -124,3 +124,11 @@ function conditionsOf(
   if (publication) conditions.push([`${publicationOf} = ?`, publication]);
   return conditions;
 }
+
+export const meetingDates = z.object({ dates: z.record(z.string(), optionalText).describe('by document id') });
+export type MeetingDates = z.infer<typeof meetingDates>;
+
+export function meetingDatesOf(db: DatabaseSync, file: string): MeetingDates {
+  const rows = db.prepare('SELECT id, date FROM documents JOIN meetings USING (id) WHERE file_id = ?').all(file);
+  return meetingDates.parse({ dates: Object.fromEntries(rows.map(({ id, date }) => [id, date])) });
+}

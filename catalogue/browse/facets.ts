@@ -1,6 +1,7 @@
-// Counts the matches of a search by body, year, outcome and keyword.
+// Counts the matches of a search by body, year, outcome, dissent and keyword.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { hasDissent } from '../search/filters.ts';
 import { type ItemsQuery, matchingItems } from './matching-items.ts';
 import { optionalText } from './parameters.ts';
 
@@ -23,6 +24,7 @@ export const searchFacets = z.object({
   body: facet,
   year: facet,
   outcome: facet,
+  dissent: facet,
   keyword: facet,
 });
 export type SearchFacets = z.infer<typeof searchFacets>;
@@ -45,6 +47,7 @@ export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
     ),
     year: count('substr(s.date, 1, 4) AS value', `${indexed} AND s.date IS NOT NULL`, '1 DESC'),
     outcome: count('d.outcome AS value', 'decisions d ON d.item = hit.value'),
+    dissent: count("'true' AS value", `${indexed} AND ${hasDissent}`),
     keyword: count('k.value', 'items i ON i.id = hit.value CROSS JOIN json_each(i.keywords) k'),
   };
 }

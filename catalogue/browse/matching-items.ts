@@ -17,6 +17,7 @@ export const itemsQuery = z.strictObject({
     .optional(),
   outcome: typedText.min(1).optional(),
   keyword: typedText.min(1).optional(),
+  dissent: z.literal('true').optional().describe('only items with recorded dissent or a divided vote'),
   sort: z
     .enum(sortOrders)
     .optional()
@@ -24,8 +25,8 @@ export const itemsQuery = z.strictObject({
 });
 export type ItemsQuery = z.infer<typeof itemsQuery>;
 
-export function filtersOf({ body, year, outcome, keyword, sort }: ItemsQuery): SearchOptions {
-  return { body, from: year, to: year, outcome, keyword, sort };
+export function filtersOf({ body, year, outcome, keyword, dissent, sort }: ItemsQuery): SearchOptions {
+  return { body, from: year, to: year, outcome, keyword, dissent: dissent === 'true', sort };
 }
 
 /** Item ids by date. Text outside the items is matched only by words. A negative limit gives all. */

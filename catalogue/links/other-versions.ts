@@ -2,7 +2,12 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 
-export const otherVersion = z.strictObject({ id: z.string(), path: z.string(), restricted: z.boolean() });
+export const otherVersion = z.strictObject({
+  id: z.string(),
+  path: z.string(),
+  date: z.string().nullable(),
+  restricted: z.boolean(),
+});
 export type OtherVersion = z.infer<typeof otherVersion>;
 
 export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): OtherVersion[] {
@@ -10,9 +15,9 @@ export function otherVersions(db: DatabaseSync, fileIds: readonly string[]): Oth
     .prepare(
       `WITH files AS (SELECT value FROM json_each(?)),
         preferred AS (SELECT coalesce(superseded_by, id) FROM documents JOIN meetings USING (id) WHERE file_id IN files)
-      SELECT id, coalesce(path, name) AS path, restricted FROM meetings JOIN documents USING (id)
+      SELECT id, coalesce(path, name) AS path, date, restricted FROM meetings JOIN documents USING (id)
         WHERE (id IN preferred OR superseded_by IN preferred) AND file_id NOT IN files ORDER BY 2, 1`,
     )
     .all(JSON.stringify(fileIds))
-    .map(({ id, path, restricted }) => ({ id: String(id), path: String(path), restricted: restricted === 1 }));
+    .map((row) => otherVersion.parse({ ...row, restricted: row.restricted === 1 }));
 }

@@ -13,7 +13,13 @@ export interface Filters extends TypedFilter {
   readonly publicOnly?: boolean | undefined;
   /** One of the item's keywords. */
   readonly keyword?: string | undefined;
+  /** Only items with recorded dissent or a divided vote. */
+  readonly dissent?: boolean | undefined;
 }
+
+/** Whether the item `s.item` has dissent. A motion that everybody rejects has none. */
+export const hasDissent = `(EXISTS (SELECT 1 FROM decisions x WHERE x.item = s.item AND x.dissent <> '[]')
+  OR EXISTS (SELECT 1 FROM votes v WHERE v.item = s.item AND v.no > 0 AND (v.yes > 0 OR v.result = 'pass')))`;
 
 export interface Condition {
   /** Over `f`, the rows of the index, and `s`, those of search_items. */
@@ -38,6 +44,7 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
     add('s.preferred');
   if (filters.publicOnly === true) add('s.closed = 0');
   if (filters.outcome !== undefined) add("instr(s.outcomes, ' ' || ? || ' ') > 0", filters.outcome);
+  if (filters.dissent === true) add(hasDissent);
   if (filters.keyword !== undefined)
     add('(SELECT instr(keywords, json_quote(?)) FROM items WHERE id = s.item) > 0', filters.keyword.toLowerCase());
   return conditions;

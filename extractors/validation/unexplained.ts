@@ -40,7 +40,7 @@ const votingPhrases = perLexicon(({ language: { votes } }) =>
   ]),
 );
 
-export function unexplainedWording({ segmented, items, kind }: MinutesFacts): Unexplained[] {
+export function unexplainedWording({ segmented, items, kind, corrections }: MinutesFacts): Unexplained[] {
   if (kind === 'agenda') return [];
   const { layout, folded, lexicon } = segmented;
   const maskOf = (spans: readonly Span[], margin = 0): Uint8Array =>
@@ -55,7 +55,15 @@ export function unexplainedWording({ segmented, items, kind }: MinutesFacts): Un
     ),
   ]);
   const facts = items.flatMap((item) => [...item.decisions, ...item.votes, ...item.history, ...item.attachments]);
-  const explained = maskOf([...quoted, ...segmented.announced, ...facts.flatMap(({ evidence }) => evidence)]);
+  const rejected =
+    corrections?.dismissals.flatMap(({ role, passages }) => (role === 'decision' || role === 'vote' ? passages : [])) ??
+    [];
+  const explained = maskOf([
+    ...quoted,
+    ...rejected,
+    ...segmented.announced,
+    ...facts.flatMap(({ evidence }) => evidence),
+  ]);
   const nearVote = maskOf(
     items.flatMap(({ votes }) => votes.flatMap(({ evidence }) => evidence)),
     t.voteReach,

@@ -34,7 +34,8 @@ export async function addArchiveMask(archive: Archive, quote: string, author: st
       const record = (await readRecord(store, (await documentState(store, id)).record))?.record;
       const places = record?.review?.masks?.filter(({ correction }) => correction === copy?.number).length ?? 0;
       const doubts = record?.review?.doubtfulMatches?.filter((match) => match.quote === mask.quote).length ?? 0;
-      if (record && places + doubts > 0) documents.push({ id, name: record.file.name, places, doubts });
+      if (record && places + doubts > 0)
+        documents.push({ id, name: record.file.name, date: record.meeting.date, places, doubts });
     }
   });
   if (failed.length === 0) await markApplied(store, mask);

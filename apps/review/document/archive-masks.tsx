@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { ArchiveMask, ArchiveMaskUpdate } from '../../../schemas/masks.ts';
 import { api } from '../frame/api.ts';
+import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
@@ -13,6 +14,7 @@ import { archiveMaskMessages } from './messages/masks.ts';
 export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose(): void }): ReactNode {
   const t = useMessages(archiveMaskMessages);
   const client = useQueryClient();
+  const format = useFormat();
   const [quote, setQuote] = useState(name);
   const list = useQuery({ queryKey: ['archive-masks'], queryFn: () => api<{ masks: ArchiveMask[] }>('/v1/masks') });
   const { mutate, data, variables, error, isPending } = useMutation({
@@ -50,10 +52,10 @@ export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose
             </p>
           ))}
           {data && 'quote' in variables && <p>{t.added(data.documents.length)}</p>}
-          {data?.documents.map(({ id, name: file, places, doubts }) => (
+          {data?.documents.map(({ id, name: file, date, places, doubts }) => (
             <div key={id}>
               <Link href={`/documents/${id}`} onClick={onClose}>
-                {file}
+                {format.meeting(file, date)}
               </Link>{' '}
               <small className="muted">{t.found(places, doubts)}</small>
             </div>

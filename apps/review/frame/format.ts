@@ -4,6 +4,8 @@ import { useMessages } from './language.tsx';
 export interface Format {
   /** Takes YYYY-MM-DD. */
   date(date: string | null): string;
+  /** The meetings of a volume share the name of its file, so the date comes first. */
+  meeting(name: string, date: string | null | undefined): string;
   /** Takes an ISO timestamp and shows local time. */
   dateTime(timestamp: string): string;
   number(value: number): string;
@@ -17,6 +19,7 @@ function formatFor(locale: string): Format {
     Number.isNaN(Date.parse(text)) ? text : format.format(new Date(text));
   return {
     date: (date) => (date === null ? '–' : formatted(dates, date)),
+    meeting: (name, date) => (date ? `${formatted(dates, date)} · ${name}` : name),
     dateTime: (timestamp) => formatted(times, timestamp),
     number: new Intl.NumberFormat(locale).format,
     percent: new Intl.NumberFormat(locale, { style: 'percent' }).format,

@@ -1,8 +1,10 @@
 // The bar at the top of every page.
+import { useIsFetching } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useRoute } from 'wouter';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
+import { messages as stateMessages } from '../ui/messages.ts';
 import { request } from './api.ts';
 import { CatalogueMonitor } from './catalogue-monitor.tsx';
 import { useLanguage, useMessages } from './language.tsx';
@@ -11,8 +13,11 @@ import { useSession } from './session.ts';
 
 export function Header(): ReactNode {
   const t = useMessages(messages);
+  const { loading } = useMessages(stateMessages);
   const { author, scopes } = useSession();
   const canReview = scopes.includes('review');
+  // A list keeps its old rows while those of another filter load. Refreshes in the background show nothing.
+  const isLoading = useIsFetching({ predicate: ({ state }) => state.data === undefined }) > 0;
   return (
     <header className="app-header">
       <a className="skip-link" href="#content">
@@ -27,9 +32,13 @@ export function Header(): ReactNode {
         {canReview && <NavLink href="/teach" label={t.teach} />}
         {canReview && <NavLink href="/publish" label={t.publish} />}
       </nav>
+      {isLoading && <span className="spinner" role="img" aria-label={loading} />}
       <CatalogueMonitor />
       {!canReview && !scopes.includes('write') && <Badge>{scopes.includes('read') ? t.readOnly : t.publicView}</Badge>}
       <span className="muted truncate">{author}</span>
+      <a className="button quiet" href="/help/review.md" hrefLang="en" target="_blank" rel="noopener">
+        {t.help}
+      </a>
       <LanguageSwitch />
       <Button variant="quiet" onClick={signOut}>
         {t.signOut}

@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import type { OtherVersion } from '../../../catalogue/links/other-versions.ts';
 import { ApiError } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
+import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { messages as shared } from '../ui/messages.ts';
@@ -28,6 +29,7 @@ interface OtherVersionsProps {
 
 export function OtherVersions({ file, change }: OtherVersionsProps): ReactNode {
   const t = useMessages(messages);
+  const format = useFormat();
   const { data } = useCatalogue<{ versions: OtherVersion[] }>('/v1/other-versions', { file });
   const versions = data?.versions.filter(({ restricted }) => change === 'removal' || !restricted) ?? [];
   if (versions.length === 0) return null;
@@ -35,9 +37,9 @@ export function OtherVersions({ file, change }: OtherVersionsProps): ReactNode {
     <div className="notice warning">
       {t.otherVersions[change]}
       <ul>
-        {versions.map(({ id, path }) => (
+        {versions.map(({ id, path, date }) => (
           <li key={id}>
-            <Link href={links.document(id)}>{path}</Link>
+            <Link href={links.document(id)}>{format.meeting(path, date)}</Link>
           </li>
         ))}
       </ul>

@@ -2,9 +2,12 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
+import type { MeetingDates } from '../../../catalogue/browse/documents.ts';
 import type { RemovalPlan } from '../../../pipeline/removal/plan.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { api } from '../frame/api.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -33,6 +36,17 @@ export function RemovalDialog({ record, onClose }: RemovalProps): ReactNode {
   );
 }
 
+/** A volume may have hundreds. */
+const maxDates = 24;
+
+function Dates({ file }: { readonly file: string }): ReactNode {
+  const format = useFormat();
+  const dates = Object.values(useCatalogue<MeetingDates>('/v1/meeting-dates', { file }).data?.dates ?? {});
+  const known = dates.filter((date) => date !== null).sort();
+  const shown = known.length > maxDates ? [...known.slice(0, maxDates - 1), '…', ...known.slice(-1)] : known;
+  return <div className="muted">{shown.map(format.date).join(', ')}</div>;
+}
+
 function Confirmation({ plan, record, onClose }: RemovalProps & { readonly plan: RemovalPlan }): ReactNode {
   const { removal: t, cancel } = useMessages(messages);
   const client = useQueryClient();
@@ -55,7 +69,10 @@ function Confirmation({ plan, record, onClose }: RemovalProps & { readonly plan:
       <p>{t.intro}</p>
       <ul>
         <li>{t.file(record.file.pageCount)}</li>
-        <li>{t.meetings(meetings)}</li>
+        <li>
+          {t.meetings(meetings)}
+          {meetings > 1 && <Dates file={plan.file} />}
+        </li>
         <li>{t.inputs}</li>
         {!keepProfiles && profiles.map((name) => <li key={name}>{t.profile(name)}</li>)}
       </ul>

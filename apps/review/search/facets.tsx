@@ -8,7 +8,7 @@ import { FilterChip } from '../ui/filter-chip.tsx';
 import { useTerm } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
-export const facetNames = ['body', 'year', 'outcome', 'keyword'] as const;
+export const facetNames = ['body', 'year', 'outcome', 'dissent', 'keyword'] as const;
 type FacetName = (typeof facetNames)[number];
 
 interface FacetsProps {
@@ -42,10 +42,11 @@ export function ActiveFacets({ facets, filters: { values, set } }: FacetsProps):
 
 function useLabel(facets: SearchFacets | undefined): (name: FacetName, value: string) => string {
   const term = useTerm();
-  return (name, value) =>
-    name === 'outcome'
-      ? term('outcome', value)
-      : (facets?.[name].find((entry) => entry.value === value)?.name ?? value);
+  const t = useMessages(messages);
+  return (name, value) => {
+    if (name === 'outcome') return term('outcome', value);
+    return name === 'dissent' ? t.dissent : (facets?.[name].find((entry) => entry.value === value)?.name ?? value);
+  };
 }
 
 function Facet({ name, facets, filters }: FacetsProps & { readonly name: FacetName }): ReactNode {

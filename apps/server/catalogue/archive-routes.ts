@@ -1,6 +1,12 @@
 // Routes that list documents and failures, count them, and retry a failure.
 import * as z from 'zod';
-import { documentPage, documentsQuery, listDocumentPage } from '../../../catalogue/browse/documents.ts';
+import {
+  documentPage,
+  documentsQuery,
+  listDocumentPage,
+  meetingDates,
+  meetingDatesOf,
+} from '../../../catalogue/browse/documents.ts';
 import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
 import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
@@ -23,6 +29,14 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     response: documentPage,
     hasPublicView: true,
     run: listDocumentPage,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/meeting-dates',
+    summary: "The dates of a file's meetings",
+    query: z.strictObject({ file: documentPath.shape.id }),
+    response: meetingDates,
+    hasPublicView: false,
+    run: (db, { file }) => meetingDatesOf(db, file),
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/failures',

@@ -31,7 +31,7 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/search/facets',
-    summary: 'Count the matches of a search by body, year, outcome and keyword',
+    summary: 'Count the matches of a search by body, year, outcome, dissent and keyword',
     query: itemsQuery,
     response: searchFacets,
     hasPublicView: true,

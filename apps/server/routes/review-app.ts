@@ -6,6 +6,7 @@ import fastifyStatic from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
 import { reviewAppFolder } from '../../../pipeline/config/installation.ts';
 import { HttpError } from '../http-errors.ts';
+import { addHelp } from './help.ts';
 
 const pages = [
   '/',
@@ -56,6 +57,7 @@ export async function reviewAppRoutes(app: FastifyInstance): Promise<void> {
     allowedPath: (file) => pdfjsData.test(file),
     decorateReply: false,
   });
+  addHelp(app);
   for (const page of pages)
     app.get(page, { schema: { hide: true } }, async (_request, reply) => {
       if (!existsSync(reviewAppFolder)) throw new HttpError('not_found', 'The app is not built. Run `npm run build`.');

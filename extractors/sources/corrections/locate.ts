@@ -71,8 +71,13 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
       const passages = change.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
       located.dismissals.push({ ...change, passages });
     } else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
-    else if (change.op === 'add' || change.op === 'set' || change.op === 'delete')
-      pending.push(...locateFact(change.op, change, number));
+    else if (change.op === 'add' || change.op === 'set' || change.op === 'delete') {
+      const changes = locateFact(change.op, change, number);
+      pending.push(...changes);
+      // What a reviewer has deleted is not suggested again.
+      if (change.op === 'delete' && (change.role === 'decision' || change.role === 'vote'))
+        located.dismissals.push(...changes.map(({ role, passages }) => ({ role, passages })));
+    }
   };
   for (const { number, changes } of corrections) for (const change of changes) add(change, number);
   return located;

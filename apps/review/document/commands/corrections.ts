@@ -1,10 +1,13 @@
 // The commands that correct a document.
+import { hull } from '../../../../extractors/annotations/spans.ts';
+import { namesIn } from '../../../../extractors/text/names/names.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Edit, FactRole } from '../../../../schemas/correction.ts';
 import { selectedFacts } from '../cursor.ts';
 import { formValues } from '../editing/fact-form.tsx';
 import { type Fact, factAt, factsOf, isPassage, meetingFields, passageOf, startOf } from '../facts/facts.ts';
 import { overlaps } from '../pages/geometry.ts';
+import { type IndexedText, unitAt } from '../pages/selection.ts';
 import type { Workspace } from '../workspace.ts';
 import { checkCommands, dismissalOf } from './checking.ts';
 import { finishDocument } from './finishing.ts';
@@ -49,6 +52,7 @@ function textCommands(workspace: Workspace): Commands {
   return {
     ...Object.fromEntries(roles.map((role) => [role, add({ op: 'add', role, selection }, role)])),
     operative: operativeCommand(workspace, selection, view.text.text.slice(selection.start, selection.end)),
+    elected: electedCommand(workspace, selection, view.text),
     split: add({ op: 'split', selection }, 'heading'),
     newMeeting: setBoundary({ op: 'add-boundary', selection }),
     moveStart:
@@ -57,10 +61,42 @@ function textCommands(workspace: Workspace): Commands {
   };
 }
 
+/** Those of the item that the selection is in. */
+function decisionsAround(facts: readonly Fact[], selection: Span): Fact[] {
+  const item = facts.findLast((fact) => fact.kind === 'heading' && fact.item && startOf(fact) <= selection.start)?.item;
+  return facts.filter((fact) => fact.kind === 'decision' && !fact.suggestion && fact.item === item);
+}
+
+/** Adds the selected names to the nearest decision of their item. If it has none, their sentence becomes one. */
+function electedCommand({ facts, cursor, editor }: Workspace, selection: Span, text: IndexedText): () => void {
+  return () => {
+    const found = namesIn(text.text, selection, text.lexicon).map(({ name }) => name);
+    const names = found.length > 0 ? found : [text.text.slice(selection.start, selection.end).replace(/[.,;:]$/, '')];
+    const distance = ({ evidence }: Fact): number =>
+      Math.min(...evidence.map(({ start, end }) => Math.max(0, start - selection.end, selection.start - end)));
+    const nearest = (all: readonly Fact[]): Fact | undefined =>
+      decisionsAround(all, selection).sort((one, other) => distance(one) - distance(other))[0];
+    const decision = nearest(facts);
+    const known = decision?.values?.elected ?? [];
+    const added = names.filter((name) => !known.some((person) => person.name === name));
+    const elected = [...known, ...added.map((name) => ({ name, office: null }))];
+    const sentence = hull([
+      selection,
+      unitAt(text, 'sentence', selection.start),
+      unitAt(text, 'sentence', selection.end - 1),
+    ]);
+    editor.save(
+      decision
+        ? { op: 'set', fact: decision.pointer, values: { elected } }
+        : { op: 'add', role: 'decision', selection: sentence, values: { outcome: 'elected', elected } },
+      ({ record }) => cursor.follow(nearest(factsOf(record))),
+    );
+  };
+}
+
 /** Adds the text to the next decision of its item, or else to the last one. */
 function operativeCommand({ facts, cursor, editor }: Workspace, selection: Span, text: string): Commands['operative'] {
-  const item = facts.findLast((fact) => fact.kind === 'heading' && fact.item && startOf(fact) <= selection.start)?.item;
-  const decisions = facts.filter((fact) => fact.kind === 'decision' && !fact.suggestion && fact.item === item);
+  const decisions = decisionsAround(facts, selection);
   const decision = decisions.find((fact) => startOf(fact) >= selection.start) ?? decisions.at(-1);
   if (!decision) return null;
   const others = (decision.values?.operative ?? []).filter(

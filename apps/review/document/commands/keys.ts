@@ -13,7 +13,15 @@ export const keyGroups = {
   },
   view: { zoomIn: ['+', '='], zoomOut: ['-'], fitWidth: ['0'], rotate: ['Shift+T'], transcript: ['Shift+V'] },
   select: { selectText: ['T'], find: ['F', 'Ctrl+F'], sentence: ['.'], paragraph: ['P'], leaveText: ['Esc'] },
-  add: { heading: ['H'], decision: ['D'], vote: ['V'], attendee: ['A'], attachment: ['B'], operative: ['Shift+D'] },
+  add: {
+    heading: ['H'],
+    decision: ['D'],
+    vote: ['V'],
+    attendee: ['A'],
+    attachment: ['B'],
+    operative: ['Shift+D'],
+    elected: ['Shift+P'],
+  },
   fields: {
     organization: ['1'],
     body: ['2'],

@@ -52,6 +52,12 @@ export function Pages(): ReactNode {
               const { number, rotation, turn } = page;
               return (
                 <div key={number} className="pdf-page" data-page={number} style={{ top: start, width, height: size }}>
+                  {!(pdf instanceof Error) && (
+                    <p className="state loading">
+                      <span className="spinner" />
+                      {t.pageLoading(number)}
+                    </p>
+                  )}
                   {pdf && !(pdf instanceof Error) && (
                     <PageCanvas
                       pdf={pdf}

@@ -1,4 +1,6 @@
 // Text selection in offsets of the canonical text. Unlike the browser's, it can span pages that are not rendered.
+import type { Lexicon } from '../../../../extractors/languages/lexicon.ts';
+import { sentencesIn } from '../../../../extractors/text/sentences.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { PageIndex } from '../../../../schemas/text-layer.ts';
 
@@ -14,19 +16,19 @@ export interface IndexedText {
   readonly bodyEnd: number;
   /** By offset. */
   readonly lines: readonly (Span & { readonly page: number })[];
+  readonly lexicon: Lexicon;
 }
 
 export type Unit = 'word' | 'line' | 'sentence' | 'paragraph';
 export type Direction = 1 | -1;
 
-const sentences = new Intl.Segmenter('en', { granularity: 'sentence' });
-
-export function indexedText({ text, pages }: PageIndex): IndexedText {
+export function indexedText({ text, pages }: PageIndex, lexicon: Lexicon): IndexedText {
   const lines = pages.flatMap(({ number, lines }) => lines.map(([start, end]) => ({ start, end, page: number })));
   return {
     text,
     bodyEnd: text.includes('\f') ? text.indexOf('\f') : text.length,
     lines: lines.sort((a, b) => a.start - b.start),
+    lexicon,
   };
 }
 
@@ -50,8 +52,8 @@ export function unitAt(document: IndexedText, unit: Unit, offset: number): Span 
   while (inside.test(text.charAt(start - 1))) start--;
   while (inside.test(text.charAt(end))) end++;
   if (unit !== 'sentence') return { start, end };
-  const { index = 0, segment = '' } = sentences.segment(text.slice(start, end)).containing(offset - start) ?? {};
-  return { start: start + index, end: start + index + segment.trimEnd().length };
+  const sentences = sentencesIn(text, { start, end }, document.lexicon);
+  return sentences.findLast((sentence) => sentence.start <= offset) ?? sentences[0] ?? { start, end };
 }
 
 /** The unit that holds the first character after or before a span. Null at either end of the text. */

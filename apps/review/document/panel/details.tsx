@@ -1,6 +1,8 @@
 // Supplied metadata, facts about the file, downloads, and the other meetings of a volume.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import type { MeetingDates } from '../../../../catalogue/browse/documents.ts';
+import { useCatalogue } from '../../frame/catalogue.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
@@ -16,7 +18,7 @@ export function Details(): ReactNode {
   const { kinds, sources } = useMessages(factMessages);
   const format = useFormat();
   const languages = new Intl.DisplayNames(useLanguage().language, { type: 'language' });
-  const { record } = useWorkspace();
+  const { record, meetings } = useWorkspace();
   const { id, file, extraction, language, supplied = {} } = record;
   const transcriptions = extraction.pages.flatMap(({ transcription: own }) =>
     own ? `${own.name} (${own.producer ?? own.format})` : [],
@@ -69,7 +71,7 @@ export function Details(): ReactNode {
         </a>
       </p>
       <DocumentActions record={record} />
-      <Meetings />
+      {meetings.length > 1 && <Meetings />}
     </div>
   );
 }
@@ -97,7 +99,8 @@ function Meetings(): ReactNode {
   const t = useMessages(detailMessages);
   const { onPage } = useMessages(messages);
   const { meetings, record } = useWorkspace();
-  if (meetings.length < 2) return null;
+  const format = useFormat();
+  const dates = useCatalogue<MeetingDates>('/v1/meeting-dates', { file: record.file.sha256 }).data?.dates;
   return (
     <>
       <h2>{t.meetings}</h2>
@@ -105,7 +108,11 @@ function Meetings(): ReactNode {
       <ol>
         {meetings.map(({ id, firstPage }) => (
           <li key={id}>
-            {id === record.id ? onPage(firstPage) : <Link href={`/documents/${id}`}>{onPage(firstPage)}</Link>}
+            {id === record.id ? (
+              <strong>{format.meeting(onPage(firstPage), record.meeting.date)}</strong>
+            ) : (
+              <Link href={`/documents/${id}`}>{format.meeting(onPage(firstPage), dates?.[id])}</Link>
+            )}
           </li>
         ))}
       </ol>

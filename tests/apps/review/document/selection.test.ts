@@ -10,6 +10,7 @@ import {
   spanOf,
   unitAt,
 } from '../../../../apps/review/document/pages/selection.ts';
+import { fallbackLexicon } from '../../../../extractors/languages/languages.ts';
 import { extractPages } from '../../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../../../extractors/typeset.ts';
 
@@ -23,11 +24,14 @@ describe('selecting text', () => {
     before: [],
     after: [],
   });
-  const document = indexedText({
-    text,
-    textSha256: '',
-    pages: [page(1, [0, 13], [14, 32]), page(2, [32, 34], [35, 45])],
-  });
+  const document = indexedText(
+    {
+      text,
+      textSha256: '',
+      pages: [page(1, [0, 13], [14, 32]), page(2, [32, 34], [35, 45])],
+    },
+    fallbackLexicon,
+  );
 
   it.each([
     ['two', '→', 'three'],
@@ -57,6 +61,16 @@ describe('selecting text', () => {
     expect(unitAt(document, 'sentence', 5)).toEqual({ start: 0, end: 24 });
     expect(unitAt(document, 'paragraph', 5)).toEqual({ start: 0, end: 34 });
   });
+
+  it.each(['The board chose A. B. Quill as chair.', 'Mr. Oakes thanked Dr. Marlow.'])(
+    'selects all of "%s"',
+    (sentence) => {
+      const text = `It was late. ${sentence} All left.`;
+      const indexed = indexedText({ text, textSha256: '', pages: [] }, fallbackLexicon);
+      const { start, end } = unitAt(indexed, 'sentence', 14);
+      expect(text.slice(start, end)).toBe(sentence);
+    },
+  );
 
   it('finds a phrase whatever its case and spacing', () => {
     expect(occurrences('İ på\nÆrø (a)', ' PÅ  ærø (')).toEqual([{ start: 2, end: 10 }]);
