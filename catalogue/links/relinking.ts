@@ -4,7 +4,7 @@ import { writeCounted } from './amount-writing.ts';
 import { resolveBodies } from './bodies/resolution.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
-import { editBodies } from './edits/bodies.ts';
+import { editBodies, editsOfSpellings } from './edits/bodies.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { linkAcrossBodies, writePeople } from './people-writing.ts';
 import { readSignatures } from './signature.ts';
@@ -16,7 +16,8 @@ import { writeVersions } from './version-writing.ts';
  * meetings were deleted; new and moved meetings are detected here.
  */
 export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: readonly Placement[] = []): void {
-  const affected = [...stale, ...writeBodies(db, editBodies(resolveBodies(readSignatures(db)), edits))];
+  const resolution = resolveBodies(readSignatures(db), editsOfSpellings(edits));
+  const affected = [...stale, ...writeBodies(db, editBodies(resolution, edits))];
   const distinct = (column: string): string[] =>
     [...new Set(affected.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
   unlinkMoved(db, distinct('id'));

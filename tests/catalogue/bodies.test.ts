@@ -39,6 +39,18 @@ describe('body resolution', () => {
   });
 
   it.each([
+    [1, 'da', ['Klitby Sogneraad', 'Sogneraadet', 'Sogneraadsmøde', 'Sognerådet', 'Sogneraaadet']],
+    [1, 'en', ['Board', 'Board of Directors', 'Board of Directers']],
+    [2, 'da', ['Sogneraadet', 'Menighedsraadet']],
+    [2, 'en', ['Council', 'Council Finance Committee']],
+    [3, 'en', ['Board', 'Library Board', 'School Board']],
+  ])('finds %i bodies in a volume in %s with %j', async (count, language, names) => {
+    const file = { ...inventedRecord({ name: 'book' }).file, part: { firstPage: 1, lastPage: 1 } };
+    const ids = await bodiesOf(...names.map((name) => named(`/${name}`, { language, more: { file } })));
+    expect(new Set(ids).size).toBe(count);
+  });
+
+  it.each([
     ['da', 'Klitby Kommune/Byrådet', 'KLITBY KOMMUNE/Klitby Byråd', {}],
     ['da', 'Elm/Bestyrelsen', 'Elm/Ekstraordinært bestyrelsesmøde', {}],
     ['no', 'Elm/Styret', 'Elm/Styremøte', {}],

@@ -53,6 +53,17 @@ const attended = (name: string, who: string, body = 'Byrådet'): Said => ({ name
 const mergeCouncils = { subject: 'body', action: 'merge', targets: ['Byrådet', 'Sognerådet'] } as const;
 
 describe('edits of bodies', () => {
+  it('keep the spellings of a volume apart if they were edited apart', async () => {
+    const file = { ...inventedRecord({ name: 'volume' }).file, part: { firstPage: 1, lastPage: 1 } };
+    const loose = ['Sogneraadet', 'Elm Sogneraad'].map((body, at) => ({ name: `${at}`, body, date: `1940-01-1${at}` }));
+    const bound = loose.map((said) => ({ ...said, more: { file } }));
+    const archive = await archiveOf(...loose);
+    await archive.edit({ subject: 'body', action: 'rename', targets: ['Elm Sogneraad'], name: 'Elm' });
+    for (const said of bound) await archive.put(said);
+    expect(await archive.list('body')).toEqual(['Elm: v', 'Sogneraadet: v']);
+    expect(await (await archiveOf(...bound)).list('body')).toHaveLength(1);
+  });
+
   it('survive imports, re-extraction and the removal of their documents', async () => {
     const archive = await archiveOf({ name: 'a' }, { name: 'b', body: 'Sognerådet' });
     await archive.edit(mergeCouncils);

@@ -6,17 +6,20 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
 import { bodyName, compareBodies, stemmed } from './name-similarity.ts';
-
-type WordsOf = (meeting: Signature) => readonly string[];
+import { type EditsOf, sameBodies, type WordsOf } from './volumes.ts';
 
 /** Meetings that name no body and match none are left out. */
 export function groupBodies(
   meetings: readonly Signature[],
   organization: string | null,
   reasons: Reasons,
+  editsOf: EditsOf,
 ): Signature[][] {
   const cached = memoised((body) => bodyName(body, organization));
-  const wordsOf: WordsOf = ({ body }) => cached(body ?? '');
+  const printed: WordsOf = ({ body }) => cached(body ?? '');
+  const respelled = volumeSpellings(meetings, printed, editsOf);
+  for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
+  const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
   const isNamed = (meeting: Signature): boolean => wordsOf(meeting).length > 0;
   const named = groupsByName(meetings.filter(isNamed), wordsOf);
   const naming: Naming<Signature> = {
@@ -39,6 +42,21 @@ export function groupBodies(
   const found = [...candidatePairs(groups), ...sameDay].flatMap((pair) => missingName(pair, bodies.length === 1));
   return mergeGroups(groups, found, { ...naming, conflicts: () => true }, reasons).filter((group) =>
     group.some(isNamed),
+  );
+}
+
+/** For meetings with a less frequent spelling of their body, the most frequent one of their volume. */
+function volumeSpellings(
+  meetings: readonly Signature[],
+  wordsOf: WordsOf,
+  editsOf: EditsOf,
+): Map<Signature, readonly string[]> {
+  const bound = meetings.filter((one) => one.volume !== null && !one.supplied.body && wordsOf(one).length > 0);
+  const bodies = [...Map.groupBy(bound, ({ volume }) => volume).values()].flatMap((volume) =>
+    sameBodies(groupsByName(volume, wordsOf), wordsOf, editsOf),
+  );
+  return new Map(
+    bodies.flatMap(([main, ...others]) => others.flat().map((one) => [one, wordsOf(main?.[0] ?? one)] as const)),
   );
 }
 

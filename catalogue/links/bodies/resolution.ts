@@ -6,6 +6,7 @@ import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
 import { withoutVaryingKind } from './name-similarity.ts';
 import { groupOrganizations, hasOrganization } from './organizations.ts';
+import type { EditsOf } from './volumes.ts';
 
 export interface Body {
   readonly id: string;
@@ -25,12 +26,12 @@ export interface Resolution {
 /** Length of the document id prefix that distinguishes unnamed organizations. */
 const idDigits = 12;
 
-export function resolveBodies(meetings: readonly Signature[]): Resolution {
+export function resolveBodies(meetings: readonly Signature[], editsOf: EditsOf): Resolution {
   const reasons: Reasons = new Map();
   const scopes = new Map<string, string>();
   const bodies = groupOrganizations(meetings, reasons).flatMap((group) => {
     const name = bestName(group.filter(hasOrganization), 'organization');
-    const groups = groupBodies(group, name, reasons);
+    const groups = groupBodies(group, name, reasons, editsOf);
     const scope = name === null ? groups.map(unnamedId).sort()[0] : slug(name);
     if (scope === undefined) return [];
     for (const { id } of group) scopes.set(id, scope);

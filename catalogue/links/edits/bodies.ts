@@ -2,6 +2,7 @@
 import type { Reasons } from '../bodies/clusters.ts';
 import { hasOrganization } from '../bodies/organizations.ts';
 import type { Body, Resolution } from '../bodies/resolution.ts';
+import type { EditsOf } from '../bodies/volumes.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
@@ -9,6 +10,14 @@ import { digestOf, documentAnchor, type LinkEdit, type Reference } from './repos
 
 export const spellingOf = ({ organization, body }: Pick<Signature, 'organization' | 'body'>): string =>
   digestOf(`${body ?? ''} ${organization ?? ''}`);
+
+/** Spellings that a user has edited apart are not joined, because the edit of one would then apply to both. */
+export function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
+  const spellings = edits
+    .filter(({ subject }) => subject === 'body')
+    .map(({ targets }) => new Set(targets.flatMap((target) => target.spellings)));
+  return (meetings) => spellings.map((own) => meetings.some((meeting) => own.has(spellingOf(meeting)))).join();
+}
 
 export function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): Resolution {
   let { bodies } = resolution;
