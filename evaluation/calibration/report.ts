@@ -5,6 +5,7 @@ import { compareRecord } from '../comparison.ts';
 import type { JudgedFact } from '../findings.ts';
 import { reliability } from '../reliability.ts';
 import { mean, overall } from '../tally.ts';
+import { containment, minSimilarity, tokenF1 } from '../wording.ts';
 import type { Sample } from './fit.ts';
 
 interface Result extends Sample {
@@ -37,7 +38,34 @@ export function calibrationReport(samples: readonly Sample[]): string {
     table(factGroups, (own) =>
       reliability(own.flatMap(({ judged }) => judged)).map(({ error, facts }) => `${points(error)} (${facts})`),
     ),
+    'Right outcomes of all stated ones, by the confidence of their decision.',
+    table(
+      outcomeBands.map((from) => `from ${from}`),
+      outcomeCells,
+    ),
   ].join('\n\n');
+}
+
+const outcomeBands = [0, 0.2, 0.3, 0.4, 0.5, 0.7];
+
+/** An outcome is right if a gold decision with about the same words has it, under whatever item. */
+function outcomeCells(results: readonly Result[]): string[] {
+  const isAlike = (one: string, other: string): boolean =>
+    tokenF1(one, other) >= minSimilarity.loose || containment(one, other) >= minSimilarity.found;
+  const outcomes = results.flatMap(({ gold: { items }, record }) => {
+    if (!items?.some(({ decisions }) => decisions)) return [];
+    const wanted = items.flatMap(({ decisions }) => decisions ?? []);
+    return record.items
+      .flatMap(({ decisions }) => decisions.filter(({ outcome }) => outcome !== 'unknown'))
+      .map(({ text, outcome, confidence }) => ({
+        band: outcomeBands.findLast((from) => from <= confidence),
+        right: wanted.some((one) => one.outcome === outcome && isAlike(one.text, text)),
+      }));
+  });
+  return outcomeBands.map((from) => {
+    const own = outcomes.filter(({ band }) => band === from);
+    return `${own.filter(({ right }) => right).length} of ${own.length}`;
+  });
 }
 
 function qualityCells(results: readonly Result[]): string[] {

@@ -8,6 +8,7 @@ import { html } from './pages/html.ts';
 import { page } from './pages/layout.ts';
 import type { Site } from './pages/site.ts';
 import { itemAnchors, paths } from './paths.ts';
+import { withoutGuesses } from './statements.ts';
 import { keyOf, siteVersion } from './version.ts';
 
 const meetingColumns = ['meeting', 'organization', 'body', 'date', 'reviewed', 'page'];
@@ -88,7 +89,7 @@ function* csvPieces(archive: Archive, meetings: readonly Meeting[], name: keyof 
     const shared = [id, body.organization ?? record.meeting.organization, body.name, date, Number(reviewed)];
     const link = (item: string): string => [paths.meeting(id), anchors.get(item)].filter(Boolean).join('#');
     yield tables[name]
-      .rows(record)
+      .rows(withoutGuesses(record))
       .map(([item, ...cells]) => csvLine([...shared, link(item), ...cells]))
       .join('');
   }

@@ -4,6 +4,7 @@ import type { Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
 import type { Site } from './pages/site.ts';
 import { itemAnchors, shortId } from './paths.ts';
+import { isParagraph, repeatsTitle, shortTitle, withoutGuesses } from './statements.ts';
 
 export interface Entry {
   /** The meeting's short id and the item's anchor. */
@@ -41,13 +42,15 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   // A search by filters alone lists the items, and the meetings that have none.
   const listed = ['listed', '1'];
   const anchors = itemAnchors(record.items);
-  const items = record.items.map(({ id, title, caseNumber, sections, decisions, attachments }) =>
+  const items = withoutGuesses(record).items.map(({ id, title, caseNumber, sections, decisions, attachments }) =>
     entry(
       anchors.get(id) ?? '',
-      title,
-      sections.flatMap(({ heading, text }) => [heading ?? '', text]).filter((part) => part !== caseNumber),
+      shortTitle(title),
+      [isParagraph(title) ? title : '', ...sections.flatMap(({ heading, text }) => [heading ?? '', text])].filter(
+        (part) => part !== caseNumber,
+      ),
       [
-        ...decisions.flatMap((one) => decisionText(one).split('\n')),
+        ...decisions.flatMap((one) => decisionText(one).split('\n')).filter((line) => !repeatsTitle(line, title)),
         ...attachments.map(({ name }) => name),
         caseNumber,
       ],

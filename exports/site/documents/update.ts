@@ -14,6 +14,7 @@ import { documentState, type RecordRef, readRecord } from '../../../pipeline/rec
 import { orCorruption } from '../../../pipeline/store/faults.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { shortId } from '../paths.ts';
+import { withoutGuesses } from '../statements.ts';
 import { digestOf, keyOf } from '../version.ts';
 import { type Criteria, judge, type Verdict } from './selection.ts';
 import { currentVersion, type Run, type StoredFile, visitReextracted } from './sources.ts';
@@ -110,7 +111,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
     const { version, cleared, reviewed, undecided, content } = verdict;
     const { record, withheldItems, withheldAttachments, text } = content;
-    const rows = recordRows(record, version, '');
+    const rows = recordRows(withoutGuesses(record), version, '');
     if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
     for (const [table, insert] of inserts) insert(rows[table]);
     writeSignature(record);

@@ -44,7 +44,8 @@ export const danish: SiteText = {
   reviewed: 'Kontrolleret',
   reviewedNote: 'En person har sammenholdt punkter, beslutninger og afstemninger med dokumentet.',
   machineRead: 'Maskinlæst',
-  machineReadNote: 'Deltagere, punkter, udfald og afstemninger er fundet automatisk og kan indeholde fejl.',
+  machineReadNote:
+    'Deltagere, punkter, udfald og afstemninger er fundet automatisk og kan indeholde fejl. Usikre udfald vises ikke.',
   checkPdf: 'Se PDF-filen, hvis du er i tvivl.',
   unreadablePages: 'Nogle sider kunne ikke læses, så der kan mangle tekst.',
   withheldItem: 'Ikke-offentligt punkt',

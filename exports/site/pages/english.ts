@@ -42,7 +42,8 @@ export const english = {
   reviewed: 'Reviewed',
   reviewedNote: 'A person has checked the items, decisions and votes against the document.',
   machineRead: 'Machine-read',
-  machineReadNote: 'Attendance, items, outcomes and votes were identified automatically and may contain errors.',
+  machineReadNote:
+    'Attendance, items, outcomes and votes were identified automatically and may contain errors. Uncertain outcomes are not shown.',
   checkPdf: 'If in doubt, see the PDF.',
   unreadablePages: 'Some pages could not be read, so text may be missing.',
   withheldItem: 'Item not public',

@@ -3,6 +3,7 @@ import { mainDecisions } from '../../../extractors/parse/decisions/main-motions.
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
+import { isParagraph, repeatsTitle, shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { langOf, operativeText, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
 import type { Site } from './site.ts';
@@ -38,9 +39,9 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
       return !isInBox && operativeText(site, meeting, points, own.length > 1 && outcomeBadges(site, [outcome]));
     });
     return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
-<div class="text" ${lang}>${paragraphs(lines)}</div>${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
+${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
   };
-  const sections = item.sections
+  const sections = sectionsOf(item)
     .filter((section) => !isShownElsewhere(section, item))
     .map((section) => {
       const title = section.heading !== null && heading(section.heading, lang);
@@ -60,15 +61,29 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
     ' ',
   );
   return html`<section class="item level-${level}" id="${anchor}">
-<h${level} ${lang}>${item.number !== null && html`<span class="number">${item.number}</span> `}<span>${item.title}</span></h${level}>
+<h${level} ${lang}>${item.number !== null && html`<span class="number">${item.number}</span> `}<span>${shortTitle(item.title)}</span></h${level}>
 ${details.html !== '' && html`<p class="details">${details}</p>`}
 ${sections}${otherDecisions}${[...votes].map((vote) => voteBox(site, meeting, vote))}
 ${item.attachments.length > 0 && [heading(text.attachments, null), attachmentList(meeting, item.attachments)]}</section>\n`;
 }
 
-/** The case number, and a printed list that holds little but the names of the attachments. */
-function isShownElsewhere({ role, heading, text }: Section, { caseNumber, attachments }: Item): boolean {
-  if (heading === null && text === caseNumber) return true;
+/** A title that is a paragraph begins the text, so that a decision in it is set off there and not repeated. */
+function sectionsOf({ title, evidence, sections }: Item): readonly Section[] {
+  if (!isParagraph(title) || sections.some(({ text }) => compact(text).includes(compact(title)))) return sections;
+  const end = evidence.at(-1)?.end ?? 0;
+  const places = evidence.slice(0, 1).map((place) => ({ ...place, start: end - title.length, end }));
+  const [first, ...rest] = sections;
+  return first?.heading === null && first.role !== 'attachments'
+    ? [
+        { role: 'other', heading: null, text: `${title}\n${first.text}`, evidence: [...places, ...first.evidence] },
+        ...rest,
+      ]
+    : [{ role: 'other', heading: null, text: title, evidence: places }, ...sections];
+}
+
+/** The title, the case number, and a printed list that holds little but the names of the attachments. */
+function isShownElsewhere({ role, heading, text }: Section, { title, caseNumber, attachments }: Item): boolean {
+  if (heading === null && (text === caseNumber || repeatsTitle(text, title))) return true;
   return role === 'attachments' && attachments.length > 0 && text.split('\n').length <= attachments.length;
 }
 

@@ -4,6 +4,7 @@ import type { Outcome } from '../../../schemas/record.ts';
 import type { Body, Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
+import { repeatsTitle, shortTitle } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { html, joined } from './html.ts';
 import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, paragraphs, sourceLabel } from './layout.ts';
@@ -48,7 +49,7 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
     if (path === null || meeting === undefined) continue;
     const matter = {
       path,
-      title: String(row.title),
+      title: shortTitle(String(row.title)),
       number: textOrNull(row.number),
       meeting,
       meetingCount: meetings.length,
@@ -74,7 +75,7 @@ function matterRenderer(
         (
           row,
         ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
-<div class="text" ${langOf(meeting)}>${paragraphs(String(row.text).split('\n'))}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
+<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item?.title ?? '') && paragraphs(String(row.text).split('\n'))}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
       );
       return html`<li><h2>${site.date(meeting.date)} · ${bodyLabel(site, meeting)}${kindLabel(site, meeting)}</h2>
 <p><a href="../${item?.link}" ${langOf(meeting)}>${joined([item?.number, item?.title], ' ')}</a></p>${decisions}</li>\n`;

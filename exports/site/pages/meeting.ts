@@ -6,6 +6,7 @@ import type { Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { itemAnchors, paths } from '../paths.ts';
+import { shortTitle, withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { attachmentList, itemSection } from './item.ts';
@@ -74,7 +75,7 @@ export function addForwardingPages(site: Site): void {
 
 function meetingPage(site: Site, meeting: Meeting, content: Content, links: Links): SiteFile {
   const { text } = site;
-  const { record } = content;
+  const record = withoutGuesses(content.record);
   const { id, body, year } = meeting;
   const lang = langOf(meeting);
   const anchors = itemAnchors(record.items);
@@ -83,7 +84,7 @@ function meetingPage(site: Site, meeting: Meeting, content: Content, links: Link
   const contents = entries.map((item) =>
     typeof item === 'string'
       ? html`<li class="withheld">${text.withheldItem}</li>`
-      : html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${lang}><span class="number">${item.number}</span> <span>${item.title}</span></a></li>`,
+      : html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${lang}><span class="number">${item.number}</span> <span>${shortTitle(item.title)}</span></a></li>`,
   );
   const items = entries.map((item) => {
     if (typeof item === 'string') return html`<p class="item withheld">${text.withheldItem}</p>\n`;

@@ -7,6 +7,7 @@ import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
 import type { OwnerLink } from '../owner-links.ts';
 import { itemAnchors, paths, undated } from '../paths.ts';
+import { shortTitle } from '../statements.ts';
 import { keyOf, siteVersion } from '../version.ts';
 import { danish } from './danish.ts';
 import { english, type SiteText } from './english.ts';
@@ -88,7 +89,7 @@ export function siteOf(
       const rows = items.all(document).map((row) => ({
         id: String(row.id),
         number: textOrNull(row.number),
-        title: String(row.title),
+        title: shortTitle(String(row.title)),
         level: Number(row.level),
         caseId: textOrNull(row.case_id),
       }));

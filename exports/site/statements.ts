@@ -1,0 +1,34 @@
+// What the site states of a record: no doubtful outcomes, and no paragraphs as titles. Its JSON files are not affected.
+import type { MinutesRecord } from '../../schemas/record.ts';
+
+/** Measured in docs/publishing.md#outcomes-and-titles. Review and correction give a fact confidence 1. */
+const minConfidence = 0.5;
+
+/** Characters. A longer title is a paragraph, as in old minutes, which have no headings. */
+const maxTitle = 160;
+const shortenedTitle = 70;
+
+export function withoutGuesses(record: MinutesRecord): MinutesRecord {
+  const items = record.items.map((item) => ({
+    ...item,
+    decisions: item.decisions.map((decision) =>
+      decision.confidence < minConfidence ? { ...decision, outcome: 'unknown' as const } : decision,
+    ),
+    votes: item.votes.map((vote) => (vote.confidence < minConfidence ? { ...vote, result: null } : vote)),
+  }));
+  return { ...record, items };
+}
+
+export const isParagraph = (title: string): boolean => title.length > maxTitle;
+
+export function shortTitle(title: string): string {
+  if (!isParagraph(title)) return title;
+  const start = Array.from(title).slice(0, shortenedTitle).join('');
+  return `${start.replace(/[,;:]?\s\S{0,40}$/, '')} …`;
+}
+
+const letters = (text: string): string => text.replaceAll(/[\s.]/g, '');
+
+/** Whether a text says no more than a title that is shown whole. */
+export const repeatsTitle = (text: string, title: string): boolean =>
+  !isParagraph(title) && letters(text) === letters(title);
