@@ -72,3 +72,14 @@ describe("an item's result", () => {
     expect(mainDecisions([main, amended], 'en')).toEqual([main, amended]);
   });
 });
+
+it.each<[FrameName, string]>([
+  ['de', 'Abstimmungsergebnis:\nAnwesend:      15\nFür den Beschluss:      3\nGegen den Beschluss:      12'],
+  ['de', 'Abstimmungsergebnis:\nJa:      3\nNein:      12\nAnwesend:      15'],
+  ['fr', 'Votants :      15\nPour :      3\nContre :      12'],
+])('takes the number present for a row of the tally: %s %s', async (language, text) => {
+  const votesIn = reader(language, inFirstItem, ({ items }) =>
+    items.flatMap(({ votes }) => votes.map(({ counts, result }) => [counts.yes, counts.no, result])),
+  );
+  expect(await votesIn(text)).toEqual([[3, 12, 'fail']]);
+});

@@ -69,6 +69,20 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
   return [...free, ...tallied];
 }
 
+/** "Present: 15" directly above or below "For: 3⏎Against: 12" is a row of that tally, and no vote of its own. */
+export function rowIsPartOfTally(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const { text } = context.rules.segmented.layout;
+  const adjoins = (row: Vote, tally: Vote | undefined): boolean =>
+    tally !== undefined &&
+    text.slice(Math.min(row.end, tally.end), Math.max(row.start, tally.start)).trim() === '' &&
+    isCounted(read(tally, context).facts);
+  return votes.filter(
+    (vote, i) =>
+      !/^[\p{L} ]{1,40}:?\s\d{1,3}$/u.test(wordsOf(vote, context)) ||
+      !(adjoins(vote, votes[i - 1]) || adjoins(vote, votes[i + 1])),
+  );
+}
+
 function differ(one: VoteCounts, other: VoteCounts): boolean {
   return (['yes', 'no'] as const).some((key) => (one[key] ?? other[key]) !== (other[key] ?? one[key]));
 }

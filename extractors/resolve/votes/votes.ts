@@ -20,6 +20,7 @@ import {
   earlierMeetingIsNotThis,
   oneVotePerMotion,
   oneVotePerTally,
+  rowIsPartOfTally,
   voteEndsBeforeLabel,
   voteWasHeld,
 } from './extent.ts';
@@ -30,6 +31,7 @@ type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 const constraints: Constraints = {
   oneVotePerMotion,
   oneVotePerTally,
+  rowIsPartOfTally,
   voteEndsBeforeLabel,
   earlierMeetingIsNotThis,
   moversPrecedeVote,
