@@ -67,6 +67,7 @@ describe('the OpenAPI document', () => {
       '/v1/links/{subject}',
       '/v1/masks',
       '/v1/masks/{id}',
+      '/v1/meeting-dates',
       '/v1/metadata',
       '/v1/model',
       '/v1/model/runs',
