@@ -23,8 +23,8 @@ export async function bundleApp(outDir: string = reviewAppFolder): Promise<void>
       reportCompressedSize: false,
       // "use client" in dependencies matters only to server rendering.
       rolldownOptions: { checks: { moduleLevelDirective: false, pluginTimings: false } },
-      // Kilobytes. pdf.js and the word lists are large modules, loaded by the document page only.
-      chunkSizeWarningLimit: 1_500,
+      // Kilobytes. The word lists, which find sentences and names, take 1,100.
+      chunkSizeWarningLimit: 2_000,
     },
   });
 }

@@ -1,7 +1,6 @@
 // The API requests of the document page.
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { Lexicon } from '../../../extractors/languages/lexicon.ts';
 import type {
   CorrectionState,
   MaskSuggestion,
@@ -54,20 +53,6 @@ async function recordState(id: string): Promise<CorrectionState> {
 
 export function usePageIndex(record: MinutesRecord, enabled: boolean): UseQueryResult<PageIndex> {
   return useTextQuery(record, 'pages', enabled);
-}
-
-/** Its word lists find sentences and names. They are large, so they are loaded apart from the app. */
-export function useLexicon({ language }: MinutesRecord): Lexicon | undefined {
-  return useQuery({
-    queryKey: ['lexicon', language],
-    async queryFn() {
-      const { lexicons, fallbackLexicon } = await import('../../../extractors/languages/languages.ts');
-      return lexicons.find((each) => each.language.code === language) ?? fallbackLexicon;
-    },
-    enabled: useCan('read'),
-    staleTime: Infinity,
-    structuralSharing: false,
-  }).data;
 }
 
 export function usePageWords(record: MinutesRecord, page: number, enabled: boolean): UseQueryResult<PageWords> {

@@ -13,7 +13,7 @@ nav { margin-top: 2rem; padding-top: 1rem; border-top: 1px solid #e1dfd9 }
 table { border-collapse: collapse }
 th, td { padding: 0.3rem 0.6rem; border: 1px solid #e1dfd9; text-align: left; vertical-align: top }
 pre, code { border-radius: 4px; background: #efeeea }
-pre { padding: 0.75rem; white-space: pre-wrap }`;
+pre { padding: 0.75rem; font-size: 0.8rem; white-space: pre-wrap }`;
 
 export function addHelp(app: FastifyInstance): void {
   const options = { schema: { hide: true } };

@@ -54,6 +54,7 @@ it('names a duplicate, merges people, edits metadata and removes a volume', asyn
 
   await page.goto(`/documents/${volume}`);
   await tabTo(page.getByRole('tab', { name: 'Facts' }), 'ArrowLeft');
+  await page.getByRole('link', { name: /^16 \w+ \d{4} · / }).waitFor();
   await tabTo(button('Edit metadata…'));
   await tabTo(dialog.getByLabel('Date'), 'x');
   await page.keyboard.press('Enter');
@@ -69,6 +70,7 @@ it('names a duplicate, merges people, edits metadata and removes a volume', asyn
   await tabTo(button('Dansk'));
   await tabTo(button('Fjern fra arkivet…'));
   await shows('alle 2 møder i filen');
+  await dialog.getByText(/^9\. .*, 16\. /).waitFor();
   expect(await button('Slet permanent').isDisabled()).toBe(true);
   await tabTo(dialog.getByLabel('Ja, fjern alle 2 møder'), 'Space');
   await tabTo(button('Slet permanent'));

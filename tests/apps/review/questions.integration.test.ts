@@ -31,6 +31,28 @@ it('leads from a typing error to a case, a person and the open matters', async (
   await page.locator('.search-snippet').first().click();
   await page.locator('canvas').first().waitFor();
 
+  await page.goto('/search');
+  const dissent = page.getByRole('button', { name: /^Dissent or divided vote/ });
+  const [all, divided] = [
+    page.getByRole('status').getByText(/\d+ items/),
+    await dissent.locator('small').last().textContent(),
+  ];
+  expect(await all.textContent()).not.toContain(` ${divided} items`);
+  const slow = Promise.withResolvers<void>();
+  await page.route(/dissent=true/, (route) => slow.promise.then(() => route.continue()));
+  await dissent.click();
+  await page.getByRole('img', { name: 'Loading' }).waitFor();
+  slow.resolve();
+  await expect.poll(() => page.locator('.search-result').count(), { timeout: 30_000 }).toBe(Number(divided));
+
+  const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Help' }).click()]);
+  await help.getByRole('heading', { name: 'The review app' }).waitFor();
+  expect(await axeFindings(help)).toEqual([]);
+  await help.getByRole('link', { name: 'public view' }).first().click();
+  await help.locator('h2:target', { hasText: 'The public view' }).waitFor();
+  expect((await help.goto('/help/missing.md'))?.status()).toBe(404);
+  await help.close();
+
   await page.getByRole('link', { name: 'People' }).click();
   await page.getByRole('link', { name: 'Karen Ladegren' }).click();
   await page.getByRole('link', { name: 'næstformand' }).waitFor();

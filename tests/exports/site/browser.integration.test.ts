@@ -8,7 +8,7 @@ import { sampleFiles } from '../../../apps/cli/samples.ts';
 import { paths } from '../../../exports/site/paths.ts';
 import { minutebook } from '../../apps/command.ts';
 import { axeFindings, launchBrowser, openTab } from '../../apps/review/browser.ts';
-import { section } from '../../catalogue/invented.ts';
+import { decision, on, section } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { pdftotext } from '../pdf/reading.ts';
 import { brokenLinks, decided, filesOf, meeting, publish, read, storeWith } from './publishing.ts';
@@ -157,4 +157,32 @@ it('searches all languages and shards, with filters, and shows markup as text', 
   expect(await found('year=2024')).toEqual([markup]);
   expect(await tab.page.locator('#results p').textContent()).toContain(markup);
   expect(await tab.page.locator('#results :is(img, mark)').count()).toBe(0);
+});
+
+it('states no doubtful outcome, and prints a title that is a paragraph once', async () => {
+  const paragraph = `Fra Amtet forelaa ${'en lang Skrivelse om Vejen til Stranden og '.repeat(4)}Sagen sendtes til Sognefogden.`;
+  const postponed = (number: number, title: string, text: string, confidence: number) =>
+    decided(number, title, {
+      evidence: on(1, 0, title.length),
+      sections: [],
+      decisions: [decision(number, text, { outcome: 'postponed', confidence })],
+    });
+  const items = [
+    postponed(1, paragraph, paragraph, 0.18),
+    postponed(2, 'Broen', 'Sagen venter.', 0.5),
+    postponed(3, 'Skolen maa vente', 'Skolen maa vente.', 1),
+  ];
+  const [record, site] = [meeting('old', { items }), emptyFolder()];
+  await publish(await storeWith(record), site, { locale: 'da' });
+  await using other = await hostSite(site);
+  await using tab = await openTab(browser, other.url + paths.meeting(record.id));
+  const [first, second, third] = await tab.page.locator('section.item').allTextContents();
+  expect(await tab.page.locator('#item-1 h2').textContent()).toMatch(/^1 Fra Amtet forelaa .{30,60} …$/);
+  expect(first?.split(paragraph)).toHaveLength(2);
+  expect([first, second, third].map((text) => text?.includes('Udsat'))).toEqual([false, true, true]);
+  expect(third?.split('Skolen')).toHaveLength(2);
+  expect((await search(tab.page, other.url, 'outcome=postponed')).sort()).toEqual(['Broen', 'Skolen maa vente']);
+  expect(await search(tab.page, other.url, 'q=sognefogden')).toEqual([expect.stringMatching(/…$/)]);
+  expect(read(site, 'downloads/2024-decisions.csv').match(/postponed/g)).toHaveLength(2);
+  expect(JSON.parse(read(site, paths.meeting(record.id, 'json'))).items).toEqual(items);
 });

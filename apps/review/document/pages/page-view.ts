@@ -5,7 +5,7 @@ import { quarterTurn, type Turn } from '../../../../extractors/layout/geometry/r
 import type { Extraction, MinutesRecord } from '../../../../schemas/record.ts';
 import type { IndexedPage, PageIndex } from '../../../../schemas/text-layer.ts';
 import { useCan } from '../../frame/session.ts';
-import { useLexicon, usePageIndex } from '../queries.ts';
+import { usePageIndex } from '../queries.ts';
 import { type IndexedText, indexedText } from './selection.ts';
 
 /** Boxes refer to the page at its `rotation`. It is shown turned by a further `turn`. */
@@ -39,7 +39,7 @@ const transcriptKey = 'minutebook.transcript';
 const [minZoom, maxZoom] = [0.4, 4];
 
 export function usePageView(record: MinutesRecord, needsText: boolean): PageView {
-  const { extraction, file } = record;
+  const { extraction, file, language } = record;
   const [isDrawn, setDrawn] = useState(false);
   const [zoom, setZoom] = useState(1);
   const [turn, setTurn] = useState<Turn>(0);
@@ -51,7 +51,6 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
     useCan('read') && (isDrawn || needsText || file.pageCount <= maxPagesLoadedAtOnce),
   );
   const current = index.data?.textSha256 === extraction.textSha256 ? index.data : null;
-  const lexicon = useLexicon(record);
   const pages = useMemo(() => {
     const indexed = new Map(current?.pages.map((page) => [page.number, page]));
     return extraction.pages.map((page) => {
@@ -64,7 +63,7 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
   return {
     pages,
     index,
-    text: useMemo(() => (current && lexicon ? indexedText(current, lexicon) : null), [current, lexicon]),
+    text: useMemo(() => current && indexedText(current, language), [current, language]),
     zoom,
     scrollRef: useRef(null),
     findRef: useRef(null),

@@ -1,4 +1,5 @@
 // Text selection in offsets of the canonical text. Unlike the browser's, it can span pages that are not rendered.
+import { fallbackLexicon, lexicons } from '../../../../extractors/languages/languages.ts';
 import type { Lexicon } from '../../../../extractors/languages/lexicon.ts';
 import { sentencesIn } from '../../../../extractors/text/sentences.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
@@ -22,13 +23,13 @@ export interface IndexedText {
 export type Unit = 'word' | 'line' | 'sentence' | 'paragraph';
 export type Direction = 1 | -1;
 
-export function indexedText({ text, pages }: PageIndex, lexicon: Lexicon): IndexedText {
+export function indexedText({ text, pages }: PageIndex, language: string): IndexedText {
   const lines = pages.flatMap(({ number, lines }) => lines.map(([start, end]) => ({ start, end, page: number })));
   return {
     text,
     bodyEnd: text.includes('\f') ? text.indexOf('\f') : text.length,
     lines: lines.sort((a, b) => a.start - b.start),
-    lexicon,
+    lexicon: lexicons.find((each) => each.language.code === language) ?? fallbackLexicon,
   };
 }
 

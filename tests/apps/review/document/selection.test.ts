@@ -10,7 +10,6 @@ import {
   spanOf,
   unitAt,
 } from '../../../../apps/review/document/pages/selection.ts';
-import { fallbackLexicon } from '../../../../extractors/languages/languages.ts';
 import { extractPages } from '../../../../pipeline/run/extract-pages.ts';
 import { documentOf } from '../../../extractors/typeset.ts';
 
@@ -30,7 +29,7 @@ describe('selecting text', () => {
       textSha256: '',
       pages: [page(1, [0, 13], [14, 32]), page(2, [32, 34], [35, 45])],
     },
-    fallbackLexicon,
+    'en',
   );
 
   it.each([
@@ -66,7 +65,7 @@ describe('selecting text', () => {
     'selects all of "%s"',
     (sentence) => {
       const text = `It was late. ${sentence} All left.`;
-      const indexed = indexedText({ text, textSha256: '', pages: [] }, fallbackLexicon);
+      const indexed = indexedText({ text, textSha256: '', pages: [] }, 'en');
       const { start, end } = unitAt(indexed, 'sentence', 14);
       expect(text.slice(start, end)).toBe(sentence);
     },

@@ -6,7 +6,6 @@ import { indexedText } from '../../../../apps/review/document/pages/selection.ts
 import { countActions } from '../../../../bench/review/reviewer.ts';
 import { tasksOf } from '../../../../bench/review/tasks.ts';
 import { suggestionsOf } from '../../../../extractors/explain/suggestions.ts';
-import { fallbackLexicon } from '../../../../extractors/languages/languages.ts';
 import type { Candidate } from '../../../../extractors/sources/tagger/decode/candidates.ts';
 import { attributes, type Role } from '../../../../extractors/sources/tagger/labels.ts';
 import { goldOf } from '../../../../pipeline/corrections/gold.ts';
@@ -105,7 +104,7 @@ it('counts the actions of the scripted reviewer', () => {
   Object.assign(gold.attendance?.[1] ?? {}, { status: 'excused' });
   const tasks = tasksOf(record, listed(), gold, rules);
   const session = {
-    text: indexedText({ text, textSha256: '', pages: [] }, fallbackLexicon),
+    text: indexedText({ text, textSha256: '', pages: [] }, 'en'),
     model: { typing: () => 1, pointing: 1 },
   };
   // Click, E, value, Enter; drag, D, E, value, Enter; R and two clicks.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { axeFindings } from '../browser.ts';
-import { correct, openDocument, press, recordOf, upload } from './driver.ts';
+import { correct, openDocument, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 import { startSession } from './session.ts';
 
@@ -59,6 +59,77 @@ describe('the transcript', () => {
     expect(await page.locator('.inspector q').textContent()).toBe('Amtet om');
     await press(page, 'Shift+V');
     expect(await page.locator('.transcript').count()).toBe(0);
+  });
+});
+
+describe('an election', () => {
+  const election = (year: number) =>
+    textPdf([
+      [
+        `Aar ${year} den 3. Marts holdt Vrangstrup Sogneraad Møde i Skolen.`,
+        '',
+        '1. Tilsyn med Skolen.',
+        'Man talte længe. Hvervet gik til A. P. Vang og Chr. Holm for to Aar. De takkede.',
+        '',
+        '2. Vejen til Stranden.',
+        'Det vedtoges at lægge Grus paa Vejen.',
+      ],
+    ]);
+
+  it('takes its sentence and its people from the page', async () => {
+    const id = await upload(server, await election(1915));
+    await openDocument(page, id);
+    await selectText(page, 'Hvervet');
+    await press(page, '.');
+    const sentence = 'Hvervet gik til A. P. Vang og Chr. Holm for to Aar.';
+    expect(await page.locator('.inspector q').textContent()).toBe(sentence);
+    await selectText(page, 'A. P. Vang og Chr. Holm');
+    await correct(page, 'Shift+P');
+    await selectText(page, 'Chr. Holm');
+    await correct(page, 'Shift+P');
+    expect((await recordOf(server, id)).items[0]?.decisions).toMatchObject([
+      { text: sentence, outcome: 'elected', elected: [{ name: 'A. P. Vang' }, { name: 'Chr. Holm' }] },
+    ]);
+  });
+
+  it('shows that its page is loading, and does not suggest a deleted decision', async () => {
+    const id = await upload(server, await election(1916));
+    const slow = Promise.withResolvers<void>();
+    await page.route(`**/${id}/original`, (route) => slow.promise.then(() => route.continue()));
+    const opened = openDocument(page, id);
+    await page.getByText('Loading page 1').waitFor();
+    slow.resolve();
+    await opened;
+    expect(await page.getByText('Loading page 1').isVisible()).toBe(false);
+
+    const row = page.getByRole('option', { name: /Det vedtoges at lægge Grus/ });
+    await row.click();
+    await correct(page, 'x');
+    const { issues, review } = await recordOf(server, id);
+    expect(issues.map(({ code }) => code)).not.toContain('DECISION_UNEXPLAINED');
+    expect(review?.dismissedSuggestions).toMatchObject([{ role: 'decision' }]);
+    expect(await row.count()).toBe(0);
+  });
+});
+
+describe('a volume', () => {
+  it('has one body, however its name is spelled', async () => {
+    const pages = ['Klitby Sogneraad', 'Sogneraadet'].map((body, at) => [
+      `Aar 1921 den ${at + 3}. Marts holdt ${body} Møde i Skolen.`,
+      '',
+      '1. Skrivelse fra Amtet om Broen.',
+      'Sagen blev udsat.',
+      '',
+      'Mødet hævet.',
+    ]);
+    await openDocument(page, await upload(server, await textPdf(pages), 'protokol.pdf'));
+    await selectText(page, 'Klitby Sogneraad');
+    await correct(page, '2');
+    await page.goto('/?q=protokol');
+    const bodies = page.getByRole('row', { name: /protokol\.pdf/ }).locator('[data-row]');
+    await bodies.nth(1).waitFor();
+    await expect.poll(async () => new Set(await bodies.allTextContents()).size, { timeout: 30_000 }).toBe(1);
+    await page.goto('/');
   });
 });
 
