@@ -110,7 +110,7 @@ function continues(
   if (/\p{L}[¬⸗‗]$/u.test(above.text) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
-  if (isEntry(above, line) || isNextFile(first, above, line)) return false;
+  if (isEntry(above, line) || isNextFile(first, above, line) || [first, line].every(hasBoldLabel)) return false;
   if (!isFull(above, line, rightEdge) && !runsOn(above, line, rightEdge) && !isJustified(paragraph, line)) return false;
   if (
     opensEntry(line.text) &&
@@ -210,6 +210,11 @@ function isEntry(line: Line, next: Line): boolean {
   if (/[.·…_]{4}\s{0,3}\d{1,4}$/u.test(line.text.slice(-pageNumberEnd))) return true;
   if (line.text.length >= t.listEntry || (isProse(line) && line.words.length > 2)) return false;
   return line.text.endsWith(':') || (/^\p{Lu}/u.test(next.text) && !/^[-,\u00AD]$/u.test(line.text.slice(-1)));
+}
+
+/** `**Present:** Ann Holm` and `**Absent:** Bo Ek` are two fields, however full the first line is. */
+function hasBoldLabel({ words, boldLead, text }: Line): boolean {
+  return /^\p{Lu}/u.test(text) && words[boldLead - 1]?.word.text.endsWith(':') === true;
 }
 
 /** `Annex 1 - Map` above `Annex 2 - Budget`, or a line below a file name. */

@@ -68,7 +68,8 @@ outcomes:
       '(trak|trækker) … (sit|deres|sine) (forslag|ændringsforslag) [tilbage]', taget af dagsordenen,
       tages af dagsordenen, aflyst, (trækkes|trukket) af dagsordenen, trak (forslaget|ændringsforslaget|punktet|sagen),
       '(forslaget|sagen|punktet) [blev|er] trukket']
-  - postponed: [udsat, i bero, venter med, '(tages|tage) med (på|til) [det] næste', udsættes, udsatte, udsattes,
+  - postponed: [udsat, i bero, venter med, '(tages|tage) med (på|til) [det] næste', udsættes, udsattes,
+      (*udvalget|*rådet|*bestyrelsen|*forsamlingen|man|og) udsatte, udsatte (sagen|punktet|behandlingen|beslutningen),
       udskydes, udskudt, 'tages op [igen]', tages på næste, genoptages, afventer, udsættelse, på næste møde,
       til næste (møde|generalforsamling|bestyrelsesmøde), behandles igen, til en ny generalforsamling,
       '(før|inden) [der|*udvalget|udvalget|bestyrelsen|rådet|byrådet|vi] [endeligt] (tager|tages|kan tage|kan tages) [endelig] stilling',

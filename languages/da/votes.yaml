@@ -48,7 +48,8 @@ methods:
   - electronic: [elektronisk afstemning, stemt elektronisk, digital afstemning]
   - roll-call: [navneopråb]
   - voice: [akklamation]
-counts: ['flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)',
+counts: ['{yes} * medlemmer stemte for',
+  'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)',
   'enstemmigt [vedtaget] \({yes} stemmer',
   '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\(]{tally}', 'for [*] [*] stemte[:] {yes}',
   'for [*] [*] stemte … \({yes}\)', '(imod|mod) [*] [*] stemte … \({no}\)',
@@ -71,7 +72,7 @@ counts: ['flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)
   'imod: {no}', 'blank[e|t][:] {abstain}', 'ja[:] {yes} [,|;] nej[:] {no}', '{abstain} hverken for eller imod',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med {yes} stemmer']
-counters: [stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
+counters: [mandater, stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
 totals: [til stede, tilstede, fremmødte, stemmeberettigede, i alt, afgivne stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmer [pr|per] husstand']
 shares: ['(fik|får|opnåede|modtog|opnår) … # stemme*', 'valgt med # stemme*']
@@ -87,7 +88,8 @@ options:
   - yes: [for stemte, for, ja, stemte for, ja-stemmer, følgende stemte for, 'for <matter> [stemte]']
   - no: [imod stemte, imod, mod, nej, stemte imod, nej-stemmer, mod stemte, følgende stemte imod,
       '(imod|mod) <matter> [stemte]']
-  - abstain: [undlod at stemme, undlod, hverken for eller imod, hverken for eller imod stemte,
+  - abstain: ['undlader [at stemme]', '(afstod|afstår) [fra at stemme]', undladt, undladelse*, hverken stemte for eller imod,
+      undlod at stemme, undlod, hverken for eller imod, hverken for eller imod stemte,
       stemte hverken for eller imod]
   - blank: [blank, blanke, blanke stemmer, blankt, stemte blankt]
   - absent: [fraværende, ikke til stede]

@@ -217,6 +217,7 @@ remarks:
       (ohne|außer|ausser) (top|punkt|pkt.|traktandum) *, 'von # bis # uhr', '(tagesordnungspunkte|punkte|traktanden) #',
       für (top|punkt|pkt.) *]
   - substitute: [(vertreter|vertretung|stellvertreter|ersatz|vertritt|i.v.|in vertretung) (für|von|des|der) …, für …,
+      '(vertreter*|vertretung) für:',
       vertritt *, als vertreter, in vertretung, i.v., stellvertreter, vertreten durch …]
   - present: [anwesend, da, nimmt teil, teilgenommen, präsent, vor ort]
 marks:

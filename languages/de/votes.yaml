@@ -64,7 +64,8 @@ methods:
   - roll-call: [namentliche abstimmung, namentlicher abstimmung, namensaufruf, abstimmung unter namensaufruf]
   - voice: [akklamation, zuruf]
   - consent: [stillschweigend]
-counts: ['{no} nein[-stimm*]', '{yes} x (ja|zustimmung|dafür)',
+counts: ['für (den|die|das) * (stimmen|stimmten) {yes}', 'gegen (den|die|das) * (stimmen|stimmten) {no}',
+  '{no} nein[-stimm*]', '{yes} x (ja|zustimmung|dafür)',
   '{no} x (nein|ablehnung|dagegen)', '{abstain} x enthaltung*',
   '(angenommen|beschlossen|abgelehnt|abstimmung*) [mit|:] [\(]{tally}', 'mit {tally} stimmen',
   'stimmen {yes} [mitglieder|personen|anwesende] dafür[,|und] {no} dagegen [[,|und] {abstain} (enthalten|enthielten) sich]',

@@ -106,7 +106,8 @@ methods:
   - secret-ballot: [secret ballot, ballots were, paper ballot*, by ballot]
   - written: [written vote, written consent, email vote, e-mail vote, postal vote, by mail]
   - consent: [unanimous consent, by consent, consent vote]
-counts: ['vote was {yes} to {no}', 'vote[:] {tally}',
+counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|postponed|tabled|referred) (\(|\[){yes} to {no}',
+  'vote was {yes} to {no}', 'vote[:] {tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] (\(|\[){tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated)[;|,|:] {yes}(:|/){no}',
   '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
@@ -143,11 +144,13 @@ voterLeads:
 groupLeads: []
 options:
   - yes: [(for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations),
-      ayes, aye, yeas, yea, 'yes', for, in favor, in favour, voting aye, voting yes, voted yes, voted aye,
+      ayes, aye, yeas, yea, 'yes', for, in favor, in favour, voting aye, voting yea, voting yes, voted yes, voted aye,
+      in the affirmative,
       voting in favor, voting in favour, those in favor, those in favour, voting for, votes for, yes votes, affirmative,
       agree]
   - no: [against the (motion|amendment|proposal|resolution|recommendation|recommendations), nays, nayes, nay, noes, nos,
-      'no', against, opposed, voting no, voting nay, voted no, voting against, those opposed, those against,
+      'no', against, opposed, voting no, voting nay, voted no, in the negative,
+      voting against, those opposed, those against,
       votes against, no votes, dissenting, negative, disagree]
   - abstain: [abstain, abstained, abstains, abstaining, abstention, abstentions, present, abst, ab]
   - absent: [absent, not present, absent from vote, absence]

@@ -49,7 +49,8 @@ methods:
   - voice: [aclamación, viva voz]
   - consent: [asentimiento]
   - written: [por escrito, voto por correo]
-counts: ['(aprobad*|rechazad*|votación) (por|:) {tally}',
+counts: ['la abstención de {abstain}', 'el voto (en contra|negativo|desfavorable) de {no}',
+  '(aprobad*|rechazad*|votación) (por|:) {tally}',
   '{yes} (síes|sí|votos sí) [,|y|;] {no} (noes|no|votos no) [[,|y|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favorables|afirmativos|sí) [*|de los *|del *|de *] [*] [*] [,|y|;] {no} [<voices>] (en contra|negativos|contrarios|no) [[,|y|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favorables|favorable|afirmativos)',
@@ -73,9 +74,9 @@ voterLeads:
 groupLeads: [el grupo, los grupos, el grupo municipal, los grupos municipales, grupo municipal]
 options:
   - yes: [a favor, votos a favor, voto a favor, votan a favor, votos favorables, votos afirmativos, sí, afirmativos,
-      favorables, votaron a favor, a favor de la propuesta, votos sí]
+      favorables, votaron a favor, a favor de la propuesta, votos sí, síes]
   - no: [en contra, votos en contra, voto en contra, votan en contra, votos negativos, votos desfavorables, 'no',
-      negativos, votaron en contra, contra, votos no]
+      negativos, votaron en contra, contra, votos no, noes]
   - abstain: [abstenciones, abstención, abstencion, se abstienen, se abstiene, se abstuvieron, se abstuvo]
   - blank: [en blanco, votos en blanco, votos nulos, nulos, blancos]
   - absent: [ausentes, ausente, no asisten]

@@ -45,7 +45,9 @@ methods:
   - show-of-hands: [kädennosto*, kättennosto*, käsiäänestys, kättä nostamalla, kädennostolla]
   - electronic: [sähköinen äänestys, koneäänestys, äänestyskone*, äänestyslaitte*, sähköisesti äänestettiin]
   - roll-call: [nimenhuuto, nimenhuutoäänestys*, nimenhuudolla, nimenhuudossa]
-counts: ['äänin {yes} jaa [,|ja] {no} ei [[,|ja] {abstain} tyhjä*]',
+counts: ['ei {no} kpl',
+  'kannatti {yes} [*] [,|ja] vastusti {no}',
+  'äänin {yes} jaa [,|ja] {no} ei [[,|ja] {abstain} tyhjä*]',
   '{yes} jaa [,|ja|-ääntä] {no} ei [[,|ja] {abstain} (tyhjä|tyhjää)]',
   '{yes} jaa-ääntä [,|ja] {no} ei-ääntä [[,|ja] {abstain} (tyhjä|tyhjää)*]',
   'jaa-ääniä [annettiin] {yes} [,|ja] ei-ääniä [annettiin] {no}', 'äänin {won} - {lost} [- {abstain}]', 'äänin {tally}',

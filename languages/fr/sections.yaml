@@ -25,7 +25,8 @@ labels:
   - dissent: [dissidence, dissidences, opinion minoritaire, explication de vote, explications de vote, note de minorité]
   - attachments: [p.j, 'annexe\(s\)', 'pièce\(s\) jointe\(s\)',
       annexe, annexes, pièce jointe, pièces jointes, pieces jointes, documents annexés, documents joints,
-      documents, pièces annexées, document joint, pièce annexe, pièces annexes, liste des annexes,
+      documents, 'pièce* annexée* [à la délibération|au procès-verbal]',
+      document joint, pièce annexe, pièces annexes, liste des annexes,
       liste des pièces jointes, annexes au procès-verbal]
   - next-steps: [actions, action, à faire, suite à donner, suites à donner, suivi, plan d'action, actions à mener,
       prochaines étapes, calendrier, actions à réaliser, tâches, échéancier]

@@ -57,8 +57,8 @@ methods:
   - voice: [acclamatie]
 counts: ['(aangenomen|verworpen|stemming) [met|:] [\(]{tally}', 'met {tally} stemmen',
   '{yes} [<voices>] vóór [,|;|en|-|/|bij] {no} [<voices>] tegen [[,|;|en|-|/|bij] {abstain} (onthouding*|blanco*)]',
-  '{no} [<voices>] tegen [,|en|;|-] {yes} [<voices>] vóór', 'met {yes} tegen {no} <voices>',
-  'met {yes} <voices> tegen {no}', '{yes} <voices> vóór', '{no} <voices> tegen', '{yes} vóór en {no} tegen',
+  '{no} [<voices>] tegen [,|en|;|-] {yes} [<voices>] vóór', 'met {won} tegen {lost} <voices>',
+  'met {won} <voices> tegen {lost}', '{yes} <voices> vóór', '{no} <voices> tegen', '{yes} vóór en {no} tegen',
   'vóór [:] {yes} [,|;|en] tegen [:] {no}', '{abstain} onthouding*', '{abstain} blanco [stemmen]', '{yes} ja-stemmen',
   '{no} nee-stemmen', '{no} neen-stemmen', '{yes} leden (vóór|stemmen vóór)', '{yes} voorstemmers',
   '{no} tegenstemmers', '[stemmen] vóór : {yes}', '[stemmen] tegen : {no}', 'onthouding* : {abstain}',

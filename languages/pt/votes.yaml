@@ -69,7 +69,8 @@ groupLeads: [a bancada do, a bancada da, os eleitos do, os eleitos da, os eleito
 options:
   - yes: [a favor, votos a favor, voto a favor, votaram a favor, votou a favor, votos favoráveis, sim, favor,
       favoráveis, votos sim]
-  - no: [contra, votos contra, voto contra, votaram contra, votou contra, não, votos não, votos desfavoráveis]
+  - no: [contra, votos contra, voto contra, votaram contra, votou contra, não, votos não, votos desfavoráveis,
+      voto contrário, votos contrários]
   - abstain: [abstenções, abstenção, abstiveram-se, absteve-se, abstenção de]
   - blank: [votos em branco, em branco, brancos, votos brancos, votos nulos, nulos]
   - absent: [ausentes, ausente, faltas]

@@ -178,7 +178,8 @@ remarks:
   - partial: ['§ #', '§§ #', '§§ # - #', '§ # - #', ej §*, ej §§*, del av *, '#-del av *',
       under (§|punkt|behandling*|ärende*)*, delar av (mötet|sammanträdet), del av mötet, utom §*, 'punkt #',
       deltog (i|under|vid) *, vid § *, 'ärende #', '# §', jäv § *, jäv]
-  - substitute: [ersätter *, (tjänstgörande|tjänstgör|tjg.|tjg) för …, (ersättare|ers.|ers) för …,
+  - substitute: [ersätter *, (tjänstgörande|tjänstgör|tjg.|tjg) för …,
+      '[tjänstgörande|tjg.|tjg] (ersättare|ers.|ers) för …',
       (suppleant|suppl.|suppl) för …, istället för …, i stället för …, för …, tjänstgörande ersättare, ersättare,
       suppleant, tjg. ersättare, tjg ers*]
   - present: [närvarande, närv, närv., på plats, deltar, deltog, hela mötet, läsnä, ej tjänstgörande]

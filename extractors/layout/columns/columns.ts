@@ -64,11 +64,15 @@ function isWrappedLists(grid: readonly Line[][][]): boolean {
   const isHead = (cell: readonly Line[]) =>
     cell.length === 1 && cell[0]?.bold === true && cell[0].words.length <= t.labelWords;
   if (!head.every(isHead) || rows.flat(2).some((line) => line.bold)) return false;
+  // A column of single words, such as offices or marks, is in lowercase without wrapping.
   const wrapping = head.filter((_, c) => {
     const lines = rows.flatMap((cells) => cells[c] ?? []);
-    return lines.some(
-      (line, i) =>
-        lines[i + 1] !== undefined && (/,$/u.test(line.text) || /^[(\p{Ll}]/u.test(lines[i + 1]?.text ?? '')),
+    return (
+      lines.some(({ words }) => words.length > 1) &&
+      lines.some(
+        (line, i) =>
+          lines[i + 1] !== undefined && (/,$/u.test(line.text) || /^[(\p{Ll}]/u.test(lines[i + 1]?.text ?? '')),
+      )
     );
   });
   return wrapping.length >= 2;

@@ -25,7 +25,8 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       isWrappedLabel(last, cells);
     const isNext =
       (opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? [])) ||
-      (isMarked(cells) && isMarked(last ?? []));
+      (isMarked(cells) && isMarked(last ?? [])) ||
+      countsOn(last ?? [], cells);
     if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
@@ -49,6 +50,8 @@ function isNumberedCell(
 ): boolean {
   const [line] = next ?? [];
   if (!above || !line || !opensNumber(cell) || opensNumber(next)) return false;
+  // Plain text below a bold number is that item's text.
+  if (cell?.length === 1 && cell[0]?.bold && cell[0].words.length === 1 && !line.bold) return false;
   const sameType = Math.abs((cell?.at(-1)?.size ?? 0) - line.size) < t.roundingPt;
   return sameType && !line.text.endsWith(':') && row.baseline - above.baseline < t.cellPitchEm * row.size;
 }
@@ -58,6 +61,13 @@ function isWrappedLabel(last: readonly Cell[] | undefined, cells: readonly Cell[
   const [label, next] = [last?.[0]?.at(-1), cells[0]?.[0]];
   if (!label?.bold || !next?.bold || label.text.endsWith(':')) return false;
   return /^\p{Ll}/u.test(next.text) && cells.slice(1).every((cell) => cell.length === 0);
+}
+
+/** `Annexes  1  Lease` / `2  Map`: the next number in a column of its own opens a row, also beside one label. */
+function countsOn(last: readonly Cell[], cells: readonly Cell[]): boolean {
+  const at = cells.findIndex(({ length }) => length > 0);
+  const [above, own] = [last, cells].map((row) => /^(\d{1,2})[.)]?$/u.exec(row[at]?.[0]?.text ?? '')?.[1]);
+  return at > 0 && Number(own) === Number(above) + 1 && Boolean(cells[at + 1]?.length);
 }
 
 /** `Ann Ek   X`: words with a mark after them. Two such rows stay apart, though only a frame is drawn around them. */

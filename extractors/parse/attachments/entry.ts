@@ -26,7 +26,7 @@ const patterns = {
     /^(\d{1,2}(?=\s{1,3}\p{Lu}\p{Ll})|\d{1,3}(?:\.\d{1,2}){1,3}(?:\.?\p{L})?|\d{1,3}\.?\p{Ll})[.):]?\s{1,3}(?=\p{Lu})/u,
   /** `1 -`, `1.`, `(a)`, `ii.`, `1°`; no part of a date or of a document number. */
   running:
-    /^\(?(\d{1,3}|\p{L}|[ivx]{2,4}|[IVX]{2,4})(?:\s{0,2}(?:[.)°º]|\.-|\.\))\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–](?=\t|$)|[.)](?=\t|$))(?!\d{1,2}[-.]\d{2,4})/u,
+    /^\(?(\d{1,3}|\p{L}|[ivx]{2,4}|[IVX]{2,4})(?:\s{0,2}(?:[.)°º]|\.-|\.\))\s{1,3}|\s{0,2}[-–]\s{1,3}|\s?[-–](?=\t|$)|[.)](?=\t|$)|(?=\t))(?!\d{1,2}[-.]\d{2,4})/u,
   document:
     /^(\d{5,12}|\d{2,8}[/-]\d{2,9}(?:-\d{1,9})?|[A-Z]{1,5}-?\d{2,10}(?:[/-]\d{1,9}){0,2})(?=\s|$|\p{Lu}\p{Ll})/u,
   lastBrackets: /\s{0,2}[([]([^()[\]]{0,60})[)\]]\s{0,2}$/u,
@@ -236,8 +236,8 @@ function isName({ folded, layout, lexicon }: Segmented, name: Span): boolean {
   const text = layout.text.slice(name.start, name.end);
   const plain = folded.slice(name.start, name.end).replace(/[.\s]{1,4}$/u, '');
   if (!/[\p{L}\d]{2}/u.test(text)) return false;
-  const none = findPhrases(attachmentMatchers(lexicon).notListed, plain)[0];
-  if (none && none.start <= 1 && none.end >= plain.length - 2) return false;
+  const denials = findPhrases(attachmentMatchers(lexicon).notListed, plain);
+  if (denials.some(({ start, end }) => start <= 1 && end >= plain.length - 2)) return false;
   return !lexicon.language.general.none.includes(plain);
 }
 

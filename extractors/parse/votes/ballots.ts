@@ -16,7 +16,7 @@ import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle, looksLikeName } from './names.ts';
-import { countedAs } from './options.ts';
+import { countedAs, totalsOf } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 import { type Voter, votersIn } from './voters.ts';
 
@@ -211,10 +211,12 @@ function countsVotes(text: string, { parties }: PartyList, lexicon: Lexicon): bo
   return parties.every(({ start, end }) => isTitle(fold(text.slice(start, end)), lexicon));
 }
 
-/** "12", "(12)" or "12 votes" in place of names. */
+/** "12", "(12)", "12 votes" or "in total 12" in place of names. */
 function countOf(printed: string, lexicon: Lexicon): number | null {
-  const [, count, word] = /^[\s(]{0,3}(\d{1,4})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$/u.exec(printed) ?? [];
-  return count === undefined || (word !== undefined && !isTitle(fold(word), lexicon)) ? null : Number(count);
+  const [, lead, count, word] =
+    /^[\s(]{0,3}(?:(\p{Ll}[\p{Ll} ]{2,12}) )?(\d{1,4})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$/u.exec(printed) ?? [];
+  const isOther = (lead && !totalsOf(lexicon).meaning(lead)) || (word && !isTitle(fold(word), lexicon));
+  return count === undefined || isOther ? null : Number(count);
 }
 
 function ofParties(text: string, { parties, number, end }: PartyList): Entries {

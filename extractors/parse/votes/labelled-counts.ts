@@ -36,7 +36,7 @@ const patterns = perLexicon((lexicon: Lexicon) => {
   return {
     labels: keywordSearch(labels, [...options.phrases, ...totals.phrases], { reach: 0, characters: null }),
     none: new RegExp(String.raw`(?<!\S)(?:${nobody})(?![\p{L}\d])`, 'gu'),
-    afterLabel: new RegExp(String.raw`^(${counters})\s{0,3}([-:=(]?)\s{0,3}\(?$`, 'u'),
+    afterLabel: new RegExp(String.raw`^(${counters})\s{0,3}([-:=(,]?)\s{0,3}\(?$`, 'u'),
     // The first of them may be qualified: "39 board members in favor".
     afterNumber: new RegExp(String.raw`^((?:\s\p{L}{5,12}(?=\s(?:${counter})))?${counters})\s{0,3}(-?)\s{0,3}$`, 'u'),
     closing: new RegExp(String.raw`^${counters}\s{0,3}(?:$|[^\s\p{L}]|(?:${and.join('|')})\s|${labels})`, 'u'),
@@ -124,6 +124,9 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
   const [, counter, sign] = (isLabelFirst ? afterLabel : afterNumber).exec(between) ?? [];
   const word = text.slice(label.start, label.end);
   if (counter === undefined) return null;
+  // A comma binds only in a clause of its own: "Ayes, 11; noes, 4."
+  const around = `${text.slice(Math.max(0, first.start - 2), first.start)}|${text.charAt(second.end)}`;
+  if (sign === ',' && !/^(?:[.:;] )?\|[.;]?$/u.test(around)) return null;
   const isDigits = /\d/u.test(text.charAt(number.start));
   const isClosed = closing.test(text.slice(second.end, second.end + reach.label));
   const isSigned = sign === ':' || sign === '=';

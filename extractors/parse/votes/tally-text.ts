@@ -18,9 +18,12 @@ interface TallyText {
 }
 
 export function tallyText(folded: string, lexicon: Lexicon): TallyText {
-  const found = folded.includes('(') ? replacementsIn(folded, lexicon) : [];
+  const found = legendIn(folded, lexicon) ?? (folded.includes('(') ? replacementsIn(folded, lexicon) : []);
   const printedAt = (at: number): number =>
-    found.reduce((place, { start, end, text }) => (start < place ? place + end - start - text.length : place), at);
+    found.reduce(
+      (place, { start, end, text }) => (start < place ? Math.max(start, place + end - start - text.length) : place),
+      at,
+    );
   return {
     text: found.reduceRight((all, { start, end, text }) => all.slice(0, start) + text + all.slice(end), folded),
     printed: ({ start, end }) => ({ start: printedAt(start), end: printedAt(end) }),
@@ -55,4 +58,21 @@ function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
     const isTally = /\d/u.test(inside) && (word.test(inside) || !/[\p{L}%]/u.test(inside));
     return !isTally && (spelled || atEnd.test(before)) ? [{ start, end, text: '' }] : [];
   });
+}
+
+/** "(Ja/Nein/Enthaltung): 24/6/3" names the options in the order of the figures. */
+function legendIn(folded: string, lexicon: Lexicon): Replacement[] | null {
+  const figures = /(?<![\d/:-])\d{1,3}(?: ?[-/:] ?\d{1,3}){1,3}(?!\d)/u.exec(folded);
+  if (!figures) return null;
+  const [start, end, counts] = [figures.index, figures.index + figures[0].length, figures[0].split(/[-/:]/u)];
+  const before = /\(?((?:[\p{L}.]{2,20} ?[-/:] ?){1,3}[\p{L}.]{2,20})\)?[ :]{1,4}$/u.exec(
+    folded.slice(Math.max(0, start - 2 * reach), start),
+  );
+  const after = /^ \(([^()\d]{5,60})\)/u.exec(folded.slice(end));
+  const labels = (after ?? before)?.[1]?.split(/ ?[-/:,] ?/u).slice(-counts.length) ?? [];
+  if (labels.length < counts.length || !labels.every(optionsOf(lexicon).meaning)) return null;
+  const text = labels.map((label, i) => `${label}: ${counts[i]?.trim()}`).join('; ');
+  return [
+    after ? { start, end: end + after[0].length, text } : { start: start - (before?.[0].length ?? 0), end, text },
+  ];
 }

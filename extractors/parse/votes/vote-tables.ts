@@ -28,12 +28,27 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
     const below = rows[i + 1];
     const head = sidesOf(row, lexicon);
     if (head && below) {
-      const counts = countsUnder(head, below);
-      return counts ? [{ span: { start: row.start, end: below.end }, ballots: [], counts }] : [];
+      // With a row for each party, the vote is in the row of totals.
+      const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== head.length);
+      const total =
+        rows.slice(i + 1, end < 0 ? undefined : end).find(({ cells }) => totalsOf(lexicon).meaning(cells[0] ?? '')) ??
+        below;
+      const counts = countsUnder(head, total);
+      return counts ? [{ span: { start: row.start, end: total.end }, ballots: [], counts }] : [];
     }
+    if (totalsOf(lexicon).meaning(row.cells.at(-1) ?? ''))
+      return totalsBeside(row, rows.slice(i + 1, i + 1 + sides.most), lexicon);
     const counted = countedSides(row, lexicon);
     return counted ? namesUnder(text, row, counted, rows.slice(i + 1), lexicon) : [];
   });
+}
+
+/** A row for each option and a column for each party: the vote is in the last column, "Total". */
+function totalsBeside(head: Row, rows: readonly Row[], lexicon: Lexicon): Tally[] {
+  const keys = rows.map(({ cells }) => countedAs(optionsOf(lexicon).meaning(cells[0] ?? '')));
+  const own = rows.slice(0, [...keys, null].indexOf(null));
+  const counts = countsUnder(keys.slice(0, own.length), { ...head, cells: own.map(({ cells }) => cells.at(-1) ?? '') });
+  return counts ? [{ span: { start: head.start, end: own.at(-1)?.end ?? head.end }, ballots: [], counts }] : [];
 }
 
 /** `For (2)`: how many names are below a side. */

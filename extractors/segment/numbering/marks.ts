@@ -32,7 +32,7 @@ export interface NumberMark {
 const numbers: readonly (readonly [Numeral, string])[] = [
   [
     'compound',
-    String.raw`(?:(?!\d{1,2}/\d{1,2}/\d)\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,4}[-/ ]?\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,5}[-_]?\d{1,4}-\d{1,4}(?:-\d{1,4})?|\p{L}{1,4}-\d{1,4}|\p{L}/\d{1,4}|\p{L}{2,5}\.\d{1,4}(?!\.?\d)|\p{L}?\d{2,4}-\d{2,4}[a-z]?|\p{L}{1,4}\d{1,4}(?=[.)](?!\d)|\s?$))(?![\d/]|-\S)`,
+    String.raw`(?:(?:19|20)\d\d-\d\d-\d{3}|(?!\d{1,2}/\d{1,2}/\d)\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,4}[-/ ]?\d{1,4}/\d{2,4}(?:/\d{2,4}(?:-\d{2})?)?|\p{L}{1,5}[-_]?\d{1,4}-\d{1,4}(?:-\d{1,4})?|\p{L}{1,4}-\d{1,4}|\p{L}/\d{1,4}|\p{L}{2,5}\.\d{1,4}(?!\.?\d)|\p{L}?\d{2,4}-\d{2,4}[a-z]?|\p{L}{1,4}\d{1,4}(?=[.)](?!\d)|\s?$))(?![\d/]|-\S)`,
   ],
   [
     'arabic',
@@ -196,13 +196,13 @@ const initials =
   /^\s{0,3}(?:\p{Lu}{2,6}[\s-]|\p{Lu}\p{Ll}{1,3}\s(?=[§$]\s?\d{1,4}$)|\p{Lu}\p{L}{0,5}-|\p{Lu}{1,4}(?=\p{Lu}\p{Ll}{2})|\p{Lu}(?=\p{L}{3,8}\s))/u;
 
 /** `CAB.41 Title`: the uppercase abbreviation of a body. */
-const filedBy = /^\s{0,3}\p{Lu}{2,5}\.\d{1,4}\s{1,6}\p{Lu}/u;
+const filedBy = /^\s{0,3}\p{Lu}{2,5}\.\d{1,4}(?:\s{1,6}\p{Lu}|$)/u;
 
 /** `CA-1 Title`, `PL45. Title`, `B273-15 Title`: capitals that name a part of the agenda or a series. */
 const prefixed = /^\s{0,3}\p{Lu}{1,4}(?:\d{1,4}-|-)?\d{1,4}[.):]?(?:\s{0,3}$|\s{1,12}(?:[–-]\s)?["“«]?\p{Lu})/u;
 
-/** `20-0113` alone in its cell: a file of the year 20; `058-2016`: the 58th of 2016. */
-const loneFile = /^\s{0,3}(?:\d{2}-\d{3,4}|\d{3}-(?:19|20)\d{2})\s{0,3}$/u;
+/** `20-0113` alone in its cell: a file of the year 20; `058-2016`: the 58th of 2016, as is `2016-03-058`. */
+const loneFile = /^\s{0,3}(?:\d{2}-\d{3,4}|\d{3}-(?:19|20)\d{2}|\d{4}-\d\d-\d{3})\s{0,3}$/u;
 
 /** `058-2016 Title`: the 58th case of a year. `12-2016` may be a month. */
 const caseOfYear = /^\s{0,3}(?:\d{3}|1[3-9]|[2-9]\d)-(?:19|20)\d{2}\s{1,12}["“”«]?\p{Lu}/u;

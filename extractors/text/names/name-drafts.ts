@@ -220,7 +220,8 @@ function placeTitle(list: Assembly, piece: Piece, next: Reading | undefined): vo
 function attach(list: Assembly, open: Draft, { kind, piece }: Reading): void {
   const printed = sliceOf(list.text, core(piece)).trim();
   if (kind === 'organization') open.organization ??= organizationIn(list, core(piece));
-  if (kind === 'remark' && piece.brackets.length === 0) open.remarks.push(piece);
+  if (kind === 'remark' && printed !== '' && (piece.brackets.length === 0 || piece.before !== 'and'))
+    open.remarks.push(core(piece));
   if (kind === 'party' && areInitialsOf(printed, open.name)) open.initials ??= printed;
   else if (kind === 'party') open.party ??= printed;
   for (const bracket of piece.brackets) placeBracket(list, open, bracket);

@@ -93,7 +93,7 @@ const movedPerson = (person: NameSpan, by: number): NameSpan => ({
 const moved = ({ start, end }: Span, by: number): Span => ({ start: start + by, end: end + by });
 
 /** Dashes separate people in a list with this many names, which are most of its pieces, and no other separators. */
-const dashedNames = 4;
+const dashedNames = 3;
 const mostOfList = 0.7;
 
 /** `Anna Holm - Bo Ek - Ida-Bo Lund - Ida Dam`: a single word after a dash is the second half of a surname. */

@@ -2,9 +2,11 @@
 //
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
+
 import type { Lexicon } from '../../../../languages/lexicon.ts';
 import { firstLine, type Line, right } from '../../../../layout/model.ts';
 import { type Label, labelOf, partyLabel } from '../../../../parse/people/labels.ts';
+import { remarksIn } from '../../../../parse/people/remarks.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
 import type { ListPart } from '../../../../text/names/names.ts';
@@ -114,6 +116,13 @@ function cutAt(start: number, zone: ZoneBlock, segmented: Segmented): Cut | null
   const reach = Math.min(zone.end, start + t.labelCharacters + 2);
   const ahead = folded.slice(start, reach);
   const colon = ahead.includes(':') ? ahead.search(/:(?!\d)/u) : -1;
+  // "Deputy for: Ann Holm" in a later column is a remark on the person of its row.
+  const isRemark =
+    colon > 0 &&
+    zone.block.cell?.column &&
+    lexicon.language.general.functionWords.includes(ahead.slice(0, colon).split(' ').at(-1) ?? '') &&
+    remarksIn(layout.text, zone, lexicon).some(({ named }) => named);
+  if (isRemark) return null;
   if (colon > 0) {
     const label = labelOf(ahead.slice(0, colon), lexicon, zone.expected) ?? partyLabel(ahead.slice(0, colon), lexicon);
     const known =
@@ -158,7 +167,12 @@ function wholeLabel(start: number, zone: ZoneBlock, segmented: Segmented): Cut |
     !zone.block.cell &&
     folded.length > 1 &&
     (firstLine(zone.block).bold || /\p{Lu}{2}| /u.test(sliceOf(segmented.layout.text, zone)));
-  const label = labelOf(folded, segmented.lexicon, false) ?? (isGroup ? partyLabel(folded, segmented.lexicon) : null);
+  // Bold type marks a label as a colon does, so other words may surround the known ones.
+  const loose =
+    zone.expected && firstLine(zone.block).bold && !/[\d(:-]/u.test(folded) && labelOf(folded, segmented.lexicon, true);
+  const absence = loose && loose.kind === 'list' && ['absent', 'excused'].includes(loose.status) ? loose : null;
+  const label =
+    labelOf(folded, segmented.lexicon, false) ?? absence ?? (isGroup ? partyLabel(folded, segmented.lexicon) : null);
   return label ? { start, labelEnd: zone.end, valueStart: zone.end, label } : null;
 }
 

@@ -2,11 +2,13 @@
 //
 //   Surname   Given name   Party          Absent      Proxy given to
 //   Holm      Anna         Green          Bo Ek       Anna Holm
+
 import type { ColumnKind } from '../../../../languages/attendance-words.ts';
 import { columnKindOf } from '../../../../parse/people/labels.ts';
 import { remarksIn } from '../../../../parse/people/remarks.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
+import { fold } from '../../../../text/folding.ts';
 import { isPartyName, nameWordsOf } from '../../../../text/names/name-words.ts';
 import { listParts, type NameSpan, peopleOf, surnameFirst } from '../../../../text/names/names.ts';
 import { sliceOf } from '../../../../text/span.ts';
@@ -79,7 +81,13 @@ function kindByCells(cells: readonly Chunk[], segmented: Segmented): ColumnKind 
   if (parties > 0 && parties >= named.length) return 'party';
   const byEnding = Map.groupBy(named, (cell) => peopleIn(cell, segmented)[0]?.name.split(' ').at(-1));
   const repeats = [...byEnding.values()].some(({ length }) => length >= t.minGridRows && 2 * length > cells.length);
-  return 2 * named.length >= cells.length && !repeats ? 'name' : 'detail';
+  const endsInHead = [...byEnding.keys()].every(
+    (word = '') => columnKindOf(fold(word), segmented.lexicon) === 'detail',
+  );
+  const isDetail =
+    repeats ||
+    (endsInHead && cells.every((cell) => columnOf(cell) > 0 && !peopleIn(cell, segmented)[0]?.titles.length));
+  return 2 * named.length >= cells.length && !isDetail ? 'name' : 'detail';
 }
 
 function kindsOf({ heads, rows }: Section, segmented: Segmented): Map<number, ColumnKind> {

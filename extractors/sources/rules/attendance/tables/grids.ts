@@ -216,14 +216,16 @@ function onePerson(text: string, cell: ZoneBlock, lexicon: Lexicon): NameSpan | 
     : null;
 }
 
-/** `Commissioner Ek: Here.`: each name answers in a paragraph of its own. */
+/** `Commissioner Ek: Here.`, `Ann Holm - Absent`: each name answers in a paragraph of its own. */
 function answeredRoll(zone: readonly ZoneBlock[], segmented: Segmented): Marked[] {
   const { layout, lexicon } = segmented;
   const answers = zone.flatMap((block): Marked[] => {
     const printed = layout.text.slice(block.start, block.end);
-    const colon = printed.search(/:\s/u);
+    const colon = printed.search(/(?::|\s[-–—])\s/u);
     const status =
-      colon > 1 && printed.length < t.officeLineCharacters ? markIn(printed.slice(colon + 1), lexicon) : null;
+      colon > 1 && printed.length < t.officeLineCharacters ? markIn(printed.slice(colon + 2), lexicon) : null;
+    // One letter after a dash is a party.
+    if (/[-–—]\s\S{1,2}$/u.test(printed)) return [];
     const parts = status ? listParts(layout.text, { start: block.start, end: block.start + colon }, lexicon) : [];
     const [first] = parts;
     if (!status || parts.length !== 1 || first?.kind !== 'person') return [];
