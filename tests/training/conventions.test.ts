@@ -20,8 +20,13 @@ it('keeps the items and attendees of invented minutes, and the decisions and vot
   for (const file of files) {
     const markup = fs.readFileSync(path.join(folder, file), 'utf8');
     const varied = inOtherConventions(markup, path.dirname(file), chanceOf(1).fork(file));
-    const roles = ['heading', 'attendee', 'closed', ...(/<(?:rec|prior)>/u.test(markup) ? [] : ['decision', 'vote'])];
+    const roles = ['heading', 'attendee', 'closed'];
     expect(labelsOf(varied, roles), file).toEqual(labelsOf(markup, roles));
+    const items = markup.split(/^(?=.*<h )/mu);
+    for (const [i, item] of varied.split(/^(?=.*<h )/mu).entries()) {
+      const [own, all] = [item, items[i] ?? ''].map((text) => text.match(/<[dv] [^>]*>/gu) ?? []);
+      expect(own, file).toEqual(all?.slice(0, own?.length));
+    }
     changed += Number(parseSource(varied).text !== parseSource(markup).text);
   }
   expect(changed).toBeGreaterThan(100);

@@ -8,6 +8,7 @@ type Convention = (paragraphs: readonly string[], words: ConventionWords, random
 /** With the share of typesettings that get each. */
 const conventions: readonly (readonly [Convention, number])[] = [
   [withoutSomeDecisions, 0.4],
+  [withReportsOnly, 0.3],
   [withRecurringLabels, 0.3],
   [withOtherTallies, 0.6],
   [withBoldMotions, 0.25],
@@ -49,11 +50,24 @@ function labelStyle(random: Chance): (label: string) => string {
   return (label) => `${mark}${isUpper ? label.toUpperCase() : label}${colon}${mark}`;
 }
 
+function itemsOf(paragraphs: readonly string[]): string[][] {
+  const starts = paragraphs.flatMap((each, i) => (i === 0 || isHeading(each) ? i : []));
+  return starts.map((start, i) => paragraphs.slice(start, starts[i + 1]));
+}
+
+/** Some items end after their report, or the network would take the last sentence of any item for its decision. */
+function withReportsOnly(paragraphs: readonly string[], _: ConventionWords, random: Chance): string[] {
+  return itemsOf(paragraphs).flatMap((item) => {
+    const report = item.slice(0, item.findIndex((each, i) => i > 0 && each.includes('<')) + 1).slice(0, -1);
+    const kept = report.slice(0, report.findLastIndex((each) => !isLabel(each) && each.endsWith('.')) + 1);
+    const holdsMore = /<(?:closed|p|end|date|start|org|body|loc|no)[ >]/u.test(item.join(''));
+    return kept.length < 2 || holdsMore || /<op>/u.test(kept.join('')) || random.maybe(0.7) ? item : kept;
+  });
+}
+
 /** An item that ends with its recommendation decides nothing. */
 function withoutSomeDecisions(paragraphs: readonly string[], _: ConventionWords, random: Chance): string[] {
-  const starts = paragraphs.flatMap((each, i) => (i === 0 || isHeading(each) ? i : []));
-  return starts.flatMap((start, i) => {
-    const item = paragraphs.slice(start, starts[i + 1]);
+  return itemsOf(paragraphs).flatMap((item) => {
     const kept = item.slice(0, item.findLastIndex((each) => /<\/(?:rec|prior)>/u.test(each)) + 1);
     const holdsMore = /<(?:closed|p|end|date|start)[ >]/u.test(item.join('')) || /<[dv] /u.test(kept.join(''));
     if (kept.length === 0 || holdsMore || random.maybe(0.7)) return item;

@@ -45,6 +45,8 @@ export const folds = 4;
 /** One in so many invented minutes is in a fold, to measure closures. */
 const inventedPerFold = 3;
 export const typesettings = 3;
+/** Every epoch takes all council minutes, so they need more variety. */
+const councilTypesettings = 6;
 const unlabelledPages = 6;
 const labelsFolder = path.join(import.meta.dirname, '..', 'labels');
 
@@ -261,7 +263,7 @@ function inventedDocuments(): TrainingDocument[] {
         organisation: name,
         isTuned: false,
         fold: fold < folds ? fold : null,
-        variants: typesettings,
+        variants: inventedKind(name) === 'council' ? councilTypesettings : typesettings,
         files: [path.join(folder, file)],
         async load(variant) {
           const markup = fs.readFileSync(path.join(folder, file), 'utf8');
