@@ -70,7 +70,10 @@ export interface PublishReport {
   readonly reextracted: number;
   readonly leftOut: readonly LeftOut[];
   /** Published with words that may be a masked name, because nobody has decided on them. */
-  readonly undecided: readonly (ReportedDocument & { readonly matches: readonly string[] })[];
+  readonly undecided: readonly (ReportedDocument & {
+    readonly date: string | null;
+    readonly matches: readonly string[];
+  })[];
   /** Published without a PDF, because it could not be rebuilt. */
   readonly withoutPdf: readonly ReportedDocument[];
   readonly files: { readonly written: number; readonly unchanged: number; readonly deleted: number };

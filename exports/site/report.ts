@@ -21,7 +21,7 @@ export function reportOn(
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided
+      `SELECT id, name, m.date, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();
@@ -41,8 +41,15 @@ export function reportOn(
       const cause = reason === 'unchecked' ? ({ reason: 'not-cleared', unchecked: true } as const) : { reason };
       return documents ? [{ ...cause, advice: advice[reason], count: documents.length, documents }] : [];
     }),
-    undecided: published.flatMap(({ id, name, undecided }) =>
-      undecided === '[]' ? [] : { id: String(id), name: String(name), matches: JSON.parse(String(undecided)) },
+    undecided: published.flatMap(({ id, name, date, undecided }) =>
+      undecided === '[]'
+        ? []
+        : {
+            id: String(id),
+            name: String(name),
+            date: date ? String(date) : null,
+            matches: JSON.parse(String(undecided)),
+          },
     ),
     withoutPdf: published.filter(({ id }) => pdfErrors.has(String(id))).map(reported),
   };

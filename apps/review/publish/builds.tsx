@@ -1,4 +1,5 @@
 // The forms that build the website and an export, with the progress and result of each.
+
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
@@ -6,6 +7,7 @@ import type { BuildList } from '../../server/publishing/build-routes.ts';
 import type { BuildRequest, BuildStatus } from '../../server/publishing/schemas.ts';
 import type { SiteSettings } from '../../server/publishing/settings.ts';
 import { api, request } from '../frame/api.ts';
+import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { Failure } from '../manage/notices.tsx';
@@ -120,6 +122,7 @@ function BuildForm({
 
 function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly isInFolder: boolean }): ReactNode {
   const t = useMessages(messages);
+  const { meeting } = useFormat();
   const { id, kind, state, format, all, documents = 0, files, leftOut = [], problems, outdated } = build;
   if (state === 'failed') return <Failure error={new Error(problems.join(' '))} />;
   if (outdated && !files) return null;
@@ -132,9 +135,9 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
           : [files ? t[kind].done(documents) : t.nothingCleared, omitted && `${t.leftOut} ${omitted}.`].join(' ')}{' '}
         {all && t.internal}
       </p>
-      {build.undecided?.map(({ id: document, name, matches }) => (
+      {build.undecided?.map(({ id: document, name, date, matches }) => (
         <p key={document} className="notice warning">
-          <Link href={links.document(document)}>{name}</Link>: {t.undecided} <q>{matches.join('; ')}</q>
+          <Link href={links.document(document)}>{meeting(name, date)}</Link>: {t.undecided} <q>{matches.join('; ')}</q>
         </p>
       ))}
       {problems.map((problem) => (

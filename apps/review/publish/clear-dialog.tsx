@@ -1,4 +1,5 @@
 // Clears several documents for publication, or withdraws their clearances, after a confirmation.
+
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -6,6 +7,7 @@ import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
 import type { CorrectionState, Edit, MaskSuggestionList } from '../../../schemas/correction.ts';
 import { api } from '../frame/api.ts';
+import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { ProgressBar } from '../teach/progress.tsx';
@@ -16,6 +18,7 @@ import { messages } from './messages.ts';
 export interface Selected {
   readonly id: string;
   readonly name: string;
+  readonly date: string | null;
   /** As it was listed. A document that has changed since is not cleared. */
   readonly revision?: string | undefined;
 }
@@ -28,6 +31,7 @@ interface ClearProps {
 
 export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
   const t = useMessages(messages);
+  const format = useFormat();
   const [isCareful, setCareful] = useState(true);
   const [results, setResults] = useState<readonly (Selected & { readonly obstacle: string | null })[]>([]);
   const isOpen = useRef(false);
@@ -61,9 +65,10 @@ export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
         )}
         {isPending && <ProgressBar label={t.saving} progress={{ done: results.length, total: documents.length }} />}
         {!isIdle && !isPending && <p role="status">{t[op].done(results.length - left.length, documents.length)}</p>}
-        {left.map(({ id, name, obstacle }) => (
+        {left.map(({ id, name, date, obstacle }) => (
           <p key={id} className="notice warning">
-            <Link href={links.document(id)}>{name}</Link>: {t.obstacles[obstacle ?? ''] ?? obstacle}
+            <Link href={links.document(id)}>{format.meeting(name, date)}</Link>:{' '}
+            {t.obstacles[obstacle ?? ''] ?? obstacle}
           </p>
         ))}
         <div className="row">

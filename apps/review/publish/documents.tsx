@@ -61,7 +61,7 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
       {isSelectable && (
         <input
           type="checkbox"
-          aria-label={row.name}
+          aria-label={format.meeting(row.name, row.date)}
           checked={selected.some(({ id }) => id === row.id)}
           onChange={(event) => toggle(row, event.target.checked)}
         />
@@ -108,7 +108,13 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
         {(rows) => <ul className="plain-list publish-list">{rows.map(rowOf)}</ul>}
       </PagedList>
       {isConfirming && <ClearDialog op={op} documents={selected} onClose={onClose} />}
-      {previewed && <PdfPreview id={previewed.id} name={previewed.name} onClose={() => setPreviewed(null)} />}
+      {previewed && (
+        <PdfPreview
+          id={previewed.id}
+          name={format.meeting(previewed.name, previewed.date)}
+          onClose={() => setPreviewed(null)}
+        />
+      )}
     </>
   );
 }

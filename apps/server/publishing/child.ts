@@ -42,7 +42,7 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
       reason: unchecked ? 'unchecked' : reason,
       count,
     })),
-    undecided: report.undecided.map(({ id, name, matches }) => ({ id, name, matches: [...matches] })),
+    undecided: report.undecided.map(({ id, name, date, matches }) => ({ id, name, date, matches: [...matches] })),
     problems: reported.flatMap(({ name, message }) => (message ? `${name}: ${message}` : [])),
     paths: siteFiles(out),
   };

@@ -28,7 +28,7 @@ export const buildStatus = exportRequest.partial().extend({
   files: z.int().optional().describe('in the result; 0 if no site was written, because nothing is cleared'),
   leftOut: z.array(z.object({ reason: z.string(), count: z.int() })).optional(),
   undecided: z
-    .array(z.object({ id: z.string(), name: z.string(), matches: z.array(z.string()) }))
+    .array(z.object({ id: z.string(), name: z.string(), date: z.string().nullable(), matches: z.array(z.string()) }))
     .optional()
     .describe('documents on the site with words that may be a masked name'),
   problems: z.array(z.string()).describe('why the build failed, or which documents had an error'),

@@ -218,7 +218,7 @@ it('skips a document with a possible match of a masked name or a sensitive matte
   const notices = await page.locator('dialog .notice').allTextContents();
   expect(notices.join()).toMatch(/2020.pdf: Skipped. It may have a masked name.*2019.pdf: Skipped. It names a person/);
 
-  await page.getByRole('dialog').getByRole('link', { name: 'board-2019.pdf' }).click();
+  await page.getByRole('dialog').getByRole('link', { name: '14 May 2019 · board-2019.pdf' }).click();
   await pagesShown(page);
   await page.locator('.fact', { hasText: 'arrears: “arrears”' }).click();
   await look('sensitive');
