@@ -60,13 +60,16 @@ const bucketSize = 1024;
 
 /** Returns a function that finds the entries overlapping a span, without scanning all of a long document. */
 export function overlapIndex<T extends Span>(entries: readonly T[]): (span: Span) => T[] {
-  const bucketsOf = ({ start, end }: Span): number[] => {
-    const first = Math.floor(start / bucketSize);
-    return Array.from({ length: Math.floor(end / bucketSize) - first + 1 }, (_, i) => first + i);
-  };
+  const bucketOf = (offset: number): number => Math.floor(offset / bucketSize);
   const buckets: T[][] = [];
-  for (const entry of entries) for (const i of bucketsOf(entry)) buckets[i] = [...(buckets[i] ?? []), entry];
-  return (span) => [...new Set(bucketsOf(span).flatMap((i) => buckets[i] ?? []))].filter((e) => overlap(e, span) > 0);
+  for (const entry of entries)
+    for (let i = bucketOf(entry.start); i <= bucketOf(entry.end); i++) buckets[i] = [...(buckets[i] ?? []), entry];
+  return (span) => {
+    const [first, last] = [bucketOf(span.start), bucketOf(span.end)];
+    const near =
+      first === last ? (buckets[first] ?? []) : [...new Set(buckets.slice(Math.max(0, first), last + 1).flat())];
+    return near.filter((each) => overlap(each, span) > 0);
+  };
 }
 
 /** Given spans in order of preference, drops each that overlaps a preferred one. */

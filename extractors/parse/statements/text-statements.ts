@@ -9,7 +9,7 @@ import { rollCallsIn } from '../votes/roll-calls.ts';
 import { voteTablesIn } from '../votes/vote-tables.ts';
 import { withCountedSentences } from './counted-sentences.ts';
 import { statementOf } from './parse-statement.ts';
-import { insideTally, type Statement, withoutDiscussion } from './statements.ts';
+import { insideTally, type Source, type Statement, withoutDiscussion } from './statements.ts';
 import { type Unit, unitsIn } from './units.ts';
 import { votedParagraphs } from './voted-paragraphs.ts';
 
@@ -42,8 +42,26 @@ function readIn(span: Span, segmented: Segmented, context: FactContext): readonl
   const { meetingDate, bodies } = context;
   const source = { text: layout.text, folded, lexicon, meetingDate, bodies };
   const beginning = (unit: Span) => tallies.filter(({ span: { start } }) => start >= unit.start && start < unit.end);
-  const statements = units.map((unit) => statementOf(source, unit, beginning(unit)));
+  const statements = units.map((unit) => cachedStatement(source, unit, beginning(unit), segmented));
   return withoutDiscussion(votedParagraphs(withCountedSentences(statements, lexicon), segmented));
+}
+
+const parsed = new WeakMap<Segmented['layout'], Map<string, Statement>>();
+
+/** The rules, the resolver and the assembler cut an item into different spans, which mostly hold the same sentences. */
+function cachedStatement(
+  source: Source,
+  unit: Unit,
+  tallies: readonly Tally[],
+  { layout, language }: Segmented,
+): Statement {
+  if (tallies.length > 0 || unit.speaker) return statementOf(source, unit, tallies);
+  const read = parsed.get(layout) ?? new Map<string, Statement>();
+  parsed.set(layout, read);
+  const key = `${unit.start} ${unit.end} ${unit.numbered} ${unit.first} ${unit.listed} ${language} ${source.meetingDate} ${source.bodies}`;
+  const statement = read.get(key) ?? statementOf(source, unit, tallies);
+  read.set(key, statement);
+  return statement;
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */
