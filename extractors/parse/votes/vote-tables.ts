@@ -3,9 +3,11 @@
 //   For   Against   Abstained          For (2)      Against (1)
 //   5     1         0                  Ann Ek       Ida Lund
 //                                      Bo Holm
+
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Span } from '../../text/span.ts';
+import { columnKindOf } from '../people/labels.ts';
 import type { NamedVote, Tally } from './ballots.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { type CountKey, countedAs, optionsOf, totalsOf } from './options.ts';
@@ -25,22 +27,28 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
   if (!hasCells(text, span)) return [];
   const rows = rowsIn(text, folded, span);
   return rows.flatMap((row, i) => {
-    const below = rows[i + 1];
     const head = sidesOf(row, lexicon);
-    if (head && below) {
-      // With a row for each party, the vote is in the row of totals.
+    if (head) {
       const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== head.length);
-      const total =
-        rows.slice(i + 1, end < 0 ? undefined : end).find(({ cells }) => totalsOf(lexicon).meaning(cells[0] ?? '')) ??
-        below;
-      const counts = countsUnder(head, total);
-      return counts ? [{ span: { start: row.start, end: total.end }, ballots: [], counts }] : [];
+      return tallyUnder(row, head, rows.slice(i + 1, end < 0 ? undefined : end), lexicon);
     }
     if (totalsOf(lexicon).meaning(row.cells.at(-1) ?? ''))
       return totalsBeside(row, rows.slice(i + 1, i + 1 + sides.most), lexicon);
     const counted = countedSides(row, lexicon);
     return counted ? namesUnder(text, row, counted, rows.slice(i + 1), lexicon) : [];
   });
+}
+
+/** The row of totals, or else the sum of the parties' rows, or else the first row. */
+function tallyUnder(title: Row, head: readonly (CountKey | null)[], rows: readonly Row[], lexicon: Lexicon): Tally[] {
+  const total = rows.find(({ cells }) => totalsOf(lexicon).meaning(cells[0] ?? ''));
+  const own = total ? [total] : columnKindOf(title.cells[0] ?? '', lexicon) === 'party' ? rows : rows.slice(0, 1);
+  const [first, second] = own;
+  const sums = head.map((_, k) =>
+    String(own.reduce((sum, { cells }) => sum + Number(cells[k]?.replace(/^-$/u, '0')), 0)),
+  );
+  const counts = first && countsUnder(head, second ? { ...first, cells: sums } : first);
+  return counts ? [{ span: { start: title.start, end: own.at(-1)?.end ?? title.end }, ballots: [], counts }] : [];
 }
 
 /** A row for each option and a column for each party: the vote is in the last column, "Total". */

@@ -14,7 +14,7 @@ import type { Scope } from '../context.ts';
 import { resultMatchers, rulingIn } from '../decisions/rulings.ts';
 import type { Statement } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
-import { numberOf, type VoteCounts } from './counts.ts';
+import { hasBothSides, numberOf, type VoteCounts } from './counts.ts';
 import { withProposer } from './proposers.ts';
 import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from './vote-facts.ts';
 import { countVote, voteOf } from './votes.ts';
@@ -131,8 +131,10 @@ export function factsIn(passages: readonly Span[], scope: Scope): VoteFacts {
       (all, { counts, sided, ballots }) => joinedFacts(all, { ...noVote, counts, sided, ballots }),
       joined(statements),
     );
-  const beside = scope.context.voteColumns?.votes.find(({ spans }) => sharedLength(spans, passages) > 0);
-  return beside ? { ...facts, counts: beside.counts } : facts;
+  // Several rows in one vote are those of its parties, which the table has added up.
+  const [beside, more] =
+    scope.context.voteColumns?.votes.filter(({ spans }) => sharedLength(spans, passages) > 0) ?? [];
+  return beside && !(more && hasBothSides(facts.counts)) ? { ...facts, counts: beside.counts } : facts;
 }
 
 function statementsAt(passages: readonly Span[], { segmented, context }: Scope): Statement[] {

@@ -1,20 +1,24 @@
 // Chooses the attachments. The network proposes names, and the lists that the rules have read row by row overrule it.
+
 import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { indexAfter, overlapIndex } from '../../annotations/spans.ts';
+import { indexAfter, overlapIndex, spansIn, withinLine } from '../../annotations/spans.ts';
 import { attachmentMatchers } from '../../parse/attachments/matchers.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;
 
-const constraints = { entryInOneRow, listsHaveRows, namesDocument, listIsComplete, listedOnce };
+const constraints = { entryInOneRow, listsHaveRows, namesDocument, leadIsNoName, listIsComplete, listedOnce };
 
 /** In an item with a list of attachments, a name outside the list needs this probability. */
 const minUnlisted = 0.6;
+/** Characters on either side of a name that hold its sentence. */
+const sentenceReach = 200;
 
 export function resolveAttachments(context: Outlined): Resolved<AttachmentAnnotation> {
   const proposed = accepted(context, 'attachment').map(
@@ -98,4 +102,19 @@ function listedOnce(readings: readonly Attachment[], { headings, rules }: Outlin
   return [...same.values()].flatMap((all) =>
     all.some(({ entry }) => entry) ? all.filter(({ entry }) => entry) : all.slice(0, 1),
   );
+}
+
+/** "The ~following documents~ are attached:" above their names, and a second name for one document: "the ~plan~ (Exhibit B)". */
+function leadIsNoName(readings: readonly Attachment[], { rules: { segmented } }: Outlined): Attachment[] {
+  const { text } = segmented.layout;
+  const sentenceOf = (each: Span): Span | undefined =>
+    spansIn(sentencesIn(text, withinLine(text, each, sentenceReach), segmented.lexicon), each)[0];
+  return readings.filter((each, i) => {
+    if (each.entry) return true;
+    const next = readings[i + 1];
+    if (/^[^\n.]{0,60}:\n(?:\(?[a1][.)]|[-–•]) /u.test(text.slice(each.end, each.end + sentenceReach))) return false;
+    if (next && /^[^\n.]{0,60}:\n.{0,12}$/u.test(text.slice(each.end, next.start))) return false;
+    const ruled = spansIn(readings, sentenceOf(each) ?? each).filter(({ candidate }) => candidate?.agreement);
+    return ruled.length !== 1 || ruled[0] === each || each.confidence > (ruled[0]?.confidence ?? 0);
+  });
 }

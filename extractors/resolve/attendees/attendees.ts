@@ -5,7 +5,7 @@ import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
-import { namedOnce, nameInOneRow, onlyPeople } from './names.ts';
+import { labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople } from './names.ts';
 import { listsHaveRows } from './rows.ts';
 import { totalEqualsCount } from './totals.ts';
 
@@ -13,6 +13,7 @@ const constraints = {
   nameInOneRow,
   listsHaveRows,
   onlyPeople,
+  labelIsNoPerson,
   namedOnce,
   absentListRunsOn,
   absenceLabelHolds,

@@ -1,9 +1,11 @@
 // Constraints on the names that only the network has found.
+
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
 import { degrees } from '../../languages/international.ts';
 import { nameOf } from '../../parse/people/entries.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
 import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
@@ -66,4 +68,18 @@ export function namedOnce(readings: readonly Attendee[], { rules: { segmented } 
         words.every((word) => other.words.includes(word)),
     );
   return named.filter((name) => name.reading.entry || !isRepeated(name)).map(({ reading }) => reading);
+}
+
+/** "Absent:" above "Background", and the party in "Ann Holm / MDB; Bo Ek / PT", even where the rules took them for entries. */
+export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.filter((each, i) => {
+    const before = readings[i - 1];
+    const isParty =
+      before &&
+      nameLength(sliceOf(layout.text, before)) > 1 &&
+      /^ ?\/ ?\p{Lu}{1,6}$/u.test(layout.text.slice(before.end, each.end));
+    const words = sliceOf(folded, each);
+    return !isParty && (words.includes(' ') || !labelRole(words, lexicon));
+  });
 }

@@ -38,3 +38,14 @@ export function isAboutAnother(result: Span, decision: Span, { rules: { segmente
 export function isFormal({ candidate }: Decision): boolean {
   return candidate?.verdict?.rule === 'decision-label' || candidate?.verdict?.rule === 'decision-resolution';
 }
+
+/** Where the rules have missed a heading, their outcome may be that of another item, and then says nothing here. */
+export function withinItems(context: DecisionContext): DecisionContext {
+  const candidates = context.candidates.map((each) => {
+    const ruled = each.verdict?.annotation;
+    const words = ruled?.role === 'decision' && ruled.outcomeWords;
+    const isElsewhere = words && itemAround(words, context).start !== itemAround(each, context).start;
+    return isElsewhere ? { ...each, verdict: undefined, agreement: 0 } : each;
+  });
+  return { ...context, candidates };
+}

@@ -2,9 +2,21 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
-import type { DecisionContext } from './context.ts';
-import { endsWithItem, passagesJoin, resultJoinsMotion, rulesGiveEdges } from './extents.ts';
+import { type DecisionContext, withinItems } from './context.ts';
 import {
+  clausesJoin,
+  endsWithItem,
+  labelJoins,
+  partsJoin,
+  passagesJoin,
+  resultHasSubject,
+  resultIsStatedOnce,
+  resultJoinsMotion,
+  rulesGiveEdges,
+  voteIsNoSecondDecision,
+} from './extents.ts';
+import {
+  bareResultLeads,
   dittoRepeats,
   lostRivalIsNotOutcome,
   outcomeAgreesWithVote,
@@ -12,7 +24,7 @@ import {
   rareOutcomeHasGrounds,
   rulesFollowMotion,
 } from './grounds.ts';
-import { labelHasDecision, lostMotionCounts, voteImpliesDecision } from './implied.ts';
+import { labelHasDecision, lostMotionCounts, mainMotionCounts, voteImpliesDecision } from './implied.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
 import {
@@ -22,6 +34,7 @@ import {
   openTextIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,
+  speechIsNotDecided,
 } from './undecided.ts';
 
 const constraints = {
@@ -31,25 +44,35 @@ const constraints = {
   recommendationIsNotDecided,
   backgroundIsNotDecided,
   reportIsNotDecided,
+  speechIsNotDecided,
   openTextIsNotDecided,
   amendmentIsPartOfMotion,
+  mainMotionCounts,
   labelHasDecision,
   voteImpliesDecision,
   // Where it starts and ends
   rulesGiveEdges,
   endsWithItem,
   resultJoinsMotion,
+  resultIsStatedOnce,
+  voteIsNoSecondDecision,
+  clausesJoin,
+  labelJoins,
+  partsJoin,
   passagesJoin,
+  resultHasSubject,
   // What its outcome is
   rulesFollowMotion,
   lostRivalIsNotOutcome,
   rareOutcomeHasGrounds,
+  bareResultLeads,
   outcomeFollowsEffect,
   outcomeAgreesWithVote,
   dittoRepeats,
 };
 
-export function resolveDecisions(context: DecisionContext): Resolved<DecisionAnnotation> {
+export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
+  const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   const { facts, dropped } = constrained(proposed, constraints, context);
   return { facts: withOperative(facts, context.headings, context), dropped };

@@ -1,8 +1,11 @@
 // Constraints on where a decision starts and ends.
+
 import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, indexAfter, sameSpan, sharedLength } from '../../annotations/spans.ts';
+import { hull, indexAfter, overlap, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -10,7 +13,7 @@ import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround } from './context.ts';
-import { dropped, likelyOutcome } from './outcomes.ts';
+import { carried, dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
 const maxResultLength = 80;
@@ -62,6 +65,91 @@ export function resultJoinsMotion(decisions: readonly Decision[], context: Decis
     return stated || motion.outcome === 'unknown'
       ? { ...whole, outcome: result.outcome, outcomeWords: hull([result]) }
       : whole;
+  });
+}
+
+/** "Ek and Holm stand for election. Both re-elected.": a result that names nothing includes what it decides on. */
+export function resultHasSubject(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { folded, lexicon } = context.rules.segmented;
+  return decisions.map((decision, i) => {
+    const { verdict, agreement } = decision.candidate ?? {};
+    const from = Math.max(
+      decisions[i - 1]?.end ?? 0,
+      context.headings[indexAfter(context.headings, decision.start) - 1]?.end ?? 0,
+    );
+    if (!verdict || !agreement || isFormal(decision) || verdict.start < from || verdict.end > decision.end + 1)
+      return decision;
+    const addsSentence = /[.\n]/u.test(context.rules.segmented.layout.text.slice(verdict.start, decision.start));
+    return addsSentence && lacksSubject(sliceOf(folded, decision), lexicon)
+      ? { ...decision, ...verdict.entry, passages: verdict.passages }
+      : decision;
+  });
+}
+
+/** The rules have read one decision, of which the network has marked two parts. */
+export function partsJoin(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return joined(decisions, context, (first, second) => {
+    const verdict = first.candidate?.verdict;
+    return verdict && verdict === second.candidate?.verdict && first.outcome === second.outcome
+      ? withPassage(first, second)
+      : null;
+  });
+}
+
+/** "It was proposed that the accounts be approved. The proposal was agreed." states one outcome twice. */
+export function resultIsStatedOnce(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { folded, lexicon } = context.rules.segmented;
+  const { proposed, proposing } = decisionMatchers(lexicon);
+  return joined(decisions, context, (motion, result) => {
+    const words = sliceOf(folded, result);
+    if (motion.outcome !== result.outcome || isFormal(result) || words.length > maxResultLength) return null;
+    const lead = folded.slice(Math.max(0, motion.start - moverReach), motion.end);
+    const isMoved = hasPhrase(proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
+    const refersBack = lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);
+    return isMoved && refersBack && spansIn(context.votes, hull([motion, result])).length < 2
+      ? withPassage(motion, result)
+      : null;
+  });
+}
+
+/** "After discussion, the council:" and the clauses below it are one decision, as are clauses that end in a semicolon. */
+export function clausesJoin(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { text } = context.rules.segmented.layout;
+  return joined(decisions, context, (first, second) => {
+    const between = text.slice(first.end - 1, second.start + 1);
+    if (!/^[^:;]?\s?[:;]\P{L}{1,8}.$|^[^.]?\n[-–•] \p{Ll}$/u.test(between)) return null;
+    return { ...withPassage(first, second), outcome: (between.includes(':') ? second : first).outcome };
+  });
+}
+
+/** "The chair declared the motion carried." only reports the vote on the decision before it. */
+export function voteIsNoSecondDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { folded, lexicon } = context.rules.segmented;
+  return joined(decisions, context, (motion, result) => {
+    const [vote, other] = spansIn(context.votes, hull([motion, result]));
+    if (!vote || other || overlap(vote, result) === 0 || !carried.has(result.outcome) || isFormal(result)) return null;
+    const words = sliceOf(folded, result);
+    const refersBack =
+      lacksSubject(words, lexicon) ||
+      [decisionMatchers(lexicon).proposed, voteMatchers(lexicon).results].some((each) =>
+        hasPhrase<unknown>(each, words),
+      );
+    return refersBack &&
+      words.length <= maxResultLength &&
+      result.start - motion.end < maxLinkDistance &&
+      carried.has(motion.outcome)
+      ? { ...motion }
+      : null;
+  });
+}
+
+/** The text under one label is one decision. */
+export function labelJoins(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return joined(decisions, context, (first, second) => {
+    const verdict = first.candidate?.verdict;
+    if (!isFormal(first) || verdict !== second.candidate?.verdict || !first.candidate) return null;
+    const whole = withPassage(first, second);
+    return { ...whole, outcome: likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented) };
   });
 }
 

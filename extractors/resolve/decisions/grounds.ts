@@ -1,14 +1,18 @@
 // Constraints on the outcome of a decision.
+
 import type { Outcome } from '../../../schemas/record.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
+import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { wordCount } from '../../text/characters.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
@@ -19,6 +23,9 @@ const maxBareWords = 2;
 
 /** Words of deciding before what is decided: "Sogneraadet vedtog enstemmigt". */
 const maxLeadWords = 4;
+
+/** The probability from which the network may give an outcome that no known word states. */
+const minUnstated = 0.8;
 
 const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
 
@@ -35,9 +42,22 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
     if (ruled.outcome === 'rejected' || (!isWon && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')))
       return withOutcome(decision, ruled.outcome);
-    const isUnsettled = ruled.outcome === 'unknown' && !isWon;
+    const isSure = Math.max(...(decision.candidate?.values.outcome ?? [])) >= minUnstated;
+    const isUnsettled = ruled.outcome === 'unknown' && !isWon && (!isSure || isOpenMotion(ruled, context));
     return isUnsettled && carried.has(decision.outcome) ? withOutcome(decision, 'unknown') : decision;
   });
+}
+
+/** It is moved or disputed, and no word says that it was agreed. Other text under a decision label needs no such word. */
+function isOpenMotion(ruled: DecisionAnnotation, { rules: { segmented } }: DecisionContext): boolean {
+  const { folded, lexicon } = segmented;
+  const has = (matcher: PhraseMatcher<unknown>): boolean =>
+    hasPhrase(matcher, sliceOf(folded, hull(spansIn(segmented.layout.blocks, ruled))));
+  const { negations, disagreement } = resultMatchers(lexicon);
+  const { soft, proposing } = decisionMatchers(lexicon);
+  const { moving, motions } = voteMatchers(lexicon);
+  const isMoved = ruled.rule !== 'decision-label' || [moving, motions, proposing].some(has);
+  return (isMoved && !has(soft)) || [negations, disagreement].some(has);
 }
 
 /** "Godkendt. Forslaget fra Ø faldt.", "An amendment was lost. The plan was approved.": the defeat is another proposal's. */
@@ -47,12 +67,21 @@ export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: D
   return decisions.map((decision) => {
     const ruled = decision.candidate?.verdict?.annotation;
     if (ruled?.role !== 'decision' || !carried.has(ruled.outcome) || !dropped.has(decision.outcome)) return decision;
-    const [first, second] = sentencesIn(layout.text, ruled.rule === 'decision-label' ? ruled : decision, lexicon);
+    const [first, second, ...more] = sentencesIn(
+      layout.text,
+      ruled.rule === 'decision-label' ? ruled : decision,
+      lexicon,
+    );
     if (!first || !second) return decision;
     const isBare =
       wordCount(sliceOf(layout.text, first)) <= maxBareWords &&
       outcomeIn(segmented, [first])?.outcome === ruled.outcome;
-    return isBare || isAboutAnother(first, second, context) ? withOutcome(decision, ruled.outcome) : decision;
+    const isLastWord =
+      outcomeIn(segmented, [more.at(-1) ?? second])?.outcome === ruled.outcome &&
+      outcomeIn(segmented, [{ start: first.start, end: (more.at(-1) ?? second).start }])?.outcome === 'rejected';
+    return isBare || isLastWord || isAboutAnother(first, second, context)
+      ? withOutcome(decision, ruled.outcome)
+      : decision;
   });
 }
 
@@ -119,6 +148,18 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
     const isConfirmed = verdict?.outcome === decision.outcome && (verdict?.related ?? []).length > 0;
     return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed
       ? withOutcome(decision, 'rejected')
+      : decision;
+  });
+}
+
+/** "Taget til efterretning. Sagen genoptages i maj.", "Godkendt. Et forslag om en bro faldt.": the first sentence is the result. */
+export function bareResultLeads(decisions: readonly Decision[], { rules: { segmented } }: DecisionContext): Decision[] {
+  const { layout, folded, lexicon } = segmented;
+  return decisions.map((decision) => {
+    const [first, second] = sentencesIn(layout.text, decision, lexicon);
+    const isOpen = first && second && ['unknown', 'postponed'].includes(decision.outcome ?? '');
+    return isOpen && lacksSubject(sliceOf(folded, first), lexicon)
+      ? withOutcome(decision, outcomeIn(segmented, [first])?.outcome)
       : decision;
   });
 }

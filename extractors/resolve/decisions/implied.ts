@@ -1,27 +1,64 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
+
 import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { byStart, overlap, spansIn } from '../../annotations/spans.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
+import { byStart, hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
-import type { Span } from '../../text/span.ts';
-import { type Decision, type DecisionContext, itemAround } from './context.ts';
-import { decisionAt } from './outcomes.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Decision, type DecisionContext, isAboutAnother, itemAround } from './context.ts';
+import { carried, decisionAt } from './outcomes.ts';
+
+/** The network must give this probability to some decision there: "Action:" also labels tasks. */
+const minTouched = 0.2;
 
 /** "Ek moved to sell the boat. The motion was lost." */
 export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const lost = accepted(context, 'decision', ({ outcome }) => outcome === 'rejected' || outcome === 'withdrawn');
   const verdicts = new Set(decisions.map(({ candidate }) => candidate?.verdict));
-  const added = lost.filter(({ verdict }) => verdict && !verdicts.has(verdict));
+  const { folded, lexicon } = context.rules.segmented;
+  const added = lost.filter((each) => {
+    const { verdict, touched } = each;
+    return (
+      verdict &&
+      !verdicts.has(verdict) &&
+      (touched >= minTouched || verdict.related?.length || rulingIn(sliceOf(folded, each), lexicon))
+    );
+  });
   return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
+}
+
+/** "An amendment was lost. The motion was then carried.": what follows a defeat is the item's result. */
+export function mainMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const ruled = ruleAnnotations(context.rules.annotations, 'decision').toSorted(byStart);
+  return decisions.flatMap((decision, i) => {
+    const { end } = itemAround(decision, context);
+    if (decision.outcome !== 'rejected' || (decisions[i + 1]?.start ?? end) < end) return decision;
+    const main = ruled.find((each) => each.start >= decision.end && each.end <= end && carried.has(each.outcome));
+    if (!main || !isAboutAnother(decision, main, context)) return decision;
+    return {
+      ...hull([main]),
+      source: 'tagger',
+      confidence: decision.confidence,
+      role: 'decision',
+      outcome: main.outcome,
+    };
+  });
 }
 
 /** "Decision: As proposed." in an item that has no other. */
 export function labelHasDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
   const quoted = accepted(context, 'earlierDecision');
-  const own = labelled.filter((each) => each.verdict?.rule === 'decision-label' && spansIn(quoted, each).length === 0);
+  const isPlausible = (each: Candidate): boolean =>
+    each.touched >= minTouched ||
+    spansIn(context.rules.segmented.layout.blocks, each).every(({ cell }) => cell?.column);
+  const own = labelled.filter(
+    (each) => each.verdict?.rule === 'decision-label' && isPlausible(each) && spansIn(quoted, each).length === 0,
+  );
   return withLikeliest(decisions, own, own, context);
 }
 

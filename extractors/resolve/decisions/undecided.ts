@@ -1,12 +1,12 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
-import { overlap, spansIn } from '../../annotations/spans.ts';
+import { hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
-import { unitsIn } from '../../parse/statements/units.ts';
+import { type Unit, unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
@@ -139,5 +139,23 @@ export function amendmentIsPartOfMotion(decisions: readonly Decision[], context:
     const motion = decisions[i - 1];
     const isBeforeResult = motion?.candidate?.verdict?.related?.some(({ start }) => start >= decision.end);
     return !(motion && isBeforeResult && !decision.candidate?.verdict && isAboutAnother(decision, motion, context));
+  });
+}
+
+/** "The mayor replies that the work starts on Monday.", "The plan was adopted in 2027." */
+export function speechIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented, reading } = context.rules;
+  const { reported, formal, soft } = decisionMatchers(segmented.lexicon);
+  return decisions.filter((decision, i) => {
+    if (decision.candidate?.verdict || sectionOf(decision, context)?.role === 'decision') return true;
+    if (votesOn(decision, decisions[i + 1], context).length > 0) return true;
+    const units = spansIn(unitsIn(segmented, hull(spansIn(segmented.layout.blocks, decision))), decision);
+    const isTold = (unit: Unit): boolean => {
+      const [stated, isSpeech] = [outcomeIn(segmented, [unit])?.span, hasPhrase(reported, unit.folded)];
+      if (!stated) return isSpeech && ![formal, soft].some((each) => hasPhrase(each, unit.folded));
+      const year = /^ \p{L}{1,2} (\d{4})\./u.exec(segmented.folded.slice(stated.end, unit.end + 1))?.[1];
+      return Number(year) < Number(reading.context.meetingDate?.slice(0, 4));
+    };
+    return units.length === 0 || !units.every(isTold);
   });
 }

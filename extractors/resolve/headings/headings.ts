@@ -1,23 +1,35 @@
 // Chooses the headings: first their titles and numbers, then which of them are items, and at which level.
+
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
+import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { levelFollowsNumber, missingNumber, sequenceStartsAtOne } from './numbers.ts';
 import { outlineOf, proposedHeadings } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
-import { referenceIsNoTitle, titleEndsBeforeLabel, titleKeepsItsFont } from './titles.ts';
+import {
+  referenceIsNoTitle,
+  titleEndsBeforeLabel,
+  titleFollowsLabel,
+  titleKeepsItsCapitals,
+  titleKeepsItsFont,
+} from './titles.ts';
 
 /** A later one overrules an earlier one. */
 const constraints = {
   titleKeepsItsFont,
   titleEndsBeforeLabel,
+  titleKeepsItsCapitals,
   referenceIsNoTitle,
+  titleFollowsLabel,
   marginHeads,
   motionIsNoItem,
   labelIsNoItem,
   sectionIsNoItem,
+  attachmentIsNoItem,
+  headerIsNoItem,
   missingNumber,
   sequenceStartsAtOne,
   continuationIsNoItem,

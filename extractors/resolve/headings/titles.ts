@@ -1,9 +1,12 @@
 // Corrects where titles begin and end.
+
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
 import { isItemLabel } from '../../segment/outline/labelled-items.ts';
 import { isFileNumber } from '../../segment/titles/title-block.ts';
+import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Heading, type Outline, textBelow, withoutColon } from './outline.ts';
 
@@ -74,5 +77,37 @@ export function referenceIsNoTitle(headings: readonly Heading[], outline: Outlin
     const above = headings[i - 1];
     if (above && leads(i - 1)) return { ...heading, from: above.from, number: above.number, level: above.level };
     return leads(i) || (isReference(heading) && !heading.number && above?.number) ? [] : heading;
+  });
+}
+
+/** "SALE OF THE OLD SCHOOL The mayor explains …": where titles are in capitals, one ends where the prose begins. */
+export function titleKeepsItsCapitals(headings: readonly Heading[], { layout }: Outline): Heading[] {
+  const isUsual = 2 * headings.filter((each) => !/\p{Ll}/u.test(sliceOf(layout.text, each))).length > headings.length;
+  return headings.map((heading) => {
+    const title =
+      isUsual &&
+      /^\P{Ll}{12,300}(?= \p{Lu}\p{Ll}\S{0,20}(?: \S{1,20})? \p{Ll}.{20})/u.exec(sliceOf(layout.text, heading))?.[0];
+    return title && /\p{Lu}{3} \p{Lu}{2}/u.test(title)
+      ? { ...heading, ...withoutColon({ ...heading, end: heading.start + title.length }, layout.text) }
+      : heading;
+  });
+}
+
+const titleLabels = perLexicon(({ language: { items } }) =>
+  listMatcher([...items.words, ...items.agenda, ...items.caseLabels]),
+);
+
+/** "Subject: Pool hours", "Punkt 2 der Tagesordnung: Jagdpacht", "File 412/2031. Lease", where most titles have that label. */
+export function titleFollowsLabel(headings: readonly Heading[], { layout, folded, lexicon }: Outline): Heading[] {
+  const leads = headings.map((each) =>
+    /^(?:\p{L}{2,3} )?(\p{L}[\p{L} ]{2,20}?)(?::| \d{1,6}\/\d{2,6}[.:]) (?=\p{L})/u.exec(sliceOf(folded, each)),
+  );
+  const byLabel = Map.groupBy(leads, (lead) => lead?.[1]);
+  return headings.map((heading, i) => {
+    const [lead = '', label = ''] = leads[i] ?? [];
+    const isUsual = 2 * (byLabel.get(label)?.length ?? 0) > headings.length;
+    return isUsual && wholeIn(titleLabels(lexicon), label)
+      ? { ...heading, ...withoutColon({ ...heading, start: heading.start + lead.length }, layout.text) }
+      : heading;
   });
 }

@@ -1,7 +1,9 @@
 // Constraints on the values of a vote: its counts agree with the names, the size of the body and the result.
+
 import { countedOptions } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { spansIn } from '../../annotations/spans.ts';
+import { hull, spansIn } from '../../annotations/spans.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { hasBothSides, noCounts, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -10,6 +12,7 @@ import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { itemAround } from '../decisions/context.ts';
 import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
@@ -17,6 +20,9 @@ const maxMultiple = { tallied: 3, listed: 10 } as const;
 
 /** A shorter list of attendees does not give the size of the body. */
 const minListed = 5;
+
+/** Characters after a vote that may state its result. */
+const resultReach = 80;
 
 const total = ({ yes, no, abstain }: VoteCounts): number => (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
 
@@ -112,6 +118,20 @@ export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
     hasBothSides(counts) && countVote({ ...facts, counts }, stated, { segmented, context: reading.context }).result;
   const result = ruled ?? (counted || (facts.result === 'pass' ? null : facts.result)) ?? vote.result ?? null;
   return result === vote.result ? vote : { ...vote, result };
+}
+
+/** The network alone settles no result that the vote's words, or those after it, do not bear out. */
+export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
+  const { segmented } = context.rules;
+  const { facts, counts } = read(vote, context);
+  if (!vote.result || hasBothSides(counts) || [facts.result, vote.candidate?.verdict?.result].includes(vote.result))
+    return vote;
+  const end = Math.min(vote.end + resultReach, itemAround(vote, context).end, segmented.layout.bodyEnd);
+  const near = [hull(spansIn(segmented.layout.blocks, vote)), { start: vote.end, end }];
+  if (vote.result === 'fail')
+    return hasGrounds('rejected', near, segmented) || counts.no ? vote : { ...vote, result: facts.majority && 'pass' };
+  const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
+  return isDenied ? { ...vote, result: null } : vote;
 }
 
 /** "For: 3. Against: 8." failed, and so did what most of those present voted against. "Carried 3-8" has no result. */

@@ -129,8 +129,10 @@ export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[
     if (isCounted(facts) || facts.majority !== null) return true;
     const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
     if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
+    const above = layout.blocks[indexAfter(layout.blocks, vote.start - 2)];
     return (
       isRuled ||
+      (above && wholeIn(headings, sliceOf(folded, above).split(':', 1)[0] ?? '')) ||
       facts.held ||
       vote.parts?.mover !== undefined ||
       /\d/u.test(words) ||

@@ -13,6 +13,7 @@ import {
   networkAssignsCounts,
   partiesAreNoHeads,
   resultAgreesWithCounts,
+  resultHasGrounds,
   tallyAddsUp,
   wordsStateResult,
 } from './counts.ts';
@@ -36,7 +37,7 @@ const constraints: Constraints = {
   earlierMeetingIsNotThis,
   moversPrecedeVote,
   voteWasHeld,
-  ...onEach({ networkAssignsCounts, partiesAreNoHeads, tallyAddsUp, wordsStateResult }),
+  ...onEach({ networkAssignsCounts, partiesAreNoHeads, tallyAddsUp, wordsStateResult, resultHasGrounds }),
   ...onEach({ namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
 };
 
