@@ -53,6 +53,7 @@ it.each<Row>([
     '!Beschlussvorschlag:\nDie Brücke wird gestrichen.\n\n!Abstimmungsergebnis:\nunverändert beschlossen',
     'adopted',
   ],
+  ['da', '!Indstilling\nAt orienteringen tages til efterretning.\n\n!Beslutning\nIndstillingen tiltrådt.', 'noted'],
 ])('the outcomes of an item: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) => items[0]?.decisions.map(({ outcome }) => outcome).join());
   expect(await read(text)).toBe(expected);
@@ -116,4 +117,9 @@ it('the lead-in of a list is no attachment', async () => {
   expect(await read('Se adjuntan los siguientes documentos:\na) Plano del puerto\nb) Informe')).not.toMatch(
     /siguientes/u,
   );
+});
+
+it('a negated approval adopts nothing', async () => {
+  const read = reader('fr', inFirstItem, ({ items }) => items[0]?.decisions.map(({ outcome }) => outcome).join());
+  expect(await read('Le compte-rendu de la séance de mars n’est pas adopté.')).not.toMatch(/adopted/u);
 });

@@ -1,4 +1,5 @@
 // Chooses the attendees. The network proposes names, and the lists that the rules have read row by row overrule it.
+
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
@@ -6,12 +7,16 @@ import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
 import { labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople } from './names.ts';
+import { earlierAbsenceIsNotThis, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
 import { listsHaveRows } from './rows.ts';
 import { totalEqualsCount } from './totals.ts';
 
 const constraints = {
   nameInOneRow,
   listsHaveRows,
+  listHasNoGaps,
+  mentionIsNoAttendance,
+  earlierAbsenceIsNotThis,
   onlyPeople,
   labelIsNoPerson,
   namedOnce,

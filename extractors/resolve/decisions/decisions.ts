@@ -1,19 +1,19 @@
 // Chooses the decisions and their outcomes.
+
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
+import { adoptionIsNotNegated, recommendationGivesEffect } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
   clausesJoin,
   endsWithItem,
   labelJoins,
-  partsJoin,
   passagesJoin,
   resultHasSubject,
   resultIsStatedOnce,
   resultJoinsMotion,
   rulesGiveEdges,
-  voteIsNoSecondDecision,
 } from './extents.ts';
 import {
   bareResultLeads,
@@ -55,10 +55,8 @@ const constraints = {
   endsWithItem,
   resultJoinsMotion,
   resultIsStatedOnce,
-  voteIsNoSecondDecision,
   clausesJoin,
   labelJoins,
-  partsJoin,
   passagesJoin,
   resultHasSubject,
   // What its outcome is
@@ -67,7 +65,9 @@ const constraints = {
   rareOutcomeHasGrounds,
   bareResultLeads,
   outcomeFollowsEffect,
+  recommendationGivesEffect,
   outcomeAgreesWithVote,
+  adoptionIsNotNegated,
   dittoRepeats,
 };
 

@@ -1,8 +1,7 @@
 // Constraints on where a decision starts and ends.
 
 import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, indexAfter, overlap, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { maxLinkDistance } from '../../assemble/placement.ts';
+import { hull, indexAfter, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
@@ -13,7 +12,7 @@ import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround } from './context.ts';
-import { carried, dropped, likelyOutcome } from './outcomes.ts';
+import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
 const maxResultLength = 80;
@@ -86,16 +85,6 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
   });
 }
 
-/** The rules have read one decision, of which the network has marked two parts. */
-export function partsJoin(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  return joined(decisions, context, (first, second) => {
-    const verdict = first.candidate?.verdict;
-    return verdict && verdict === second.candidate?.verdict && first.outcome === second.outcome
-      ? withPassage(first, second)
-      : null;
-  });
-}
-
 /** "It was proposed that the accounts be approved. The proposal was agreed." states one outcome twice. */
 export function resultIsStatedOnce(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { folded, lexicon } = context.rules.segmented;
@@ -119,27 +108,6 @@ export function clausesJoin(decisions: readonly Decision[], context: DecisionCon
     const between = text.slice(first.end - 1, second.start + 1);
     if (!/^[^:;]?\s?[:;]\P{L}{1,8}.$|^[^.]?\n[-–•] \p{Ll}$/u.test(between)) return null;
     return { ...withPassage(first, second), outcome: (between.includes(':') ? second : first).outcome };
-  });
-}
-
-/** "The chair declared the motion carried." only reports the vote on the decision before it. */
-export function voteIsNoSecondDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { folded, lexicon } = context.rules.segmented;
-  return joined(decisions, context, (motion, result) => {
-    const [vote, other] = spansIn(context.votes, hull([motion, result]));
-    if (!vote || other || overlap(vote, result) === 0 || !carried.has(result.outcome) || isFormal(result)) return null;
-    const words = sliceOf(folded, result);
-    const refersBack =
-      lacksSubject(words, lexicon) ||
-      [decisionMatchers(lexicon).proposed, voteMatchers(lexicon).results].some((each) =>
-        hasPhrase<unknown>(each, words),
-      );
-    return refersBack &&
-      words.length <= maxResultLength &&
-      result.start - motion.end < maxLinkDistance &&
-      carried.has(motion.outcome)
-      ? { ...motion }
-      : null;
   });
 }
 

@@ -73,6 +73,9 @@ export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: D
       lexicon,
     );
     if (!first || !second) return decision;
+    const results = spansIn(context.votes, ruled).map(({ result }) => result);
+    if (results.includes('fail') && results.at(-1) === 'pass' && spansIn(decisions, ruled).at(-1) === decision)
+      return withOutcome(decision, ruled.outcome);
     const isBare =
       wordCount(sliceOf(layout.text, first)) <= maxBareWords &&
       outcomeIn(segmented, [first])?.outcome === ruled.outcome;

@@ -55,7 +55,9 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
   const quoted = accepted(context, 'earlierDecision');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
-    spansIn(context.rules.segmented.layout.blocks, each).every(({ cell }) => cell?.column);
+    spansIn(context.rules.segmented.layout.blocks, each).every(
+      ({ cell, lines }) => cell?.column && lines.at(-1)?.text.endsWith('.'),
+    );
   const own = labelled.filter(
     (each) => each.verdict?.rule === 'decision-label' && isPlausible(each) && spansIn(quoted, each).length === 0,
   );

@@ -4,7 +4,7 @@ import { headingSpan, indexAfter } from '../../annotations/spans.ts';
 import type { Line } from '../../layout/model.ts';
 import { compareProminence } from '../../segment/headings/prominence.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { bestValue } from '../../sources/tagger/decode/candidates.ts';
+import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { type ListEntry, listEntries } from '../../sources/tagger/features/lists.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
@@ -52,13 +52,14 @@ export function outlineOf(tagging: Tagging): Outline {
   };
 }
 
-export function proposedHeadings(outline: Outline): Heading[] {
+export function proposedHeadings(
+  outline: Outline,
+  chosen: readonly Candidate[] = accepted(outline, 'heading'),
+): Heading[] {
   const { items, layout } = outline;
   const ruled = new Map(items.map((item) => [headingSpan(item).start, item]));
   const numbers = accepted(outline, 'itemNumber');
-  const titles = accepted(outline, 'heading').filter(({ start, end }) =>
-    /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)),
-  );
+  const titles = chosen.filter(({ start, end }) => /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)));
   return titles.map((candidate, i): Heading => {
     const level = Number(bestValue(attributes.level.values, candidate.values.level).value);
     const own = { candidate, role: 'heading', level } as const;
@@ -80,6 +81,14 @@ export function proposedHeadings(outline: Outline): Heading[] {
     const from = Math.max(previous, start - paragraph <= maxKeywordLength ? Math.min(start, paragraph) : start);
     return { ...sourced(candidate, title), ...own, from, number };
   });
+}
+
+/** A decision under a label belongs to an item, so the likeliest heading above the first one is accepted. */
+export function decisionHasHeading(headings: readonly Heading[], outline: Outline): readonly Heading[] {
+  const decision = accepted(outline, 'decision').find(({ verdict }) => verdict?.rule === 'decision-label');
+  if (!decision || (headings[0]?.from ?? Infinity) < decision.end) return headings;
+  const above = outline.candidates.filter(({ role, end }) => role === 'heading' && end <= decision.start);
+  return [...proposedHeadings(outline, above.sort((a, b) => b.probability - a.probability).slice(0, 1)), ...headings];
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */

@@ -82,7 +82,9 @@ export function referenceIsNoTitle(headings: readonly Heading[], outline: Outlin
 
 /** "SALE OF THE OLD SCHOOL The mayor explains …": where titles are in capitals, one ends where the prose begins. */
 export function titleKeepsItsCapitals(headings: readonly Heading[], { layout }: Outline): Heading[] {
-  const isUsual = 2 * headings.filter((each) => !/\p{Ll}/u.test(sliceOf(layout.text, each))).length > headings.length;
+  const isUsual =
+    2 * headings.filter((each) => /^\P{Ll}{12}|^\P{Ll}{1,12}$/u.test(sliceOf(layout.text, each))).length >
+    headings.length;
   return headings.map((heading) => {
     const title =
       isUsual &&

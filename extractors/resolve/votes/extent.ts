@@ -121,12 +121,15 @@ export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteC
 /** "No vote was taken." reports none, "Afstemning:" only announces one, and "The cost was approved." is only a decision. */
 export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[] {
   const { layout, folded, lexicon } = context.rules.segmented;
-  const { headings, tallyLeads, unvoted } = voteMatchers(lexicon);
+  const { headings, majorities, tallyLeads, unvoted } = voteMatchers(lexicon);
   return votes.filter((vote) => {
     const [words, { facts }] = [wordsOf(vote, context).replace(/ ?:$/u, ''), read(vote, context)];
     const isRuled = (vote.candidate?.agreement ?? 0) > 0;
-    if (wholeIn(headings, words) ?? wholeIn(tallyLeads, words)) return isRuled;
-    if (isCounted(facts) || facts.majority !== null) return true;
+    // "All in favour" reports a vote unless it asks or opens a list.
+    const opens = /[:?]/u.test(layout.text.slice(vote.end - 1, vote.end + 1));
+    if (wholeIn(headings, words) ?? wholeIn(tallyLeads, words))
+      return isRuled || (!opens && !hasPhrase(headings, words) && vote.result === 'pass');
+    if (isCounted(facts) || facts.majority !== null || hasPhrase(majorities, words)) return true;
     const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
     if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
     const above = layout.blocks[indexAfter(layout.blocks, vote.start - 2)];

@@ -8,21 +8,22 @@ export interface Decoding {
   readonly rules: number;
   /** What is added to that weight if the network confirms every verdict. */
   readonly trust: number;
-  /** A less likely candidate is rejected. F1 is highest at about half the F1 of the role. */
+  /** A less likely candidate is rejected. Where F1 is level, the higher limit gives fewer false facts. */
   readonly minProbability: number;
 }
 
+const fact: Decoding = { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.45 };
 const field: Decoding = { sameFrom: 0.6, rules: 0.12, trust: 0, minProbability: 0.3 };
 const part: Decoding = { sameFrom: 0.6, rules: 0, trust: 0, minProbability: 0.5 };
 const passage: Decoding = { ...part, sameFrom: 0.3 };
 
 export const decoding: Readonly<Record<Role, Decoding>> = {
-  heading: { sameFrom: 0.6, rules: 0.15, trust: 0.4, minProbability: 0.45 },
-  itemNumber: { sameFrom: 0.9, rules: 0.3, trust: 0, minProbability: 0.3 },
-  decision: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.39 },
-  vote: { sameFrom: 0.1, rules: 0.2, trust: 0.5, minProbability: 0.45 },
+  heading: { ...fact, sameFrom: 0.6, trust: 0.4 },
+  itemNumber: { ...field, sameFrom: 0.9, rules: 0.3 },
+  decision: fact,
+  vote: { ...fact, sameFrom: 0.1, rules: 0.2 },
   attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.5 },
-  attachment: { sameFrom: 0.75, rules: 0.15, trust: 0.5, minProbability: 0.25 },
+  attachment: fact,
   closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.35 },
   organization: { ...field, minProbability: 0.18 },
   body: { ...field, minProbability: 0.18 },

@@ -1,0 +1,49 @@
+// Constraints on where in the minutes the attendees are named.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { accepted, isAccepted, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters from the end of a decision to a name below it: room for a label. */
+const labelReach = 40;
+/** The probability that a name needs if it continues a list. */
+const minListed = 0.2;
+
+/** "Resolved that ~Ann Holm~ and ~Bo Ek~ be a committee": only the meeting's own officers attend by being chosen. */
+export function mentionIsNoAttendance(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const decisions = accepted(tagging, 'decision');
+  return readings.filter(
+    (each) =>
+      each.entry ||
+      each.status !== 'present' ||
+      !['member', 'unknown'].includes(each.office) ||
+      spansIn(decisions, each).length === 0,
+  );
+}
+
+/** "Absent: Bo Ek" in or right below the quoted decision of another body is about that meeting. */
+export function earlierAbsenceIsNotThis(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const [earlier, own] = [accepted(tagging, 'earlierDecision'), accepted(tagging, 'decision')];
+  return readings.filter(({ start, end, status }) => {
+    const above = { start: start - labelReach, end };
+    return status === 'present' || spansIn(earlier, above).length === 0 || spansIn(own, above).length > 0;
+  });
+}
+
+/** "Holm, ~Ek~, Lund": a doubtful name next to others of a list is one of them. */
+export function listHasNoGaps(readings: readonly Attendee[], { candidates, rules }: Tagging): Attendee[] {
+  const { text } = rules.segmented.layout;
+  const adjoins = (end = 0, start = 0): boolean => /^[,\n] ?$|^,\n$/u.test(text.slice(end, start));
+  const all = [...readings];
+  for (const each of candidates) {
+    if (each.role !== 'attendee' || each.probability < minListed || isAccepted(each) || spansIn(all, each).length > 0)
+      continue;
+    const at = indexAfter(all, each.start);
+    const before = all[at - 1];
+    if (before && !before.entry && adjoins(before.end, each.start))
+      all.splice(at, 0, { ...before, ...sourced(each), candidate: each, office: 'unknown' });
+  }
+  return all;
+}
