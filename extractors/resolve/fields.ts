@@ -18,18 +18,28 @@ function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boo
   return hasPhrase(meetingMatchers(lexicon).next, folded.slice(line.start, date.start));
 }
 
+/** "held in ~the~ Pavilion" */
+function withoutArticle(place: Span, { layout, lexicon }: Segmented): Span {
+  const [word = '', more] = layout.text.slice(place.start, place.end).split(' ');
+  return more && lexicon.language.meeting.articles.includes(word)
+    ? { ...place, start: place.start + word.length + 1 }
+    : place;
+}
+
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (candidate.verdict) return true;
-      if (role === 'date' && isOtherMeeting(candidate, segmented)) return false;
+      if (role !== 'number' && !isTextField(role) && isOtherMeeting(candidate, segmented)) return false;
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
       return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
     };
     const best = acceptedOnce(tagging, role)
       .sort((a, b) => b.probability - a.probability)
       .find(hasValue);
-    return best ? [{ ...sourced(best, (isTextField(role) ? sameVerdict(best) : best.verdict)?.entry), role }] : [];
+    if (!best) return [];
+    const ruled = (isTextField(role) ? sameVerdict(best) : best.verdict)?.entry;
+    return { ...sourced(best, ruled ?? (role === 'location' ? withoutArticle(best, segmented) : best)), role };
   });
 }

@@ -53,7 +53,6 @@ it.each<Row>([
     '!Beschlussvorschlag:\nDie Brücke wird gestrichen.\n\n!Abstimmungsergebnis:\nunverändert beschlossen',
     'adopted',
   ],
-  ['da', '!Indstilling\nAt orienteringen tages til efterretning.\n\n!Beslutning\nIndstillingen tiltrådt.', 'noted'],
 ])('the outcomes of an item: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) => items[0]?.decisions.map(({ outcome }) => outcome).join());
   expect(await read(text)).toBe(expected);

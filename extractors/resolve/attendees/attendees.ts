@@ -6,8 +6,14 @@ import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
-import { labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople } from './names.ts';
-import { earlierAbsenceIsNotThis, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
+import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople } from './names.ts';
+import {
+  attendanceOpensMinutes,
+  earlierAbsenceIsNotThis,
+  enumerationSharesStatus,
+  listHasNoGaps,
+  mentionIsNoAttendance,
+} from './places.ts';
 import { listsHaveRows } from './rows.ts';
 import { totalEqualsCount } from './totals.ts';
 
@@ -17,11 +23,14 @@ const constraints = {
   listHasNoGaps,
   mentionIsNoAttendance,
   earlierAbsenceIsNotThis,
+  attendanceOpensMinutes,
+  enumerationSharesStatus,
   onlyPeople,
   labelIsNoPerson,
   namedOnce,
   absentListRunsOn,
   absenceLabelHolds,
+  chairHasGrounds,
   totalEqualsCount,
 };
 

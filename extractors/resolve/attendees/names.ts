@@ -4,15 +4,26 @@ import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
 import { degrees } from '../../languages/international.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
 import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
+import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters on either side of a name that may hold its office. */
+const officeReach = 30;
+
+const officeWords = perLexicon(({ language }) =>
+  phraseMatcher(
+    language.attendance.offices.filter(([office]) => !['member', 'staff', 'guest', 'substitute'].includes(office)),
+  ),
+);
 
 /** Its words, without particles. */
 export function nameLength(name: string): number {
@@ -81,5 +92,21 @@ export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmen
       /^ ?\/ ?\p{Lu}{1,6}$/u.test(layout.text.slice(before.end, each.end));
     const words = sliceOf(folded, each);
     return !isParty && (words.includes(' ') || !labelRole(words, lexicon));
+  });
+}
+
+/** Being first in a list makes nobody the chair: an office is near the name, or the person is named again. */
+export function chairHasGrounds(
+  readings: readonly Attendee[],
+  { rules: { segmented }, isAdapted }: Tagging,
+): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.map((each) => {
+    const ruled = each.candidate?.verdict?.annotation;
+    if (isAdapted || each.office !== 'chair' || !each.entry || ruled?.role !== 'attendee' || ruled.office === 'chair')
+      return each;
+    const near = folded.slice(Math.max(0, each.start - officeReach), each.end + officeReach);
+    const isNamedAgain = layout.text.split(each.entry.name.split(' ').at(-1) ?? '', 3).length > 2;
+    return isNamedAgain || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office: ruled.office };
   });
 }

@@ -1,6 +1,8 @@
 // Constraints on where in the minutes the attendees are named.
+
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { eraOf } from '../../assemble/era.ts';
 import { accepted, isAccepted, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -37,6 +39,8 @@ export function listHasNoGaps(readings: readonly Attendee[], { candidates, rules
   const { text } = rules.segmented.layout;
   const adjoins = (end = 0, start = 0): boolean => /^[,\n] ?$|^,\n$/u.test(text.slice(end, start));
   const all = [...readings];
+  // Old minutes put a person's village after the comma.
+  if (eraOf(rules) === 'old') return all;
   for (const each of candidates) {
     if (each.role !== 'attendee' || each.probability < minListed || isAccepted(each) || spansIn(all, each).length > 0)
       continue;
@@ -46,4 +50,29 @@ export function listHasNoGaps(readings: readonly Attendee[], { candidates, rules
       all.splice(at, 0, { ...before, ...sourced(each), candidate: each, office: 'unknown' });
   }
   return all;
+}
+
+/** In old minutes, those present are named above the business. Later names sign, speak or are appointed. */
+export function attendanceOpensMinutes(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const from = accepted(tagging, 'heading')[1]?.start ?? Infinity;
+  if (eraOf(tagging.rules) !== 'old') return readings;
+  return readings.filter(({ entry, start, status }) => entry || start < from || status !== 'present');
+}
+
+/** "Holm, Ek and ~Lund~ Apologies were …": names in one enumeration share their status, unless a remark follows. */
+export function enumerationSharesStatus(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.map((each, i) => {
+    const before = readings[i - 1];
+    if (
+      !before ||
+      each.entry ||
+      before.status === each.status ||
+      !/^(?:\.|\s\p{Lu})/u.test(layout.text.slice(each.end, each.end + 2))
+    )
+      return each;
+    return lexicon.language.general.and.includes(folded.slice(before.end, each.start).trim())
+      ? { ...each, status: before.status }
+      : each;
+  });
 }

@@ -1,19 +1,21 @@
 // Constraints on `adopted`, which the network gives whenever it knows no better.
 
 import { passagesOf } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
+import { hull, spansIn } from '../../annotations/spans.ts';
+import { eraOf } from '../../assemble/era.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, itemAround } from './context.ts';
 import { carried } from './outcomes.ts';
 
-/** Characters of a decision that only approves what was recommended. */
-const maxApprovalLength = 80;
+/** Characters of a sentence that only says who was not elected. */
+const maxDefeatLength = 80;
+/** The probability from which the network alone may call a plain statement an adoption. */
+const minUngrounded = 0.7;
 
 /** "The minutes were not approved.", "The council refuses the motion, as …": the words contradict an adoption. */
 export function adoptionIsNotNegated(
@@ -22,7 +24,10 @@ export function adoptionIsNotNegated(
 ): Decision[] {
   const { layout, folded, lexicon } = segmented;
   return decisions.map((decision) => {
-    const [first] = carried.has(decision.outcome) ? sentencesIn(layout.text, decision, lexicon) : [];
+    const [first] =
+      carried.has(decision.outcome) || decision.outcome === 'unknown'
+        ? sentencesIn(layout.text, decision, lexicon)
+        : [];
     if (!first) return decision;
     const words = sliceOf(folded, first);
     const approvals = findPhrases(decisionMatchers(lexicon).outcomes, words).filter(({ meaning }) =>
@@ -31,22 +36,28 @@ export function adoptionIsNotNegated(
     const isNegated = approvals.length > 0 && hasPhrase(resultMatchers(lexicon).negations, words);
     const stated = outcomeIn(segmented, passagesOf(decision))?.outcome;
     const isDenied = stated ? stated === 'rejected' && outcomeIn(segmented, [first])?.outcome === stated : isNegated;
-    return isDenied ? { ...decision, outcome: stated ?? 'unknown', outcomeWords: undefined } : decision;
+    const isDefeated = approvals.every(({ meaning }) => meaning === 'elected') && words.length < maxDefeatLength;
+    return isDenied
+      ? { ...decision, outcome: stated ?? (isDefeated ? 'rejected' : 'unknown'), outcomeWords: undefined }
+      : decision;
   });
 }
 
-/** "Approved." below "Recommendation: that the report be noted" notes it. */
-export function recommendationGivesEffect(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { folded, lexicon } = context.rules.segmented;
-  const recommendations = accepted(context, 'recommendation');
-  return decisions.map((decision) => {
-    const item = itemAround(decision, context);
-    const isApproval = decision.outcome === 'adopted' && decision.end - decision.start < maxApprovalLength;
-    if (!isApproval || spansIn(decisions, item).length > 1) return decision;
-    const stated = spansIn(recommendations, item).flatMap((each) =>
-      findPhrases(decisionMatchers(lexicon).outcomes, sliceOf(folded, each)),
+/** "The papers were sent with the notice.": a doubtful adoption needs a word that decides or orders, a vote or a label. */
+export function adoptionHasGrounds(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
+  const { segmented } = context.rules;
+  if (context.isAdapted || eraOf(context.rules) === 'old') return decisions;
+  const { formal, soft } = decisionMatchers(segmented.lexicon);
+  return decisions.filter((decision) => {
+    if (decision.outcome !== 'adopted' || decision.candidate?.verdict || decision.confidence >= minUngrounded)
+      return true;
+    const paragraph = hull(spansIn(segmented.layout.blocks, decision));
+    const decides = [formal, soft].some((each) => hasPhrase(each, sliceOf(segmented.folded, paragraph)));
+    return (
+      decides ||
+      carried.has(outcomeIn(segmented, [decision])?.outcome) ||
+      isOperative(segmented, [decision]) ||
+      spansIn(context.votes, itemAround(decision, context)).length > 0
     );
-    const [outcome, other] = new Set(stated.map(({ meaning }) => meaning).filter((each) => each !== 'recommended'));
-    return !other && (outcome === 'noted' || outcome === 'elected') ? { ...decision, outcome } : decision;
   });
 }

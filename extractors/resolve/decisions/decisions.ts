@@ -3,7 +3,7 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
-import { adoptionIsNotNegated, recommendationGivesEffect } from './adoptions.ts';
+import { adoptionHasGrounds, adoptionIsNotNegated } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
   clausesJoin,
@@ -46,6 +46,7 @@ const constraints = {
   reportIsNotDecided,
   speechIsNotDecided,
   openTextIsNotDecided,
+  adoptionHasGrounds,
   amendmentIsPartOfMotion,
   mainMotionCounts,
   labelHasDecision,
@@ -54,7 +55,6 @@ const constraints = {
   rulesGiveEdges,
   endsWithItem,
   resultJoinsMotion,
-  resultIsStatedOnce,
   clausesJoin,
   labelJoins,
   passagesJoin,
@@ -65,9 +65,9 @@ const constraints = {
   rareOutcomeHasGrounds,
   bareResultLeads,
   outcomeFollowsEffect,
-  recommendationGivesEffect,
   outcomeAgreesWithVote,
   adoptionIsNotNegated,
+  resultIsStatedOnce,
   dittoRepeats,
 };
 

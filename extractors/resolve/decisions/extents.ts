@@ -36,9 +36,10 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
       decision.end < (verdict?.end ?? 0) &&
       /[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1));
     const span = (candidate && (isWhole || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
-    if (span.start < end) return [];
-    end = span.end;
-    return sameSpan(span, decision) ? decision : { ...decision, start: span.start, end };
+    const own = span.start < end ? decision : span;
+    if (own.start < end) return [];
+    end = own.end;
+    return sameSpan(own, decision) ? decision : { ...decision, start: own.start, end };
   });
 }
 
@@ -106,7 +107,7 @@ export function clausesJoin(decisions: readonly Decision[], context: DecisionCon
   const { text } = context.rules.segmented.layout;
   return joined(decisions, context, (first, second) => {
     const between = text.slice(first.end - 1, second.start + 1);
-    if (!/^[^:;]?\s?[:;]\P{L}{1,8}.$|^[^.]?\n[-–•] \p{Ll}$/u.test(between)) return null;
+    if (!/^[^:;]?\s?[:;]\P{L}{1,8}.$|^[^.]?\s(?:[-–•] )?\p{Ll}$/u.test(between)) return null;
     return { ...withPassage(first, second), outcome: (between.includes(':') ? second : first).outcome };
   });
 }

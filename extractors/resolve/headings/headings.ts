@@ -6,7 +6,7 @@ import { constrained, type Resolved } from '../constraints.ts';
 import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { levelFollowsNumber, missingNumber, sequenceStartsAtOne } from './numbers.ts';
-import { decisionHasHeading, outlineOf, proposedHeadings } from './outline.ts';
+import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
@@ -19,6 +19,7 @@ import {
 
 /** A later one overrules an earlier one. */
 const constraints = {
+  sequenceIsWhole,
   decisionHasHeading,
   titleKeepsItsFont,
   titleEndsBeforeLabel,

@@ -1,13 +1,15 @@
 // Joins the proposed titles and item numbers into headings, and tells where each lies in the document.
+
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { headingSpan, indexAfter } from '../../annotations/spans.ts';
+import { headingSpan, indexAfter, spansIn } from '../../annotations/spans.ts';
 import type { Line } from '../../layout/model.ts';
 import { compareProminence } from '../../segment/headings/prominence.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
-import { accepted, sameVerdict, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { accepted, isAccepted, sameVerdict, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { type ListEntry, listEntries } from '../../sources/tagger/features/lists.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { linesIn, type Span } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -28,6 +30,8 @@ const numberReach = 60;
 export const maxMarkGap = 2;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
+/** The rules' confidence in headings that are numbered without a gap. */
+const sureSequence = 0.9;
 
 /** "None." above a title, and "Non-" in front of it, are no numbers. */
 const isWord = /^(?![IVXLivxl]{1,6}\b)\p{L}{3,20}(?:\.?\n|-\p{L})/u;
@@ -89,6 +93,20 @@ export function decisionHasHeading(headings: readonly Heading[], outline: Outlin
   if (!decision || (headings[0]?.from ?? Infinity) < decision.end) return headings;
   const above = outline.candidates.filter(({ role, end }) => role === 'heading' && end <= decision.start);
   return [...proposedHeadings(outline, above.sort((a, b) => b.probability - a.probability).slice(0, 1)), ...headings];
+}
+
+/** Bold headings that are numbered without a gap stand even where the network has doubts. */
+export function sequenceIsWhole(headings: readonly Heading[], outline: Outline): readonly Heading[] {
+  const isSure = ({ annotation, confidence }: Verdict): boolean =>
+    annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
+  const isBold = (line: Line | undefined): boolean => Boolean(line?.bold || line?.boldLead);
+  const added = accepted(outline, 'heading', isSure).filter(
+    (each) => sameVerdict(each) && !isAccepted(each) && isBold(outline.lineOf(each)),
+  );
+  return [
+    ...headings,
+    ...proposedHeadings(outline, added).filter(({ from, end }) => spansIn(headings, { start: from, end }).length === 0),
+  ];
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */

@@ -57,7 +57,11 @@ export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
     const at = free.findIndex((number) => spansIn(accepted(context, option), number).length > 0);
     return at < 0 || read(vote, context).counts[option] !== null ? [] : [[option, free.splice(at, 1)[0]] as const];
   });
-  return parts.length > 0 ? { ...vote, parts: { ...vote.parts, ...Object.fromEntries(parts) } } : vote;
+  const assigned = { ...vote, parts: { ...vote.parts, ...Object.fromEntries(parts) } };
+  // A carried vote with none in favour shows that the side was guessed wrongly.
+  return parts.length > 0 && (context.isAdapted || vote.result !== 'pass' || read(assigned, context).counts.yes)
+    ? assigned
+    : vote;
 }
 
 /** "For stemte: Venstre, Dansk Folkeparti": names that are mostly not those of the attendees give no count. */
@@ -120,7 +124,7 @@ export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   return result === vote.result ? vote : { ...vote, result };
 }
 
-/** The network alone settles no result that the vote's words, or those after it, do not bear out. */
+/** The network's result gives way to the words around it: "Deferred unanimously." passed, and "… It was refused." did not. */
 export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
   const { segmented } = context.rules;
   const { facts, counts } = read(vote, context);
@@ -129,7 +133,7 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
   const end = Math.min(vote.end + resultReach, itemAround(vote, context).end, segmented.layout.bodyEnd);
   const near = [hull(spansIn(segmented.layout.blocks, vote)), { start: vote.end, end }];
   if (vote.result === 'fail')
-    return hasGrounds('rejected', near, segmented) || counts.no ? vote : { ...vote, result: facts.majority && 'pass' };
+    return facts.majority && !hasGrounds('rejected', near, segmented) ? { ...vote, result: 'pass' } : vote;
   const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
   return isDenied ? { ...vote, result: null } : vote;
 }
