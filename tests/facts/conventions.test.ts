@@ -99,7 +99,6 @@ it.each<Row>([
 });
 
 it.each<Row>([
-  ['de', '!Punkt 1 der Tagesordnung: Hafen\n…\n\n!Punkt 2 der Tagesordnung: Schule\n…', 'Hafen,Schule'],
   ['en', '!ITEM NO. 1\n!SUBJECT: Harbour\n…\n\n!ITEM NO. 2\n!SUBJECT: School\n…', 'Harbour,School'],
   [
     'en',

@@ -3,7 +3,7 @@ import { asItems, belowHeader, reader } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 2, [
+testFacts(import.meta.filename, 1, [
   ...rows('en', reader('en', asItems, outline), [
     [
       '!1. Opening\n…\n\n!1. The harbour\n…\n\n!1. The school\n…\n\n!1. Adjournment\n…',

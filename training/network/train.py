@@ -9,7 +9,7 @@ student     starts from the mean of the teachers, and learns from all labels and
 import argparse
 import random
 import time
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -29,8 +29,6 @@ WORD_VECTOR_SCALE = 0.25
 REVISED_SHARE = 0.5
 # Council and historical minutes are few, so an epoch takes each real one so many times.
 REPEATS = {"general": 1, "council": 2, "historical": 1}
-# The invented council minutes would otherwise crowd the old ones out of the shipped network.
-STUDENT_REPEATS = {**REPEATS, "historical": 3}
 
 
 @dataclass
@@ -39,7 +37,6 @@ class Plan:
     held_out: list[Document]
     rate: float  # a share of RATE
     revised_share: float
-    repeats: dict[str, int] = field(default_factory=REPEATS.copy)
 
 
 def weights_of(work: Path, name: str) -> dict[str, Tensor]:
@@ -74,7 +71,7 @@ def prepare(learner: Learner, work: Path, name: str, documents: list[Document]) 
             return document
         return replace(document, variants=[[taught(each, teachers, learner.outputs) for each in document.variants[0]]])
 
-    return Plan([with_teachers(each) for each in documents], [], 0.5, REVISED_SHARE, STUDENT_REPEATS)
+    return Plan([with_teachers(each) for each in documents], [], 0.5, REVISED_SHARE)
 
 
 def windows_of(plan: Plan) -> list[tuple[Window, Document]]:
@@ -82,7 +79,7 @@ def windows_of(plan: Plan) -> list[tuple[Window, Document]]:
 
     def count(document: Document) -> int:
         if document.origin == "real" and not document.is_tuned:
-            return plan.repeats[document.kind]
+            return REPEATS[document.kind]
         return int(document.kind != "general" or random.random() < plan.revised_share)
 
     chosen = [document for document in plan.documents for _ in range(count(document))]
