@@ -14,7 +14,7 @@ const versions = {
   split: '4',
   segment: '16',
   extract: '15',
-  tag: `6 ${checksums['network.onnx']}`,
+  tag: `7 ${checksums['network.onnx']}`,
   annotate: '8',
   assemble: '6',
   validate: '9',
