@@ -102,10 +102,10 @@ function fieldOf(annotation: FieldAnnotation, scope: Scope): Field | null {
     const isWeekday = annotation.source === 'tagger' && isDayName(value, segmented);
     return value && !isWeekday ? { annotation, confidence, evidence: cited(passages), value } : null;
   }
-  const printed = valueAround(segmented, role, annotation, context.meetingDate);
-  if (!printed) return null;
-  const { value, isAmbiguous = false, isYearInferred = false } = printed;
-  return { annotation, value, evidence: cited([printed]), confidence, isAmbiguous, isYearInferred };
+  const found = valueAround(segmented, role, annotation, context.meetingDate);
+  if (!found) return null;
+  const { value, printed = [found], isAmbiguous = false, isYearInferred = false } = found;
+  return { annotation, value, evidence: cited(printed), confidence, isAmbiguous, isYearInferred };
 }
 
 /** `Lunae`, or `Monday the 6th`, unlike `Monday Club`. */

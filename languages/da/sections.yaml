@@ -31,7 +31,7 @@ labels:
       indstilling og beslutning, beslutning/kommentarer, det blev besluttet]
   - dissent: [protokolbemærkning, protokolbemærkninger, mindretalsudtalelse, forbehold, protokollat,
       mindretalsindstilling]
-  - attachments: ['bilag \(#\)', bilag, bilag -, bilagsliste, bilagsfortegnelse, bilagsoversigt,
+  - attachments: ['bilag \(#\)', bilag, bilag -, vedlagt, bilagsliste, bilagsfortegnelse, bilagsoversigt,
       (fortegnelse|oversigt|liste) over bilag, bilag i sagen, bilag til referatet, bilag til dagsordenspunktet,
       vedhæftede filer, vedhæftede bilag, vedlagte bilag, bilag til sagen, bilag til punktet, bilag vedlagt,
       vedhæftninger]

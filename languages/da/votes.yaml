@@ -1,5 +1,6 @@
 # Danish: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
+  seats: (mandater|mandat|stemmer|stemme|medlemmer|medlem)
   matter: (forslaget|ændringsforslaget|indstillingen)
   adopted: (vedtaget|godkendt|tiltrådt|valgt|genvalgt|nyvalgt|besluttet|anbefalet)
   rejected: (forkastet|nedstemt|afvist|ikke vedtaget|ikke godkendt|faldt)
@@ -52,7 +53,7 @@ counts: ['{yes} * medlemmer stemte for',
   'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)',
   'enstemmigt [vedtaget] \({yes} stemmer',
   '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\(]{tally}', 'for [*] [*] stemte[:] {yes}',
-  'for [*] [*] stemte … \({yes}\)', '(imod|mod) [*] [*] stemte … \({no}\)',
+  'for [*] [*] stemte … \({yes} [<seats>]\)', '(imod|mod) [*] [*] stemte … \({no} [<seats>]\)',
   '{yes} (ejere|husstande|parceller|andelshavere|lejligheder|medlemmer|stemmer|stemmeberettigede) for',
   '(imod|mod) [*] [*] stemte[:] {no}', 'med stemmerne {tally}',
   '{yes} [medlemmer|personer] (stemte|stemmer) ja [,|;] [og] {no} [medlemmer|personer] [stemte|stemmer] nej',
@@ -71,7 +72,7 @@ counts: ['{yes} * medlemmer stemte for',
   '{abstain} blanke [stemmer]', 'undlod at stemme[:] {abstain}', 'for: {yes}',
   'imod: {no}', 'blank[e|t][:] {abstain}', 'ja[:] {yes} [,|;] nej[:] {no}', '{abstain} hverken for eller imod',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
-  '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med {yes} stemmer']
+  '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med [alle|samtlige] {yes} stemmer']
 counters: [mandater, stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
 totals: [til stede, tilstede, fremmødte, stemmeberettigede, i alt, afgivne stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmer [pr|per] husstand']

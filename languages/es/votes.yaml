@@ -50,6 +50,7 @@ methods:
   - consent: [asentimiento]
   - written: [por escrito, voto por correo]
 counts: ['la abstención de {abstain}', 'el voto (en contra|negativo|desfavorable) de {no}',
+  'el voto (a favor|afirmativo|favorable) de [los|las] {yes}',
   '(aprobad*|rechazad*|votación) (por|:) {tally}',
   '{yes} (síes|sí|votos sí) [,|y|;] {no} (noes|no|votos no) [[,|y|;] {abstain} abst*]',
   '{yes} <voices> (a favor|favorables|afirmativos|sí) [*|de los *|del *|de *] [*] [*] [,|y|;] {no} [<voices>] (en contra|negativos|contrarios|no) [[,|y|;] {abstain} abst*]',

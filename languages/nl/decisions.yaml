@@ -150,7 +150,8 @@ resolutions: ['(de|het) <body> [heeft|*] (besluit|beslist|besloot|besliste|beslu
   'beslist :', 'besluit het volgende :', 'en besluit :']
 clauses: ['artikel #', 'art. #', enig artikel, ten eerste, ten tweede, ten derde]
 void: [(kascommissie|kascontrolecommissie|accountant) (heeft|heb|hebben|had) … bevonden,
-  '(als|indien|wanneer|zodra|mits|nadat|voordat|totdat|of|tenzij|omdat) [de|het|dit|dat|er] … <done>',
+  'als (de|het|dit|dat|deze|die|er|een|we|wij|hij|zij|ze|men) … <done>',
+  '(indien|wanneer|zodra|mits|nadat|voordat|totdat|of|tenzij|omdat) [de|het|dit|dat|er] … <done>',
   (kan|kunnen|kon|moet|moeten|moest|zal|zullen|zou|zouden|mag|dient|dienen|wil|willen|hoeft) … <done> (worden|zijn|te worden),
   '(kan|kunnen|kon|moet|moeten|zal|zullen|zou|zouden|mag|dient|dienen) [nog|ook|niet|dan|eerst|alsnog] (worden|zijn|te worden) <done>',
   (kan|kunnen|kon|moet|moeten|moest|zal|zullen|zou|zouden|mag|dient|dienen) … (worden|zijn) <done>,

@@ -47,7 +47,7 @@ labels:
   - dissent: [protokolltilførsel, protokolltilførsler, protokolltilføring, protokollmerknad, protokolltilførsel fra …,
       merknad fra mindretallet, mindretallsmerknad, stemmeforklaring, røysteforklaring, dissens, særmerknad]
   - attachments: ['vedlegg \(#\)', vedlegg, vedlagt, vedlagte dokumenter, vedlegg i saken, vedlegg til saken, vedlegg (i|til) saka,
-      trykte vedlegg, trykt vedlegg, uprenta vedlegg, utrykte vedlegg, prenta vedlegg, vedleggsliste, vedleggsoversikt,
+      trykte vedlegg, trykt vedlegg, uprenta vedlegg, utrykte vedlegg, prenta vedlegg, saksvedlegg, vedleggsliste, vedleggsoversikt,
       vedleggsfortegnelse, oversikt over vedlegg, vedlegg til protokollen, dokumenter i saken, dokument i saka,
       saksdokument, saksdokumenter, dokumenter, saksdokumenter vedlagt, liste over vedlegg, vedlagt saken]
   - next-steps: [oppfølging, videre prosess, vidare prosess, videre arbeid, tiltak, aksjon, aksjoner, aksjonspunkter,

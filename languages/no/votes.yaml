@@ -68,7 +68,7 @@ methods:
   - roll-call: [navneopprop, namneopprop]
   - voice: [akklamasjon]
 counts: ['enstemmig [vedtatt] \({yes} stemmer',
-  '(vedtatt|godkjent|forkastet|falt|votering) [med|:] [stemmene] [\(]{tally}',
+  '(vedtatt|godkjent|forkastet|falt|votering) [med|:] [stemmene] [\(]{tally}', 'vedtak \({tally}',
   '{won} (mot|imot|i mot) {lost} (stemme|stemmer|røyst|røyster)', 'for [*] [*] (stemte|røysta) {yes}',
   '(mot|imot) [*] [*] (stemte|røysta) {no}',
   '{yes} stemmer for [forslaget] [og|,|;] {no} [stemmer] (mot|imot|i mot) [[og|,|;] {abstain} (blank*|avsto*|avholdende)]',

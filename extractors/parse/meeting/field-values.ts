@@ -17,6 +17,8 @@ const valueContext = { date: 120, time: 30 } as const;
 
 export interface FieldValue extends Span {
   readonly value: string;
+  /** Of "12–16 December", the first day and the month. */
+  readonly printed?: readonly Span[];
   /** Day and month could be the other way round. */
   readonly isAmbiguous?: boolean;
   readonly isYearInferred?: boolean;
@@ -69,8 +71,8 @@ export function valueAround(
 }
 
 function datesIn(segmented: Segmented, span: Span, knownDate: string | null): FieldValue[] {
-  return headDatesIn(segmented, span, true).flatMap(({ span: printed, iso, month, day, ambiguous }) => {
+  return headDatesIn(segmented, span, true).flatMap(({ printed, iso, month, day, ambiguous }) => {
     const value = iso ?? (knownDate && isoDate(Number(knownDate.slice(0, 4)), month, day));
-    return value ? [{ ...printed, value, isAmbiguous: ambiguous, isYearInferred: iso === null }] : [];
+    return value ? [{ ...hull(printed), printed, value, isAmbiguous: ambiguous, isYearInferred: iso === null }] : [];
   });
 }
