@@ -1,6 +1,5 @@
 # Danish: motions and votes. Keys: extractors/languages/vote-words.ts.
 parts:
-  seats: (mandater|mandat|stemmer|stemme|medlemmer|medlem)
   matter: (forslaget|ændringsforslaget|indstillingen)
   adopted: (vedtaget|godkendt|tiltrådt|valgt|genvalgt|nyvalgt|besluttet|anbefalet)
   rejected: (forkastet|nedstemt|afvist|ikke vedtaget|ikke godkendt|faldt)
@@ -50,10 +49,10 @@ methods:
   - roll-call: [navneopråb]
   - voice: [akklamation]
 counts: ['{yes} * medlemmer stemte for',
-  'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede)',
+  'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede|stemte for)',
   'enstemmigt [vedtaget] \({yes} stemmer',
   '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\(]{tally}', 'for [*] [*] stemte[:] {yes}',
-  'for [*] [*] stemte … \({yes} [<seats>]\)', '(imod|mod) [*] [*] stemte … \({no} [<seats>]\)',
+  'for [*] [*] stemte … \({yes}\)', '(imod|mod) [*] [*] stemte … \({no}\)',
   '{yes} (ejere|husstande|parceller|andelshavere|lejligheder|medlemmer|stemmer|stemmeberettigede) for',
   '(imod|mod) [*] [*] stemte[:] {no}', 'med stemmerne {tally}',
   '{yes} [medlemmer|personer] (stemte|stemmer) ja [,|;] [og] {no} [medlemmer|personer] [stemte|stemmer] nej',

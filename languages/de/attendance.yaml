@@ -54,7 +54,8 @@ columns:
   - given: [vorname*]
   - party: [partei, fraktion, partei/fraktion, fraktion/partei]
   - proxy: [vollmacht an, stimme übertragen an]
-  - detail: [funktion, amt, rolle, status, bemerkung*, anmerkung*, ort, wohnort]
+  - detail: [funktion, amt, rolle, status, bemerkung*, anmerkung*, ort, wohnort, ortsteil, stadtteil, ortschaft,
+      bezirk, wahlbezirk, wahlkreis]
 parties: [die (grünen|linke|partei), bündnis 90/die grünen, bündnis 90 / die grünen, parteilos*, fraktionslos*,
   '* *partei', freie *liste, '*wählergemeinschaft', bsw, ödp, fw, fwg, uwg]
 items: [begrüßung*, begrüssung*, eröffnung*, formalien*, formalia, formalitäten*, regularien, anwesenheit*,
@@ -119,7 +120,7 @@ offices:
   - substitute: [stellvertreter*, stellvertretendes mitglied, vertreter*, ersatzmitglied*, ersatz, nachrücker*,
       'vertretung [für …|von …]', '(i.v.|in vertretung|vertreter) [für …|von …]', ersatz für …]
   - member: ['*räte', '*rätinnen', mitglied, mitglieder, '*mitglied', '*mitglieder', vorstandsmitglied*, gemeinderat,
-      gemeinderätin, gemeinderäte, gr, gv, gvin, stadtrat, stadträtin, str, kantonsrat, kantonsrätin, kreisrat,
+      gemeinderätin, gemeinderäte, gr, gv, gvin, stadtrat, stadträtin, str, strin, grin, krin, kantonsrat, kantonsrätin, kreisrat,
       kreisrätin, nationalrat, ratsherr, ratsfrau, ratsherr/-frau, bezirksratsherr, bezirksratsfrau, gemeindevertreter*,
       stadtvertreter*, stadtverordnete*, ratsmitglied*, abgeordnete*, delegierte*, beisitzer*, beisitz, kassenwart*,
       kassier*, kassierer*, schatzmeister*, kassenprüfer*, rechnungsprüfer*, revisor*, '*revisor', '*revisorin',
@@ -216,7 +217,8 @@ remarks:
       'von (pkt.|punkt|top) # - # abwesend', 'von {time} bis {time2}', bei (top|punkt|pkt.|traktandum) *,
       (ohne|außer|ausser) (top|punkt|pkt.|traktandum) *, 'von # bis # uhr', '(tagesordnungspunkte|punkte|traktanden) #',
       für (top|punkt|pkt.) *]
-  - substitute: [(vertreter|vertretung|stellvertreter|ersatz|vertritt|i.v.|in vertretung) (für|von|des|der) …, für …,
+  - substitute: [
+      '[als] (vertreter*|vertretung|stellvertreter*|ersatz|vertritt|i.v.|in vertretung) (für|von|des|der) …', für …,
       '(vertreter*|vertretung) für:',
       vertritt *, als vertreter, in vertretung, i.v., stellvertreter, vertreten durch …]
   - present: [anwesend, da, nimmt teil, teilgenommen, präsent, vor ort]
@@ -226,7 +228,7 @@ marks:
   - excused: [entschuldigt, e, entsch., ent., krank, urlaub, verhindert]
   - remote: [online, virtuell, digital, v, o, zoom, telefon, remote]
 substitutions: ['{substitute} (vertritt|vertrat|vertreten) {absent}',
-  '{substitute} (in vertretung|als vertreter|als vertretung|als stellvertreter|als ersatz) (für|von) {absent}',
+  '{substitute} (in vertretung|als vertreter*|als vertretung|als stellvertreter*|als ersatz) (für|von) {absent}',
   '{substitute} (für|i.v. für|i.v. von|anstelle von|an stelle von|statt) {absent}',
   '{absent} (wird|wurde|ist) vertreten durch {substitute}', '{absent} (wird|wurde) (von|durch) {substitute} vertreten',
   'für {absent} (nahm|nimmt|ist|kam) {substitute}', '{absent} vertreten durch {substitute}',

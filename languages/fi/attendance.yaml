@@ -2,7 +2,7 @@
 labels:
   - remote people: [etänä, etäyhteydellä, etäyhteydellä (läsnä|osallistuneet|mukana), teamsin (kautta|välityksellä),
       etäosallistujat, sähköisesti (läsnä|mukana), teams-yhteydellä, etäläsnäolijat]
-  - excused members: [estyneet, esteen ilmoittaneet, este, ilmoittaneet esteestä, esteestä ilmoittaneet,
+  - excused members: [estyneet, estyneenä, estyneinä, esteen ilmoittaneet, este, ilmoittaneet esteestä, esteestä ilmoittaneet,
       poissa esteen vuoksi, esteellisyys ilmoitettu, estynyt, poissa (estynyt|estyneet|ilmoittaneet)]
   - absent members: [poissa*, poissa olleet, poissa ollut, poissaolleet, poissaolijat, ei läsnä, ei paikalla,
       poissa olleet jäsenet]

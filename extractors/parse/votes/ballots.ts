@@ -11,12 +11,13 @@ import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
 import { linesIn, sliceOf, trimmed } from '../../text/span.ts';
+import { decisionMatchers } from '../decisions/matchers.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle, looksLikeName } from './names.ts';
-import { countedAs, totalsOf } from './options.ts';
+import { countedAs, countersOf, totalsOf } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 import { type Voter, votersIn } from './voters.ts';
 
@@ -167,7 +168,7 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
       break;
     }
     if (tellsResult(printed, lexicon)) break;
-    const tail = closingCount.exec(printed);
+    const tail = closingCount(lexicon).exec(printed);
     const body = tail ? { start: part.start, end: part.start + tail.index } : part;
     const found = votersIn(text, body, lexicon) ?? unparsedVoter(text, part, parts[i + 1], lexicon);
     if (!found) break;
@@ -180,12 +181,18 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
   // The count that closes the row holds even if a name before it is not understood.
   const [rest = ''] = text.slice(end, span.end).split(/[\n;]|(?<=\d\))|\.\s(?!\()/u, 1);
   const closing =
-    number === null && (end > span.start || /^\s?\p{L}{1,12} \(/u.test(rest)) ? closingCount.exec(rest) : null;
+    number === null && (end > span.start || /^\s?\p{L}{1,12} \(/u.test(rest)) ? closingCount(lexicon).exec(rest) : null;
   return closing ? { votes, number: Number(closing[1]), end: end + rest.length } : { votes, number, end };
 }
 
-/** "Ek, Holm (2)", "Ek, Holm - 2" */
-const closingCount = /(?<![\d\s])\s?(?:\(|[–—=-]\s?)(\d{1,3})\)?[\s.;]{0,3}$/u;
+/** "Ek, Holm (2)", "Ek, Holm - 2", "SP, D66 (8 votes)" */
+const closingCount = perLexicon((lexicon) => {
+  const counter = countersOf(lexicon).source;
+  return new RegExp(
+    String.raw`(?<!\s|(?<!\p{Lu}\d?)\d)\s?(?:\(|[–—=-]\s?)(\d{1,3})(?: (?:${counter}))?\)?[\s.;]{0,3}$`,
+    'u',
+  );
+});
 
 /** The list ends with the row that completes its printed count, and before another label with a count: "Leave: 1 - Ek". */
 function opensRow(text: string, { start, end }: Span, isComplete: boolean): boolean {
@@ -215,7 +222,9 @@ function countsVotes(text: string, { parties }: PartyList, lexicon: Lexicon): bo
 function countOf(printed: string, lexicon: Lexicon): number | null {
   const [, lead, count, word] =
     /^[\s(]{0,3}(?:(\p{Ll}[\p{Ll} ]{2,12}) )?(\d{1,4})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$/u.exec(printed) ?? [];
-  const isOther = (lead && !totalsOf(lexicon).meaning(lead)) || (word && !isTitle(fold(word), lexicon));
+  const isOther =
+    (lead && !totalsOf(lexicon).meaning(lead)) ||
+    (word && !isTitle(fold(word), lexicon) && !countersOf(lexicon).meaning(word));
   return count === undefined || isOther ? null : Number(count);
 }
 
@@ -228,7 +237,8 @@ function ofParties(text: string, { parties, number, end }: PartyList): Entries {
 function tellsResult(printed: string, lexicon: Lexicon): boolean {
   const bare = fold(printed).replace(/^\s{1,3}|(?:\s?\([^()]{1,40}\))?[\s.!]{0,3}$/gu, '');
   const { verdicts, results, beside } = voteMatchers(lexicon);
-  return (wholeIn(verdicts, bare) ?? wholeIn(results, bare) ?? wholeIn(beside, bare)) !== null;
+  const isOutcome = /^\s?\p{Lu}/u.test(printed) && wholeIn(decisionMatchers(lexicon).bare, bare) !== null;
+  return isOutcome || [verdicts, results, beside].some((each) => wholeIn(each, bare));
 }
 
 /** "CDA: …": a party before its voters; "de fracties van …": the voters are parties. */

@@ -126,7 +126,9 @@ export function unassignedCounts(span: Span, { folded, lexicon }: Segmented): Sp
     .filter((number) => !taken.some((other) => overlaps(other, number)))
     .filter(({ end }) => {
       const noun = /^\s(\p{L}{4,20})/u.exec(words.slice(end))?.[1] ?? '';
-      return isTitle(noun, lexicon) && countersOf(lexicon).meaning(noun) !== null;
+      const clause = /^[^\d.,;]{0,40}/u.exec(words.slice(end))?.[0].split(' ') ?? [];
+      const isAway = clause.some((word) => optionsOf(lexicon).meaning(word) === 'absent');
+      return !isAway && isTitle(noun, lexicon) && countersOf(lexicon).meaning(noun) !== null;
     });
   // The votes for several candidates are not for and against.
   if (free.length > 1 && hasPhrase(shares, words)) return [];

@@ -113,6 +113,8 @@ function leadIsNoName(readings: readonly Attachment[], { rules: { segmented } }:
     if (each.entry) return true;
     const next = readings[i + 1];
     if (/^[^\n.]{0,60}:\n(?:\(?[a1][.)]|[-–•]) /u.test(text.slice(each.end, each.end + sentenceReach))) return false;
+    // "~Appendix 1~: Estimate"
+    if (next && /^\S{1,20}(?: \S{1,6})?(?::| [-–]) $/u.test(text.slice(each.start, next.start))) return false;
     if (next && /^[^\n.]{0,60}:\n.{0,12}$/u.test(text.slice(each.end, next.start))) return false;
     const ruled = spansIn(readings, sentenceOf(each) ?? each).filter(({ candidate }) => candidate?.agreement);
     return ruled.length !== 1 || ruled[0] === each || each.confidence > (ruled[0]?.confidence ?? 0);

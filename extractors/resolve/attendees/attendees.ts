@@ -6,7 +6,7 @@ import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
-import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople } from './names.ts';
+import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople, wardIsNoPerson } from './names.ts';
 import {
   attendanceOpensMinutes,
   earlierAbsenceIsNotThis,
@@ -27,6 +27,7 @@ const constraints = {
   enumerationSharesStatus,
   onlyPeople,
   labelIsNoPerson,
+  wardIsNoPerson,
   namedOnce,
   absentListRunsOn,
   absenceLabelHolds,

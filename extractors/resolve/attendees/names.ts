@@ -6,6 +6,7 @@ import { overlapIndex } from '../../annotations/spans.ts';
 import { degrees } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { nameOf } from '../../parse/people/entries.ts';
+import { columnKindOf } from '../../parse/people/labels.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
@@ -109,4 +110,15 @@ export function chairHasGrounds(
     const isNamedAgain = layout.text.split(each.entry.name.split(' ').at(-1) ?? '', 3).length > 2;
     return isNamedAgain || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office: ruled.office };
   });
+}
+
+/** "Ann Holm (Labour, ~Castle Ward~)", "Bo Ek ⇥ ~District North~": a place after a person, named like the others. */
+export function wardIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  const kinds = readings.map((each, i) => {
+    const isInRow = i > 0 && !each.entry && !layout.text.slice(readings[i - 1]?.start, each.start).includes('\n');
+    const words = isInRow ? sliceOf(folded, each).split(' ') : [];
+    return words.find((word) => columnKindOf(word, lexicon) === 'detail');
+  });
+  return readings.filter((_, i) => !kinds[i] || kinds.indexOf(kinds[i]) === kinds.lastIndexOf(kinds[i]));
 }

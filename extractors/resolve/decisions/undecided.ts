@@ -50,6 +50,11 @@ export function earlierMeetingIsNotThis(decisions: readonly Decision[], context:
     const section = sectionOf(decision, context);
     const item = section?.role === 'decision' && segmented.items.find(({ sections }) => sections.includes(section));
     if (!item) return true;
+    // The other body has had its decision, so the last label is this meeting's.
+    const isLast = item.sections.findLast(({ role }) => role === 'decision') === section;
+    const label = section.heading ?? section.body;
+    const follows = spansIn(quoted, { start: label.start - 2, end: label.start }).length > 0;
+    if (isLast && follows && wordCount(sliceOf(segmented.folded, label)) === 1) return true;
     const { labelled, open } = zonesOf(item, segmented, reading.context);
     return [...labelled.map(({ body }) => body), ...open].some((zone) => overlap(zone, decision) > 0);
   });

@@ -5,12 +5,13 @@ import { headingSpan, indexAfter, spansIn } from '../../annotations/spans.ts';
 import type { Line } from '../../layout/model.ts';
 import { compareProminence } from '../../segment/headings/prominence.ts';
 import type { Segmented } from '../../segment/model.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted, isAccepted, sameVerdict, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { type ListEntry, listEntries } from '../../sources/tagger/features/lists.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import type { Verdict } from '../../sources/tagger/verdicts.ts';
-import { linesIn, type Span } from '../../text/span.ts';
+import { linesIn, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 export type Heading = Reading<HeadingAnnotation>;
@@ -63,7 +64,9 @@ export function proposedHeadings(
   const { items, layout } = outline;
   const ruled = new Map(items.map((item) => [headingSpan(item).start, item]));
   const numbers = accepted(outline, 'itemNumber');
-  const titles = chosen.filter(({ start, end }) => /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)));
+  const titles = chosen
+    .map((each) => afterMark(each, outline))
+    .filter(({ start, end }) => /[\p{L}\p{N}]/u.test(layout.text.slice(start, end)));
   return titles.map((candidate, i): Heading => {
     const level = Number(bestValue(attributes.level.values, candidate.values.level).value);
     const own = { candidate, role: 'heading', level } as const;
@@ -87,6 +90,15 @@ export function proposedHeadings(
   });
 }
 
+/** "Punkt 2 ~der Tagesordnung:~ Radwege": the words of a marker are no part of the title. */
+function afterMark(title: Candidate, { rules }: Outline): Candidate {
+  const entries = listEntries(rules.segmented);
+  const entry = entries[indexAfter(entries, title.start)];
+  if (!entry?.mark.word || title.start < numberOf(entry).end) return title;
+  const start = Math.min(entry.start + entry.mark.end, title.end);
+  return start > title.start ? { ...title, start } : title;
+}
+
 /** A decision under a label belongs to an item, so the likeliest heading above the first one is accepted. */
 export function decisionHasHeading(headings: readonly Heading[], outline: Outline): readonly Heading[] {
   const decision = accepted(outline, 'decision').find(({ verdict }) => verdict?.rule === 'decision-label');
@@ -100,8 +112,9 @@ export function sequenceIsWhole(headings: readonly Heading[], outline: Outline):
   const isSure = ({ annotation, confidence }: Verdict): boolean =>
     annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
   const isBold = (line: Line | undefined): boolean => Boolean(line?.bold || line?.boldLead);
+  const isLabel = (title: Span): boolean => labelRole(sliceOf(outline.folded, title), outline.lexicon) === 'decision';
   const added = accepted(outline, 'heading', isSure).filter(
-    (each) => sameVerdict(each) && !isAccepted(each) && isBold(outline.lineOf(each)),
+    (each) => sameVerdict(each) && !isAccepted(each) && isBold(outline.lineOf(each)) && !isLabel(each),
   );
   return [
     ...headings,

@@ -94,6 +94,9 @@ const patterns = perLexicon(({ language }: Lexicon): MarkPatterns => {
   const any = numbers.map(([, source]) => `(?:${source})`).join('|');
   const ordinals = longestFirst(language.items.ordinals.flat().map(fold));
   const cardinals = longestFirst([...countingWords(language.general.numberWords).keys()]);
+  // `Punkt 2 der Tagesordnung:`, `Item 2 of the agenda.`
+  const agenda = language.items.agenda.map(phrasePattern).join('|');
+  const ofAgenda = String.raw`(?:\s(?:\p{L}{1,3}[\s']){1,2}(?:${agenda})(?=\s?[.:-]|$))?`;
   const terminator = String.raw`(\s?\.\s?[-–—]|\s?[.:)–—-])(?=\s|$|\p{L})`;
   return {
     spelled: ordinals.length > 0 ? new RegExp(`${lead}()(${ordinals.join('|')})${terminator}`, 'u') : null,
@@ -101,7 +104,7 @@ const patterns = perLexicon(({ language }: Lexicon): MarkPatterns => {
       String.raw`${lead}(${afterInitials.join('|')})\s{1,2}(${longestFirst([...ordinals, ...cardinals]).join('|')})${terminator}`,
       'u',
     ),
-    worded: new RegExp(String.raw`${lead}(${words.join('|')})\.?\s{0,3}[#]?(${any})${close}`, 'u'),
+    worded: new RegExp(String.raw`${lead}(${words.join('|')})\.?\s{0,3}[#]?(${any})${ofAgenda}${close}`, 'u'),
     initialled: new RegExp(String.raw`^(${afterInitials.join('|')})\.?\s{0,3}(${any})${close}`, 'u'),
     bare: numbers.map(([numeral, source]) => [numeral, new RegExp(`${lead}()(${source})${close}`, 'u')] as const),
   };

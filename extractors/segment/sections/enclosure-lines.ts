@@ -95,9 +95,12 @@ function withLinesApart(segmented: Segmented, item: ItemSegment, lines: readonly
 }
 
 /** The section up to the first line, a section for each run of lines, and what stands between and behind them. */
-function split({ layout: { text } }: Segmented, section: SectionSegment, lines: readonly Span[]): SectionSegment[] {
+function split({ layout: { text } }: Segmented, labelled: SectionSegment, lines: readonly Span[]): SectionSegment[] {
+  // "Bilaga 1" alone is a label, and with a name it is such a line.
+  const opening = lines.find(({ start }) => start === labelled.heading?.start && labelled.role === 'other');
+  const section = opening ? { ...labelled, heading: null, body: { ...labelled.body, start: opening.start } } : labelled;
   const inside = lines.filter(({ start, end }) => start >= section.body.start && end <= section.body.end);
-  if (section.role === 'attachments' || inside.length === 0) return [section];
+  if (section.role === 'attachments' || inside.length === 0) return [labelled];
   const runs = runsOf(text, inside);
   const before = { ...section, body: trimmed(text, { start: section.body.start, end: runs[0]?.start ?? 0 }) };
   const rest = runs.flatMap((run, i): SectionSegment[] => {

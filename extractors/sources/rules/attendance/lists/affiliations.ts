@@ -42,18 +42,22 @@ function isNote({ labelSpan, value }: Chunk, { layout: { text } }: Segmented): b
 
 /**
  * Text that follows several different names is a place or organisation, even if it resembles a name: `Ann
- * Holm, Port Ellis`.
+ * Holm, Port Ellis`. So is text without a title after a name with one, if its last word recurs: `Cr Ek, North Ward`.
  */
 function repeatedAffiliations(chunks: readonly Chunk[], { layout, lexicon }: Segmented): ReadonlySet<string> {
-  const seen = new Map<string, string>();
+  const seen = new Map<string, { name: string; after: string }>();
   const repeated = new Set<string>();
   for (const { value, zone } of chunks) {
     if (zone.block.lines.length > 1) continue;
     const [first, second, third] = listParts(layout.text, value, lexicon);
     if (first?.kind !== 'person' || second?.kind !== 'person' || third) continue;
     const [name, after] = [first.person.name, second.person.name];
-    if ((seen.get(after) ?? name) !== name) repeated.add(after);
-    seen.set(after, name);
+    const isUnlike = first.person.titles.length > 0 && second.person.titles.length === 0;
+    for (const key of isUnlike ? [after, after.slice(after.lastIndexOf(' ') + 1)] : [after]) {
+      const other = seen.get(key);
+      if (other && other.name !== name) repeated.add(after).add(other.after);
+      seen.set(key, { name, after });
+    }
   }
   return repeated;
 }

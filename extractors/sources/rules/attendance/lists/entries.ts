@@ -15,7 +15,9 @@ export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: L
   );
   const failed = entries.filter((parts) => !isOnePerson(parts));
   const isColumn = entries.length > 3 * failed.length && failed.every((parts) => parts.length === 1);
-  const apart = entries.length > 1 && isColumn;
+  // "… Absent: Kay⏎Dunn." is one name, broken at the margin.
+  const isBroken = /^\S{2,30}\s\S{2,30}\.$/u.test(sliceOf(text, value));
+  const apart = entries.length > 1 && isColumn && !isBroken;
   if (apart) return entries.flat();
   const whole = sentenceParts(text, value, lexicon);
   const lines = linesOf(zone.block.lines, value);

@@ -83,9 +83,10 @@ function markedRows(table: readonly ZoneBlock[], segmented: Segmented): Marked[]
       of = groupOf(row, segmented) ?? of;
       return markedRowOf(row, grid, segmented).map((one) => ({ ...one, of }));
     });
-  const enough =
-    marked.length >= (new Set(columns.map(({ status }) => status)).size > 1 ? 1 : t.minGridRows) &&
-    marked.length >= (rows.length - 1) / 2;
+  const statuses = (all: readonly { status: AttendanceStatus }[]): number =>
+    new Set(all.map((each) => each.status)).size;
+  const isSure = statuses(columns) > 1 || (columns.length > 0 && statuses(marked) > 1);
+  const enough = marked.length >= (isSure ? 1 : t.minGridRows) && marked.length >= (rows.length - 1) / 2;
   return enough ? marked : [];
 }
 
