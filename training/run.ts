@@ -29,6 +29,10 @@ interface Options extends Sources {
   readonly fresh?: true;
 }
 
+/** Two networks from different starting weights make different errors, so the model averages two students. */
+const bases = ['base-0', 'base-1'];
+const students = ['student-0', 'student-1'];
+
 async function train(options: Options): Promise<void> {
   const { gold, work, python, epochs, seed, out } = options;
   const own = await listOwnGold(gold);
@@ -44,7 +48,7 @@ async function train(options: Options): Promise<void> {
   const { network } = recipeFor(documents);
   const fitted = network === 'student' ? await distil(run, documents, options) : null;
   if (!fitted) await trainNetwork(run, network, options);
-  await runPython(python, 'export.py', run, out ?? modelFolder, network);
+  await runPython(python, 'export.py', run, out ?? modelFolder, ...(fitted ? students : [network]));
   if (fitted || out) writeFit(fitted ?? installedFit, out);
   console.log(
     out
@@ -74,10 +78,13 @@ function trainNetwork(run: string, name: string, { python, epochs, seed }: Optio
   return runPython(python, 'train.py', run, name, '--epochs', epochs, '--seed', seed);
 }
 
-/** Trains the base, the teachers and the student, and fits to what the teachers predict. */
+/** Trains the bases, the teachers and the students, and fits to what the teachers predict. */
 async function distil(run: string, documents: readonly TrainingDocument[], options: Options): Promise<Fitted> {
-  await trainNetwork(run, 'base', options);
-  const teachers = await new PQueue({ concurrency: os.availableParallelism() }).addAll(
+  const cores = new PQueue({ concurrency: os.availableParallelism() });
+  const trainAll = (names: readonly string[]): Promise<unknown> =>
+    cores.addAll(names.map((name) => () => trainNetwork(run, name, options)));
+  await trainAll(bases);
+  const teachers = await cores.addAll(
     Array.from({ length: folds }, (_, fold) => async (): Promise<Network> => {
       const [name, folder] = [`teacher-${fold}`, path.join(run, `teacher-${fold}`)];
       await trainNetwork(run, name, options);
@@ -85,7 +92,7 @@ async function distil(run: string, documents: readonly TrainingDocument[], optio
       return networkIn(folder);
     }),
   );
-  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork(run, 'student', options)]);
+  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainAll(students)]);
 
   const { forests, heldOut } = await fitRescoring(plain, options.python, run);
   const { table, report, misses } = crossValidate(plain, heldOut);

@@ -10,13 +10,13 @@ from dataset import Document, Outputs, Window
 from losses import loss_of
 from model import EMBEDDING, Network
 
-DROPOUT = 0.22
-FEATURE_DROPOUT = 0.22
+DROPOUT = 0.24
+FEATURE_DROPOUT = 0.25
 WORD_DROPOUT = 0.15
 # The share of steps without the rules' verdicts, so that the network also learns to find what they miss.
 VERDICT_DROPOUT = 0.3
 WEIGHTS = {"real": 2.0, "invented": 1.0, "unlabelled": 1.0}
-EMBEDDING_RATE = 0.045
+EMBEDDING_RATE = 0.06
 
 
 class Embeddings(nn.Module):

@@ -1,9 +1,9 @@
 """Trains one network on one core. It resumes from the checkpoint of its last epoch.
 
 single      learns from all labelled documents, when too few are real for the other three
-base        learns from the documents that are in no fold
-teacher-N   goes on from there with all labelled documents outside fold N
-student     starts from the mean of the teachers, and learns from all labels and from what they predict
+base-N      learns from the documents that are in no fold
+teacher-N   goes on from a base with all labelled documents outside fold N
+student-N   starts from the mean of the teachers of base N, and learns from all labels and from all teachers
 """
 
 import argparse
@@ -19,11 +19,12 @@ from torch import Tensor, nn
 from dataset import Document, Window, load_examples, read_outputs
 from distillation import taught
 from learner import Learner
+from muon import muon_step
 
-RATE = 3e-3
+RATE = 6e-3
 WEIGHT_DECAY = 0.1
 WARM_UP = 0.03
-WINDOWS_PER_STEP = 2
+WINDOWS_PER_STEP = 6
 WORD_VECTOR_SCALE = 0.25
 # After the base network has learned from them, an epoch takes only this share of the other general minutes.
 REVISED_SHARE = 0.5
@@ -47,21 +48,24 @@ def weights_of(work: Path, name: str) -> dict[str, Tensor]:
 def prepare(learner: Learner, work: Path, name: str, documents: list[Document]) -> Plan:
     """Sets the starting weights, and chooses the documents."""
     labelled = [each for each in documents if each.origin != "unlabelled"]
-    if name in ("single", "base"):
+    stage, _, number = name.partition("-")
+    if stage in ("single", "base"):
         learner.embeddings.table += WORD_VECTOR_SCALE * torch.load(work / "words.pt")
-    if name == "single":
+    if stage == "single":
         # Real minutes are read without this vector, and too few of them would teach the network that case.
         learner.invented.requires_grad_(False).zero_()
         return Plan(labelled, [], 1, 1)
-    if name == "base":
+    if stage == "base":
         return Plan([each for each in labelled if each.fold is None], [], 1, 1)
-    if name != "student":
-        fold = int(name.removeprefix("teacher-"))
-        learner.load_state_dict(weights_of(work, "base"))
+    bases = len(list(work.glob("base-*.pt")))
+    if stage == "teacher":
+        fold = int(number)
+        learner.load_state_dict(weights_of(work, f"base-{fold % bases}"))
         held_out = [each for each in labelled if each.fold == fold and each.origin == "real"]
         return Plan([each for each in labelled if each.fold != fold], held_out, 0.8, REVISED_SHARE)
     states = [weights_of(work, file.stem) for file in sorted(work.glob("teacher-*.pt"))]
-    learner.load_state_dict({key: torch.stack([state[key] for state in states]).mean(0) for key in states[0]})
+    own = states[int(number) :: bases]
+    learner.load_state_dict({key: torch.stack([state[key] for state in own]).mean(0) for key in own[0]})
     teachers = [Learner(len(learner.embeddings.table) - 1, learner.outputs).eval() for _ in states]
     for teacher, state in zip(teachers, states, strict=True):
         teacher.load_state_dict(state)
@@ -94,11 +98,14 @@ def train(work: Path, name: str, epochs: int, seed: int) -> None:
     if state["epochs"] >= epochs:
         return
     vocabulary, documents = load_examples(work)
-    torch.manual_seed(seed)
+    torch.manual_seed(random.Random(f"{seed} {name}").getrandbits(32))
     learner = Learner(len(vocabulary), read_outputs(work))
     plan = prepare(learner, work, name, documents)
-    matrices, vectors = ([each for each in learner.parameters() if each.ndim == ndim] for ndim in (2, 1))
-    groups = [{"params": matrices, "weight_decay": WEIGHT_DECAY}, {"params": vectors, "weight_decay": 0}]
+    outputs = [learner.network.scores.weight, learner.network.coverage.weight]
+    hidden: list[Tensor] = [each for each in learner.parameters() if each.ndim == 2 and each not in set(outputs)]
+    vectors = [each for each in learner.parameters() if each.ndim == 1]
+    momenta = state.get("momenta", [torch.zeros_like(each) for each in hidden])
+    groups = [{"params": outputs, "weight_decay": WEIGHT_DECAY}, {"params": vectors, "weight_decay": 0}]
     optimiser = torch.optim.AdamW(groups, RATE, betas=(0.9, 0.99), fused=True)
     if state["epochs"] > 0:
         learner.load_state_dict(state["weights"])
@@ -117,9 +124,10 @@ def train(work: Path, name: str, epochs: int, seed: int) -> None:
                     group["lr"] = RATE * plan.rate * pace
                 nn.utils.clip_grad_norm_(learner.parameters(), 1.0, foreach=True)
                 optimiser.step()
-                optimiser.zero_grad()
-        state = {"weights": learner.state_dict(), "optimiser": optimiser.state_dict(), "epochs": epoch + 1}
-        torch.save(state, checkpoint.with_suffix(".part"))
+                muon_step(hidden, momenta, RATE * plan.rate * pace)
+                learner.zero_grad()
+        state = {"weights": learner.state_dict(), "optimiser": optimiser.state_dict(), "momenta": momenta}
+        torch.save({**state, "epochs": epoch + 1}, checkpoint.with_suffix(".part"))
         checkpoint.with_suffix(".part").replace(checkpoint)
         held_out = f", held-out {learner.held_out_loss(plan.held_out):.1f}" if plan.held_out else ""
         losses = f"loss {total / len(windows):.2f}{held_out}"
