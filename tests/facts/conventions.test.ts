@@ -32,6 +32,11 @@ it.each<Row>([
     'Fraktion     Ja     Nein\nSPD          7      0\nCDU          1      2\n\nDer Antrag ist angenommen.',
     '8 2 - pass',
   ],
+  ['da', '!Beslutning\nFor stemte A og F (3 mandater).\nImod stemte C og V (6 mandater).\nForkastet.', '3 6 - fail'],
+  ['da', '!Beslutning\nFor: 7 mandater\nImod: Ingen\nUndlod: 2 mandater\nPlanen blev godkendt.', '7 0 2 pass'],
+  ['da', '!Beslutning\nFor: Karen Skov og Peter Winter\nImod: Maria Brandt\nTiltrådt.', '2 1 - pass'],
+  ['nl', 'Voor: SP, D66 (2 stemmen)\nTegen: CDA, VVD (8 stemmen)\nDe motie is verworpen.', '2 8 - fail'],
+  ['sv', 'Det avges 8 ja-röster och 2 nej-röster. 3 ledamöter är frånvarande. Planen antas.', '8 2 - pass'],
 ])('a tally: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) =>
     items[0]?.votes.map(({ counts: { yes, no, abstain }, result }) =>
@@ -82,6 +87,22 @@ it.each<Row>([
     '!Nimi          Tehtävä           Läsnäolo\nHolm Anna     puheenjohtaja     läsnä\nBerg Ida      jäsen             poissa\nLund Eero     jäsen             läsnä',
     'Holm Anna present, Berg Ida absent, Lund Eero present',
   ],
+  [
+    'da',
+    '!Fremmødte (2)\nAnna Holm\nBo Ek\n!Fraværende (1)\nIda Lund',
+    'Anna Holm present, Bo Ek present, Ida Lund absent',
+  ],
+  ['en', '!Present\nCr Anna Holm, East Ward\nCr Bo Ek, Lake Ward', 'Anna Holm present, Bo Ek present'],
+  [
+    'en',
+    '!Present\nCllr Anna Holm (Labour, East Ward)\nCllr Bo Ek (Green, Lake Ward)',
+    'Anna Holm present, Bo Ek present',
+  ],
+  [
+    'de',
+    'Name          Funktion        Anwesenheit\nAnna Holm     Vorsitzende     anwesend\nIda Lund      Mitglied        entschuldigt',
+    'Anna Holm present, Ida Lund excused',
+  ],
 ])('an attendance list: %s %s', async (language, text, expected) => {
   const read = reader(language, asAttendance, ({ attendance }) =>
     attendance.map(({ name, status }) => `${name} ${status}`).join(', '),
@@ -93,6 +114,7 @@ it.each<Row>([
   ['no', '!Vedlegg:\nIngen vedlegg.', ''],
   ['fi', 'Liitteet     1     Sopimus\n             2     Kartta', 'Sopimus,Kartta'],
   ['de', '!Anlagen:\n1     öffentlich     Lageplan\n2     öffentlich     Vertrag', 'Lageplan,Vertrag'],
+  ['sv', '!Beslut\nPlanen antas.\n\nBilaga 1: Kalkyl\nBilaga 2: Karta', 'Kalkyl,Karta'],
 ])('a list of attachments: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) => items[0]?.attachments.map(({ name }) => name).join());
   expect(await read(text)).toBe(expected);
@@ -106,6 +128,8 @@ it.each<Row>([
     'Harbour,School',
   ],
   ['en', '!1. Harbour\n…\n\nEnclosures:\n(a) Letter from the pilot\n(b) Map\n\n!2. School\n…', 'Harbour,School'],
+  ['de', '!Punkt 1 der Tagesordnung: Hafen\n…\n\n!Punkt 2 der Tagesordnung: Schule\n…', 'Hafen,Schule'],
+  ['de', '!Punkt 1 der Tagesordnung:\n!Hafen\n…\n\n!Punkt 2 der Tagesordnung:\n!Schule\n…', 'Hafen,Schule'],
 ])('an outline: %s %s', async (language, text, expected) => {
   expect(await reader(language, asItems, ({ items }) => items.map(({ title }) => title).join())(text)).toBe(expected);
 });

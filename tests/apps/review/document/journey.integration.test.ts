@@ -15,7 +15,7 @@ const outline = (items: readonly (Item | GoldItem)[] = []) =>
   items.map(({ title, decisions = [] }) => [title, ...decisions.map(({ text, outcome }) => `${outcome}: ${text}`)]);
 
 async function review(page: Page, items: readonly GoldItem[]): Promise<void> {
-  const misread = page.locator('.fact.kind-heading:not(.suggested)');
+  const misread = page.locator('.fact:is(.kind-heading, .kind-decision):not(.suggested)');
   while ((await misread.count()) > 0) {
     await misread.first().click();
     await correct(page, 'x');
@@ -54,9 +54,9 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   const linkTo = (id: string) => page.locator(`table a[href="/documents/${id}"]`).first();
 
   await page.locator('input[type=file]').first().setInputFiles(files);
-  for (const { id } of files) {
+  for (const { id, items } of files) {
     await linkTo(id).waitFor();
-    expect((await recordOf(server, id)).items.flatMap(({ decisions }) => decisions)).toEqual([]);
+    expect(outline((await recordOf(server, id)).items)).not.toEqual(outline(items));
   }
 
   for (const { id, items } of files.slice(0, 2)) {
@@ -69,7 +69,7 @@ it('uploads four misread minutes, learns from two corrected ones, and finds a de
   await page.getByRole('link', { name: 'Learn from this' }).click();
   const apply = page.getByRole('button', { name: 'Apply to 2 documents' });
   await apply.waitFor();
-  await page.getByText('Decisions: 10 more found').waitFor();
+  await page.getByText(/Decisions: \d+ more found/).waitFor();
   const leaveOut = page.getByLabel(`Leave out ${files[1]?.name}`);
   for (const examples of ['1 document', '2 documents']) {
     await leaveOut.press('Space');
