@@ -77,3 +77,17 @@ export const monthEndings: readonly string[] = ['b', 'br', 'ber', 'bre', 'r'];
 export const shortGivenNames: ReadonlySet<string> = new Set(
   'johs joh alb alfr aug edv vilh vald geo thos chas jas jos benj saml'.split(' '),
 );
+
+/** Between a part and its whole: "7 of 9". */
+export const partitives: ReadonlySet<string> = new Set([
+  'af',
+  'av',
+  'of',
+  'von',
+  'der',
+  'van',
+  'sur',
+  'des',
+  'de',
+  'dos',
+]);

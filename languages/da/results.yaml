@@ -52,7 +52,7 @@ procedural:
   [forslag* om (afslutning af debatten|at afslutte debatten|navneopråb|skriftlig afstemning|pause|delt afstemning),
   procedureforslag*]
 effects:
-  - postponed: [at udsætte]
+  - postponed: [at (udsætte|udskyde)]
   - rejected: [at (afslå|afslaa|afvise|nægte)]
   - recommended: [at anbefale]
   - referred: [at (henvise|oversende|overlade)]

@@ -33,7 +33,8 @@ labels:
       mindretalsindstilling]
   - attachments: ['bilag \(#\)', bilag, bilag -, vedlagt, bilagsliste, bilagsfortegnelse, bilagsoversigt,
       (fortegnelse|oversigt|liste) over bilag, bilag i sagen, bilag til referatet, bilag til dagsordenspunktet,
-      vedhæftede filer, vedhæftede bilag, vedlagte bilag, bilag til sagen, bilag til punktet, bilag vedlagt,
+      vedhæftede filer, vedhæftede bilag, vedlagte bilag, bilag til sagen, bilag til punktet,
+      'bilag til (punkt|pkt.) #', bilag vedlagt,
       vedhæftninger]
   - next-steps: [to do, aktion, opgaver, kommende punkter, opfølgning, det videre forløb, aktionspunkter, handlinger,
       to-do]

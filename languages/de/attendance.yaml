@@ -91,7 +91,7 @@ exceptions: [
   '(alle|sämtliche) [mitglieder|gemeinderäte|ausschussmitglieder|vorstandsmitglieder] [sind|waren] [anwesend] (außer|ausser|mit ausnahme von|bis auf|ausgenommen) {names}',
   '(vollzählig|anwesend) (außer|bis auf|mit ausnahme von) {names}']
 offices:
-  - vice-chair: [vizebgm., vizebgm, vbgm., vbgm,
+  - vice-chair: [vzbgm., vzbgm, vizebgm., vizebgm, vbgm., vbgm,
       
       (stellv.|stellvertretende|stellvertretender|stv.|stellvertr.) (vorsitzende|vorsitzender|vors.|bürgermeister*|präsident*),
       (2.|3.|zweite|zweiter|dritte|dritter) (vorsitzende|vorsitzender|vors.|bürgermeister*), vizepräsident*,
@@ -120,7 +120,7 @@ offices:
   - substitute: [stellvertreter*, stellvertretendes mitglied, vertreter*, ersatzmitglied*, ersatz, nachrücker*,
       'vertretung [für …|von …]', '(i.v.|in vertretung|vertreter) [für …|von …]', ersatz für …]
   - member: ['*räte', '*rätinnen', mitglied, mitglieder, '*mitglied', '*mitglieder', vorstandsmitglied*, gemeinderat,
-      gemeinderätin, gemeinderäte, gr, gv, gvin, stadtrat, stadträtin, str, strin, grin, krin, kantonsrat, kantonsrätin, kreisrat,
+      gemeinderätin, gemeinderäte, gr, ggr, gv, gvin, stadtrat, stadträtin, str, strin, grin, krin, kantonsrat, kantonsrätin, kreisrat,
       kreisrätin, nationalrat, ratsherr, ratsfrau, ratsherr/-frau, bezirksratsherr, bezirksratsfrau, gemeindevertreter*,
       stadtvertreter*, stadtverordnete*, ratsmitglied*, abgeordnete*, delegierte*, beisitzer*, beisitz, kassenwart*,
       kassier*, kassierer*, schatzmeister*, kassenprüfer*, rechnungsprüfer*, revisor*, '*revisor', '*revisorin',

@@ -6,7 +6,7 @@ labels:
       inhalt der vorlage]
   - recommendation: [beschlussvorschlag, beschlussvorschläge, beschlussempfehlung, beschlussempfehlung des *,
       beschlussempfehlung der *, empfehlung, empfehlung des *, beschlussantrag, beschlussentwurf,
-      vorschlag der verwaltung, verwaltungsvorschlag,
+      beschlussvorschlag (der|des) *, vorschlag der verwaltung, verwaltungsvorschlag,
       antrag des (gemeinderats|gemeinderates|stadtrats|stadtrates|vorstands|vorstandes|regierungsrates|büros),
       antrag der (verwaltung|kommission), petitum, empfehlender beschluss]
   - proposal: [antrag der * fraktion, änderungsantrag, änderungsantrag der *, zusatzantrag, gegenantrag,

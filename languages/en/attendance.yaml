@@ -154,7 +154,7 @@ offices:
       board liaison, officer]
   - guest: [guest*, visitor*, observer*, presenter*, '[guest] speaker*', pcso, pc, sgt, sgt., sergeant, police officer,
       resident*, applicant*, appellant*]
-  - staff: [staff, ceo, cfo, coo, cto, city attorney, city manager, executive director, general manager,
+  - staff: [staff, cao, ceo, cfo, coo, cto, city attorney, city manager, executive director, general manager,
       chief executive, director of …]
 titleWords:
   - staff: [manager*, officer*, official*, attorney*, counsel, planner*, engineer*, technician*, analyst*, accountant*,

@@ -199,7 +199,7 @@ papers: [minutes, notes of, record of, report, accounts, financial statements]
 otherTimes: [(last|previous|earlier|prior) (year|month|term),
   'at (its|their|our) (last|previous|prior|earlier) [board|council] meeting', in the past, years ago,
   last (fall|spring|summer|winter|week|night), was originally,
-  '(council|board) had [also|then|already|previously|not] (approved|adopted|agreed|decided|resolved|voted|been|accepted|received|considered|asked|requested|set|made|given|taken|discussed)',
+  '(council|board|commission|committee) had [also|then|already|previously|not] (recommended|approved|adopted|agreed|decided|resolved|voted|been|accepted|received|considered|asked|requested|set|made|given|taken|discussed)',
   had been <participle>, had already, has been (approved|adopted|accepted|denied|deferred|granted),
   at (that|which) (meeting|time), at the time, '(in|since|during) 19##', (had|have|has) previously,
   at (its|their|the) meeting (on|of|held), <participle> by the <body> on, reviewed and approved by]

@@ -76,7 +76,7 @@ procedural: [call (the|for the) question, previous question, '(close|end|limit|e
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
   - postponed: [to (postpone|defer)]
-  - rejected: [to (reject|deny|refuse)]
+  - rejected: [to (reject|deny|refuse|decline|turn down)]
   - recommended: [to recommend]
   - referred: [to refer]
 unopposed: [no (objection*|opposition)]

@@ -5,7 +5,7 @@ labels:
       '[alternative|other] options considered [and rejected]']
   - recommendation: [officer recommendation, 'officer[s] recommendation[s]', recommendation, recommendations,
       suggested action, staff recommendation, staff's recommendation, recommended action,
-      'recommendation[s] for council action', proposed motion, recommended motion]
+      'recommendation[s] for council action', proposed motion, suggested motion, recommended motion]
   - proposal: [proposal, notice of motion, proposed resolution]
   - legal: [statutory implications, legal implications, legal, policy implications, statutory environment, authority,
       policy]

@@ -107,13 +107,13 @@ methods:
   - written: [written vote, written consent, email vote, e-mail vote, postal vote, by mail]
   - consent: [unanimous consent, by consent, consent vote]
 counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|postponed|tabled|referred) (\(|\[){yes} to {no}',
-  'vote was {yes} to {no}', 'vote[:] {tally}',
+  '(vote was|voted) {yes} to {no}', 'vote[:] {tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] (\(|\[){tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated)[;|,|:] {yes}(:|/){no}',
   '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',
   '(motion|resolution|amendment|vote|bylaw|ordinance) (carried|passed|failed|was defeated|lost|defeated) {yes} (to|-) {no}',
   '(carried|carries|passed|passes|approved|adopted|agreed|failed|fails|lost|defeated|accepted|granted|denied|vote|voted|vote:|seconded|unanimously) [by|with|on] [a|the] [roll call|voice|recorded|unanimous] [vote of|vote|of] [-|,|:] {tally}',
-  '(carried|lost) [by [an] (absolute|simple|special) majority] {yes}/{no}',
+  '(carried|lost) [by [an] (absolute|simple|special) majority] [\(]{yes}/{no}',
   '{tally} [roll call|voice|recorded|unanimous] vote', '[a] vote [count] (of|was|:) {tally}',
   '{yes} to {no} (vote|in favor|in favour)',
   '{yes} [<voters>] (voted|voting) (for|in favor|in favour) [of it|of the motion|of the proposal] [,|;] [and|with] {no} [<voters>] [voted|voting] (against|opposed) [[,|;] [and] {abstain} [<voters>] abst*]',

@@ -49,7 +49,8 @@ methods:
   - voice: [aclamación, viva voz]
   - consent: [asentimiento]
   - written: [por escrito, voto por correo]
-counts: ['la abstención de {abstain}', 'el voto (en contra|negativo|desfavorable) de {no}',
+counts: ['(votan|votaron) a favor (los|las) {yes}', '(votan|votaron) en contra (los|las) {no}',
+  'la abstención de {abstain}', 'el voto (en contra|negativo|desfavorable) de {no}',
   'el voto (a favor|afirmativo|favorable) de [los|las] {yes}',
   '(aprobad*|rechazad*|votación) (por|:) {tally}',
   '{yes} (síes|sí|votos sí) [,|y|;] {no} (noes|no|votos no) [[,|y|;] {abstain} abst*]',

@@ -63,7 +63,7 @@ outcomes:
       overeengekomen, afgesproken, afspraak, kopen voor, '# stem* voor', ter kennis (gebracht|gegeven|te brengen)]
   - noted: [kennis (genomen|te nemen), '(neemt|nemen|nam|namen) [met instemming|*] kennis',
       '(voor|ter) (kennisgeving|kennisname|kennisneming) [aangenomen|aannemen|aan te nemen]', ter kennis, kennisneming,
-      voor kennisgeving, ter informatie, genoteerd, akte genomen]
+      voor kennisgeving, ter informatie, genoteerd, akte genomen, (neemt|nemen) akte]
   - no-decision: [geen (besluit|besluiten|gebruik gemaakt), niet (behandeld|besproken), geen stemming,
       er is niet gestemd, geen beslissing, zonder besluit]
 formal: [stelt (de|het) (agenda|notulen|verslag|besluitenlijst) … vast,

@@ -80,11 +80,12 @@ voterLeads:
   - abstain: [van stemming (onthielden|onthield|onthouden) zich, '(onthielden|onthield) zich [van stemming]']
 groupLeads: [de fractie van, de fracties van, fractie van, fracties van, de fracties, de fractie, fracties, de partijen]
 options:
-  - yes: [voor, stem voor, stemmen voor, stemden voor, voor stemden, voor stemmen, voorstemmers, ja,
+  - yes: [voor, stem voor, stemmen voor, stemden voor, voor stemden, voor stemmen, voorstemmers, voorstanders, ja,
       voor de motie stemden, voor het voorstel stemden, voor het amendement stemden, akkoord, ja-stemmen, stemmen ja,
       voor hebben gestemd, hebben voor gestemd, stemmen voor het voorstel, vóór, stemmen vóór, vóór stemmen,
       vóór stemden, stemden vóór]
-  - no: [tegen, stem tegen, stemmen tegen, stemden tegen, tegen stemden, tegen stemmen, tegenstemmers, nee, neen,
+  - no: [tegen, stem tegen, stemmen tegen, stemden tegen, tegen stemden, tegen stemmen, tegenstemmers, tegenstanders,
+      nee, neen,
       tegen de motie stemden, tegen het voorstel stemden, tegen het amendement stemden, niet akkoord, nee-stemmen,
       neen-stemmen, tegen hebben gestemd, hebben tegen gestemd]
   - abstain: [onthouding, onthoudingen, onthouden zich, onthielden zich, onthouden, hebben zich onthouden,

@@ -102,7 +102,7 @@ formal: [(ble|vart|blei) (enstemmig|samrøystes) (erklært|kjent|kjend|funnet) (
   erklært (for) lovlig (innkalt|satt), (utsettelsesforslaget|utsetjingsframlegget) (ble|vart|er) … (vedtatt|vedteke),
   (vi|styret|man) (venter|ventet) med (avgjørelsen|beslutningen|saken|forslaget),
   '(ble|vart|blei) … (foreslått|foreslege) og [enstemmig] (valgt|vald)', <body> (ønsker|ønsket|ønskjer) (ikke|ikkje) å,
-  (saken|saka|søknaden|punktet|forslaget|sakene|planen) … (ble|blei|vart|blir|vert) … (sendt|send|trukket|trekt),
+  (saken|saka|søknaden|punktet|forslaget|sakene|planen) … (ble|blei|vart|blir|vert) … ((sendt|send) (til|tilbake|attende|over|videre|vidare|på|ut på)|trukket|trekt),
   'det (ytes|ble ytet|gjevast) [et|eit] (tilskudd|tilskot|støtte|bidrag)',
   (honoraret|godtgjørelsen|godtgjersla|kontingenten|satsene|leien|husleien) … (fastsettes|fastsettast|settes|opprettholdes|videreføres),
   (styret|utvalget|rådet|vi|man) (takket|takker) ja til,

@@ -37,6 +37,20 @@ it.each<Row>([
   ['da', '!Beslutning\nFor: Karen Skov og Peter Winter\nImod: Maria Brandt\nTiltrådt.', '2 1 - pass'],
   ['nl', 'Voor: SP, D66 (2 stemmen)\nTegen: CDA, VVD (8 stemmen)\nDe motie is verworpen.', '2 8 - fail'],
   ['sv', 'Det avges 8 ja-röster och 2 nej-röster. 3 ledamöter är frånvarande. Planen antas.', '8 2 - pass'],
+  ['de', 'Ergebnis: angenommen\n8 Ja (5 CDU, 3 SPD)\n2 Nein (1 Grüne, 1 FW)', '8 2 - pass'],
+  ['fr', 'Le budget est adopté.\n\nEn exercice : 15     Pour : 8\nPrésents : 10        Contre : 2', '8 2 - pass'],
+  [
+    'en',
+    'The Commission had recommended it by a 4-1 vote.\n\nEk moved to approve it. The motion carried 5-2.',
+    '5 2 - pass',
+  ],
+  ['da', '!Beslutning\n8 af byrådets 10 medlemmer stemte for. 2 stemte imod.\nPlanen er vedtaget.', '8 2 - pass'],
+  [
+    'da',
+    '!Beslutning\nVenstre (5) og SF (3) stemte for.\nKonservative (1) og Radikale (1) stemte imod.\nGodkendt.',
+    '8 2 - pass',
+  ],
+  ['en', 'The motion prevailed by the following vote:\nAye 2 - Skov, Winter\nNo 1 - Brandt', '2 1 - pass'],
 ])('a tally: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) =>
     items[0]?.votes.map(({ counts: { yes, no, abstain }, result }) =>
@@ -56,6 +70,12 @@ it.each<Row>([
   [
     'de',
     '!Beschlussvorschlag:\nDie Brücke wird gestrichen.\n\n!Abstimmungsergebnis:\nunverändert beschlossen',
+    'adopted',
+  ],
+  ['de', '!Beschlussvorschlag der Verwaltung:\nDer Stadtrat beschließt den Ausbau.', ''],
+  [
+    'en',
+    'An amendment to halve the fee was moved by Ek and was lost.\n\nThe original motion was then put and CARRIED.',
     'adopted',
   ],
 ])('the outcomes of an item: %s %s', async (language, text, expected) => {
@@ -103,6 +123,7 @@ it.each<Row>([
     'Name          Funktion        Anwesenheit\nAnna Holm     Vorsitzende     anwesend\nIda Lund      Mitglied        entschuldigt',
     'Anna Holm present, Ida Lund excused',
   ],
+  ['en', 'Present 2 - Holm, and Berg\nExcused 1 - Lund', 'Holm present, Berg present, Lund excused'],
 ])('an attendance list: %s %s', async (language, text, expected) => {
   const read = reader(language, asAttendance, ({ attendance }) =>
     attendance.map(({ name, status }) => `${name} ${status}`).join(', '),
@@ -130,6 +151,7 @@ it.each<Row>([
   ['en', '!1. Harbour\n…\n\nEnclosures:\n(a) Letter from the pilot\n(b) Map\n\n!2. School\n…', 'Harbour,School'],
   ['de', '!Punkt 1 der Tagesordnung: Hafen\n…\n\n!Punkt 2 der Tagesordnung: Schule\n…', 'Hafen,Schule'],
   ['de', '!Punkt 1 der Tagesordnung:\n!Hafen\n…\n\n!Punkt 2 der Tagesordnung:\n!Schule\n…', 'Hafen,Schule'],
+  ['en', '!HARBOUR\n…\n\n!MOTION BY EK, SECOND BY HOLM, TO ACCEPT THE BID.\n\n!SCHOOL\n…', 'HARBOUR,SCHOOL'],
 ])('an outline: %s %s', async (language, text, expected) => {
   expect(await reader(language, asItems, ({ items }) => items.map(({ title }) => title).join())(text)).toBe(expected);
 });
@@ -144,4 +166,11 @@ it('the lead-in of a list is no attachment', async () => {
 it('a negated approval adopts nothing', async () => {
   const read = reader('fr', inFirstItem, ({ items }) => items[0]?.decisions.map(({ outcome }) => outcome).join());
   expect(await read('Le compte-rendu de la séance de mars n’est pas adopté.')).not.toMatch(/adopted/u);
+});
+
+it('a sentence about several voters is no answer in a roll call', async () => {
+  const read = reader('da', inFirstItem, ({ items }) => items[0]?.votes[0]?.ballots.map(({ option }) => option).join());
+  const text =
+    'Anna Holm og Bo Ek stemte for.\nIda Lund stemte imod.\nPer Dam undlod at stemme.\n\nPlanen blev godkendt.';
+  expect(await read(`!Beslutning\n${text}`)).toBe('yes,yes,no,abstain');
 });

@@ -36,7 +36,10 @@ export interface Tally {
 export function talliesIn(text: string, folded: string, span: Span, lexicon: Lexicon, layout?: Layout): Tally[] {
   const heads = listHeads(text, folded, span, lexicon);
   const lists = heads.map((head, i) => {
-    const end = heads[i + 1]?.start ?? span.end;
+    // Below "For ⇥ Against" are the names of both columns.
+    const headsColumn =
+      head.number === null && /^\t\n$/u.test(text.slice(heads[i - 1]?.end ?? 0, head.start) + text[head.end]);
+    const end = headsColumn ? head.end : (heads[i + 1]?.start ?? span.end);
     const list = listUnder(text, head, end, lexicon);
     // After a full line, the next sentence is joined to the last name: "…, Bo Ek ⏎ The motion carried."
     const rest = { start: list.span.end, end: list.span.end + 6 };
@@ -238,7 +241,9 @@ function tellsResult(printed: string, lexicon: Lexicon): boolean {
   const bare = fold(printed).replace(/^\s{1,3}|(?:\s?\([^()]{1,40}\))?[\s.!]{0,3}$/gu, '');
   const { verdicts, results, beside } = voteMatchers(lexicon);
   const isOutcome = /^\s?\p{Lu}/u.test(printed) && wholeIn(decisionMatchers(lexicon).bare, bare) !== null;
-  return isOutcome || [verdicts, results, beside].some((each) => wholeIn(each, bare));
+  const isStamp =
+    /^\P{Ll}{8,60}$/u.test(printed) && wholeIn(decisionMatchers(lexicon).bare, bare.split(' ')[0] ?? '') !== null;
+  return isOutcome || isStamp || [verdicts, results, beside].some((each) => wholeIn(each, bare));
 }
 
 /** "CDA: …": a party before its voters; "de fracties van …": the voters are parties. */

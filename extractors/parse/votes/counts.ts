@@ -143,6 +143,9 @@ function holdsNumbers({ slots }: PhraseMatch<true>, folded: string, lexicon: Lex
 function valuesOf(match: PhraseMatch<true>, folded: string, lexicon: Lexicon): CountEntry[] {
   const values: [CountKey, number][] = [];
   let { start } = match;
+  // In "présents : ~27 pour~ : 20" each number follows its own label.
+  if (/^: \d\p{L} ?: ?\d/u.test(folded.slice(start - 2, start + 1) + folded.slice(match.end - 1, match.end + 4)))
+    return [];
   for (const [slot, place] of Object.entries(match.slots)) {
     const printed = folded.slice(place.start, place.end);
     if (slot === 'tally' && !isDate(printed)) values.push(...tallyValues(printed));

@@ -56,7 +56,11 @@ export function labelledCounts(text: string, lexicon: Lexicon, keys: WordKeys): 
   const runs: LabelledCount[][] = [[]];
   for (const [i, token] of tokens.entries()) {
     const pair = pairOf(token, tokens[i + 1], text, lexicon);
-    if (pair) runs.at(-1)?.push(pair);
+    // "Nays 5 0": the counts of two rows in one cell.
+    const [next, further] = [tokens[i + 2], tokens[i + 3]];
+    const isStacked =
+      pair?.isLabelFirst && pair.binding < 2 && next?.start === pair.end + 1 && 'value' in next && !further;
+    if (pair && !isStacked) runs.at(-1)?.push(pair);
     else runs.push([]);
   }
   const readings = [true, false].map((preferred) =>

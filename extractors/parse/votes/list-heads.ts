@@ -24,7 +24,7 @@ const heads = perLexicon((lexicon: Lexicon) => {
   const leads = leadsOf(lexicon);
   const before = String.raw`((?:^|[.:;,()\[\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
   const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
-  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
+  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d)| -(?= (?!${source})[a-zß-öø-ſ]))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
@@ -106,7 +106,7 @@ function isPrintedAsHead(printed: string): boolean {
 
 /** "For 18 (A, B)", not "For 5 (five) years". */
 function opensNames(text: string, at: number): boolean {
-  return /^\(\s?\p{Lu}/u.test(text.slice(at, at + 3));
+  return /^\(\s?(?:\d{1,2} )?\p{Lu}/u.test(text.slice(at, at + 6));
 }
 
 /** Folded text of a span with its line feeds and tabs, which folding turns into spaces. */

@@ -49,7 +49,11 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
     )
       return [];
     const [name, option] = [voterBefore(text, start, lexicon, span.start), meaning(word)];
-    return name && option && name.start >= span.start ? [{ name, option, end, isBare }] : [];
+    if (!name || !option || name.start < span.start) return [];
+    // "Ek and Holm voted for." is a sentence about several voters.
+    const row = { start: Math.max(span.start, start - gap, text.lastIndexOf('\n', start) + 1), end: start };
+    const isShared = isBare && word.includes(' ') && namesEndingAt(text, row, lexicon).length > 1;
+    return [{ name, option, end, isBare, isShared }];
   });
   const anew = (between: Span) => leadsRollCall(folded.slice(between.start, between.end), lexicon);
   return runsOf(found, anew).flatMap((run) => {
@@ -62,7 +66,7 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
     const reported = ballots.some((ballot) => ballot.option === 'yes' || ballot.option === 'no');
     const [first, last] = [run[0], run.at(-1)];
     const fewest = run.some(({ isBare }) => isBare) ? fewestUnsigned : 2;
-    if (!first || !last || run.length < fewest || !reported) return [];
+    if (!first || !last || run.length < fewest || !reported || run.some(({ isShared }) => isShared)) return [];
     return [{ span: { start: first.name.start, end: last.end }, ballots, counts: noCounts }];
   });
 }

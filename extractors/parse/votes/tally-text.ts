@@ -2,6 +2,7 @@
 //
 //   four (4) ayes        11 (9 Ap, 2 SV) mot 16        Venstre (6) stemte imod        7 votes (78 %) for
 //   4 ayes               11 mot 16                     Venstre 6 stemte imod          7 votes for
+import { partitives } from '../../languages/international.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
 import type { Span } from '../../text/span.ts';
@@ -18,7 +19,8 @@ interface TallyText {
 }
 
 export function tallyText(folded: string, lexicon: Lexicon): TallyText {
-  const found = legendIn(folded, lexicon) ?? (folded.includes('(') ? replacementsIn(folded, lexicon) : []);
+  const found =
+    legendIn(folded, lexicon) ?? (folded.includes('(') ? replacementsIn(folded, lexicon) : wholesIn(folded, lexicon));
   const printedAt = (at: number): number =>
     found.reduce(
       (place, { start, end, text }) => (start < place ? Math.max(start, place + end - start - text.length) : place),
@@ -53,8 +55,10 @@ function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
       const text = isNumber ? inside : (digits ?? '');
       return [{ start: start - length, end, text: Number(text) === restated.value ? text : '?' }];
     }
-    if (isNumber)
-      return !digits && /^\s\p{L}/u.test(folded.slice(end, end + 2)) ? [{ start, end, text: ` ${inside}` }] : [];
+    if (isNumber) {
+      const text = ` ${Number(inside) + partiesBefore(folded.slice(0, start), lexicon)}`;
+      return !digits && /^\s\p{L}/u.test(folded.slice(end, end + 2)) ? [{ start, end, text }] : [];
+    }
     const isTally = /\d/u.test(inside) && (word.test(inside) || !/[\p{L}%]/u.test(inside));
     return !isTally && (spelled || atEnd.test(before)) ? [{ start, end, text: '' }] : [];
   });
@@ -75,4 +79,26 @@ function legendIn(folded: string, lexicon: Lexicon): Replacement[] | null {
   return [
     after ? { start, end: end + after[0].length, text } : { start: start - (before?.[0].length ?? 0), end, text },
   ];
+}
+
+/** "Venstre (~11~) og SF (2) stemte for": the members of the earlier parties in one enumeration. */
+function partiesBefore(text: string, lexicon: Lexicon): number {
+  const {
+    0: found,
+    1: members,
+    2: link = '',
+  } = /\((\d{1,3})\)(,| \p{L}{1,3}) [\p{L} ]{1,40}$/u.exec(text.slice(-2 * reach)) ?? [];
+  const isListed =
+    found && [',', ...lexicon.language.general.and].includes(link.trim()) && !patterns(lexicon).word.test(found);
+  return isListed ? Number(members) + partiesBefore(text.slice(0, -found.length), lexicon) : 0;
+}
+
+/** "24 ~of the council's 29~ members voted for" */
+function wholesIn(folded: string, lexicon: Lexicon): Replacement[] {
+  const shares = folded.matchAll(/(?<=\d) (\p{L}{2,3}) (?:[\p{L}']{2,24} ){0,2}\d{1,3}(?= (\p{L}{4,24}))/gu);
+  return [...shares].flatMap(({ 0: whole, 1: link = '', 2: noun = '', index: start }) =>
+    partitives.has(link) && countersOf(lexicon).meaning(noun) && !patterns(lexicon).word.test(whole)
+      ? { start, end: start + whole.length, text: '' }
+      : [],
+  );
 }

@@ -58,7 +58,10 @@ export function onlyPeople(readings: readonly Attendee[], { rules, isAdapted }: 
   return readings.filter((each) => {
     const name = sliceOf(layout.text, each);
     if (each.entry) return true;
-    const isLegible = /\p{L}/u.test(name) && !/\p{L}[?#\uFFFD]\p{L}/u.test(layout.text.slice(each.start, each.end + 2));
+    const isLegible =
+      /\p{L}/u.test(name) &&
+      !/ #?\d{1,3}$/u.test(name) &&
+      !/\p{L}[?#\uFFFD]\p{L}/u.test(layout.text.slice(each.start, each.end + 2));
     const isDegree = name.split(' ').every((word) => degrees.has(word) || isSuffix(word));
     const isExplained = [each.start, each.end - 1].every((at) => explained({ start: at, end: at + 1 }).length > 0);
     return isLegible && !isDegree && !isExplained && !isPartyName(sliceOf(folded, each), nameWordsOf(lexicon));

@@ -34,10 +34,13 @@ export function lostMotionCounts(decisions: readonly Decision[], context: Decisi
 /** "An amendment was lost. The motion was then carried.": what follows a defeat is the item's result. */
 export function mainMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const ruled = ruleAnnotations(context.rules.annotations, 'decision').toSorted(byStart);
+  const won = context.votes.flatMap((vote) => (vote.result === 'pass' ? { ...vote, outcome: 'adopted' as const } : []));
   return decisions.flatMap((decision, i) => {
     const { end } = itemAround(decision, context);
     if (decision.outcome !== 'rejected' || (decisions[i + 1]?.start ?? end) < end) return decision;
-    const main = ruled.find((each) => each.start >= decision.end && each.end <= end && carried.has(each.outcome));
+    const main = [...ruled, ...won].find(
+      (each) => each.start >= decision.end && each.end <= end && carried.has(each.outcome),
+    );
     if (!main || !isAboutAnother(decision, main, context)) return decision;
     return {
       ...hull([main]),

@@ -8,7 +8,7 @@ import { isItemLabel, itemSections } from '../../segment/outline/labelled-items.
 import { labelRole, sectionLabel } from '../../segment/sections/labels.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { isSentence } from '../../sources/tagger/tokens.ts';
-import { startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Heading, maxMarkGap, numberedAbove, type Outline, textBelow } from './outline.ts';
 
@@ -22,7 +22,8 @@ export function motionIsNoItem(headings: readonly Heading[], outline: Outline): 
   const above = numberedAbove(headings);
   return headings.filter((heading, i) => {
     const [item, title] = [above[i], sliceOf(outline.layout.text, heading)];
-    if (!item) return heading.number || !isIn(votes, heading) || title !== title.toUpperCase();
+    const namesSeconder = hasPhrase(voteMatchers(outline.lexicon).seconderAfter, sliceOf(outline.folded, heading));
+    if (!item) return heading.number || !(isIn(votes, heading) || namesSeconder) || title !== title.toUpperCase();
     if (outline.compare(heading, item) > 0 || isIn(decisions, item) || isIn(votes, item)) return true;
     const isMoved = startsWithPhrase(voteMatchers(outline.lexicon).moverBefore, sliceOf(outline.folded, heading));
     if (heading.number) return !(isResolutionNumber(heading, item, outline) && (isMoved || isIn(votes, heading)));

@@ -12,7 +12,7 @@ import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { itemAround } from '../decisions/context.ts';
+import { isAboutAnother, itemAround } from '../decisions/context.ts';
 import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
@@ -111,7 +111,9 @@ export function figuresFitBody(vote: Vote, context: VoteContext, votes: readonly
 export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const { facts, counts } = read(vote, context);
   const { segmented, reading } = context.rules;
-  const verdict = vote.candidate?.verdict;
+  const lower = vote.candidate?.verdict;
+  // The rules may have joined it to a lost amendment before it.
+  const verdict = lower && vote.result === 'pass' && isAboutAnother(lower, vote, context) ? undefined : lower;
   const isRuled = verdict?.vote && isCounted(verdict.vote) && verdict.vote.counts.yes === counts.yes;
   const ruled = (['fail', 'tied', 'pass'] as const).find(
     (each) => each === verdict?.result && (isRuled || each !== 'pass'),
@@ -133,7 +135,9 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
   const end = Math.min(vote.end + resultReach, itemAround(vote, context).end, segmented.layout.bodyEnd);
   const near = [hull(spansIn(segmented.layout.blocks, vote)), { start: vote.end, end }];
   if (vote.result === 'fail')
-    return facts.majority && !hasGrounds('rejected', near, segmented) ? { ...vote, result: 'pass' } : vote;
+    return hasGrounds('rejected', near, segmented) || counts.no !== null || context.isAdapted
+      ? vote
+      : { ...vote, result: facts.majority && 'pass' };
   const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
   return isDenied ? { ...vote, result: null } : vote;
 }

@@ -6,7 +6,7 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
 import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
@@ -14,6 +14,8 @@ import { isCounted, read, textOf, type Vote, type VoteContext, wordsOf } from '.
 
 /** The confidence of a vote that only the parser has found. */
 const parsedConfidence = 0.7;
+/** From this confidence, words for another time are taken to be about the matter, and not about the vote. */
+const sureVote = 0.9;
 
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
 export function oneVotePerMotion(votes: readonly Vote[], { headings }: VoteContext): Vote[] {
@@ -76,11 +78,12 @@ export function rowIsPartOfTally(votes: readonly Vote[], context: VoteContext): 
     tally !== undefined &&
     text.slice(Math.min(row.end, tally.end), Math.max(row.start, tally.start)).trim() === '' &&
     isCounted(read(tally, context).facts);
-  return votes.filter(
-    (vote, i) =>
-      !/^[\p{L} ]{1,40}:?\s\d{1,3}$/u.test(wordsOf(vote, context)) ||
-      !(adjoins(vote, votes[i - 1]) || adjoins(vote, votes[i + 1])),
-  );
+  const isRow = (vote: Vote): boolean => {
+    const { facts } = read(vote, context);
+    const isSilent = !facts.held && !vote.candidate?.agreement && !context.isAdapted;
+    return isSilent || /^[\p{L} ]{1,40}:?\s\d{1,3}$/u.test(wordsOf(vote, context));
+  };
+  return votes.filter((vote, i) => !((adjoins(vote, votes[i - 1]) || adjoins(vote, votes[i + 1])) && isRow(vote)));
 }
 
 function differ(one: VoteCounts, other: VoteCounts): boolean {
@@ -109,7 +112,12 @@ function isQuoted(span: Span, context: VoteContext): boolean {
  *     Adopted by 3 votes to 2.                           <- not of this meeting
  */
 export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteContext): Vote[] {
+  const { folded, lexicon } = rules.segmented;
   return votes.filter((vote) => {
+    // "The commission had recommended it by a 4-1 vote."
+    const words = sliceOf(folded, vote);
+    const time = vote.confidence < sureVote && firstPhrase(decisionMatchers(lexicon).otherTimes, words);
+    if (time && !hasPhrase(decisionMatchers(lexicon).papers, words) && time.end < words.search(/\d/u)) return false;
     const item = !vote.candidate?.verdict && rules.segmented.items.find(({ body }) => overlap(body, vote) > 0);
     const section = item ? item.sections.find(({ heading, body }) => heading && overlap(body, vote) > 0) : undefined;
     if (!item || !section || !['decision', 'discussion', 'other'].includes(section.role)) return true;

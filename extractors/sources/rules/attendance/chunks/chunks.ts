@@ -151,10 +151,10 @@ function isFullName(printed: string): boolean {
   return /^[\s•●▪■◦○‣–-]{0,4}(?:\p{Lu}[\p{L}.'’-]{0,30}\s){1,3}\p{Lu}[\p{L}'’-]{1,30}$/u.test(printed.trim());
 }
 
-/** `Absent - Board Member Holm` */
+/** `Absent - Board Member Holm`, `Excused 2 - Ek and Holm` */
 function dashLabel(start: number, ahead: string, lexicon: Lexicon): Cut | null {
   const dash = ahead.includes('-') ? (/^.{2,40}?\s[-–]\s/u.exec(ahead)?.[0].length ?? 0) : 0;
-  const label = dash > 0 ? labelOf(ahead.slice(0, dash), lexicon, false) : null;
+  const label = dash > 0 ? labelOf(ahead.slice(0, dash).replace(/ \d{1,3} - $/u, ''), lexicon, false) : null;
   return label?.kind === 'list' ? { start, labelEnd: start + dash, valueStart: start + dash, label } : null;
 }
 

@@ -9,7 +9,8 @@ import { sliceOf } from '../../../../text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 /** Given a span inside a paragraph, returns the parts of the list it holds. */
-export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: Lexicon): ListPart[] {
+export function entriesIn(text: string, zone: ZoneBlock, printed: Span, lexicon: Lexicon): ListPart[] {
+  const value = beforeSentence(text, zone.block.lines, printed);
   const entries = wrappedEntries(text, linesOf(zone.block.lines, value)).map((entry) =>
     listParts(text, entry, lexicon),
   );
@@ -27,6 +28,19 @@ export function entriesIn(text: string, zone: ZoneBlock, value: Span, lexicon: L
     .slice(0, -1)
     .some((line) => lexicon.language.general.functionWords.includes(sliceOf(text, line).split(' ').at(-1) ?? ''));
   return !isWrapped && findsMore(byLine, whole) ? byLine : whole;
+}
+
+/** "…, Bo Ek, Ida Lund⏎Bo Ek left at six.": a line that opens with a listed name is no longer the list. */
+function beforeSentence(text: string, lines: readonly Line[], value: Span): Span {
+  const sentence = linesOf(lines, value).find((line) => {
+    const name = /^\p{Lu}\S{1,30} \p{Lu}\S{1,30}(?= \p{Ll}{3})/u.exec(sliceOf(text, line))?.[0];
+    return (
+      name &&
+      /\p{Lu}\p{L}{1,30}\)? $/u.test(text.slice(value.start, line.start)) &&
+      text.slice(value.start, line.start).includes(name)
+    );
+  });
+  return sentence ? { start: value.start, end: sentence.start - 1 } : value;
 }
 
 /** Whether line breaks separate entries: reading line by line keeps every name and finds further full names. */
