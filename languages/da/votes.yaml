@@ -48,7 +48,8 @@ methods:
   - electronic: [elektronisk afstemning, stemt elektronisk, digital afstemning]
   - roll-call: [navneopråb]
   - voice: [akklamation]
-counts: ['{yes} * medlemmer stemte for',
+counts: ['{yes} [*] *medlemmer stemte for', '{yes} * medlemmer stemte for', 'i alt {yes}, stemte for',
+  'i alt {no}, stemte (imod|mod)',
   'flertal på {yes} [medlemmer] (godkendte|vedtog|tiltrådte|anbefalede|stemte for)',
   'enstemmigt [vedtaget] \({yes} stemmer',
   '(vedtaget|godkendt|forkastet|nedstemt|afstemning) [med|:] [\(]{tally}', 'for [*] [*] stemte[:] {yes}',

@@ -106,7 +106,8 @@ offices:
       diskussionsleitung, leiter der (versammlung|sitzung), wahlleiter*, versammlungsvorsitz*, ausschussvorsitz*,
       vorsitzende des *, vorsitzender des *, vorsteher, stadtverordnetenvorsteher*, bürgervorsteher*,
       bezirksbürgermeister*, gesprächsleitung]
-  - presiding: [bürgermeister*, oberbürgermeister*, bgm., bgm, ortsvorsteher*, ortsbürgermeister*, stadtpräsident*,
+  - presiding: [(erster|erste) bürgermeister*,
+      bürgermeister*, oberbürgermeister*, bgm., bgm, ortsvorsteher*, ortsbürgermeister*, stadtpräsident*,
       gemeindepräsident*, landrat, landrätin, gemeindeammann, stadtammann, samtgemeindebürgermeister*]
   - secretary: [niederschriftführer*, schriftführer*, schriftführung, protokollführer*, protokollführung, protokoll,
       protokollant*, protokollverantwortlich*, schriftwart*, protokoll (führte|führt|geführt von|von|durch),
@@ -120,7 +121,7 @@ offices:
   - substitute: [stellvertreter*, stellvertretendes mitglied, vertreter*, ersatzmitglied*, ersatz, nachrücker*,
       'vertretung [für …|von …]', '(i.v.|in vertretung|vertreter) [für …|von …]', ersatz für …]
   - member: ['*räte', '*rätinnen', mitglied, mitglieder, '*mitglied', '*mitglieder', vorstandsmitglied*, gemeinderat,
-      gemeinderätin, gemeinderäte, gr, ggr, gv, gvin, stadtrat, stadträtin, str, strin, grin, krin, kantonsrat, kantonsrätin, kreisrat,
+      gemeinderätin, gemeinderäte, rm, gr, ggr, gv, gvin, stadtrat, stadträtin, str, strin, grin, krin, kantonsrat, kantonsrätin, kreisrat,
       kreisrätin, nationalrat, ratsherr, ratsfrau, ratsherr/-frau, bezirksratsherr, bezirksratsfrau, gemeindevertreter*,
       stadtvertreter*, stadtverordnete*, ratsmitglied*, abgeordnete*, delegierte*, beisitzer*, beisitz, kassenwart*,
       kassier*, kassierer*, schatzmeister*, kassenprüfer*, rechnungsprüfer*, revisor*, '*revisor', '*revisorin',

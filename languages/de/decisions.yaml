@@ -7,7 +7,8 @@ parts:
 outcomes:
   - adopted: [ungeändert (beschlossen|zugestimmt|angenommen), unverändert (beschlossen|zugestimmt|angenommen|genehmigt),
       ungeänderte empfehlung]
-  - rejected: [fallen gelassen, fallengelassen, abgewiesen, abgelehnt, lehnt … ab, lehnte … ab, lehnten … ab, ablehnung,
+  - rejected: [nicht (entsprochen|stattgegeben),
+      fallen gelassen, fallengelassen, abgewiesen, abgelehnt, lehnt … ab, lehnte … ab, lehnten … ab, ablehnung,
       ablehnen, (abzulehnen|zu verwerfen|zu versagen|zu verweigern|zurückzuweisen), verweigert, verworfen,
       nicht (angenommen|beschlossen|genehmigt|bewilligt|empfohlen|zugestimmt|erheblich erklärt|stattgegeben|erteilt|entlastet),
       keine (zustimmung|mehrheit), (findet|fand|finden|fanden|erhält|erhielt) … keine (mehrheit|zustimmung),

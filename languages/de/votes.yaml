@@ -108,13 +108,13 @@ voterLeads:
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
 options:
   - yes: [ja, ja-stimmen, ja-stimme, jastimmen, jastimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,
-      für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro]
+      für (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage), mit ja stimmten, pro, fürstimmen]
   - no: [nein, nein-stimmen, nein-stimme, neinstimmen, neinstimme,
       dagegen, gegen, dagegen stimmten, dagegen stimmen, gegenstimmen, gegenstimme,
       ablehnung, ablehnungen, mit nein stimmten, contra,
       gegen (den|die) (antrag|beschluss|beschlussvorschlag|vorschlag|vorlage)]
   - abstain: [enthaltung, enthaltungen, enth., enth, enthalt., stimmenthaltung, stimmenthaltungen, enthalten,
-      enthalten haben sich, der stimme enthalten]
+      enthalten (haben|hat) sich, der stimme enthalten]
   - blank: [leer, leere stimmen, leer eingelegt]
   - absent: [abwesend, nicht anwesend]
   - recused: [befangen, befangenheit, im ausstand, persönlich beteiligt]

@@ -127,7 +127,7 @@ counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|post
   '{yes} (voted|voting) (for|in favor|in favour|yes|aye)', '{no} (voted|voting) (against|no|nay)',
   '{yes} (aye|ayes|yea|yeas|in favor|in favour)', '{no} (nay|nays|noes)',
   '(with|and) {abstain} (abstention|abstentions|abstaining)', '{abstain} abstention*', '{no} opposed']
-counters: [vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
+counters: [cast, vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
   trustees, directors, were, was]
 totals: [present, members present, total, total votes, votes cast, eligible]
 noCounts: ['majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']

@@ -76,9 +76,9 @@ voterLeads:
 groupLeads: [el grupo, los grupos, el grupo municipal, los grupos municipales, grupo municipal]
 options:
   - yes: [a favor, votos a favor, voto a favor, votan a favor, votos favorables, votos afirmativos, sí, afirmativos,
-      favorables, votaron a favor, a favor de la propuesta, votos sí, síes]
+      favorables, votaron a favor, a favor de la propuesta, votos sí, síes, votan sí]
   - no: [en contra, votos en contra, voto en contra, votan en contra, votos negativos, votos desfavorables, 'no',
-      negativos, votaron en contra, contra, votos no, noes]
+      negativos, votaron en contra, contra, votos no, noes, votan no]
   - abstain: [abstenciones, abstención, abstencion, se abstienen, se abstiene, se abstuvieron, se abstuvo]
   - blank: [en blanco, votos en blanco, votos nulos, nulos, blancos]
   - absent: [ausentes, ausente, no asisten]

@@ -169,7 +169,8 @@ remarks:
   - absent: [frånvarande, ej närvarande, inte närvarande, frånv, frånv., poissa]
   - remote: [distans, på distans, (via|på|över|per) (teams|zoom|skype|telefon|video|länk|distans|microsoft teams),
       digitalt, distansdeltagande, via länk, etä]
-  - departure: [t.o.m. *, t o m *, t.o.m *, tom *, till och med (§|kl|kl.|punkt|ärende)*, 'till (kl.|kl|klockan) #',
+  - departure: [t.o.m. *, t o m *, t.o.m *, 'tom (§|kl|kl.|punkt|ärende|#)*',
+      till och med (§|kl|kl.|punkt|ärende)*, 'till (kl.|kl|klockan) #',
       'till kl {time}', 'till kl. {time}', lämnade*, avvek*, (gick|går) (kl.|kl|klockan|under|efter|före),
       avlägsnade sig, lämnar (mötet|sammanträdet)*, lämnade mötet]
   - arrival: [fr.o.m. *, fr o m *, fr.o.m *, från och med (§|kl|kl.|punkt)*, 'från (kl.|kl|klockan) #',

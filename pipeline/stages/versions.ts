@@ -10,7 +10,7 @@ const versions = {
   read: `7 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
-  'lay out': '14',
+  'lay out': '15',
   split: '5',
   segment: '17',
   extract: '16',

@@ -51,6 +51,12 @@ it.each<Row>([
     '8 2 - pass',
   ],
   ['en', 'The motion prevailed by the following vote:\nAye 2 - Skov, Winter\nNo 1 - Brandt', '2 1 - pass'],
+  ['de', '!Abstimmungsergebnis:\nZustimmung\nJa 8 Nein 2 Enthaltung 1 Befangen 1', '8 2 1 pass'],
+  [
+    'de',
+    'Der Antrag ist angenommen.\nErgebnis     Ja-Stimmen       8\n             Nein-Stimmen     2\n             Enthaltungen     1',
+    '8 2 1 pass',
+  ],
 ])('a tally: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) =>
     items[0]?.votes.map(({ counts: { yes, no, abstain }, result }) =>
@@ -124,6 +130,16 @@ it.each<Row>([
     'Anna Holm present, Ida Lund excused',
   ],
   ['en', 'Present 2 - Holm, and Berg\nExcused 1 - Lund', 'Holm present, Berg present, Lund excused'],
+  [
+    'en',
+    '!Present\nAnna Holm\nBo Ek\n!Apologies\nCouncillors: Ida Lund',
+    'Anna Holm present, Bo Ek present, Ida Lund excused',
+  ],
+  [
+    'sv',
+    'Ledamot       Närv.     Frånv.\nAnna Holm     X\nBo Ek                   X\nIda Lund      X',
+    'Anna Holm present, Bo Ek absent, Ida Lund present',
+  ],
 ])('an attendance list: %s %s', async (language, text, expected) => {
   const read = reader(language, asAttendance, ({ attendance }) =>
     attendance.map(({ name, status }) => `${name} ${status}`).join(', '),

@@ -26,7 +26,8 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
     const isNext =
       (opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? [])) ||
       (isMarked(cells) && isMarked(last ?? [])) ||
-      countsOn(last ?? [], cells);
+      countsOn(last ?? [], cells) ||
+      hasOwnCount(last ?? [], cells);
     if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
@@ -51,7 +52,7 @@ function isNumberedCell(
   const [line] = next ?? [];
   if (!above || !line || !opensNumber(cell) || opensNumber(next)) return false;
   // Plain text below a bold number is that item's text.
-  if (cell?.length === 1 && cell[0]?.bold && cell[0].words.length === 1 && !line.bold) return false;
+  if (cell?.length === 1 && cell[0]?.bold && cell[0].words.length <= 2 && !line.bold) return false;
   const sameType = Math.abs((cell?.at(-1)?.size ?? 0) - line.size) < t.roundingPt;
   return sameType && !line.text.endsWith(':') && row.baseline - above.baseline < t.cellPitchEm * row.size;
 }
@@ -68,6 +69,14 @@ function countsOn(last: readonly Cell[], cells: readonly Cell[]): boolean {
   const at = cells.findIndex(({ length }) => length > 0);
   const [above, own] = [last, cells].map((row) => /^(\d{1,2})[.)]?$/u.exec(row[at]?.[0]?.text ?? '')?.[1]);
   return at > 0 && Number(own) === Number(above) + 1 && Boolean(cells[at + 1]?.length);
+}
+
+/** `Vote  Ayes  5` / `Nays  0`: a word with a number beside it, below another such pair. */
+function hasOwnCount(last: readonly Cell[], cells: readonly Cell[]): boolean {
+  const at = cells.findIndex(({ length }) => length > 0);
+  const isPair = (row: readonly Cell[]): boolean =>
+    /^[\p{L}:. -]{2,24}\t(?:\d{1,3}|[-–])$/u.test(`${row[at]?.[0]?.text ?? ''}\t${row[at + 1]?.[0]?.text}`);
+  return at > 0 && isPair(last) && isPair(cells);
 }
 
 /** `Ann Ek   X`: words with a mark after them. Two such rows stay apart, though only a frame is drawn around them. */

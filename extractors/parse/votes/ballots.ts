@@ -17,7 +17,7 @@ import { type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle, looksLikeName } from './names.ts';
-import { countedAs, countersOf, totalsOf } from './options.ts';
+import { countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
 import { type PartyList, partyListAt } from './party-lists.ts';
 import { type Voter, votersIn } from './voters.ts';
 
@@ -39,7 +39,9 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
     // Below "For ⇥ Against" are the names of both columns.
     const headsColumn =
       head.number === null && /^\t\n$/u.test(text.slice(heads[i - 1]?.end ?? 0, head.start) + text[head.end]);
-    const end = headsColumn ? head.end : (heads[i + 1]?.start ?? span.end);
+    // Above "Ja 30 Nein 11", the word "Zustimmung" is the result.
+    const [, below = ''] = /^\n(\p{L}{2,20}) \d/u.exec(text.slice(head.end, head.end + gap)) ?? [];
+    const end = headsColumn || optionsOf(lexicon).meaning(fold(below)) ? head.end : (heads[i + 1]?.start ?? span.end);
     const list = listUnder(text, head, end, lexicon);
     // After a full line, the next sentence is joined to the last name: "…, Bo Ek ⏎ The motion carried."
     const rest = { start: list.span.end, end: list.span.end + 6 };

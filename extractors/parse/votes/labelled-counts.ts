@@ -36,7 +36,7 @@ const patterns = perLexicon((lexicon: Lexicon) => {
   return {
     labels: keywordSearch(labels, [...options.phrases, ...totals.phrases], { reach: 0, characters: null }),
     none: new RegExp(String.raw`(?<!\S)(?:${nobody})(?![\p{L}\d])`, 'gu'),
-    afterLabel: new RegExp(String.raw`^(${counters})\s{0,3}([-:=(,]?)\s{0,3}\(?$`, 'u'),
+    afterLabel: new RegExp(String.raw`^"?(${counters})\s{0,3}([-:=(,]?)\s{0,3}\(?$`, 'u'),
     // The first of them may be qualified: "39 board members in favor".
     afterNumber: new RegExp(String.raw`^((?:\s\p{L}{5,12}(?=\s(?:${counter})))?${counters})\s{0,3}(-?)\s{0,3}$`, 'u'),
     closing: new RegExp(String.raw`^${counters}\s{0,3}(?:$|[^\s\p{L}]|(?:${and.join('|')})\s|${labels})`, 'u'),
@@ -56,11 +56,7 @@ export function labelledCounts(text: string, lexicon: Lexicon, keys: WordKeys): 
   const runs: LabelledCount[][] = [[]];
   for (const [i, token] of tokens.entries()) {
     const pair = pairOf(token, tokens[i + 1], text, lexicon);
-    // "Nays 5 0": the counts of two rows in one cell.
-    const [next, further] = [tokens[i + 2], tokens[i + 3]];
-    const isStacked =
-      pair?.isLabelFirst && pair.binding < 2 && next?.start === pair.end + 1 && 'value' in next && !further;
-    if (pair && !isStacked) runs.at(-1)?.push(pair);
+    if (pair) runs.at(-1)?.push(pair);
     else runs.push([]);
   }
   const readings = [true, false].map((preferred) =>

@@ -27,7 +27,12 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
   if (!hasCells(text, span)) return [];
   const rows = rowsIn(text, folded, span);
   return rows.flatMap((row, i) => {
-    const head = sidesOf(row, lexicon);
+    // Heads that stand close together are one cell.
+    const words = row.cells.flatMap((cell) => cell.split(' '));
+    const isJoined =
+      words.length === rows[i + 1]?.cells.length &&
+      words.every((word) => optionsOf(lexicon).meaning(word) ?? totalsOf(lexicon).meaning(word));
+    const head = sidesOf(isJoined ? { ...row, cells: words } : row, lexicon);
     if (head) {
       const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== head.length);
       return tallyUnder(row, head, rows.slice(i + 1, end < 0 ? undefined : end), lexicon);

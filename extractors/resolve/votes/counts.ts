@@ -12,7 +12,7 @@ import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { isAboutAnother, itemAround } from '../decisions/context.ts';
+import { itemAround } from '../decisions/context.ts';
 import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
@@ -111,9 +111,7 @@ export function figuresFitBody(vote: Vote, context: VoteContext, votes: readonly
 export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const { facts, counts } = read(vote, context);
   const { segmented, reading } = context.rules;
-  const lower = vote.candidate?.verdict;
-  // The rules may have joined it to a lost amendment before it.
-  const verdict = lower && vote.result === 'pass' && isAboutAnother(lower, vote, context) ? undefined : lower;
+  const verdict = vote.candidate?.verdict;
   const isRuled = verdict?.vote && isCounted(verdict.vote) && verdict.vote.counts.yes === counts.yes;
   const ruled = (['fail', 'tied', 'pass'] as const).find(
     (each) => each === verdict?.result && (isRuled || each !== 'pass'),

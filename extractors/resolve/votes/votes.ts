@@ -1,11 +1,13 @@
 // Chooses the votes. The network and the rules say where they are; their counts come from the parsers.
+
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced, unquoted } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { type Constraint, constrained, type Resolved } from '../constraints.ts';
+import { isAboutAnother } from '../decisions/context.ts';
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
   figuresFitBody,
@@ -62,6 +64,10 @@ export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
   const proposed = unquoted(context, 'vote', isCertain).map((candidate): Vote => {
     const { value = 'unstated' } = bestValue(attributes.result.values, candidate.values.result);
     const result = value === 'unstated' ? null : value;
+    const { verdict } = candidate;
+    // The rules may have joined it to a lost amendment before it.
+    if (result === 'pass' && verdict?.result === 'fail' && isAboutAnother(verdict, candidate, context))
+      return { ...sourced(candidate), passages: [hull([candidate])], role: 'vote', result };
     return { ...sourced(candidate, sameVerdict(candidate)?.entry), candidate, role: 'vote', result };
   });
   return constrained(proposed, constraints, context);

@@ -113,7 +113,15 @@ function listOf(parser: ParserState, chunk: Chunk): OpenList | null {
   };
   if (label?.kind === 'office') return { ...place, ...state, status: 'present', of: 'people', office: label.office };
   if (label?.kind !== 'list') return null;
-  const status = label.status === 'same' ? parent?.status : label.status;
+  // "Councillors:" right below "Apologies" names a group of that list.
+  const isGroup =
+    label.of === 'roster' &&
+    parent?.chunk === parser.before &&
+    parent?.entries.length === 0 &&
+    parent.chunk.value.end <= parent.chunk.value.start + 1 &&
+    !isSameRow(chunk, parent.baseline) &&
+    !chunk.bold;
+  const status = label.status === 'same' || isGroup ? parent?.status : label.status;
   return status ? { ...place, ...state, status: narrowed(parser, chunk, status), of: label.of, office: null } : null;
 }
 

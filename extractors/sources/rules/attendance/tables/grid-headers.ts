@@ -59,6 +59,9 @@ export function voteHeaders(table: readonly ZoneBlock[], { folded, lexicon }: Se
 
 function stateOf(folded: string, lexicon: Segmented['lexicon']): AttendanceStatus | null {
   const label = labelOf(folded, lexicon, false);
+  // A narrow column has an abbreviated head: "Frånv.", "entsch. abwesend".
+  const short = /^\p{L}{3,8}\./u.exec(folded)?.[0];
+  if (!label && short) return markIn(short, lexicon) ?? markIn(`${short}.`, lexicon);
   return label?.kind === 'list' && label.status !== 'same' && label.of !== 'roster' && label.of !== 'staff'
     ? label.status
     : null;
