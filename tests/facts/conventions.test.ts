@@ -84,6 +84,11 @@ it.each<Row>([
     'An amendment to halve the fee was moved by Ek and was lost.\n\nThe original motion was then put and CARRIED.',
     'adopted',
   ],
+  [
+    'da',
+    '!Beslutning\nSF foreslog et lavere hegn. Ændringsforslaget blev vedtaget.\nHerefter blev planen godkendt.',
+    'adopted-amended',
+  ],
 ])('the outcomes of an item: %s %s', async (language, text, expected) => {
   const read = reader(language, inFirstItem, ({ items }) => items[0]?.decisions.map(({ outcome }) => outcome).join());
   expect(await read(text)).toBe(expected);
@@ -168,6 +173,11 @@ it.each<Row>([
   ['de', '!Punkt 1 der Tagesordnung: Hafen\n…\n\n!Punkt 2 der Tagesordnung: Schule\n…', 'Hafen,Schule'],
   ['de', '!Punkt 1 der Tagesordnung:\n!Hafen\n…\n\n!Punkt 2 der Tagesordnung:\n!Schule\n…', 'Hafen,Schule'],
   ['en', '!HARBOUR\n…\n\n!MOTION BY EK, SECOND BY HOLM, TO ACCEPT THE BID.\n\n!SCHOOL\n…', 'HARBOUR,SCHOOL'],
+  [
+    'fr',
+    '!1. FINANCES - Budget du port\n…\n\n!2. FINANCES - Taxe de séjour\n…',
+    'FINANCES - Budget du port,FINANCES - Taxe de séjour',
+  ],
 ])('an outline: %s %s', async (language, text, expected) => {
   expect(await reader(language, asItems, ({ items }) => items.map(({ title }) => title).join())(text)).toBe(expected);
 });

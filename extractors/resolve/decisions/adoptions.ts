@@ -3,17 +3,18 @@
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
+import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, itemAround } from './context.ts';
 import { carried } from './outcomes.ts';
 
-/** Characters of a sentence that only says who was not elected. */
-const maxDefeatLength = 80;
+/** Characters of a sentence that only states a result. */
+const maxResultLength = 80;
 /** The probability from which the network alone may call a plain statement an adoption. */
 const minUngrounded = 0.7;
 
@@ -36,7 +37,7 @@ export function adoptionIsNotNegated(
     const isNegated = approvals.length > 0 && hasPhrase(resultMatchers(lexicon).negations, words);
     const stated = outcomeIn(segmented, passagesOf(decision))?.outcome;
     const isDenied = stated ? stated === 'rejected' && outcomeIn(segmented, [first])?.outcome === stated : isNegated;
-    const isDefeated = approvals.every(({ meaning }) => meaning === 'elected') && words.length < maxDefeatLength;
+    const isDefeated = approvals.every(({ meaning }) => meaning === 'elected') && words.length < maxResultLength;
     return isDenied
       ? { ...decision, outcome: stated ?? (isDefeated ? 'rejected' : 'unknown'), outcomeWords: undefined }
       : decision;
@@ -59,5 +60,32 @@ export function adoptionHasGrounds(decisions: readonly Decision[], context: Deci
       isOperative(segmented, [decision]) ||
       spansIn(context.votes, itemAround(decision, context)).length > 0
     );
+  });
+}
+
+/** "The amendment was carried. The motion was then adopted.": the item's one main decision is adopted as amended. */
+export function amendmentAmends(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const { layout, folded, lexicon } = segmented;
+  const isAmendment = (span: Span): boolean =>
+    isOnAnother('', sliceOf(folded, span), lexicon) &&
+    hasPhrase(resultMatchers(lexicon).amendments, sliceOf(folded, span));
+  return decisions.map((decision) => {
+    const item = itemAround(decision, context);
+    const own = spansIn(decisions, item);
+    const last = sentencesIn(layout.text, decision, lexicon).at(-1);
+    if (decision.outcome !== 'adopted' || own.at(-1) !== decision || !last || isAmendment(last)) return decision;
+    if (own.some((each) => each !== decision && !isAmendment(each))) return decision;
+    const results = [...own, ...spansIn(context.votes, item)].flatMap((each) =>
+      sentencesIn(layout.text, hull(spansIn(layout.blocks, each)), lexicon),
+    );
+    const isAmended = results.some(
+      (each) =>
+        each.end <= last.start &&
+        each.end - each.start < maxResultLength &&
+        isAmendment(each) &&
+        outcomeIn(segmented, [each])?.outcome === 'adopted',
+    );
+    return isAmended ? { ...decision, outcome: 'adopted-amended', outcomeWords: undefined } : decision;
   });
 }

@@ -3,13 +3,12 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
-import { adoptionHasGrounds, adoptionIsNotNegated } from './adoptions.ts';
+import { adoptionHasGrounds, adoptionIsNotNegated, amendmentAmends } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
   clausesJoin,
   endsWithItem,
   labelJoins,
-  passagesJoin,
   resultHasSubject,
   resultIsStatedOnce,
   resultJoinsMotion,
@@ -57,7 +56,6 @@ const constraints = {
   resultJoinsMotion,
   clausesJoin,
   labelJoins,
-  passagesJoin,
   resultHasSubject,
   // What its outcome is
   rulesFollowMotion,
@@ -68,6 +66,7 @@ const constraints = {
   outcomeAgreesWithVote,
   adoptionIsNotNegated,
   resultIsStatedOnce,
+  amendmentAmends,
   dittoRepeats,
 };
 

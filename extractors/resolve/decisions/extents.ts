@@ -89,14 +89,14 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
 /** "It was proposed that the accounts be approved. The proposal was agreed." states one outcome twice. */
 export function resultIsStatedOnce(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { folded, lexicon } = context.rules.segmented;
-  const { proposed, proposing } = decisionMatchers(lexicon);
+  const { proposed } = decisionMatchers(lexicon);
   return joined(decisions, context, (motion, result) => {
     const words = sliceOf(folded, result);
     if (motion.outcome !== result.outcome || isFormal(result) || words.length > maxResultLength) return null;
-    const lead = folded.slice(Math.max(0, motion.start - moverReach), motion.end);
-    const isMoved = hasPhrase(proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
     const refersBack = lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);
-    return isMoved && refersBack && spansIn(context.votes, hull([motion, result])).length < 2
+    return isProposed(motion, context.rules.segmented) &&
+      refersBack &&
+      spansIn(context.votes, hull([motion, result])).length < 2
       ? withPassage(motion, result)
       : null;
   });
@@ -112,21 +112,13 @@ export function clausesJoin(decisions: readonly Decision[], context: DecisionCon
   });
 }
 
-/** The text under one label is one decision. */
+/** The text under one label is one decision, as are "(a) that …" and, after the vote, "(b) that …". */
 export function labelJoins(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return joined(decisions, context, (first, second) => {
-    const verdict = first.candidate?.verdict;
-    if (!isFormal(first) || verdict !== second.candidate?.verdict || !first.candidate) return null;
+    const sharesLabel = isFormal(first) && first.candidate?.verdict === second.candidate?.verdict;
+    const continues = (second.candidate?.values.passage?.[1] ?? 0) > minFurther;
+    if (!first.candidate || !(sharesLabel || continues)) return null;
     const whole = withPassage(first, second);
-    return { ...whole, outcome: likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented) };
-  });
-}
-
-/** "(a) that …" and, after the vote, "(b) that …". */
-export function passagesJoin(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  return joined(decisions, context, (first, further) => {
-    if (!first.candidate || (further.candidate?.values.passage?.[1] ?? 0) <= minFurther) return null;
-    const whole = withPassage(first, further);
     return { ...whole, outcome: likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented) };
   });
 }
@@ -157,8 +149,7 @@ function isResultOf(motion: Decision, next: Decision, segmented: Segmented): boo
   if (verdict && verdict === nextVerdict)
     return dropped.has(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
   if (next.end - next.start > maxResultLength || dropped.has(motion.outcome)) return false;
-  const lead = folded.slice(Math.max(0, motion.start - moverReach), motion.end);
-  const isMoved = hasPhrase(decisionMatchers(lexicon).proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
+  const isMoved = isProposed(motion, segmented);
   const isAdjacent = !/\p{L}/u.test(layout.text.slice(motion.end, next.start));
   if ((verdict?.outcome ?? 'unknown') !== 'unknown') return false;
   const isBare =
@@ -168,4 +159,9 @@ function isResultOf(motion: Decision, next: Decision, segmented: Segmented): boo
   return isBare
     ? isMoved || (isAdjacent && !nextVerdict?.rule.includes('label'))
     : isMoved && isAdjacent && dropped.has(next.outcome);
+}
+
+function isProposed({ start, end }: Decision, { folded, lexicon }: Segmented): boolean {
+  const lead = folded.slice(Math.max(0, start - moverReach), end);
+  return hasPhrase(decisionMatchers(lexicon).proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
 }

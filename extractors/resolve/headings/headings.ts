@@ -10,6 +10,7 @@ import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from
 import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
+  departmentIsNoTitle,
   referenceIsNoTitle,
   titleEndsBeforeLabel,
   titleFollowsLabel,
@@ -26,6 +27,7 @@ const constraints = {
   titleKeepsItsCapitals,
   referenceIsNoTitle,
   titleFollowsLabel,
+  departmentIsNoTitle,
   marginHeads,
   motionIsNoItem,
   labelIsNoItem,

@@ -113,3 +113,17 @@ export function titleFollowsLabel(headings: readonly Heading[], { layout, folded
       : heading;
   });
 }
+
+/** "FINANCE - Budget for 2031": a department in capitals is not the whole title if its paragraph goes on in the same font. */
+export function departmentIsNoTitle(headings: readonly Heading[], { layout }: Outline): Heading[] {
+  return headings.map((heading, i) => {
+    const block = layout.blocks[indexAfter(layout.blocks, heading.end - 1)];
+    if (!block || !heading.number || block.end > (headings[i + 1]?.from ?? Infinity)) return heading;
+    const isLead =
+      /^\P{Ll}{4,60}$/u.test(sliceOf(layout.text, heading)) &&
+      /^ [-–] \p{Lu}/u.test(layout.text.slice(heading.end, block.end));
+    return isLead && block.lines.every(({ bold, underlined }) => bold || underlined)
+      ? { ...heading, end: block.end }
+      : heading;
+  });
+}

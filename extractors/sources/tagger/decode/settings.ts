@@ -23,7 +23,7 @@ export const decoding: Readonly<Record<Role, Decoding>> = {
   decision: fact,
   vote: { ...fact, sameFrom: 0.1, rules: 0.2 },
   attendee: { sameFrom: 0.6, rules: 0.1, trust: 0.25, minProbability: 0.5 },
-  attachment: { ...fact, minProbability: 0.35 },
+  attachment: fact,
   closed: { sameFrom: 0.1, rules: 0, trust: 0, minProbability: 0.35 },
   organization: field,
   body: field,
