@@ -1,5 +1,7 @@
 // Constraints on where votes are: one for each motion and each tally, and none where no vote was held.
+
 import { hull, indexAfter, overlap, sharedLength, spansIn, united } from '../../annotations/spans.ts';
+import { eraOf } from '../../assemble/era.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import type { VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -14,7 +16,7 @@ import { isCounted, read, textOf, type Vote, type VoteContext, wordsOf } from '.
 
 /** The confidence of a vote that only the parser has found. */
 const parsedConfidence = 0.7;
-/** From this confidence, words for another time are taken to be about the matter, and not about the vote. */
+/** From this confidence, a vote stands without a known word of voting, or beside words for another time. */
 const sureVote = 0.9;
 
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
@@ -130,6 +132,8 @@ export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteC
 export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[] {
   const { layout, folded, lexicon } = context.rules.segmented;
   const { headings, majorities, tallyLeads, unvoted } = voteMatchers(lexicon);
+  // The word lists know little of old minutes, and nothing of a taught template.
+  const needsWords = !context.isAdapted && eraOf(context.rules) !== 'old';
   return votes.filter((vote) => {
     const [words, { facts }] = [wordsOf(vote, context).replace(/ ?:$/u, ''), read(vote, context)];
     const isRuled = (vote.candidate?.agreement ?? 0) > 0;
@@ -140,6 +144,7 @@ export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[
     if (isCounted(facts) || facts.majority !== null || hasPhrase(majorities, words)) return true;
     const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
     if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
+    if (needsWords && !isRuled && !facts.held && vote.confidence < sureVote) return false;
     const above = layout.blocks[indexAfter(layout.blocks, vote.start - 2)];
     return (
       isRuled ||
