@@ -1,10 +1,10 @@
 // Chooses the facts of a meeting among the candidates of the network and the rules, one role after the other.
-import { type Annotation, closedScopes, meetingFields, rejectOthers } from '../annotations/annotation.ts';
+import { type Annotation, meetingFields, rejectOthers } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
-import { bestValue } from '../sources/tagger/decode/candidates.ts';
-import { accepted, isAccepted, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
+import { isAccepted, type Tagging } from '../sources/tagger/decode/choice.ts';
 import { resolveAttachments } from './attachments/attachments.ts';
 import { resolveAttendees } from './attendees/attendees.ts';
+import { resolveClosures } from './closures.ts';
 import { resolveDecisions } from './decisions/decisions.ts';
 import { resolveFields } from './fields.ts';
 import { resolveHeadings } from './headings/headings.ts';
@@ -24,13 +24,7 @@ export function resolve(tagging: Tagging): Annotation[] {
     ...factRoles.map((role) => rejectOthers(role, 'tagger')),
     ...resolveFields(tagging),
     ...[attendees, headings, decisions, votes, attachments].flatMap(({ facts, dropped }) => [...facts, ...dropped]),
-    ...accepted(tagging, 'closed').map(
-      (each): Annotation => ({
-        ...sourced(each),
-        role: 'closed',
-        scope: bestValue(closedScopes, each.values.scope).value ?? 'item',
-      }),
-    ),
+    ...resolveClosures(tagging),
   ];
 }
 

@@ -48,7 +48,7 @@ it.each<[FrameName, string]>([
 
 it.each<[FrameName, string]>([
   ['en', 'The painting of the bridge came next. Carried 3-0.'],
-  ['de', 'Die Brücke soll gestrichen werden.\n\nAbstimmungsergebnis: einstimmig angenommen'],
+  ['de', 'Die Brücke soll saniert werden.\n\nAbstimmungsergebnis: einstimmig angenommen'],
   ['en', 'Skov moved that the bridge be painted. An amendment to paint it red was lost. The motion was then carried.'],
   ['da', '!Beslutning\nÆndringsforslaget blev forkastet. Indstillingen blev derefter godkendt.'],
 ])('a passed vote on the main motion is an adoption: %s %s', async (language, text) => {

@@ -83,7 +83,7 @@ const titled: Template = (text) => {
   return [`!${title}\nHarbour Board, 3 May 2021`, ...items].join('\n\n');
 };
 
-testFacts(import.meta.filename, 3, [
+testFacts(import.meta.filename, 2, [
   ...rows(
     'da',
     reader('da', danish, withCaseNumber),

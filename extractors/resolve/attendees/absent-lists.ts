@@ -73,3 +73,21 @@ export function absenceLabelHolds(readings: readonly Attendee[], { rules: { segm
     return isFirst && each.status === 'present' ? { ...each, status: label.status } : each;
   });
 }
+
+/** "LAW: Ann Holm⏎Absent: Bo Ek⏎MED: ~Ida Lund~": the next group is not part of the absentees of the one before. */
+export function groupEndsAbsence(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { text } = segmented.layout;
+  const lineOf = (each: Attendee): number => withinLine(text, each, labelReach).start;
+  const groupOf = (each: Attendee): string | undefined =>
+    /^(\p{Lu}{2,4}): [^:.(]{0,200}$/u.exec(text.slice(lineOf(each), each.start))?.[1];
+  const present = new Set(readings.flatMap((each) => (each.status === 'present' && groupOf(each)) || []));
+  return readings.map((each) => {
+    const group = !each.entry && each.status === 'absent' && groupOf(each);
+    const followsAbsentee =
+      group &&
+      readings.some(
+        (other) => other.entry && other.status === 'absent' && other.end === lineOf(each) - 1 && !groupOf(other),
+      );
+    return followsAbsentee && present.size > 0 && !present.has(group) ? { ...each, status: 'present' } : each;
+  });
+}

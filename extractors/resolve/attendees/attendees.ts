@@ -5,8 +5,16 @@ import { bestValue, type Candidate } from '../../sources/tagger/decode/candidate
 import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
-import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
-import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, onlyPeople, wardIsNoPerson } from './names.ts';
+import { absenceLabelHolds, absentListRunsOn, groupEndsAbsence } from './absent-lists.ts';
+import {
+  chairHasGrounds,
+  labelIsNoPerson,
+  namedOnce,
+  nameInOneRow,
+  officeFollowsName,
+  onlyPeople,
+  wardIsNoPerson,
+} from './names.ts';
 import {
   attendanceOpensMinutes,
   earlierAbsenceIsNotThis,
@@ -31,6 +39,8 @@ const constraints = {
   namedOnce,
   absentListRunsOn,
   absenceLabelHolds,
+  groupEndsAbsence,
+  officeFollowsName,
   chairHasGrounds,
   totalEqualsCount,
 };

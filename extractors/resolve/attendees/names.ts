@@ -9,9 +9,10 @@ import { nameOf } from '../../parse/people/entries.ts';
 import { columnKindOf } from '../../parse/people/labels.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
 import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
-import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { hasPhrase, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -124,4 +125,15 @@ export function wardIsNoPerson(readings: readonly Attendee[], { rules: { segment
     return words.find((word) => columnKindOf(word, lexicon) === 'detail');
   });
   return readings.filter((_, i) => !kinds[i] || kinds.indexOf(kinds[i]) === kinds.lastIndexOf(kinds[i]));
+}
+
+/** "Ann Holm, chair" outside a list that the rules have read. */
+export function officeFollowsName(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, lexicon } = segmented;
+  return readings.map((each) => {
+    const title =
+      !each.entry && /^, ([\p{L} -]{4,28})\n/u.exec(layout.text.slice(each.end, each.end + officeReach))?.[1];
+    const office = title && wholeIn(officeWords(lexicon), fold(title))?.meaning;
+    return office && office !== 'presiding' && ['unknown', 'member'].includes(each.office) ? { ...each, office } : each;
+  });
 }

@@ -66,7 +66,12 @@ export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: D
   const { layout, lexicon } = segmented;
   return decisions.map((decision) => {
     const ruled = decision.candidate?.verdict?.annotation;
-    if (ruled?.role !== 'decision' || !carried.has(ruled.outcome) || !dropped.has(decision.outcome)) return decision;
+    if (
+      ruled?.role !== 'decision' ||
+      !carried.has(ruled.outcome) ||
+      !(dropped.has(decision.outcome) || decision.outcome === 'unknown')
+    )
+      return decision;
     const [first, second, ...more] = sentencesIn(
       layout.text,
       ruled.rule === 'decision-label' ? ruled : decision,

@@ -99,7 +99,7 @@ const titleLabels = perLexicon(({ language: { items } }) =>
   listMatcher([...items.words, ...items.agenda, ...items.caseLabels]),
 );
 
-/** "Subject: Pool hours", "Punkt 2 der Tagesordnung: Jagdpacht", "File 412/2031. Lease", where most titles have that label. */
+/** "Subject: Pool hours", "Punkt 2 der Tagesordnung: Jagdpacht", "File 412/2031. Lease", where half the titles have that label. */
 export function titleFollowsLabel(headings: readonly Heading[], { layout, folded, lexicon }: Outline): Heading[] {
   const leads = headings.map((each) =>
     /^(?:\p{L}{2,3} )?(\p{L}[\p{L} ]{2,20}?)(?::| \d{1,6}\/\d{2,6}[.:]) (?=\p{L})/u.exec(sliceOf(folded, each)),
@@ -107,7 +107,7 @@ export function titleFollowsLabel(headings: readonly Heading[], { layout, folded
   const byLabel = Map.groupBy(leads, (lead) => lead?.[1]);
   return headings.map((heading, i) => {
     const [lead = '', label = ''] = leads[i] ?? [];
-    const isUsual = 2 * (byLabel.get(label)?.length ?? 0) > headings.length;
+    const isUsual = 2 * (byLabel.get(label)?.length ?? 0) >= headings.length;
     return isUsual && wholeIn(titleLabels(lexicon), label)
       ? { ...heading, ...withoutColon({ ...heading, start: heading.start + lead.length }, layout.text) }
       : heading;
