@@ -16,7 +16,7 @@ const statedOdds = 6;
 /** A less likely outcome is unknown. */
 const minProbability = 0.4;
 /** So is an adoption or election, if the motion was dropped with a higher probability than this. */
-const maxDropped = 0.35;
+const maxDropped = 0.3;
 
 export function decisionAt(candidate: Candidate, segmented: Segmented): Decision {
   return {

@@ -13,6 +13,7 @@ import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemAround } from '../decisions/context.ts';
+import { carried } from '../decisions/outcomes.ts';
 import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
@@ -132,10 +133,10 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
     return vote;
   const end = Math.min(vote.end + resultReach, itemAround(vote, context).end, segmented.layout.bodyEnd);
   const near = [hull(spansIn(segmented.layout.blocks, vote)), { start: vote.end, end }];
-  if (vote.result === 'fail')
-    return hasGrounds('rejected', near, segmented) || counts.no !== null || context.isAdapted
-      ? vote
-      : { ...vote, result: facts.majority && 'pass' };
+  if (vote.result === 'fail') {
+    const isAgreed = facts.majority !== null || carried.has(outcomeIn(segmented, near.slice(0, 1))?.outcome);
+    return isAgreed && !hasGrounds('rejected', near, segmented) ? { ...vote, result: 'pass' } : vote;
+  }
   const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
   return isDenied ? { ...vote, result: null } : vote;
 }
