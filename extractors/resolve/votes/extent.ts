@@ -144,7 +144,8 @@ export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[
     if (isCounted(facts) || facts.majority !== null || hasPhrase(majorities, words)) return true;
     const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
     if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
-    if (needsWords && !isRuled && !facts.held && vote.confidence < sureVote) return false;
+    // Without its lost vote, a motion would pass for adopted.
+    if (needsWords && !isRuled && !facts.held && vote.confidence < sureVote && vote.result !== 'fail') return false;
     const above = layout.blocks[indexAfter(layout.blocks, vote.start - 2)];
     return (
       isRuled ||
