@@ -14,10 +14,10 @@ const versions = {
   split: '5',
   segment: '17',
   extract: '16',
-  tag: `8 ${checksums['network.onnx']}`,
+  tag: `9 ${checksums['network.onnx']}`,
   annotate: '8',
   assemble: '7',
-  validate: '9',
+  validate: '10',
   emit: '3',
 };
 
