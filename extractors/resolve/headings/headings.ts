@@ -7,7 +7,7 @@ import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { levelFollowsNumber, missingNumber, sequenceStartsAtOne } from './numbers.ts';
 import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
-import { agendaIsNoItem, continuationIsNoItem } from './repeats.ts';
+import { agendaIsNoItem, continuationIsNoItem, leadInIsNoItem } from './repeats.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
   departmentIsNoTitle,
@@ -31,6 +31,7 @@ const constraints = {
   marginHeads,
   motionIsNoItem,
   labelIsNoItem,
+  leadInIsNoItem,
   sectionIsNoItem,
   attachmentIsNoItem,
   headerIsNoItem,

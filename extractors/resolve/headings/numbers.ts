@@ -47,6 +47,10 @@ export function missingNumber(headings: readonly Heading[], outline: Outline): r
       } as const;
       const tagged = title && spansIn(candidates, title).find(({ start }) => start === title.start);
       if (title) return { ...own, ...withoutColon(tagged ?? title, layout.text) };
+      // The network may have taken the number for the start of the title.
+      const whole = headings.find(({ start, end }) => start === entry.start && end > start + entry.mark.end);
+      if (whole)
+        return { ...whole, number, ...withoutColon({ ...whole, start: entry.start + entry.mark.end }, layout.text) };
       const message = `Number ${entry.mark.text} is printed between the items, but its heading could not be read.`;
       return { ...own, ...number, isDropped: true, contradiction: { code: 'ITEM_NUMBER_GAP', message } };
     });

@@ -113,8 +113,15 @@ export function sequenceIsWhole(headings: readonly Heading[], outline: Outline):
     annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
   const isBold = (line: Line | undefined): boolean => Boolean(line?.bold || line?.boldLead);
   const isLabel = (title: Span): boolean => labelRole(sliceOf(outline.folded, title), outline.lexicon) === 'decision';
+  // Where every paragraph is numbered, so is the letterhead.
+  const headerEnd = accepted(outline, 'date').find(({ end }) => end < (headings[0]?.from ?? 0))?.end ?? 0;
   const added = accepted(outline, 'heading', isSure).filter(
-    (each) => sameVerdict(each) && !isAccepted(each) && isBold(outline.lineOf(each)) && !isLabel(each),
+    (each) =>
+      sameVerdict(each) &&
+      !isAccepted(each) &&
+      isBold(outline.lineOf(each)) &&
+      !isLabel(each) &&
+      each.start >= headerEnd,
   );
   return [
     ...headings,
