@@ -1,4 +1,4 @@
-// Chooses the wording that closes business. A doubtful closure stands, because privacy fails closed.
+// Chooses the wording that closes business. A doubtful closure stands unless it is a known denial.
 import { accessPhrases } from '../access/phrases.ts';
 import { type Annotation, closedScopes } from '../annotations/annotation.ts';
 import { bestValue, type Candidate } from '../sources/tagger/decode/candidates.ts';

@@ -1,4 +1,4 @@
-// Keeps one of the headings that name the same item.
+// Drops repeated headings: those that name the same item again, and lead-ins that recur.
 import { textKey } from '../../annotations/quotes.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
 import { titleOverlap } from '../../segment/document/agenda-entries.ts';
