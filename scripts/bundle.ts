@@ -35,6 +35,8 @@ const shared: BuildOptions = {
   platform: 'node',
   external: Object.keys(packageFile.dependencies).filter((name) => !inlined.includes(name)),
   define: { 'import.meta.main': 'false' },
+  // Otherwise each literal with \p{…} becomes `new RegExp(…)`, which is built again at every call.
+  supported: { 'regexp-unicode-property-escapes': true },
   // Inlined CommonJS modules call require() for Node's own modules, and an ES module has none.
   banner: { js: "import { createRequire as _require } from 'node:module'; const require = _require(import.meta.url);" },
   logLevel: 'warning',

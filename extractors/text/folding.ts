@@ -58,7 +58,8 @@ export function accentless(letter: string): string {
 
 /** True for a Latin letter or digit of folded text. Compares codes, because it runs a million times per document. */
 export function isLetterAt(folded: string, at: number): boolean {
-  const code = folded.charCodeAt(at);
+  // After one read out of bounds, V8 no longer inlines `charCodeAt`.
+  const code = at >= 0 && at < folded.length ? folded.charCodeAt(at) : 0;
   if (code < 0xdf) return (code >= 0x61 && code <= 0x7a) || (code >= 0x30 && code <= 0x39);
   return code <= 0x17f && code !== 0xf7;
 }

@@ -40,8 +40,8 @@ export const wordLetters = '[0-9a-zß-öø-ſ]';
 /** The most letters that `*` matches. */
 export const maxWildcardLength = 30;
 
-/** A space may be missing beside an optional part, but two words never join. */
-const optionalSpace = String.raw`(?:\s{1,3}|(?<!${wordLetters})|(?!${wordLetters}))`;
+/** A space may be missing beside an optional part, but two words never join. Alternatives would double the time to compile. */
+const optionalSpace = String.raw`\s{0,3}(?!(?<=${wordLetters})${wordLetters})`;
 
 interface CompiledPhrase {
   readonly source: string;

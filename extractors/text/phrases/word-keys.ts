@@ -96,9 +96,10 @@ const cache: (WordKeys | undefined)[] = Array.from({ length: 256 });
 export function wordKeys(folded: string, known?: WordKeys): WordKeys {
   if (known?.folded === folded) return known;
   const { length } = folded;
+  if (length === 0) return noKeys;
   // Hashing every character would take as long as encoding.
   const sample = folded.charCodeAt(0) + 3 * folded.charCodeAt(length >> 1) + 7 * folded.charCodeAt(length - 1);
-  const slot = (31 * length + sample) % cache.length || 0;
+  const slot = (31 * length + sample) % cache.length;
   const cached = cache[slot];
   const keys = cached?.folded === folded ? cached : encode(folded);
   cache[slot] = keys;
