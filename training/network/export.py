@@ -79,6 +79,7 @@ def export(work: Path, checkpoints: list[str], folder: Path) -> None:
             dynamic_axes=axes,
             opset_version=18,
             dynamo=False,
+            autograd_inlining=False,
         )
     model = onnx.load_from_string(file.getvalue())
     quantise(model.graph)

@@ -52,12 +52,23 @@ class Recurrent(nn.Module):
         return states[:, 0]
 
 
+class AddRows(torch.autograd.Function):
+    """`index_add`, exported as an operator that adds whole rows. PyTorch's own export adds one element at a time."""
+
+    @staticmethod
+    def forward(_context: object, sums: Tensor, rows: Tensor, x: Tensor) -> Tensor:
+        return sums.index_add(0, rows[:, 0], x)
+
+    @staticmethod
+    def symbolic(graph: torch.Graph, sums: torch.Value, rows: torch.Value, x: torch.Value) -> torch.Value:
+        return graph.op("ScatterND", sums, rows, x, reduction_s="add")
+
+
 def group_sums(x: Tensor, group: Tensor, count: int) -> Tensor:
     sums = torch.zeros(count, x.shape[1])
-    # Both are equal. The first is faster, and only the second can be exported.
     if not torch.onnx.is_in_onnx_export():
         return sums.index_add(0, group, x)
-    return sums.scatter_add(0, group[:, None].expand_as(x), x)
+    return AddRows.apply(sums, group[:, None], x)
 
 
 def group_means(x: Tensor, group: Tensor, count: int) -> Tensor:
