@@ -2,6 +2,7 @@
 import path from 'node:path';
 import type { OcrEngine } from '../config/configuration.ts';
 import { programPath } from '../config/installation.ts';
+import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
 import { describeSandbox } from '../sandbox/sandbox.ts';
@@ -42,6 +43,14 @@ const permissions: Readonly<Record<OcrEngine, readonly string[]>> = {
   native: ['--allow-addons', '--allow-child-process'],
 };
 
+const speedOptions: readonly string[] = [
+  // Collections are so frequent that V8 would discard the code of pdf.js between two pages.
+  '--no-flush-bytecode',
+  // Most of Tesseract's functions run rarely or never.
+  '--wasm-tiering-budget=200000000',
+  '--wasm-lazy-validation',
+];
+
 /** Opens the pool. Processes start on first use, because most documents have a text layer. */
 export async function openOcrPool({
   size,
@@ -64,8 +73,11 @@ export async function openOcrPool({
     // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
     reservedBytes: 2 * readLimits.fileBytes,
     permissions: permissions[engine],
-    // With V8's small initial heap, the pixel buffers of one page set off several full garbage collections.
-    v8Options: [`--initial-old-space-size=${Math.ceil(ocr.heapMebibytes / 4)}`],
+    v8Options: [
+      // With V8's small initial heap, the pixel buffers of one page set off several full garbage collections.
+      `--initial-old-space-size=${Math.ceil(ocr.heapMebibytes / 4)}`,
+      ...onPinnedRuntime(speedOptions),
+    ],
     // Makes glibc return freed pixel buffers to the system, which lowers the peak by about 90 MB on large pages.
     environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20) },
   });
