@@ -58,7 +58,9 @@ describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
     let lost = 0;
     const proxy = http.createServer((request, response) => {
       const { method, url = '', headers } = request;
-      const forwarded = http.request(new URL(url, server.service.endpoint), { method, headers }, (answer) => {
+      // MinIO may close the connection after a refused write, so reusing it would cause further retries.
+      const options = { method, headers, agent: false };
+      const forwarded = http.request(new URL(url, server.service.endpoint), options, (answer) => {
         if (method === 'PUT' && url.endsWith(record) && lost++ === 0)
           answer.resume().on('end', () => response.destroy());
         else answer.pipe(response.writeHead(answer.statusCode ?? 500, answer.headers));
