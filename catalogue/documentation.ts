@@ -1,7 +1,7 @@
 // Generates docs/catalogue.md: `npx node catalogue/documentation.ts --write`.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { Column, Table } from './tables/column.ts';
+import { type Column, confidence, partyKey, place, places, type Table } from './tables/column.ts';
 import { linkTables, recordTables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 
@@ -11,11 +11,16 @@ const file = path.join(folder, 'catalogue.md');
 /** The introduction: what the catalogue is, how people are linked, how a search works. */
 const prefaceFile = path.join(import.meta.dirname, 'preface.md');
 
+/** Described once, and only named in the tables that have them. */
+const common: Table['columns'] = { confidence, ...place, places, party_key: partyKey };
+
 /** The page: the preface, then every table with its columns, then the views. */
 export async function catalogueDocumentation(): Promise<string> {
   const preface = (await readFile(prefaceFile, 'utf8')).trimEnd();
   return `${[
     preface,
+    '## Common columns',
+    columnsText(Object.entries(common)),
     '## Record tables',
     ...recordTables.map(tableText),
     '## Link tables',
@@ -26,10 +31,18 @@ export async function catalogueDocumentation(): Promise<string> {
 }
 
 function tableText({ name, note, columns }: Table): string {
-  const rows = Object.entries(columns).map(
-    ([column, described]) => `| \`${column}\` | ${typeText(described)} | ${described.note} |`,
+  const { own = [], shared } = Object.groupBy(Object.entries(columns), ([key, column]) =>
+    common[key] === column ? 'shared' : 'own',
   );
-  return [`### ${name}`, '', note, '', '| column | type | meaning |', '|---|---|---|', ...rows].join('\n');
+  const more = shared
+    ? ` Also has ${shared.map(([key]) => `\`${key}\``).join(', ')} ([common columns](#common-columns)).`
+    : '';
+  return [`### ${name}`, note + more, columnsText(own)].join('\n\n');
+}
+
+function columnsText(columns: readonly (readonly [string, Column])[]): string {
+  const rows = columns.map(([name, column]) => `| \`${name}\` | ${typeText(column)} | ${column.note} |`);
+  return ['| column | type | meaning |', '|---|---|---|', ...rows].join('\n');
 }
 
 function typeText({ type, nullable, refers }: Column): string {

@@ -14,6 +14,14 @@ describe('the documentation of the catalogue', () => {
     expect(await readFile(path.join(docs, 'catalogue.md'), 'utf8')).toBe(await catalogueDocumentation());
   });
 
+  it('names every column under its table', async () => {
+    const sections = (await catalogueDocumentation()).split('\n### ');
+    for (const { name, columns } of tables) {
+      const section = sections.find((each) => each.startsWith(`${name}\n`));
+      for (const column of Object.keys(columns)) expect(section).toContain(`\`${column}\``);
+    }
+  });
+
   it('stands in the file too, for every column and view', async () => {
     const file = path.join(testFolder(), 'catalogue.sqlite');
     await updated(await storeOf(), file);
