@@ -1,5 +1,6 @@
 // The test projects, selected by file name; see docs/architecture.md#tests.
 import { defineConfig } from 'vitest/config';
+import { compilerFlags } from './pipeline/workers/compiler-flags.ts';
 
 const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
@@ -25,6 +26,8 @@ export default defineConfig({
   test: {
     // Node loads the code as it does for users.
     experimental: { viteModuleRunner: false, nodeLoader: false },
+    // Many tests run the stages in their own process, as a worker does.
+    execArgv: [...compilerFlags],
     globalSetup: 'tests/global-setup.ts',
     setupFiles: 'tests/setup.ts',
     projects: [

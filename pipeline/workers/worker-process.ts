@@ -4,7 +4,6 @@ import type { ChildProcess } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
-import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import type { ModelSettings } from '../model/settings.ts';
 import { forkChild } from '../processes/parent.ts';
@@ -12,6 +11,7 @@ import type { PooledProcess } from '../processes/pool.ts';
 import type { CallContext } from '../processes/protocol.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { cancelled, failedWith, faultOf, type Result, stoppedBy, type Task } from '../run/result.ts';
+import { compilerFlags } from './compiler-flags.ts';
 import type { WorkerLimits } from './limits.ts';
 
 /** What a worker is told when it starts. */
@@ -65,19 +65,6 @@ const heapFlags = ({ heapMegabytes }: WorkerLimits): string[] => [
   '--heap-growing-percent=50',
   // In megabytes. The young generation takes twice this, and the default is 64.
   '--max-semi-space-size=32',
-];
-
-const compilerFlags: readonly string[] = [
-  // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
-  '--no-regexp-tier-up',
-  // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
-  '--wasm-tiering-budget=2000000000',
-  ...onPinnedRuntime([
-    // Most of that WebAssembly never runs, so each function is validated only at its first call.
-    '--wasm-lazy-validation',
-    // Ten times the default: for most of the rules, the top tier costs more to compile than it saves.
-    '--invocation-count-for-turbofan=30000',
-  ]),
 ];
 
 export function startWorker({ settings, program, limits }: WorkerOptions): WorkerProcess {
