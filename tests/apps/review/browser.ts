@@ -74,8 +74,13 @@ export async function openTab(browser: Browser, url: string, options: BrowserCon
   };
 }
 
-/** The serious and critical accessibility findings of axe on the current page. */
-export async function axeFindings(page: Page): Promise<string[]> {
+/**
+ * The serious and critical accessibility findings of axe on the current page. With MINUTEBOOK_SCREENSHOTS set to a folder,
+ * it also saves a screenshot there.
+ */
+export async function axeFindings(page: Page, name = String(Date.now())): Promise<string[]> {
+  const { MINUTEBOOK_SCREENSHOTS: screenshots } = process.env;
+  if (screenshots) await page.screenshot({ path: path.join(screenshots, `${name}.png`), fullPage: true });
   if (await page.evaluate('typeof axe === "undefined"')) await page.evaluate(axe.source);
   const violations = await page.evaluate<axe.Result[]>(
     'axe.run({ resultTypes: ["violations"] }).then((result) => result.violations)',

@@ -50,11 +50,9 @@ const site = page.getByRole('form', { name: 'Build the website' });
 const data = page.getByRole('form', { name: 'Download data' });
 const openPublish = () => page.getByRole('link', { name: 'Publish', exact: true }).click();
 
-/** Checks accessibility. With MINUTEBOOK_SCREENSHOTS set to a folder, it also saves a screenshot there; the manual has `built`. */
+/** Checks accessibility. The manual has the screenshot `built`. */
 async function look(name: string) {
-  expect(await axeFindings(page)).toEqual([]);
-  const { MINUTEBOOK_SCREENSHOTS: screenshots } = process.env;
-  if (screenshots) await page.screenshot({ path: path.join(screenshots, `${name}.png`), fullPage: true });
+  expect(await axeFindings(page, name)).toEqual([]);
 }
 
 const uploadsOf = (texts: Record<string, string[]>) =>

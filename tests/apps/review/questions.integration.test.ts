@@ -44,6 +44,7 @@ it('leads from a typing error to a case, a person and the open matters', async (
   await page.getByRole('img', { name: 'Loading' }).waitFor();
   slow.resolve();
   await expect.poll(() => page.locator('.search-result').count(), { timeout: 30_000 }).toBe(Number(divided));
+  expect(await axeFindings(page)).toEqual([]);
 
   const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Help' }).click()]);
   await help.getByRole('heading', { name: 'The review app' }).waitFor();

@@ -181,6 +181,7 @@ it('states no doubtful outcome, and prints a title that is a paragraph once', as
   expect(first?.split(paragraph)).toHaveLength(2);
   expect([first, second, third].map((text) => text?.includes('Udsat'))).toEqual([false, true, true]);
   expect(third?.split('Skolen')).toHaveLength(2);
+  expect(await axeFindings(tab.page)).toEqual([]);
   expect((await search(tab.page, other.url, 'outcome=postponed')).sort()).toEqual(['Broen', 'Skolen maa vente']);
   expect(await search(tab.page, other.url, 'q=sognefogden')).toEqual([expect.stringMatching(/…$/)]);
   expect(read(site, 'downloads/2024-decisions.csv').match(/postponed/g)).toHaveLength(2);

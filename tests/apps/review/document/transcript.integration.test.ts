@@ -90,6 +90,7 @@ describe('an election', () => {
     expect((await recordOf(server, id)).items[0]?.decisions).toMatchObject([
       { text: sentence, outcome: 'elected', elected: [{ name: 'A. P. Vang' }, { name: 'Chr. Holm' }] },
     ]);
+    expect(await axeFindings(page)).toEqual([]);
   });
 
   it('shows that its page is loading, and does not suggest a deleted decision', async () => {
@@ -98,6 +99,7 @@ describe('an election', () => {
     await page.route(`**/${id}/original`, (route) => slow.promise.then(() => route.continue()));
     const opened = openDocument(page, id);
     await page.getByText('Loading page 1').waitFor();
+    expect(await axeFindings(page)).toEqual([]);
     slow.resolve();
     await opened;
     expect(await page.getByText('Loading page 1').isVisible()).toBe(false);
@@ -129,6 +131,7 @@ describe('a volume', () => {
     const bodies = page.getByRole('row', { name: /protokol\.pdf/ }).locator('[data-row]');
     await bodies.nth(1).waitFor();
     await expect.poll(async () => new Set(await bodies.allTextContents()).size, { timeout: 30_000 }).toBe(1);
+    expect(await axeFindings(page)).toEqual([]);
     await page.goto('/');
   });
 });
