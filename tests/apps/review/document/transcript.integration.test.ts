@@ -99,6 +99,9 @@ describe('an election', () => {
     await page.route(`**/${id}/original`, (route) => slow.promise.then(() => route.continue()));
     const opened = openDocument(page, id);
     await page.getByText('Loading page 1').waitFor();
+    // It appears after a delay, and Playwright takes a transparent element for visible.
+    const opacity = () => page.getByText('Loading page 1').evaluate((sign) => getComputedStyle(sign).opacity);
+    await expect.poll(opacity, { timeout: 30_000 }).toBe('1');
     expect(await axeFindings(page)).toEqual([]);
     slow.resolve();
     await opened;
