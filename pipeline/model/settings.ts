@@ -18,6 +18,8 @@ export interface Endpoint {
   /** The base URL, to which `/chat/completions` is appended. */
   readonly url: string;
   readonly timeoutSeconds: number;
+  /** Replaces MINUTEBOOK_MODEL_KEY. An empty one sends no key. */
+  readonly key?: string | undefined;
 }
 
 export interface ModelSettings {

@@ -15,10 +15,10 @@ const versions = {
   segment: '17',
   extract: '16',
   tag: `9 ${checksums['network.onnx']}`,
-  annotate: '8',
-  assemble: '7',
-  validate: '10',
-  emit: '3',
+  annotate: '9',
+  assemble: '8',
+  validate: '11',
+  emit: '4',
 };
 
 /** The label of one stage. */
