@@ -9,6 +9,10 @@ export type Box = z.infer<typeof boxSchema>;
 export const hiddenReason = z.enum(['invisible', 'same-colour', 'covered', 'tiny', 'off-page', 'redacted']);
 export type HiddenReason = z.infer<typeof hiddenReason>;
 
+/** Why text of a TEI, Markdown, HTML or DOCX file is not typeset. With `unknown`, it may or may not be visible. */
+export const omissionReason = z.enum([...hiddenReason.options, 'struck', 'unknown']);
+export type OmissionReason = z.infer<typeof omissionReason>;
+
 /** How glyphs look; words point to one by its index in `PageModel.styles`. */
 export const textStyle = z.strictObject({
   font: z.string(),

@@ -2,12 +2,13 @@
 import { type Element, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import { sourceLimits } from '../../limits.ts';
 import { checkCount } from '../problems.ts';
-import { type Block, type Cell, paragraphsIn, type Run } from './model.ts';
+import { type Block, type Cell, type Omitted, paragraphsIn, type Run } from './model.ts';
+import { type Appearance, leavesGap, omissionOf } from './visibility.ts';
 
 type Node = Element | string;
 
 /** What an element passes on to its content. */
-interface Style {
+interface Style extends Appearance {
   readonly bold?: boolean | undefined;
   readonly italic?: boolean | undefined;
   readonly keepsSpaces?: boolean | undefined;
@@ -40,14 +41,16 @@ interface OpenTable {
   readonly free: number[];
 }
 
-export function blocksOf(nodes: readonly Node[], meaningOf: Reader): Block[] {
-  const collector = new Collector(meaningOf, null);
+/** Leaves out the words that a reader does not see, and adds their number to `omitted`. */
+export function blocksOf(nodes: readonly Node[], meaningOf: Reader, omitted: Omitted = {}): Block[] {
+  const collector = new Collector(meaningOf, omitted, null);
   collector.read(nodes, {});
   return collector.finish();
 }
 
 class Collector {
   readonly #meaningOf: Reader;
+  readonly #omitted: Omitted;
   readonly #table: OpenTable | null;
   readonly #blocks: Block[] = [];
   #runs: Run[] = [];
@@ -56,7 +59,8 @@ class Collector {
   /** After a break within a word: what follows the rest of the word. */
   #deferred: string | null = null;
 
-  constructor(meaningOf: Reader, table: OpenTable | null) {
+  constructor(meaningOf: Reader, omitted: Omitted, table: OpenTable | null) {
+    this.#omitted = omitted;
     this.#meaningOf = meaningOf;
     this.#table = table;
   }
@@ -64,8 +68,14 @@ class Collector {
   read(nodes: readonly Node[], style: Style): void {
     for (const node of nodes) {
       if (typeof node !== 'string') this.#element(node, style);
-      else if (style.keepsSpaces) this.#write(node, style);
-      else this.#words(node.replaceAll(/\u00AD\s/g, '\u00AD').replace(/[ \t\r\n\f]+/g, ' '), style);
+      else if (style.keepsSpaces) this.#write(this.#seen(node, style), style);
+      else
+        this.#words(
+          this.#seen(node, style)
+            .replaceAll(/\u00AD\s/g, '\u00AD')
+            .replace(/[ \t\r\n\f]+/g, ' '),
+          style,
+        );
     }
   }
 
@@ -80,17 +90,29 @@ class Collector {
     if (!meaning) return;
     const { role, label, text, content = element.children } = meaning;
     const { bold = outer.bold, italic = outer.italic, keepsSpaces = outer.keepsSpaces } = meaning;
-    const style = { bold, italic, keepsSpaces, level: meaning.level ?? (outer.level ?? 0) + Number(role === 'list') };
+    const { colour = outer.colour, background = outer.background, size = outer.size, hidden = outer.hidden } = meaning;
+    const level = meaning.level ?? (outer.level ?? 0) + Number(role === 'list');
+    const style = { bold, italic, keepsSpaces, level, colour, background, size, hidden };
     if (role) this.finish();
     if (label) this.#label += `${label} `;
     if (meaning.joins) this.#join(text ?? '');
-    else if (text) this.#write(text, style);
+    else if (text) this.#write(this.#seen(text, style), style);
     if (role === 'row') this.#table?.rows.push([]);
     if (role === 'table') this.#readTable(content, style);
     else if (role === 'cell' && this.#table) this.#readCell(this.#table, content, meaning, style);
     else this.read(meaning.raised ? raised(content) : content, style);
     if (role) this.finish();
     if (label) this.#label = '';
+  }
+
+  #seen(text: string, style: Style): string {
+    const reason = omissionOf(style);
+    if (reason === null) return text;
+    const words = text.split(/\s/).filter(Boolean).length;
+    if (words > 0) this.#omitted[reason] = (this.#omitted[reason] ?? 0) + words;
+    if (!leavesGap(reason)) return '';
+    if (words === 0) return text;
+    return /\S/.test(this.#runs.at(-1)?.text.at(-1) ?? '') ? ' ' : '';
   }
 
   /** White space counts once, and not at the start of a line. */
@@ -118,7 +140,7 @@ class Collector {
   /** A table of one column, or one around another, only arranges the page. */
   #readTable(content: readonly Node[], style: Style): void {
     const table: OpenTable = { rows: [], free: [] };
-    const inner = new Collector(this.#meaningOf, table);
+    const inner = new Collector(this.#meaningOf, this.#omitted, table);
     inner.read(content, { ...style, level: 0 });
     const others = inner.finish();
     const rows = table.rows.filter((cells) => cells.some(({ paragraphs }) => paragraphs.length > 0));
@@ -129,7 +151,7 @@ class Collector {
   }
 
   #readCell({ rows, free }: OpenTable, content: readonly Node[], meaning: Meaning, style: Style): void {
-    const inner = new Collector(this.#meaningOf, null);
+    const inner = new Collector(this.#meaningOf, this.#omitted, null);
     inner.read(content, style);
     const blocks = inner.finish();
     for (const block of blocks) this.#blocks.push(block);

@@ -1,4 +1,5 @@
 // The model that TEI, Markdown, HTML and DOCX are read into: styled paragraphs, tables and page breaks.
+import type { OmissionReason } from '../../../../schemas/pages.ts';
 
 export interface Run {
   /** `\n` breaks the line, and `\f` the page. */
@@ -25,10 +26,30 @@ export interface Table {
 
 export type Block = Paragraph | Table;
 
+/** The number of words that were left out. */
+export type Omitted = Partial<Record<OmissionReason, number>>;
+
+/** Text around the body, which may mark it as confidential or as a draft. */
+export interface Marking {
+  readonly text: string;
+  readonly kind: 'watermark' | 'running-line';
+}
+
+export interface Section {
+  /** The index of its first block. It ends where the next one starts. */
+  readonly start: number;
+  readonly markings: readonly Marking[];
+}
+
+/** Only `blocks` and `footer` decide the document's id. */
 export interface FormattedText {
   readonly blocks: readonly Block[];
   /** Printed at the foot of every page. */
   readonly footer?: readonly Paragraph[];
+  readonly sections?: readonly Section[];
+  readonly omitted?: Omitted;
+  /** Why it is unknown what a reader sees, as a clause after "because". A reviewer must then release the pages. */
+  readonly doubt?: string | undefined;
 }
 
 export const paragraphsIn = (blocks: readonly Block[]): Paragraph[] =>
