@@ -1,6 +1,7 @@
 // What a language model answers, and how its answers are stored as an input. See docs/assist.md.
 import * as z from 'zod';
 import { anchor } from './anchor.ts';
+import { amountKind } from './decision.ts';
 import { attendanceRole, attendanceStatus, outcome } from './record.ts';
 
 /** The pattern constrains generation only: a malformed pointer costs its fact, not the whole answer. */
@@ -20,17 +21,18 @@ const vote = z.object({
 });
 export type AnsweredVote = z.infer<typeof vote>;
 
+const decision = z.object({ text: pointers, outcome });
+
 const item = z.object({
   title: pointer.nullable(),
   number: z.string().nullable(),
   level: z.literal([1, 2]),
-  decisions: z.array(z.object({ text: pointers, outcome })),
+  decisions: z.array(decision),
   votes: z.array(vote),
   attachments: pointers,
 });
-export type AnsweredItem = z.infer<typeof item>;
 
-export const modelAnswer = z.object({
+const firstAnswer = z.object({
   meeting: z.object({
     organization: pointer.nullable(),
     body: pointer.nullable(),
@@ -44,6 +46,32 @@ export const modelAnswer = z.object({
   items: z.array(item),
   attachments: pointers,
 });
+
+/** What version 2 added at each level. */
+const added = {
+  decision: z.object({ operative: pointers, amounts: z.array(z.object({ at: pointer, kind: amountKind })) }),
+  item: z.object({ closed: pointer.nullable() }),
+  answer: z.object({ otherMeetings: pointers, privatePersons: pointers }),
+};
+
+/** What each version of the prompt asks for. Strict structured output allows no optional field. */
+export const requestedAnswers = {
+  1: firstAnswer,
+  2: firstAnswer.extend({
+    items: z.array(item.extend({ decisions: z.array(decision.extend(added.decision.shape)), ...added.item.shape })),
+    ...added.answer.shape,
+  }),
+};
+export type PromptVersion = keyof typeof requestedAnswers;
+
+const answeredItem = item.extend({
+  decisions: z.array(decision.extend(added.decision.partial().shape)),
+  ...added.item.partial().shape,
+});
+export type AnsweredItem = z.infer<typeof answeredItem>;
+
+/** An answer of any version. */
+export const modelAnswer = firstAnswer.extend({ items: z.array(answeredItem), ...added.answer.partial().shape });
 export type ModelAnswer = z.infer<typeof modelAnswer>;
 
 export const modelFailure = z.enum([

@@ -53,7 +53,7 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
   const [last] = attemptsIn(inputs);
   if (
     last?.type === 'answer' &&
-    last.settings === settingsHash(settings) &&
+    last.settings === settingsHash(settings, last.promptVersion) &&
     last.text === hash('sha256', segmented.layout.text)
   ) {
     // An earlier run may have been interrupted before the rebuild.
@@ -68,7 +68,9 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
     settings,
     async (request, isSmallest) => {
       const address = { fileId, hash: request.hash };
-      const stored = await storedReply(store, address, wasReverted);
+      const stored =
+        (await storedReply(store, address, wasReverted)) ??
+        (request.earlierHash ? await storedReply(store, { fileId, hash: request.earlierHash }, wasReverted) : null);
       if (stored && ('answer' in stored || !isSmallest)) return stored;
       const reply = await send(request, { id, fileId });
       if (reply === null) return null;

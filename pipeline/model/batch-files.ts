@@ -106,7 +106,7 @@ export async function readResponses(
       addTokens(usage, reply.tokens);
     }
   }
-  const send: Send = async ({ hash }) => failures.get(hash) ?? null;
+  const send: Send = async ({ hash, earlierHash = hash }) => failures.get(hash) ?? failures.get(earlierHash) ?? null;
   return {
     documents: [...documents.keys()],
     async assist(id, rebuilder) {

@@ -77,7 +77,7 @@ it('halves a request whose prompt the server cut', async () => {
 });
 
 it.each([
-  { bytes: 12_000, requests: 9 },
+  { bytes: 16_000, requests: 9 },
   { bytes: 1e6, requests: 1 },
 ])('starts another file at the limit %j', async (limits) => {
   const { folder, store, assistWith, requests } = await batchOf(300);
