@@ -126,6 +126,11 @@ export const pageTranscription = z.strictObject({
   producer: z.string().nullable().describe('the software that the file names'),
 });
 
+export const machineTranscription = z.strictObject({
+  model: z.string().describe('the language model that read the image of the page'),
+  placed: z.boolean().describe('whether its lines were found in the image; if not, evidence is the whole page'),
+});
+
 export const pageModel = z.strictObject({
   number: z.int().positive().describe('1-based'),
   width: z.number().describe('points, as displayed'),
@@ -138,6 +143,7 @@ export const pageModel = z.strictObject({
   fraktur: z.literal(true).optional().describe('read with the Fraktur OCR model'),
   unchecked: uncheckedReason.optional(),
   transcription: pageTranscription.optional().describe('the source of its hidden text layer, or of a typeset page'),
+  machineTranscription: machineTranscription.optional(),
   hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),

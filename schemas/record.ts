@@ -6,7 +6,7 @@ import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { doubtfulMatch } from './masks.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
-import { pageTranscription, textSource, uncheckedReason } from './pages.ts';
+import { machineTranscription, pageTranscription, textSource, uncheckedReason } from './pages.ts';
 import { supplied } from './supplied.ts';
 
 export * from './decision.ts';
@@ -110,6 +110,7 @@ export const extraction = z.strictObject({
       ocrConfidence: z.number().min(0).max(1).nullable(),
       unchecked: uncheckedReason.optional(),
       transcription: pageTranscription.optional().describe('the file that the text of the page comes from'),
+      machineTranscription: machineTranscription.optional().describe('omitted unless a language model made that file'),
     }),
   ),
   textSha256: z.string().describe('of the canonical text, hex'),

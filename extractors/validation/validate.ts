@@ -119,7 +119,7 @@ function extractionFacts(
     ...(facts.model && { model: facts.model }),
     coverage,
     pages: layout.pdfPages.map(
-      ({ number, width, height, rotation, textSource, textTrust, ocrConfidence, unchecked, transcription }) => ({
+      ({ number, width, height, rotation, textSource, textTrust, ocrConfidence, unchecked, ...page }) => ({
         number,
         width,
         height,
@@ -128,7 +128,8 @@ function extractionFacts(
         textTrust,
         ocrConfidence,
         ...(unchecked && { unchecked }),
-        ...(transcription && { transcription }),
+        ...(page.transcription && { transcription: page.transcription }),
+        ...(page.machineTranscription && { machineTranscription: page.machineTranscription }),
       }),
     ),
     textSha256: createHash('sha256').update(layout.text).digest('hex'),

@@ -10,14 +10,14 @@ export type ModelClient = (request: ModelRequest, signal: AbortSignal) => Promis
 /** The client library retries time-outs, 429 and 5xx with backoff, and honours a Retry-After of up to a minute. */
 const maxRetries = 2;
 
-export async function openClient({ url, timeoutSeconds }: Endpoint): Promise<ModelClient> {
+export async function openClient({ url, timeoutSeconds, key: given }: Endpoint): Promise<ModelClient> {
   // The library would replace an empty URL with its own default.
   const baseURL = checkedUrl(url);
   const { OpenAI, APIError, APIConnectionTimeoutError } = await import('openai');
   const { Agent, fetch } = await import('undici');
   // The built-in fetch gives up after five minutes, which a model on a CPU often exceeds.
   const dispatcher = new Agent({ headersTimeout: 0, bodyTimeout: 0 });
-  const key = process.env.MINUTEBOOK_MODEL_KEY?.trim();
+  const key = (given ?? process.env.MINUTEBOOK_MODEL_KEY)?.trim();
   const headers = {
     'content-type': 'application/json',
     accept: 'application/json',

@@ -36,8 +36,10 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   },
   pages: {
     copied: 'number width height rotation textSource textTrust ocrConfidence unchecked',
+    nested: 'machineTranscription',
     omitted: 'transcription',
   },
+  machineTranscription: { copied: 'model placed' },
   meeting: {
     copied: 'classification date yearInferred startTime endTime previousMeeting nextMeeting typed confidence evidence',
     text: 'organization body number location title',

@@ -60,6 +60,7 @@ export async function withTranscription(
     return {
       ...(isRead ? transcribed(page, own.words, lines, text, steadySize) : own),
       ...(isRead && { transcription: sourceOf(entry) }),
+      ...(isRead && entry.machine && { machineTranscription: entry.machine }),
       ...(marks.length > 0 && { redactionMarks: [...(page.redactionMarks ?? []), ...marks] }),
     };
   });

@@ -6,7 +6,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import type { DocumentInput } from '../../schemas/input.ts';
-import { pageTranscription } from '../../schemas/pages.ts';
+import { machineTranscription, pageTranscription } from '../../schemas/pages.ts';
 import { MinutebookError } from '../errors.ts';
 import { appendInput } from '../inputs/repository.ts';
 import { orCorruption } from '../store/faults.ts';
@@ -27,6 +27,7 @@ const pageEntry = pageTranscription.extend({
   pageCount: z.int().positive().optional(),
   /** The hash of the parsed page. */
   content: sha256,
+  machine: machineTranscription.optional(),
   /** In a run without a store: the parsed page itself, in base64. */
   inline: z.string().optional(),
 });
