@@ -9,6 +9,7 @@ import { cachedOrNew } from '../ocr/cache.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { type Frame, framesOf } from './frame.ts';
 import { type MeasuredLine, measureLines } from './measure.ts';
+import { missedRedactions } from './missed-redactions.ts';
 import type { TranscribedPage } from './model.ts';
 import { hasBlackening, overlaps, type StatedPage, statedPage } from './regions.ts';
 import { entriesOf, isTranscription, type PageEntry, readTranscribedPage } from './repository.ts';
@@ -31,6 +32,7 @@ export async function withTranscription(
   if (input === undefined) return document;
   const info = { ...document.info, transcriptionInput: input.number };
   const entries = new Map(entriesOf(input).map((entry) => [entry.page, entry]));
+  const missed = await missedRedactions(context.store, id, [...entries.values()]);
   const sizes: number[] = [];
   const steadySize = (size: number): number => {
     const known = sizes.find((other) => Math.max(size / other, other / size) < sizeFactor);
@@ -41,6 +43,8 @@ export async function withTranscription(
     const entry = entries.get(page.number);
     if (entry === undefined || page.failed !== null || page.transcription) return page;
     const stored = await readTranscribedPage(context.store, id, entry);
+    const areas = missed.get(page.number);
+    if (areas) stored.blackened = [...(stored.blackened ?? []), ...areas];
     const count = stored.regions.flatMap(({ lines }) => lines).reduce((sum, { words }) => sum + words.length, 0);
     const typeset = count <= maxWords && page.images.length === 0 && withStatedRegions(page, stored);
     if (typeset) return { ...typeset, transcription: sourceOf(entry) };

@@ -16,6 +16,7 @@ import {
   type Piece,
   pointsIn,
   producerOf,
+  redactedArea,
   regionOf,
   sizeOf,
 } from './lines.ts';
@@ -51,13 +52,31 @@ export function readAlto(root: Element): Transcription {
   return {
     format: 'alto',
     producer: producerOf(`${described('softwareName')} ${described('softwareVersion')}`),
-    pages: pages.map((page) => ({
-      ...(image && pages.length === 1 && { image }),
-      ...sizeOf(numberIn(page.attributes.WIDTH), numberIn(page.attributes.HEIGHT)),
-      unit,
-      regions: regionsOf(page, order, definitions, heads),
-    })),
+    pages: pages.map((page) => {
+      const { size } = sizeOf(numberIn(page.attributes.WIDTH), numberIn(page.attributes.HEIGHT));
+      const blackened = blackenedIn(page, definitions, size);
+      return {
+        ...(image && pages.length === 1 && { image }),
+        ...(size && { size }),
+        unit,
+        regions: regionsOf(page, order, definitions, heads),
+        ...(blackened.length > 0 && { blackened }),
+      };
+    }),
   };
+}
+
+/** The areas of redacted blocks, and of redacted lines and words without text. Transkribus starts an id with the type. */
+function blackenedIn(page: Element, definitions: Definitions, size: Point | undefined): Box[] {
+  const isEmpty = (element: Element): boolean =>
+    ![element, ...findAll(element, 'String')].some(({ attributes }) => attributes.CONTENT?.trim());
+  const isArea = (element: Element): boolean =>
+    [element.attributes.TYPE, element.attributes.ID, ...labelsOf(element, definitions)].some(isBlackening) &&
+    element.name !== 'SP' &&
+    (element.name.endsWith('Block') || isEmpty(element));
+  return findAll(page, isArea).flatMap((part) =>
+    redactedArea(boxOf(part), part.name === 'ComposedBlock' || isEmpty(part), size),
+  );
 }
 
 const idsIn = (references = ''): string[] => references.split(/\s/).filter((id) => id !== '');

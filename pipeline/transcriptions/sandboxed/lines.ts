@@ -98,6 +98,15 @@ export function furnitureOf(label: string | undefined): TranscribedRegion['furni
 /** The name of Transkribus for a redaction, as a tag and as a type of region. */
 export const isBlackening = (label: string | undefined): boolean => /^blackening/i.test(label ?? '');
 
+/** A redaction that has neither a place nor words of its own covers the page. */
+export function redactedArea(
+  box: Box | undefined,
+  isEmpty: boolean,
+  size: Point = [maxCoordinate, maxCoordinate],
+): Box[] {
+  return box || isEmpty ? [box ?? [0, 0, ...size]] : [];
+}
+
 export function regionOf(
   lines: TranscribedLine[],
   box: Box | undefined,

@@ -10,10 +10,11 @@ import {
   type Piece,
   pointsIn,
   producerOf,
+  redactedArea,
   regionOf,
   sizeOf,
 } from './lines.ts';
-import { childrenOf, type Element, sortedBy, textOf } from './markup.ts';
+import { childrenOf, type Element, findAll, sortedBy, textOf } from './markup.ts';
 
 export function readPageXml(root: Element): Transcription {
   const [metadata] = childrenOf(root, 'Metadata');
@@ -26,10 +27,11 @@ export function readPageXml(root: Element): Transcription {
     pages: childrenOf(root, 'Page').map((page) => {
       const { imageFilename: image, imageWidth, imageHeight } = page.attributes;
       const order = childrenOf(page, 'ReadingOrder').flatMap(referencesIn);
-      const blackened = blackenedIn(page);
+      const { size } = sizeOf(numberIn(imageWidth), numberIn(imageHeight));
+      const blackened = blackenedIn(page, size);
       return {
         ...(image && { image }),
-        ...sizeOf(numberIn(imageWidth), numberIn(imageHeight)),
+        ...(size && { size }),
         unit: 'pixel',
         regions: regionsIn(page, new Map(order.map((id, rank) => [id, rank])), { count: 0 }),
         ...(blackened.length > 0 && { blackened }),
@@ -48,7 +50,7 @@ function customOf({ attributes }: Element, name: string): Record<string, string>
   return (attributes.custom ?? '').split('}').flatMap((tag) => {
     const [tagName = '', properties = ''] = tag.split('{');
     const pairs = properties.split(';').map((pair) => pair.split(':').map((part) => part.trim()));
-    return tagName.trim() === name ? Object.fromEntries(pairs) : [];
+    return tagName.trim().toLowerCase() === name.toLowerCase() ? Object.fromEntries(pairs) : [];
   });
 }
 
@@ -65,15 +67,19 @@ function pointsOf(parent: Element, name: string): Point[] {
 const boxOf = (element: Element): Box | undefined => boxAround(pointsOf(element, 'Coords'));
 const typeOf = (element: Element): string | undefined =>
   customOf(element, 'structure')[0]?.type ?? element.attributes.type;
+const hasBlackeningType = (element: Element): boolean =>
+  [element.attributes, ...customOf(element, 'structure'), ...customOf(element, 'regionType')].some(({ type }) =>
+    isBlackening(type),
+  );
 const isBlackened = (element: Element): boolean =>
-  isBlackening(typeOf(element)) || isBlackening(element.attributes.type) || customOf(element, 'blackening').length > 0;
+  hasBlackeningType(element) || customOf(element, 'blackening').length > 0;
 
-/** The areas of redacted regions that have no text of their own. */
-function blackenedIn(parent: Element): Box[] {
-  return subregionsOf(parent).flatMap((region) => {
-    const box = isBlackened(region) && childrenOf(region, 'TextLine').length === 0 && boxOf(region);
-    return box ? [box] : blackenedIn(region);
-  });
+/** The areas of redacted regions, and of redacted lines and words without text. Other lines may lie under them. */
+function blackenedIn(page: Element, size: Point | undefined): Box[] {
+  const isEmpty = (element: Element): boolean => textOf(element).trim() === '';
+  return findAll(page, (element) => isBlackened(element) && (isRegion(element) || isEmpty(element))).flatMap((part) =>
+    redactedArea(boxOf(part), isEmpty(part), size),
+  );
 }
 
 /** Of several readings, the one with the lowest index is the main one. */
@@ -82,8 +88,8 @@ function unicodeOf(element: Element): string {
   return textOf(childrenOf(main, 'Unicode')[0]) || textOf(childrenOf(main, 'PlainText')[0]);
 }
 
-const subregionsOf = (parent: Element): Element[] =>
-  childrenOf(parent).filter(({ name }) => name.endsWith('Region') || name === 'TableCell');
+const isRegion = ({ name }: Element): boolean => name.endsWith('Region') || name === 'TableCell';
+const subregionsOf = (parent: Element): Element[] => childrenOf(parent).filter(isRegion);
 
 type Ranks = ReadonlyMap<string | undefined, number>;
 
@@ -143,7 +149,7 @@ function styleOf(styles: readonly Style[]): Pick<Piece, 'bold' | 'struck'> {
 /** Transkribus tags ranges of a line's characters. A style must cover all but the last of a word, a redaction any one. */
 function taggedWords(text: string, line: Element, isHidden: boolean): Piece[] {
   const [own, ranges, redactions] = [stylesOf(line), customOf(line, 'textStyle'), customOf(line, 'blackening')];
-  const isAllHidden = isHidden || isBlackening(typeOf(line));
+  const isAllHidden = isHidden || hasBlackeningType(line);
   return Array.from(text.matchAll(/\S{1,1000}/g), ({ 0: word, index }) => {
     const last = index + Math.max(1, word.length - 1);
     const styles = ranges.filter(

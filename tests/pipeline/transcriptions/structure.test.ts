@@ -171,6 +171,12 @@ describe('blackening', () => {
     ],
     ['a region with text', region(350, 4, ['Ulla Zandvoort'], 'custom="structure {type:blackening;}"'), '█████ █████'],
     ['an area over a line', region(350, 4, ['Paid to Ulla Zandvoort.']) + area, '█████ █████ █████ █████.'],
+    ...[
+      ['a region type', area.replace('structure', 'regionType')],
+      ['a region type beside a structure type', area.replace('structure', 'structure {type:other;} regionType')],
+      ['an area with an empty line', area.replace('</Unknown', '<TextLine/></Unknown')],
+      ['an area in a table', `<TableRegion>${area}</TableRegion>`],
+    ].map(([name = '', own]) => [name, region(350, 4, ['Paid to Ulla Zandvoort.']) + own, '█████ █████ █████ █████.']),
     [
       'an area over a word',
       `<TextRegion><TextLine>${word('Paid', 440)}${word('Zandvoort', 570)}</TextLine></TextRegion>${area}`,
@@ -197,6 +203,21 @@ describe('blackening', () => {
     expect((await readOnScan(alto(`<PrintSpace><TextLine>${strings}</TextLine></PrintSpace>`, tags))).body).toEqual([
       'Paid █████',
     ]);
+  });
+
+  it.each(['TextBlock TAGREFS="t"', 'Illustration TYPE="Blackening"', 'GraphicalElement ID="Blackening_17"'])(
+    'is read from an empty <%s> of ALTO',
+    async (block) => {
+      const lines = `<TextBlock>${altoLine(100, 'Paid')}${altoLine(140, 'Zandvoort')}</TextBlock>`;
+      const page = `<PrintSpace>${lines}<${block} HPOS="90" VPOS="138" WIDTH="200" HEIGHT="34"/></PrintSpace>`;
+      const { body } = await readOnScan(alto(page, '<Tags><OtherTag ID="t" LABEL="Blackening"/></Tags>'));
+      expect(body.join(' ')).toBe('Paid █████');
+    },
+  );
+
+  it('covers the page if its place is unknown', async () => {
+    const file = pageFile(region(350, 4, ['Ulla Zandvoort']), '<UnknownRegion type="Blackening"/>');
+    expect((await readOnScan(file)).body).toEqual(['█████ █████']);
   });
 
   it('withholds a page that the transcription does not fit', async () => {
