@@ -101,6 +101,20 @@ export async function replaceProfile(store: Store, profile: Profile, expected: s
   await swap(store, ref.name, expected, ref.hash);
 }
 
+/** Removes and adds profiles in one revision. False, with nothing changed, if `revision` is no longer the last. */
+export async function exchangeProfiles(
+  store: Store,
+  revision: number,
+  removed: readonly Profile[],
+  added: readonly Profile[],
+): Promise<boolean> {
+  if (removed.length + added.length === 0) return true;
+  const refOf = (profile: Profile): ProfileRef => ({ name: profile.name, hash: profileHash(profile) });
+  for (const profile of added) await putProfile(store, profile, refOf(profile));
+  const kept = (await readRevision(store, revision)).filter((ref) => !removed.some(({ name }) => name === ref.name));
+  return putRevision(store, revision + 1, [...kept, ...added.map(refOf)].sort(byName));
+}
+
 /** Returns to the version before this one, or to no profile. Repeating it goes further back. No record changes. */
 export async function rollBackProfile(store: Store, { name, hash: current }: ProfileRef): Promise<void> {
   const stack: (string | null)[] = [null];
@@ -135,11 +149,17 @@ async function revise(store: Store, change: (refs: ProfileRef[]) => ProfileRef[]
   for (;;) {
     const last = await lastRevision(store);
     const { revision, refs } = await lastIntact(store, last);
-    const profiles = change(refs).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+    const profiles = change(refs).toSorted(byName);
     if (revision === last && JSON.stringify(profiles) === JSON.stringify(refs)) return refs;
-    const bytes = Buffer.from(`${JSON.stringify({ profiles }, null, 2)}\n`);
-    if ((await store.putIfAbsent(keys.profileRevision(last + 1), bytes)) === 'written') return refs;
+    if (await putRevision(store, last + 1, profiles)) return refs;
   }
+}
+
+const byName = (one: ProfileRef, other: ProfileRef): number => (one.name < other.name ? -1 : 1);
+
+async function putRevision(store: Store, revision: number, profiles: readonly ProfileRef[]): Promise<boolean> {
+  const bytes = Buffer.from(`${JSON.stringify({ profiles }, null, 2)}\n`);
+  return (await store.putIfAbsent(keys.profileRevision(revision), bytes)) === 'written';
 }
 
 /** Skips damaged revisions, so that repeating the lost change repairs the store. */
@@ -170,8 +190,8 @@ export async function listProfiles(store: Store): Promise<ListedProfile[]> {
 export async function findProfile(store: Store, subject: string): Promise<ListedProfile> {
   const listed = await listProfiles(store);
   const byHash = /^[0-9a-f]{4,64}$/.test(subject) ? listed.filter((ref) => ref.hash.startsWith(subject)) : [];
-  const byName = listed.find(({ name, active }) => active && name === subject.normalize('NFC'));
-  const found = byName ?? (byHash.length === 1 ? byHash[0] : undefined);
+  const named = listed.find(({ name, active }) => active && name === subject.normalize('NFC'));
+  const found = named ?? (byHash.length === 1 ? byHash[0] : undefined);
   if (found !== undefined) return found;
   throw new MinutebookError(
     'bad_args',

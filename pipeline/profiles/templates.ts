@@ -6,6 +6,7 @@ import { type ReviewCandidate, worthReviewing } from '../../extractors/sources/p
 import type { Grade, ReviewStatus } from '../../schemas/record.ts';
 import { type RecordRef, readRecord, readText } from '../records/repository.ts';
 import { summarise } from '../records/summary.ts';
+import { inputsOfVersion } from '../records/versions.ts';
 import { type ProfileUsage, profileUsage } from '../run/report.ts';
 import { orCorruption } from '../store/faults.ts';
 import { keys } from '../store/keys.ts';
@@ -53,6 +54,9 @@ export interface Member extends ReviewCandidate, Omit<ReviewDocument, 'original'
   readonly organization: string | null;
   readonly body: string | null;
   readonly profile: string | null;
+  readonly profileHash: string | null;
+  /** Changes with its answers and corrections, but not with its profile. */
+  readonly inputs: string | null;
 }
 
 /** For records of 0.1.0, which have no estimate: roughly what its grades scored on minutes of unseen organisations. */
@@ -117,7 +121,7 @@ export async function groupMembers(
     }
     known.set(key, member);
     if (member.fingerprint.wording.length === 0) skipped.withoutText += 1;
-    else members.push({ ...member, exemplar: grouping.add(member.fingerprint) });
+    else members.push({ ...member, exemplar: grouping.add(member.fingerprint, member.fileId) });
   }
   const groups = Map.groupBy(members, ({ exemplar }) => grouping.groupOf(exemplar));
   return { groups: [...groups.values()], known, ...skipped };
@@ -145,6 +149,8 @@ async function readMember(store: Store, ref: RecordRef): Promise<Member | null> 
     pages: file.part ? extraction.pages.length : file.pageCount,
     quality: extraction.quality ?? qualityOfGrade[extraction.grade],
     profile: extraction.profile?.name ?? null,
+    profileHash: extraction.profile?.hash ?? null,
+    inputs: inputsOfVersion(ref.version),
     covered: extraction.profile?.similarity ?? 0,
     isCompleteMinutes: documentKind !== 'agenda' && documentKind !== 'other' && summarise(record).status === 'read',
     fingerprint: fingerprintOf({ text }),

@@ -2,6 +2,8 @@
 
 import { type Alignment, alignGold } from '../../evaluation/alignment/align.ts';
 import { labelsOf } from '../../evaluation/alignment/labels.ts';
+import type { Compared } from '../../evaluation/findings.ts';
+import { spansIn } from '../../extractors/annotations/spans.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
@@ -9,6 +11,7 @@ import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractor
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
+import type { Span } from '../../extractors/text/span.ts';
 import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { Profile } from '../../schemas/profile.ts';
@@ -22,6 +25,10 @@ export interface Example {
   readonly rules: Annotated;
   readonly alignment: Alignment;
   readonly labels: Labels;
+  /** Text that neither teaches nor is scored, in printed order. */
+  readonly unlabelled?: readonly Span[];
+  /** False for a model's answer that no person has checked. */
+  readonly isReviewed?: boolean;
   readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
@@ -34,6 +41,19 @@ export async function exampleOf(gold: GoldRecord, rules: Annotated, network?: Ne
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
   return { gold, rules, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
+}
+
+/** Leaves out the facts that start in one of the spans. */
+export function factsOutside<Facts extends Compared>(spans: readonly Span[], facts: Facts): Facts {
+  const outside = <Fact extends { readonly evidence: readonly Span[] }>(list: readonly Fact[]): Fact[] =>
+    list.filter(({ evidence: [first] }) => !first || spansIn(spans, first).length === 0);
+  const items = outside(facts.items).map((item) => ({
+    ...item,
+    decisions: outside(item.decisions),
+    votes: outside(item.votes),
+    attachments: outside(item.attachments),
+  }));
+  return { ...facts, items, attendance: outside(facts.attendance), attachments: outside(facts.attachments) };
 }
 
 /** What the `tag` stage gives for the example, without running the network again. */

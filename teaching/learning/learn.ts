@@ -7,7 +7,7 @@ import { fingerprintOf } from '../../extractors/sources/profile/template/fingerp
 import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { annotateFound } from '../../extractors/sources/sources.ts';
 import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/profile.ts';
-import { type Example, foundIn } from './example.ts';
+import { type Example, factsOutside, foundIn } from './example.ts';
 import { type Trained, train } from './train.ts';
 
 /** F1 without and with the profile, 0..1; null where there are no facts. */
@@ -72,6 +72,10 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
   };
 }
 
+export function isStillRising(_examples: readonly Example[], profile: Profile): boolean {
+  return (profile.learned?.score ?? 0) < 0.97;
+}
+
 /** A single example can only be tested on itself, which still shows a group that fails outright. */
 function crossValidation(examples: readonly Example[], whole: Trained): (base: Profile) => Tallies {
   const folds = [...Map.groupBy(examples, (_, i) => i % maxFolds).values()].map((heldOut) => ({
@@ -88,7 +92,8 @@ function crossValidation(examples: readonly Example[], whole: Trained): (base: P
 }
 
 function talliesOf(example: Example, profile?: Profile): Tallies {
-  return compareRecord(example.gold, assemble(annotateFound(foundIn(example, profile), profile))).tallies;
+  const facts = assemble(annotateFound(foundIn(example, profile), profile));
+  return compareRecord(example.gold, factsOutside(example.unlabelled ?? [], facts)).tallies;
 }
 
 function scoreOf(tallies: Tallies, group: ProfileGroup): number | null {

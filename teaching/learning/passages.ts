@@ -1,6 +1,6 @@
 // Cuts the windows of an example into the labelled passages that one model of a profile learns from.
 import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
-import { byStart, disjoint, hull } from '../../extractors/annotations/spans.ts';
+import { byStart, disjoint, hull, spansIn } from '../../extractors/annotations/spans.ts';
 import type { Design } from '../../extractors/sources/profile/residual/design.ts';
 import type { Target } from '../../extractors/sources/profile/residual/targets.ts';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
@@ -47,11 +47,19 @@ export function passagesOf(example: Example, window: ScoredWindow, design: Desig
   }
   const own = example.labels.spans.filter((label) => label.role === role);
   const labels = role === 'vote' ? own.map((vote) => withProposers(vote, example.alignment.annotations)) : own;
-  if (!attribute) return example.labels.incomplete.includes(role) ? [] : withSpans(core, labels);
+  if (!attribute && example.labels.incomplete.includes(role)) return [];
+  if (!attribute) return between(example.unlabelled ?? [], core).flatMap((extent) => withSpans(extent, labels));
   return labels.filter(isOwn).flatMap((label) => {
     const right = names.indexOf(label[attribute] ?? '');
     return right < 0 ? [] : passage(label, () => valueLoss(right, names.length));
   });
+}
+
+function between(gaps: readonly Span[], within: Span): Span[] {
+  const own = spansIn(gaps, within);
+  return [within.start, ...own.map(({ end }) => end)]
+    .map((start, i) => ({ start, end: own[i]?.start ?? within.end }))
+    .filter(({ start, end }) => start < end);
 }
 
 /** The tagger looks for a mover and seconder up to the end of a vote, so the vote includes those printed after it. */

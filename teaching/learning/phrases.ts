@@ -5,7 +5,7 @@ import { factSpan, headingSpan, overlap, spansIn } from '../../extractors/annota
 import { outcomeIn } from '../../extractors/parse/decisions/outcome.ts';
 import { describedUnits } from '../../extractors/sources/profile/features/unit-features.ts';
 import type { Names } from '../../extractors/sources/profile/residual/features.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
+import { sliceOf } from '../../extractors/text/span.ts';
 import { type LabelKind, labelKind, type Profile, profileLimits } from '../../schemas/profile.ts';
 import { type Outcome, outcome } from '../../schemas/record.ts';
 import type { Example } from './example.ts';
@@ -89,8 +89,8 @@ function listed<Meaning>(sightings: readonly Sighting<Meaning>[], meaning: Meani
 }
 
 /** Every short unit at the start of a line, with the kind of fact that starts right after it. */
-function labelSightings({ alignment: { annotations, facts } }: Example): Sighting<LabelKind>[] {
-  const units = describedUnits(facts.segmented);
+function labelSightings({ alignment: { annotations, facts }, unlabelled = [] }: Example): Sighting<LabelKind>[] {
+  const units = describedUnits(facts.segmented).filter((unit) => spansIn(unlabelled, unit).length === 0);
   const sections = facts.segmented.items.flatMap((item) => item.sections);
   const spans = annotations.filter(({ role }) => role !== 'not-fact');
   return units.flatMap((unit, i): Sighting<LabelKind>[] => {
@@ -130,10 +130,10 @@ function outcomeSightings({ alignment: { annotations, facts } }: Example): Sight
 }
 
 /** The labelled headings, and those of the rules that are none. */
-function headingSightings({ gold, rules: { segmented }, alignment }: Example): Sighting<boolean>[] {
+function headingSightings({ gold, rules: { segmented }, alignment, unlabelled = [] }: Example): Sighting<boolean>[] {
   if (!gold.items) return [];
-  const labelled: readonly Span[] = withRole(alignment.annotations, 'heading');
-  const wrong = segmented.items.map(headingSpan).filter((span) => !labelled.some((each) => overlap(each, span) > 0));
+  const allowed = [...withRole(alignment.annotations, 'heading'), ...unlabelled];
+  const wrong = segmented.items.map(headingSpan).filter((span) => !allowed.some((each) => overlap(each, span) > 0));
   return [
     ...gold.items.map(({ title }) => ({ text: title, meaning: true, misread: false })),
     ...wrong.map((span) => ({ text: sliceOf(segmented.layout.text, span), meaning: false, misread: true })),

@@ -1,77 +1,202 @@
 // Chooses the minutes that a model should read for each template, and learns profiles from its answers.
-import { worthReviewing } from '../../extractors/sources/profile/template/review.ts';
-import { addProfiles, currentProfiles } from '../../pipeline/profiles/repository.ts';
-import { groupMembers, type Member, reviewSample } from '../../pipeline/profiles/templates.ts';
-import { currentRecords } from '../../pipeline/records/repository.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { hasCurrentProfile } from '../../pipeline/profiles/assignment.ts';
+import { profileHash } from '../../pipeline/profiles/offer.ts';
+import { currentProfiles, exchangeProfiles, listProfiles } from '../../pipeline/profiles/repository.ts';
+import type { Member } from '../../pipeline/profiles/templates.ts';
+import { documentState } from '../../pipeline/records/repository.ts';
+import { isTransient } from '../../pipeline/run/result.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import type { Profile } from '../../schemas/profile.ts';
+import { isStillRising, learnProfile } from '../learning/learn.ts';
 import { isAffected } from './learner.ts';
-import { reviewedIn } from './queue.ts';
-import { learnFromStore } from './stored-examples.ts';
+import { templateName } from './queue.ts';
+import { newProfileFor, readExamples, unusedName } from './stored-examples.ts';
+import { restOfSample, sampleSize, surveyTemplates, type TemplateState } from './survey.ts';
+import { storeTrial, type Trial } from './trials.ts';
+
+export interface TaughtTemplate {
+  readonly name: string;
+  readonly documents: number;
+  /** Documents with a usable answer. */
+  readonly read: number;
+  /** Held-out F1 against the answers and reviews, 0..1, without and with the profile. Null if it was not measured. */
+  readonly agreementBefore: number | null;
+  readonly agreement: number | null;
+  /** Whether a profile learned from answers is in use. */
+  readonly applied: boolean;
+  /** Why not, as a clause for people. */
+  readonly reason?: string;
+}
 
 export interface Taught {
+  /** Those that this call added or improved. */
   readonly profiles: readonly { readonly name: string; readonly examples: number }[];
-  /** Documents that match a profile and do not have it yet. */
+  /** Documents to rebuild, because their profile has changed. */
   readonly outdated: readonly string[];
+  /** Largest first. */
+  readonly templates: readonly TaughtTemplate[];
 }
 
 export interface ModelTeaching {
-  /** Ids of the documents to send, largest template first. */
+  /** The next round of ids to send, largest template first. Never gives an id twice; empty when the sample is complete. */
   examplesToRead(): Promise<string[]>;
-  /** Adds a profile for each template that has enough answers. It replaces none, as a person may have made it. */
+  /** All that later rounds could give. Learns and writes nothing. */
+  plannedExamples(): Promise<string[]>;
+  /** Adds, improves or withdraws the profile of each template. It never replaces one that a person made. */
   learn(): Promise<Taught>;
 }
 
+/** The number of examples after each round. */
+const rounds = [3, 6, sampleSize] as const;
 /** With two examples, a profile can be checked by leaving one out. */
-const examplesPerTemplate = { min: 2, max: 3 } as const;
+const minExamples = 2;
 
-/** `ids` limits the documents; null for all. The methods reject when the signal aborts. */
+/** `ids` limits what is sent, and to their templates what is learned; null for all. Rejects when the signal aborts. */
 export function openModelTeaching(store: Store, ids: ReadonlySet<string> | null, signal: AbortSignal): ModelTeaching {
-  let known: ReadonlyMap<string, Member> = new Map();
-  const untaughtGroups = async (): Promise<(readonly Member[])[]> => {
-    const records = (await Array.fromAsync(currentRecords(store))).filter(({ id }) => ids?.has(id) ?? true);
-    const grouped = await groupMembers(store, records, { known, signal });
-    known = grouped.known;
-    return grouped.groups
-      .filter((group) => group.length > examplesPerTemplate.min && group.every(({ covered }) => covered === 0))
-      .sort((a, b) => b.length - a.length);
+  const asked = new Set<string>();
+  const planned = new Set<string>();
+  const survey = (): Promise<TemplateState[]> => surveyTemplates(store, ids, signal);
+  const run = openTrials(store, signal);
+  const planFor = (template: TemplateState): string[] => {
+    // The rounds keep to the plan for which a price was given.
+    const isPlanned = template.members.some(({ id }) => planned.has(id) && !asked.has(id));
+    const plan = restOfSample(template, isPlanned ? planned : ids, asked).map(({ id }) => id);
+    for (const id of plan) planned.add(id);
+    return plan;
   };
   return {
-    examplesToRead: async () => (await untaughtGroups()).flatMap(missingExamples).map(({ id }) => id),
-    async learn() {
-      const profiles: Taught['profiles'][number][] = [];
-      for (const examples of (await untaughtGroups()).map(examplesIn)) {
-        signal.throwIfAborted();
-        if (examples.length < examplesPerTemplate.min) continue;
-        const { profile } = await learnFromStore(
-          store,
-          examples.map(({ id }) => id),
-        );
-        if ((await currentProfiles(store)).profiles.some(({ name }) => name === profile.name)) continue;
-        await addProfiles(store, [profile]);
-        profiles.push({ name: profile.name, examples: profile.learned?.examples ?? 0 });
+    plannedExamples: async () => (await survey()).flatMap(planFor),
+    async examplesToRead() {
+      const next: string[] = [];
+      for (const template of await survey()) {
+        const [plan, { length }] = [planFor(template), template.examples];
+        if (plan.length > 0 && length >= rounds[0]) {
+          const trial = template.trials[0] ?? (await run(template).then(({ trial }) => trial, documentFault));
+          if (trial instanceof Error || !trial.isRising) continue;
+        }
+        const round = plan.slice(0, (rounds.find((total) => total > length) ?? length) - length);
+        for (const id of round.filter((each) => !asked.has(each))) {
+          asked.add(id);
+          next.push(id);
+        }
       }
-      // Earlier profiles count too, so that an interrupted run resumes.
-      const active = (await currentProfiles(store)).profiles.filter(({ template }) => template);
-      const outdated = [...known.values()].filter(
-        (member) => member.covered === 0 && active.some((profile) => isAffected(member, profile.name, profile)),
-      );
-      return { profiles, outdated: outdated.map(({ id }) => id) };
+      return next;
+    },
+    async learn() {
+      for (;;) {
+        const { revision } = await currentProfiles(store);
+        const states = await survey();
+        const plans = await Array.fromAsync(states, (template) => planProfile(store, template, run));
+        const added = await nameProfiles(store, plans);
+        const removed = plans.flatMap((plan) => plan.removed ?? []);
+        // After losing a race, the other caller's result is usually found to be up to date.
+        if (!(await exchangeProfiles(store, revision, removed, added))) continue;
+        const profiles = added.map(({ name, learned }) => ({ name, examples: learned?.examples ?? 0 }));
+        const members = states.flatMap((template) => template.members);
+        return { profiles, outdated: await outdatedIn(store, members), templates: plans.map(reportOf) };
+      }
     },
   };
 }
 
-function examplesIn(group: readonly Member[]): Member[] {
-  return [...new Set([...reviewedIn(group), ...group.filter(({ model }) => model === 'applied')])];
+interface TrialResult {
+  readonly trial: Trial;
+  readonly profile: Profile;
+}
+type RunTrial = (template: TemplateState) => Promise<TrialResult>;
+
+/** Learns once from each set of examples. */
+function openTrials(store: Store, signal: AbortSignal): RunTrial {
+  const results = new Map<string, TrialResult>();
+  return async (template) => {
+    const inputs = Object.fromEntries(template.examples.map(({ id, inputs }) => [id, inputs] as const).sort());
+    const known = results.get(JSON.stringify(inputs));
+    if (known) return known;
+    const examples = await readExamples(store, Object.keys(inputs), signal);
+    const { profile, leaveOneOut } = learnProfile(
+      examples,
+      newProfileFor(examples, (await currentProfiles(store)).profiles),
+    );
+    const { rules = null, profile: agreement = null } = leaveOneOut?.overall ?? {};
+    const isRising = examples.length < rounds[0] || (examples.length < sampleSize && isStillRising(examples, profile));
+    const trial = { examples: inputs, agreementBefore: rules, agreement, isRising, profile: null };
+    await storeTrial(store, trial);
+    results.set(JSON.stringify(inputs), { trial, profile });
+    return { trial, profile };
+  };
 }
 
-function missingExamples(group: readonly Member[]): Member[] {
-  const examples = examplesIn(group);
-  const rejected = group.filter(({ model }) => model === 'rejected');
-  // Closed text is not sent, so it would teach the profile the mistakes of the rules.
-  const candidates = group.filter((member) => member.model === null && member.status !== 'reviewed');
-  const open = candidates.filter(({ hasClosedText }) => !hasClosedText);
-  const missing = Math.min(examplesPerTemplate.max, group.length - 1) - examples.length;
-  const fresh = worthReviewing((open.length >= missing ? open : candidates).slice(0, reviewSample), missing);
-  // Bounds the cost of repeated runs with a model that cannot read the template. Another model gets the same documents.
-  return rejected.length >= examplesPerTemplate.max ? rejected.slice(0, Math.max(0, missing)) : fresh;
+/** A document that was removed or damaged holds up only its own template. */
+function documentFault(error: unknown): MinutebookError {
+  if (!(error instanceof MinutebookError) || isTransient(error.code)) throw error;
+  return error;
+}
+
+interface Plan {
+  readonly template: TemplateState;
+  readonly trial?: Trial;
+  readonly added?: Profile;
+  readonly removed?: readonly Profile[];
+  readonly reason?: string;
+}
+
+async function planProfile(store: Store, template: TemplateState, run: RunTrial): Promise<Plan> {
+  const { manual, examples, trials, taught } = template;
+  if (manual) return { template, reason: `it already has the profile "${manual.name}"` };
+  if (examples.length < minExamples) return { template, reason: 'fewer than two documents are read or reviewed' };
+  const isHarmful = ({ agreement, agreementBefore }: Trial): boolean => (agreement ?? 0) < (agreementBefore ?? 0);
+  const withdrawn = { template, removed: taught, reason: 'the profile lowers the agreement' };
+  for (const trial of trials) {
+    if (isHarmful(trial)) return { ...withdrawn, trial };
+    if (taught.some((profile) => profileHash(profile) === trial.profile)) return { template, trial };
+    if (trial.profile && (await listProfiles(store)).some(({ hash }) => hash === trial.profile))
+      return { template, trial, reason: 'its profile was removed' };
+  }
+  const result = await run(template).catch(documentFault);
+  if (result instanceof Error) return { template, reason: `learning failed: ${result.message}` };
+  const { trial, profile } = result;
+  return isHarmful(trial) ? { ...withdrawn, trial } : { template, trial, added: profile, removed: taught };
+}
+
+/** An improved profile keeps its name. Stores the trials that mark the results as learned from answers. */
+async function nameProfiles(store: Store, plans: readonly Plan[]): Promise<Profile[]> {
+  const { profiles } = await currentProfiles(store);
+  const named: Profile[] = [];
+  for (const { template, trial, added } of plans) {
+    if (!added || !trial) continue;
+    const others = [...profiles.filter((profile) => profile.name !== template.taught[0]?.name), ...named];
+    const profile = { ...added, name: unusedName(template.taught[0]?.name ?? templateName(template.examples), others) };
+    await storeTrial(store, { ...trial, profile: profileHash(profile) });
+    named.push(profile);
+  }
+  return named;
+}
+
+function reportOf({ template: { members, examples, taught }, trial, added, removed, reason }: Plan): TaughtTemplate {
+  const applied = added !== undefined || (taught.length > 0 && !removed);
+  return {
+    name: templateName(examples.length > 0 ? examples : members),
+    documents: members.length,
+    read: members.filter(({ model }) => model === 'applied').length,
+    agreementBefore: trial?.agreementBefore ?? null,
+    agreement: trial?.agreement ?? null,
+    applied,
+    ...(!applied && reason && { reason }),
+  };
+}
+
+/** Earlier profiles count too, so that an interrupted run resumes. */
+async function outdatedIn(store: Store, members: readonly Member[]): Promise<string[]> {
+  const stored = await currentProfiles(store);
+  const outdated: string[] = [];
+  for (const member of members) {
+    const own = stored.profiles.find((profile) => profileHash(profile) === member.profileHash);
+    const mayChange =
+      (member.profile !== null && !own) ||
+      stored.profiles.some((other) => other !== own && other.template && isAffected(member, other.name, other));
+    if (mayChange && !(await hasCurrentProfile(store, await documentState(store, member.id), stored)))
+      outdated.push(member.id);
+  }
+  return outdated;
 }

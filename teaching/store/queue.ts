@@ -17,15 +17,10 @@ export function rankTemplates(
   const ranked = groups.map((members) => ({ members, ...measure(members) })).sort((a, b) => b.benefit - a.benefit);
   return ranked.slice(0, limit).map(({ members, ...measures }) => {
     const reviewed = reviewedIn(members);
-    const common = (field: 'organization' | 'body' | 'profile', among: readonly Member[]): string | null =>
-      mostFrequent(among.flatMap((member) => member[field] ?? []));
-    const names = (['organization', 'body'] as const).flatMap(
-      (field) => common(field, reviewed) ?? common(field, members) ?? [],
-    );
     const profileName = common('profile', members);
     const profile = profiles.find(({ name, template }) => template && name === profileName);
     return {
-      name: names.join(', ') || (members[0]?.name ?? ''),
+      name: templateName(members, reviewed),
       size: members.length,
       ...measures,
       next: nextToReview(members, reviewed.slice(0, reviewSample)).map(listed),
@@ -33,6 +28,17 @@ export function rankTemplates(
       profile: profile ? { name: profile.name, hash: profileHash(profile) } : null,
     };
   });
+}
+
+const common = (field: 'organization' | 'body' | 'profile', among: readonly Member[]): string | null =>
+  mostFrequent(among.flatMap((member) => member[field] ?? []));
+
+/** The names in `trusted` records come first. */
+export function templateName(members: readonly Member[], trusted: readonly Member[] = []): string {
+  const names = (['organization', 'body'] as const).flatMap(
+    (field) => common(field, trusted) ?? common(field, members) ?? [],
+  );
+  return names.join(', ') || (members[0]?.name ?? '');
 }
 
 /** Latest meeting first. */
@@ -52,20 +58,24 @@ function measure(members: readonly Member[]): Pick<QueuedTemplate, 'quality' | '
 
 /** Unfinished work first, then the documents that are typical of what the reviewed ones do not cover. */
 function nextToReview(members: readonly Member[], reviewed: readonly Member[]): Member[] {
-  const candidates = members
-    .filter(({ status }) => status === 'unreviewed')
-    .slice(0, reviewSample)
-    .map((member) => ({
-      ...member,
-      covered: Math.max(
-        member.covered,
-        ...reviewed.map(({ fingerprint }) => fingerprintSimilarity(member.fingerprint, fingerprint)),
-      ),
-    }));
+  const candidates = coveredBy(
+    reviewed,
+    members.filter(({ status }) => status === 'unreviewed').slice(0, reviewSample),
+  );
   return [...members.filter(({ status }) => status === 'corrected'), ...worthReviewing(candidates, listLength)].slice(
     0,
     listLength,
   );
+}
+
+export function coveredBy(examples: readonly Member[], members: readonly Member[]): Member[] {
+  return members.map((member) => ({
+    ...member,
+    covered: Math.max(
+      member.covered,
+      ...examples.map(({ fingerprint }) => fingerprintSimilarity(member.fingerprint, fingerprint)),
+    ),
+  }));
 }
 
 function listed({ id, name, date, pages, quality, status }: Member): QueuedDocument {

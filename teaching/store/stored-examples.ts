@@ -1,15 +1,23 @@
 // Learns a profile from stored documents whose records are taken to be right.
+import { hash } from 'node:crypto';
+import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
+import { hull, overlapIndex } from '../../extractors/annotations/spans.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
+import { attemptsIn } from '../../extractors/sources/model/apply.ts';
 import { selectProfile } from '../../extractors/sources/profile/template/selection.ts';
+import type { Span } from '../../extractors/text/span.ts';
 import { goldOf } from '../../pipeline/corrections/gold.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readMeeting } from '../../pipeline/inputs/meeting-pages.ts';
 import { checkProfile } from '../../pipeline/profiles/file.ts';
 import { currentProfiles } from '../../pipeline/profiles/repository.ts';
 import { findResult } from '../../pipeline/records/repository.ts';
-import { extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
+import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import type { DocumentInput } from '../../schemas/input.ts';
 import { type Profile, profileLimits, profileVersion } from '../../schemas/profile.ts';
-import { type Example, exampleOf, maxExamples } from '../learning/example.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Example, exampleOf, factsOutside, maxExamples } from '../learning/example.ts';
 import { type Learned, learnProfile } from '../learning/learn.ts';
 
 /**
@@ -17,30 +25,72 @@ import { type Learned, learnProfile } from '../learning/learn.ts';
  * and lists. Takes seconds of CPU time without yielding.
  */
 export async function learnFromStore(store: Store, ids: readonly string[]): Promise<Learned> {
+  const examples = await readExamples(store, ids.slice(0, maxExamples).sort());
+  const { profiles } = await currentProfiles(store);
+  const own = examples
+    .map(({ rules }) => selectProfile(rules.segmented.layout, profiles)?.profile)
+    .find((profile) => profile?.template);
+  const learned = learnProfile(examples, own ?? newProfileFor(examples, profiles));
+  return { ...learned, profile: checkProfile(learned.profile, 'The result') };
+}
+
+/** Of a document that is not reviewed, only the text that a model has read counts. Throws `bad_args` if there is none. */
+export async function readExamples(store: Store, ids: readonly string[], signal?: AbortSignal): Promise<Example[]> {
   const examples: Example[] = [];
-  for (const id of ids.slice(0, maxExamples).sort()) {
-    const record = await findResult(store, id);
-    if (record.type === 'minutes')
-      examples.push(await exampleOf(goldOf(record), await extractRuleFacts((await readMeeting(store, id)).pages)));
+  for (const id of ids) {
+    signal?.throwIfAborted();
+    const stored = await findResult(store, id);
+    if (stored.type !== 'minutes') continue;
+    const { pages, inputs } = await readMeeting(store, id);
+    const rules = await extractRuleFacts(pages);
+    const { layout } = rules.segmented;
+    const isReviewed = stored.review?.status === 'reviewed';
+    const unlabelled = isReviewed ? [] : unreadSpans(stored, layout, inputs);
+    // A record of an earlier version may have other offsets.
+    const isStale = unlabelled.length > 0 && stored.extraction.textSha256 !== hash('sha256', layout.text);
+    const record = isStale ? (await extractPages(pages, undefined, undefined, undefined, inputs)).record : stored;
+    const example = await exampleOf(goldOf(factsOutside(unlabelled, record)), rules);
+    examples.push({ ...example, unlabelled, isReviewed });
   }
   if (examples.length === 0)
     throw new MinutebookError(
       'bad_args',
       'No document of this template is reviewed yet. Correct one and mark it as reviewed.',
     );
-  const learned = learnProfile(examples, startingPoint(examples, (await currentProfiles(store)).profiles));
-  return { ...learned, profile: checkProfile(learned.profile, 'The result') };
+  return examples;
+}
+
+/** The runs of blocks that were withheld from the model whose answer the record has. */
+function unreadSpans({ extraction }: MinutesRecord, layout: Layout, inputs: readonly DocumentInput[]): Span[] {
+  const readAt = overlapIndex(
+    attemptsIn(inputs)
+      .flatMap((attempt) => (attempt.type === 'answer' ? attempt.parts : []))
+      .flatMap(({ request, runs }) => (extraction.model?.requests.includes(request) ? runs.flat() : []))
+      .flatMap((anchor) => (anchor && resolveAnchor(layout, anchor)) ?? []),
+  );
+  let run = 0;
+  const runs = Map.groupBy(layout.blocks, (block) => {
+    if (readAt(block).length === 0) return run;
+    run += 1;
+    return null;
+  });
+  runs.delete(null);
+  return Array.from(runs.values(), hull);
 }
 
 /** A profile without a template serves the whole store, so its lists are copied and it is not replaced. */
-function startingPoint(examples: readonly Example[], profiles: readonly Profile[]): Profile {
-  const matches = examples.flatMap(({ rules }) => selectProfile(rules.segmented.layout, profiles)?.profile ?? []);
-  const own = matches.find(({ template }) => template !== undefined);
-  if (own) return own;
+export function newProfileFor(examples: readonly Example[], profiles: readonly Profile[]): Profile {
   const { meeting, file = '' } = examples[0]?.gold ?? {};
-  const title = [meeting?.organization, meeting?.body].filter(Boolean).join(', ') || file;
-  const stem = title.slice(0, profileLimits.nameLength - ' (999)'.length).trim();
+  const name = unusedName([meeting?.organization, meeting?.body].filter(Boolean).join(', ') || file, profiles);
+  return { formatVersion: profileVersion, ...profiles.find(({ template }) => !template), name };
+}
+
+export function unusedName(title: string, profiles: readonly Profile[]): string {
+  const stem = title
+    .normalize('NFC')
+    .slice(0, profileLimits.nameLength - ' (999)'.length)
+    .trim();
   let name = stem;
   for (let number = 2; profiles.some((profile) => profile.name === name); number++) name = `${stem} (${number})`;
-  return { formatVersion: profileVersion, ...matches[0], name };
+  return name;
 }

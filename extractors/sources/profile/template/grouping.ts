@@ -17,8 +17,8 @@ const maxPostings = 32;
 const maxCandidates = 12;
 
 export interface Grouping {
-  /** Returns the number of the exemplar that represents the fingerprint. */
-  add(fingerprint: Fingerprint): number;
+  /** Returns the number of the exemplar that represents the fingerprint. Those of one `volume` form one group. */
+  add(fingerprint: Fingerprint, volume?: string): number;
   /** The number of an exemplar's group. Groups may still merge until the last `add`. */
   groupOf(exemplar: number): number;
 }
@@ -28,6 +28,7 @@ export function startGrouping(): Grouping {
   /** A union-find forest over the exemplars. */
   const parents: number[] = [];
   const index = openIndex();
+  const volumes = new Map<string | undefined, number>();
   const groupOf = (exemplar: number): number => {
     let root = exemplar;
     while ((parents[root] ?? root) !== root) root = parents[root] ?? root;
@@ -36,7 +37,7 @@ export function startGrouping(): Grouping {
   };
   return {
     groupOf,
-    add(fingerprint) {
+    add(fingerprint, volume) {
       const hashes = [...fingerprint.names, ...fingerprint.wording.subarray(0, indexedWording)];
       const links = index
         .candidates(hashes)
@@ -51,7 +52,8 @@ export function startGrouping(): Grouping {
         exemplars.push(fingerprint);
         index.add(hashes, own);
       }
-      const roots = [own, ...links.map(({ exemplar }) => exemplar)].map(groupOf);
+      const roots = [own, volumes.get(volume) ?? own, ...links.map(({ exemplar }) => exemplar)].map(groupOf);
+      if (volume !== undefined) volumes.set(volume, own);
       for (const root of roots) parents[root] = Math.min(...roots);
       return own;
     },
