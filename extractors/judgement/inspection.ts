@@ -41,6 +41,8 @@ export interface JudgedPage {
 /** Null if there is nothing to look for. `pages` are all pages of the document. */
 export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly PageModel[]): Inspection | null {
   if (page.images.length === 0 || page.failed !== null || judgement.regions.length > 0) return null;
+  // Like OCR, a model has read only what the pixels show.
+  if (page.machineTranscription) return null;
   if (judgement.reason === 'hidden-layer') return { layer: layerWords(page), pictures: [], known: [] };
   const words = visibleWords(page);
   const pictures = picturesToInspect(page, words, pages);

@@ -7,9 +7,9 @@ import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
 import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { openReaderPool } from '../pdf/pool.ts';
-import { pageReading } from '../pipeline.ts';
+import { pageReading, reading } from '../pipeline.ts';
 import { type DocumentState, documentState, listedMeetings } from '../records/repository.ts';
-import type { Context } from '../stages/stage.ts';
+import type { Carried, Context, Original, Pipeline } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { isReadOnly } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
@@ -60,13 +60,24 @@ function cachedPages(
   const key = JSON.stringify([document.fileId, configuration, transcription]);
   const last = lastRead.get(store);
   if (last?.key === key) return last.pages;
-  const pages = readPages(store, document, configuration);
+  const pages = readPages(store, document, configuration, pageReading);
   lastRead.set(store, { key, pages });
   pages.catch(() => lastRead.delete(store));
   return pages;
 }
 
-async function readPages(store: Store, document: DocumentState, configuration: Configuration): Promise<ReadDocument> {
+/** The pages of a file before OCR, also if its import failed after that. */
+export async function readJudgedPages(store: Store, file: DocumentState): Promise<ReadDocument['pages']> {
+  const configuration = await optionsOfVersion(store, (file.record ?? file.failure)?.version);
+  return (await readPages(store, file, configuration, reading)).document.pages;
+}
+
+async function readPages<Content>(
+  store: Store,
+  document: DocumentState,
+  configuration: Configuration,
+  stages: Pipeline<Original, Carried<Content>>,
+): Promise<Content> {
   const started: { ocr?: Promise<OcrPool> } = {};
   const context: Omit<Context, 'note'> = {
     store: { ...store, putIfAbsent: (key, body) => store.putIfAbsent(key, body).catch(skipIfReadOnly) },
@@ -86,7 +97,7 @@ async function readPages(store: Store, document: DocumentState, configuration: C
   const fetching = await openFetching(original, context);
   const ignore = (): void => undefined;
   try {
-    return (await pageReading.run(fetching.original, { ...fetching.context, note: ignore }, ignore)).content;
+    return (await stages.run(fetching.original, { ...fetching.context, note: ignore }, ignore)).content;
   } finally {
     await (await started.ocr)?.close();
     await fetching.release();

@@ -25,7 +25,7 @@ import type { RequestSettings } from './settings.ts';
 export type Send = (
   request: ModelRequest,
   document: { readonly id: string; readonly fileId: string },
-) => Promise<Reply | null>;
+) => Promise<Reply<unknown> | null>;
 
 export interface Assistance {
   readonly store: Store;

@@ -9,8 +9,10 @@ import type { Store } from '../store/store.ts';
 import { type Assistance, type Assisted, assistDocument, type Send } from './assist.ts';
 import { addTokens, type Usage } from './budget.ts';
 import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from './reply.ts';
-import { notedRequest, noteRequest, storeReply } from './repository.ts';
+import { type NotedRequest, notedRequest, noteRequest, storePageReply, storeReply } from './repository.ts';
+import { withImages } from './request.ts';
 import type { RequestSettings } from './settings.ts';
+import { openTranscriber } from './transcription/transcribe.ts';
 
 /** Digits of the document id in a `custom_id`, which some providers limit to 64 characters. */
 const idDigits = 24;
@@ -38,8 +40,10 @@ export async function openRequestFile(
   const isDivisible = (await part.file.stat()).isFile() && !path.startsWith('/dev/');
   return {
     paths,
-    async send({ hash, body, minTokens }, { id, fileId }) {
-      await noteRequest(store, { fileId, hash }, { settings, minTokens });
+    async send(planned, { id, fileId }) {
+      const { hash, minTokens, images } = planned;
+      const body = await withImages(planned);
+      await noteRequest(store, { fileId, hash }, { settings, minTokens, ...(images && { isPage: true }) });
       const request = {
         custom_id: `${id.slice(0, idDigits)}-${hash}`,
         method: 'POST',
@@ -89,6 +93,7 @@ export async function readResponses(
   const known = new Map<string, { id: string; fileId: string }>();
   for await (const { id, fileId } of listDocuments(store)) known.set(id.slice(0, idDigits), { id, fileId });
   const documents = new Map<string, RequestSettings>();
+  const scans = new Map<string, RequestSettings>();
   const failures = new Map<string, FailedReply>();
   for await (const { text, place } of linesOf(paths)) {
     const line = resultLine.safeParse(parseJson(text)).data;
@@ -98,19 +103,33 @@ export async function readResponses(
     if (!line) onSkipped(`${place} is not a batch result: expected JSON with custom_id and response or error.`);
     else if (!document || !noted) onSkipped(`${place} answers no request of this store.`);
     else {
-      const reply = replyIn(line, noted.minTokens);
-      await storeReply(store, { ...document, hash }, reply);
+      const reply = replyIn(line, noted);
+      await (noted.isPage ? storePageReply : storeReply)(store, { ...document, hash }, reply);
       if ('failure' in reply) failures.set(hash, reply);
-      documents.set(document.id, noted.settings);
+      (noted.isPage ? scans : documents).set(document.id, noted.settings);
       usage.requests += 1;
       addTokens(usage, reply.tokens);
     }
   }
   const send: Send = async ({ hash, earlierHash = hash }) => failures.get(hash) ?? failures.get(earlierHash) ?? null;
   return {
-    documents: [...documents.keys()],
+    documents: [...new Set([...scans.keys(), ...documents.keys()])],
     async assist(id, rebuilder) {
+      const scan = scans.get(id);
       const settings = documents.get(id);
+      if (scan) {
+        const transcriber = openTranscriber({
+          store,
+          rebuilder,
+          settings: scan,
+          send,
+          pages: 'all',
+          onlyRequested: true,
+        });
+        const result = await transcriber.transcribe(id).finally(transcriber.close);
+        // An answer about the earlier text is stale once a page has been transcribed.
+        if (!settings || result.pages.transcribed > 0) return result;
+      }
       const result = settings && (await assistDocument(id, { store, rebuilder, settings, send }));
       const message =
         'Some answers are missing, or stale because the document has changed. --requests writes what is needed.';
@@ -119,9 +138,9 @@ export async function readResponses(
   };
 }
 
-function replyIn({ response, error }: z.infer<typeof resultLine>, minTokens: number | undefined): Reply {
+function replyIn({ response, error }: z.infer<typeof resultLine>, { minTokens, isPage }: NotedRequest): Reply<unknown> {
   return response?.status_code === 200 && !error
-    ? completionReply(response.body, minTokens)
+    ? completionReply(response.body, minTokens, isPage)
     : errorReply(response?.status_code, error ?? response?.body);
 }
 

@@ -34,7 +34,7 @@ export function withinBudget(send: Send, usage: Usage, budget = Infinity): Send 
   };
 }
 
-function isFree(reply: Reply): boolean {
+function isFree(reply: Reply<unknown>): boolean {
   return (
     'failure' in reply && ['unreachable', 'rate-limited', 'http-error', 'context-overflow'].includes(reply.failure)
   );

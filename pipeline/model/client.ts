@@ -1,11 +1,11 @@
 // Sends requests to the configured OpenAI-compatible endpoint, and to no other.
 import { type Body, blamesLimit, limitNames, refusedParameter, withBothLimits, without } from './parameters.ts';
 import { completionReply, errorReply, isTooLong, type Reply } from './reply.ts';
-import { type ModelRequest, withSchemaInPrompt } from './request.ts';
+import { type ModelRequest, withImages, withSchemaInPrompt } from './request.ts';
 import { checkedUrl, type Endpoint } from './settings.ts';
 
-/** Rejects only when the signal aborts. */
-export type ModelClient = (request: ModelRequest, signal: AbortSignal) => Promise<Reply>;
+/** Rejects only when the signal aborts, or a page cannot be rendered. */
+export type ModelClient = (request: ModelRequest, signal: AbortSignal) => Promise<Reply<unknown>>;
 
 /** The client library retries time-outs, 429 and 5xx with backoff, and honours a Retry-After of up to a minute. */
 const maxRetries = 2;
@@ -43,11 +43,11 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
       return new Response((await response.text()) || null, { status: response.status, headers: [...response.headers] });
     },
   });
-  const post = async (body: Body, { minTokens }: ModelRequest, signal: AbortSignal): Promise<Posted> => {
+  const post = async (body: Body, { minTokens, images }: ModelRequest, signal: AbortSignal): Promise<Posted> => {
     try {
       // A signal per request, so that no listeners accumulate on the run's signal.
       const completion = await client.post('/chat/completions', { body, signal: AbortSignal.any([signal]) });
-      return { reply: completionReply(completion, minTokens) };
+      return { reply: completionReply(completion, minTokens, images !== undefined) };
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof APIConnectionTimeoutError) return { reply: { failure: 'timeout' } };
@@ -61,7 +61,7 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
   };
   /** Parameters that this endpoint does not take. */
   const refused = new Set<string>();
-  const ask = async (request: ModelRequest, signal: AbortSignal, hasSchema: boolean): Promise<Reply> => {
+  const ask = async (request: ModelRequest, signal: AbortSignal, hasSchema: boolean): Promise<Reply<unknown>> => {
     let body = without(withBothLimits(request.body), refused);
     for (;;) {
       if (hasSchema || !('response_format' in body)) body = withSchemaInPrompt({ ...request, body });
@@ -79,7 +79,8 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
   };
   /** Whether the endpoint is known to ignore `response_format`. Others show it by an answer that breaks the schema. */
   let needsSchema = new URL(baseURL).hostname === 'api.anthropic.com';
-  return async (request, signal) => {
+  return async (planned, signal) => {
+    const request = { ...planned, body: await withImages(planned) };
     const hadSchema = needsSchema;
     const first = await ask(request, signal, hadSchema);
     const isInvalid = 'failure' in first && first.failure === 'invalid';
@@ -92,7 +93,7 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
 }
 
 interface Posted {
-  readonly reply: Reply;
+  readonly reply: Reply<unknown>;
   /** The server's error, if it found the request invalid. */
   readonly refusal?: string;
 }

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/model.ts';
 import type { Tokens } from './request.ts';
+import { pageAnswer } from './transcription/prompt.ts';
 import { isTruncated } from './truncation.ts';
 
 export interface FailedReply {
@@ -11,7 +12,9 @@ export interface FailedReply {
 }
 
 /** `tokens` is what the server counted, if it says. */
-export type Reply = ({ readonly answer: ModelAnswer } | FailedReply) & { readonly tokens?: Tokens | undefined };
+export type Reply<Answer = ModelAnswer> = ({ readonly answer: Answer } | FailedReply) & {
+  readonly tokens?: Tokens | undefined;
+};
 
 const choice = z.object({
   finish_reason: z.string().nullish(),
@@ -32,14 +35,14 @@ const maxDetailLength = 300;
 const overflow = /context[ _](?:length|size|window)|maximum model length|(?:prompt|input) is too long/i;
 
 /** A shorter request may succeed. */
-export const isTooLong = (reply: Reply): boolean =>
+export const isTooLong = (reply: Reply<unknown>): boolean =>
   'failure' in reply && (reply.failure === 'context-overflow' || reply.failure === 'truncated');
 
 /** The failure says nothing about the document. */
 export const isEndpointFailure = (failure: ModelFailure | undefined): boolean =>
   failure === 'unreachable' || failure === 'http-error' || failure === 'rate-limited' || failure === 'timeout';
 
-export function completionReply(body: unknown, minTokens = 0): Reply {
+export function completionReply(body: unknown, minTokens = 0, isPage = false): Reply<unknown> {
   const { data } = completion.safeParse(body);
   if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
   const [{ finish_reason: reason, message }] = data.choices;
@@ -52,7 +55,9 @@ export function completionReply(body: unknown, minTokens = 0): Reply {
   if (reason === 'length') return { failure: 'truncated', tokens };
   // A server that does not enforce the schema may put reasoning or a code fence around the object.
   const text = message.content?.split('</think>').at(-1) ?? '';
-  const answer = modelAnswer.safeParse(parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1))).data;
+  const answer = (isPage ? pageAnswer : modelAnswer).safeParse(
+    parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)),
+  ).data;
   return answer ? { answer, tokens } : { failure: 'invalid', tokens };
 }
 

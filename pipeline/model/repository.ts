@@ -1,18 +1,24 @@
 // Stores replies by request hash, and notes the requests that went into batch files.
 import * as z from 'zod';
-import { modelAnswer, modelFailure } from '../../schemas/model.ts';
+import { type ModelFailure, modelAnswer, modelFailure } from '../../schemas/model.ts';
 import { orCorruption } from '../store/faults.ts';
 import { parseStored } from '../store/json.ts';
 import type { Store } from '../store/store.ts';
 import { isTooLong, type Reply } from './reply.ts';
 import { requestSettings } from './settings.ts';
+import { type PageAnswer, pageAnswer } from './transcription/prompt.ts';
 
 const versioned = z.strictObject({ formatVersion: z.literal(1) });
 const schemas = {
   /** `checked` is missing if it was stored before truncated prompts were detected. */
   answer: versioned.extend({ answer: modelAnswer, checked: z.literal(true).optional() }),
   split: versioned.extend({ failure: modelFailure }),
-  request: versioned.extend({ settings: requestSettings, minTokens: z.int().optional() }),
+  request: versioned.extend({
+    settings: requestSettings,
+    minTokens: z.int().optional(),
+    isPage: z.literal(true).optional(),
+  }),
+  page: z.union([versioned.extend({ answer: pageAnswer }), versioned.extend({ failure: modelFailure })]),
 };
 
 export interface RequestAddress {
@@ -24,7 +30,7 @@ const keyOf = ({ fileId, hash }: RequestAddress, kind: keyof typeof schemas): st
   `answers/${fileId}/${hash}.${kind}.json`;
 
 /** Of failures, only "too long" is stored, so that a rerun splits the request without paying for it again. */
-export async function storeReply(store: Store, address: RequestAddress, reply: Reply): Promise<void> {
+export async function storeReply(store: Store, address: RequestAddress, reply: Reply<unknown>): Promise<void> {
   if ('failure' in reply && !isTooLong(reply)) return;
   const key = keyOf(address, 'answer');
   const earlier = await read(store, key, schemas.answer);
@@ -37,6 +43,19 @@ export async function storeReply(store: Store, address: RequestAddress, reply: R
 export async function storedReply(store: Store, address: RequestAddress, onlyChecked = false): Promise<Reply | null> {
   const answer = await read(store, keyOf(address, 'answer'), schemas.answer);
   return answer && (answer.checked || !onlyChecked) ? answer : read(store, keyOf(address, 'split'), schemas.split);
+}
+
+/** The model has answered and been paid, and would answer the same again. */
+export const isFinalFailure = (failure: ModelFailure): failure is 'truncated' | 'refused' | 'invalid' =>
+  failure === 'truncated' || failure === 'refused' || failure === 'invalid';
+
+export async function storePageReply(store: Store, address: RequestAddress, reply: Reply<unknown>): Promise<void> {
+  if ('answer' in reply) await write(store, keyOf(address, 'page'), { answer: reply.answer });
+  else if (isFinalFailure(reply.failure)) await write(store, keyOf(address, 'page'), { failure: reply.failure });
+}
+
+export function storedPageReply(store: Store, address: RequestAddress): Promise<Reply<PageAnswer> | null> {
+  return read(store, keyOf(address, 'page'), schemas.page);
 }
 
 export type NotedRequest = Omit<z.infer<typeof schemas.request>, 'formatVersion'>;

@@ -22,29 +22,54 @@ export interface ModelRequest {
   readonly body: Readonly<Record<string, unknown>>;
   /** The part of the document that the body holds. */
   readonly text: string;
+  /** Default: those for the facts of a text. */
+  readonly instructions?: Instructions;
+  /** Only for the transcription of a page: renders the JPEG files, in base64, that `withImages` adds to the body. */
+  readonly images?: () => Promise<string[]>;
   readonly estimate: Tokens;
   /** A server that counts fewer prompt tokens has not read the whole prompt. */
   readonly minTokens: number;
 }
 
-function instructionsOf(version: PromptVersion): { prompt: string; schema: object } {
-  const { $schema: _dialect, ...schema } = z.toJSONSchema(requestedAnswers[version]);
-  return { prompt: promptOf(version), schema };
+interface Instructions {
+  readonly prompt: string;
+  /** The JSON Schema of the answer. */
+  readonly schema: object;
 }
 
+export function instructionsFor(prompt: string, answer: z.ZodType): Instructions {
+  const { $schema: _dialect, ...schema } = z.toJSONSchema(answer);
+  return { prompt, schema };
+}
+
+const instructionsOf = (version: PromptVersion): Instructions =>
+  instructionsFor(promptOf(version), requestedAnswers[version]);
 const [earlier, current] = [instructionsOf(1), instructionsOf(promptVersion)];
-const { prompt, schema } = current;
+
+const messagesOf = (system: string, content: unknown): object[] => [
+  { role: 'system', content: system },
+  { role: 'user', content },
+];
+
+/** The body as it is sent. */
+export async function withImages({
+  body,
+  text,
+  images,
+  instructions = current,
+}: ModelRequest): Promise<ModelRequest['body']> {
+  if (images === undefined) return body;
+  const parts = (await images()).map((jpeg) => ({
+    type: 'image_url',
+    image_url: { url: `data:image/jpeg;base64,${jpeg}`, detail: 'high' },
+  }));
+  return { ...body, messages: messagesOf(instructions.prompt, [...parts, { type: 'text', text }]) };
+}
 
 /** For an endpoint that does not pass `response_format` on to the model. The request's hash stays the same. */
-export function withSchemaInPrompt({ body, text }: ModelRequest): ModelRequest['body'] {
-  const system = `${prompt}\n\n# JSON Schema of the answer\n${JSON.stringify(schema)}`;
-  return {
-    ...body,
-    messages: [
-      { role: 'system', content: system },
-      { role: 'user', content: text },
-    ],
-  };
+export function withSchemaInPrompt({ body, text, instructions = current }: ModelRequest): ModelRequest['body'] {
+  const system = `${instructions.prompt}\n\n# JSON Schema of the answer\n${JSON.stringify(instructions.schema)}`;
+  return { ...body, messages: messagesOf(system, Array.isArray(body.messages) ? body.messages.at(-1)?.content : text) };
 }
 
 /** The output limit ends a model that repeats itself. */
@@ -54,43 +79,50 @@ const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 const bytesPerToken = { instructions: 4, document: 3.4 } as const;
 const outputPerDocumentToken = 0.33;
 
-const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
+export const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
 
 export const settingsHash = (settings: RequestSettings, version: number = promptVersion): string =>
   digest([version, settings]);
 
+export const instructionTokens = ({ prompt, schema }: Instructions): number =>
+  (prompt.length + JSON.stringify(schema).length) / bytesPerToken.instructions;
+
+export function bodyOf(
+  { prompt, schema }: Instructions,
+  content: string,
+  { model, parameters }: RequestSettings,
+): ModelRequest['body'] {
+  const options = {
+    ...defaultParameters,
+    response_format: { type: 'json_schema', json_schema: { name: 'minutes', strict: true, schema } },
+    ...parameters,
+  };
+  return {
+    ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== null)),
+    model,
+    messages: messagesOf(prompt, content),
+  };
+}
+
 /** `all` are the blocks of the whole document. */
-export function requestFor(chunk: Chunk, all: Chunk, { model, parameters }: RequestSettings): ModelRequest {
+export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings): ModelRequest {
   const content = [
     ...(chunk[0] === all[0] ? [] : ['<continued from an earlier part>']),
     renderBlocks(chunk),
     ...(chunk.at(-1) === all.at(-1) ? [] : ['<continues in a later part>']),
   ].join('\n');
-  const bodyWith = ({ prompt, schema }: typeof current): ModelRequest['body'] => {
-    const options = {
-      ...defaultParameters,
-      response_format: { type: 'json_schema', json_schema: { name: 'minutes', strict: true, schema } },
-      ...parameters,
-    };
-    return {
-      ...Object.fromEntries(Object.entries(options).filter(([, value]) => value !== null)),
-      model,
-      messages: [
-        { role: 'system', content: prompt },
-        { role: 'user', content },
-      ],
-    };
-  };
-  const body = bodyWith(current);
-  const instructions = (prompt.length + JSON.stringify(schema).length) / bytesPerToken.instructions;
+  const body = bodyOf(current, content, settings);
   const document = Buffer.byteLength(content) / bytesPerToken.document;
-  const estimate = { input: Math.ceil(instructions + document), output: Math.ceil(document * outputPerDocumentToken) };
+  const estimate = {
+    input: Math.ceil(instructionTokens(current) + document),
+    output: Math.ceil(document * outputPerDocumentToken),
+  };
   return {
     hash: digest(body),
-    earlierHash: digest(bodyWith(earlier)),
+    earlierHash: digest(bodyOf(earlier, content, settings)),
     body,
     text: content,
     estimate,
-    minTokens: minTokensOf(`${prompt}\n${content}`),
+    minTokens: minTokensOf(`${current.prompt}\n${content}`),
   };
 }

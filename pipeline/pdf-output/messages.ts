@@ -79,7 +79,34 @@ export interface SkewRequest {
   readonly erase: readonly Box[];
 }
 
-export type WriterRequest = RenderRequest | SearchableRequest | SkewRequest;
+/** An area of a page, and the pixels of its image. */
+export interface PageView {
+  readonly box: Box;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface ViewsRequest extends Omit<SkewRequest, 'kind'> {
+  readonly kind: 'views';
+  readonly views: readonly PageView[];
+}
+
+export interface InkRequest extends Omit<SkewRequest, 'kind'> {
+  readonly kind: 'ink';
+  /** Makes the writing upright. */
+  readonly turn: PageShape['rotation'];
+}
+
+/** The result of `inkLines`, in pixels of the upright page. */
+export const pageInk = z.strictObject({
+  width: z.int().nonnegative(),
+  height: z.int().nonnegative(),
+  spacing: z.number().positive(),
+  lines: z.array(z.array(z.tuple([z.number(), z.number()]))),
+});
+export type PageInk = z.infer<typeof pageInk>;
+
+export type WriterRequest = ViewsRequest | InkRequest | RenderRequest | SearchableRequest | SkewRequest;
 
 /** From `left` on, the lines fall to the right by `degrees`, and OCR rotated them about `centre`. */
 export const skewedPart = z.strictObject({

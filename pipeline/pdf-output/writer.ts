@@ -35,7 +35,7 @@ export const maxAmendedBytes = 250 * 2 ** 20;
 const limits = { memoryBytes: 1.5 * 2 ** 30, heapMebibytes: 768, totalSeconds: 3_600 };
 const maxRequests = 50;
 /** A page takes one to three seconds on an idle machine, and a file of the maximum size about a minute. */
-const seconds = { render: ocrLimits.pageSeconds, skew: ocrLimits.pageSeconds, searchable: 900 };
+const seconds = { page: ocrLimits.pageSeconds, file: 900 };
 
 /** Processes start on first use. */
 export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWriterOptions): Promise<PdfWriter> {
@@ -57,7 +57,7 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
   const temporary = (): string => path.join(pool.folder(), randomUUID());
   return {
     send(input, result) {
-      const timeout = { name: 'of seconds', seconds: seconds[input.kind] };
+      const timeout = { name: 'of seconds', seconds: input.kind === 'searchable' ? seconds.file : seconds.page };
       const call = { method: input.kind, input, timeout, parse: (value: unknown) => result.parse(value) };
       return pool.call(() => call, signal).catch(rethrowKilled);
     },

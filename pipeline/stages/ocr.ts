@@ -56,7 +56,9 @@ export function pagesNeedingOcr(judged: JudgedDocument, configuration: Configura
 
 function pagesToRead({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
   if (ocr === 'never') return [];
-  const readable = new Set(document.pages.filter(({ failed }) => failed === null).map(({ number }) => number));
+  const readable = new Set(
+    document.pages.filter((page) => page.failed === null && !page.machineTranscription).map(({ number }) => number),
+  );
   const wanted = ({ reason, regions }: PageJudgement): boolean =>
     (ocr === 'force' && reason !== 'typed-copy') || regions.length > 0;
   return judgements.filter((judgement) => wanted(judgement) && readable.has(judgement.page)).map(({ page }) => page);
@@ -155,7 +157,7 @@ async function inspect(
 
 /** Only the text layer of a scan can hold words that the page does not show. */
 function markedUnchecked(page: PageModel, cause: PageErrorCode | 'ocr-off' | null): PageModel {
-  if (scanLayer(page).length === 0) return page;
+  if (scanLayer(page).length === 0 || page.machineTranscription) return page;
   if (cause === 'ocr-off') return { ...page, unchecked: cause };
   return { ...page, unchecked: cause === 'limit' ? 'too-large' : 'not-rendered' };
 }

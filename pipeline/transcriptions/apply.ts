@@ -7,7 +7,7 @@ import { redactedText } from '../../schemas/redacted-text.ts';
 import { readInputs } from '../inputs/repository.ts';
 import { cachedOrNew } from '../ocr/cache.ts';
 import type { Context, Original } from '../stages/stage.ts';
-import { type Frame, framesOf } from './frame.ts';
+import { type Frame, framesOf, wholePage } from './frame.ts';
 import { type MeasuredLine, measureLines } from './measure.ts';
 import { missedRedactions } from './missed-redactions.ts';
 import type { TranscribedPage } from './model.ts';
@@ -21,7 +21,7 @@ const maxWords = 20_000;
 /** A page keeps the font size of the earlier ones unless its own differs by this factor: the layout takes larger text for headings. */
 const sizeFactor = 1.4;
 
-/** Forced OCR replaces a transcription like any text layer, but not its redactions. */
+/** Forced OCR replaces an imported transcription like any text layer, but not its redactions. */
 export async function withTranscription(
   document: ReadDocument,
   original: Original,
@@ -48,10 +48,13 @@ export async function withTranscription(
     const count = stored.regions.flatMap(({ lines }) => lines).reduce((sum, { words }) => sum + words.length, 0);
     const typeset = count <= maxWords && page.images.length === 0 && withStatedRegions(page, stored);
     if (typeset) return { ...typeset, transcription: sourceOf(entry) };
-    const isRead = count > 0 && context.configuration.ocr !== 'force' && !isBornDigital(page);
+    const isRead =
+      count > 0 && (entry.machine !== undefined || (context.configuration.ocr !== 'force' && !isBornDigital(page)));
     if (!isRead && !hasBlackening(stored)) return page;
     const text = statedPage(stored);
-    const frame = misfitOf(entry, info.pageCount, count) ?? (await frameOnInk(text, page, original, context));
+    const frame =
+      misfitOf(entry, info.pageCount, count) ??
+      (entry.machine ? wholePage(text, page) : await frameOnInk(text, page, original, context));
     if (typeof frame === 'string')
       return {
         ...page,

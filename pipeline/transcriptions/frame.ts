@@ -43,6 +43,12 @@ export function framesOf(
   return { likeliest, guesses };
 }
 
+/** For coordinates that are known to be on a rendering of the page. */
+export function wholePage({ size: [width, height] = [1, 1] }: TranscribedPage, page: PageModel): Frame {
+  const [across, down] = [page.width / width, page.height / height];
+  return ([x, y, wide, high]) => [x * across, y * down, wide * across, high * down];
+}
+
 const extentOf = ({ regions }: TranscribedPage): Box =>
   enclosing(regions.flatMap(({ lines }) => lines.flatMap(({ box }) => (box ? [box] : []))));
 

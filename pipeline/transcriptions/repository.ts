@@ -38,8 +38,8 @@ const transcriptionInput = z.strictObject({ formatVersion: z.literal(1), pages: 
 export interface NewPage {
   readonly entry: PageEntry;
   readonly bytes: Buffer;
-  /** Where its file can be read. */
-  readonly file: string;
+  /** Where its file can be read, or its bytes. */
+  readonly file: string | Buffer;
   /** That file's place for messages and logs. */
   readonly path: string;
 }
@@ -49,6 +49,8 @@ export function packed(entry: Omit<PageEntry, 'content'>, json: string): Pick<Ne
   const bytes = Buffer.from(gzipSync(json, { level: 1 }));
   return { entry: { ...entry, content: hash('sha256', json) }, bytes };
 }
+
+export const isEmpty = ({ regions, blackened }: TranscribedPage): boolean => regions.length === 0 && !blackened;
 
 /** For the run log. */
 export function pathsOf(pages: readonly NewPage[] = []): string[] | undefined {
@@ -79,7 +81,7 @@ export async function supplyTranscription(store: Store, id: string, pages: reado
   await markTranscriptions(store);
   const objects = new Map<string, Body>();
   for (const { entry, bytes, file } of pages) {
-    objects.set(keys.transcriptionFile(id, entry.sha256), () => readFile(file));
+    objects.set(keys.transcriptionFile(id, entry.sha256), typeof file === 'string' ? () => readFile(file) : file);
     objects.set(keys.transcribedPage(id, entry.content), bytes);
   }
   const writes = Array.from(

@@ -2,11 +2,13 @@
 import { MinutebookError } from '../../errors.ts';
 import type { RemoteError } from '../../processes/protocol.ts';
 import { serveSandboxed } from '../../sandbox/child.ts';
-import type { RenderRequest, SearchableRequest, SkewRequest } from '../messages.ts';
+import type { InkRequest, RenderRequest, SearchableRequest, SkewRequest, ViewsRequest } from '../messages.ts';
 
 const methods = {
   render: async (request: RenderRequest) => (await import('./render.ts')).renderRedacted(request),
   skew: async (request: SkewRequest) => (await import('./measure-skew.ts')).measureSkew(request),
+  views: async (request: ViewsRequest) => (await import('./model-images.ts')).renderViews(request),
+  ink: async (request: InkRequest) => (await import('./model-images.ts')).findInk(request),
   searchable: async (request: SearchableRequest) => (await import('./searchable.ts')).writeSearchable(request),
 };
 

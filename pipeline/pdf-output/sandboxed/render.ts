@@ -46,7 +46,12 @@ function canvasFor({ width, height }: PageShape): Canvas {
   return createCanvas(Math.max(1, Math.round(width * scale)), Math.max(1, Math.round(height * scale)));
 }
 
-async function rendered(path: string, shape: PageShape, annotationMode: number): Promise<Canvas> {
+export async function rendered(
+  path: string,
+  shape: PageShape,
+  annotationMode: number,
+  canvas = canvasFor(shape),
+): Promise<Canvas> {
   const { document } = await drawableAt(path);
   const page = await document.getPage(shape.number);
   try {
@@ -55,7 +60,6 @@ async function rendered(path: string, shape: PageShape, annotationMode: number):
       throw new MinutebookError('malformed', `Page ${shape.number} does not have the size with which it was read.`);
     for (const { id, subtype } of await page.getAnnotations())
       if (notes.has(subtype)) document.annotationStorage.setValue(id, { noView: true });
-    const canvas = canvasFor(shape);
     const transform = [canvas.width / viewport.width, 0, 0, canvas.height / viewport.height, 0, 0];
     const target = { canvasContext: canvas.getContext('2d'), canvas: null, background: 'white' };
     await page.render(Object({ ...target, viewport, transform, annotationMode })).promise;

@@ -1,0 +1,91 @@
+// Chooses the pages of a stored file whose images a model is to read, and those that must not leave the machine.
+import { withheldItems } from '../../../extractors/access/withheld.ts';
+import { metadataIn, suppliedBy } from '../../../extractors/sources/metadata/state.ts';
+import type { PageModel } from '../../../schemas/pages.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { readJudgedPages } from '../../inputs/meeting-pages.ts';
+import { readInputs } from '../../inputs/repository.ts';
+import { readFailure } from '../../records/failures.ts';
+import { type DocumentState, meetingsOf, readRecord } from '../../records/repository.ts';
+import { baseVersion } from '../../records/versions.ts';
+import type { Store } from '../../store/store.ts';
+import { entriesOf, isEmpty, isTranscription, readTranscribedPage } from '../../transcriptions/repository.ts';
+
+export type PageChoice = 'unreadable' | 'all';
+
+export interface SelectedPage {
+  readonly page: PageModel;
+  readonly isConfidential: boolean;
+}
+
+/** OCR reads a worn typescript with a confidence of about 0.9, and scraps of handwriting with up to 0.75. */
+const readableConfidence = 0.8;
+
+const scans: ReadonlySet<PageModel['layerFinding']> = new Set(['no-text', 'little-text', 'poor-layer']);
+
+/** Reads only the records of a file that has nothing to send. */
+export async function selectPages(store: Store, file: DocumentState, choice: PageChoice): Promise<SelectedPage[]> {
+  const meetings = file.record ? await meetingsOf(store, file, baseVersion(file.record.version)) : [];
+  const [wanted, closed] = [new Set<number>(), new Set<number>()];
+  let hasAllRecords = meetings.length > 0;
+  for (const meeting of meetings) {
+    const record = (await readRecord(store, meeting.record))?.record;
+    if (record === undefined) hasAllRecords = false;
+    else {
+      for (const number of candidatesIn(record, choice)) wanted.add(number);
+      if (isConfidential(record)) for (const { number } of record.extraction.pages) closed.add(number);
+    }
+  }
+  if (file.record ? wanted.size === 0 : !(await failedInOcr(store, file))) return [];
+
+  const inputs = await readInputs(store, file.id);
+  // A correction that no record shows yet may close or mask anything.
+  const isUnknown = (!hasAllRecords || file.pending !== null) && inputs.some(({ kind }) => kind === 'correction');
+  const isRestricted = isUnknown || suppliedBy(metadataIn(inputs)).restricted === true;
+  const entries = new Map(entriesOf(inputs.findLast(isTranscription)).map((entry) => [entry.page, entry]));
+  const selected: SelectedPage[] = [];
+  for (const page of await readJudgedPages(store, file)) {
+    if (!scans.has(page.layerFinding) || (file.record && !wanted.has(page.number))) continue;
+    const entry = entries.get(page.number);
+    if (entry && (entry.machine || !isEmpty(await readTranscribedPage(store, file.id, entry)))) continue;
+    selected.push({ page, isConfidential: isRestricted || closed.has(page.number) });
+  }
+  return selected;
+}
+
+async function failedInOcr(store: Store, { failure }: DocumentState): Promise<boolean> {
+  return (await readFailure(store, failure))?.stage === 'recognise';
+}
+
+/** A review outranks any answer, unless it had no text to go by. */
+function candidatesIn(
+  { extraction: { pages, coverage }, issues, review }: MinutesRecord,
+  choice: PageChoice,
+): number[] {
+  return pages
+    .filter(({ number, transcription, ocrConfidence }, index) => {
+      if (transcription) return false;
+      if (coverage.handwrittenPages?.includes(number)) return true;
+      const problems = issues.filter(
+        ({ path, severity, dismissed }) => path === `/extraction/pages/${index}` && (severity !== 'info' || dismissed),
+      );
+      if (ocrConfidence === null) return problems.some(({ code }) => code !== 'HIDDEN_TEXT');
+      if (review?.status === 'reviewed') return false;
+      const isPoor = ocrConfidence < readableConfidence || problems.some(({ code }) => code === 'OCR_LOW_CONFIDENCE');
+      return isPoor || choice === 'all';
+    })
+    .map(({ number }) => number);
+}
+
+/** An image cannot be filtered, so anything that is withheld keeps all pages of its meeting back. */
+function isConfidential(record: MinutesRecord): boolean {
+  const { closures = [], review, issues, items } = record;
+  return (
+    [closures, review?.masks, review?.maskedQuotes, review?.lostMasks, review?.closedText].some(
+      (list) => list?.length,
+    ) ||
+    withheldItems(record, closures).size > 0 ||
+    [record, ...items].some(({ attachments }) => attachments.some((each) => each.public === false && each.appended)) ||
+    issues.some(({ code }) => code === 'PERSONAL_NUMBER')
+  );
+}
