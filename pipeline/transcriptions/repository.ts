@@ -10,7 +10,7 @@ import { machineTranscription, pageTranscription } from '../../schemas/pages.ts'
 import { MinutebookError } from '../errors.ts';
 import { appendInput } from '../inputs/repository.ts';
 import { orCorruption } from '../store/faults.ts';
-import { markTranscriptions } from '../store/format.ts';
+import { markFormat5, markTranscriptions } from '../store/format.ts';
 import { keys } from '../store/keys.ts';
 import type { Body, Store } from '../store/store.ts';
 import { type TranscribedPage, transcribedPage } from './model.ts';
@@ -42,6 +42,8 @@ export interface NewPage {
   readonly file: string | Buffer;
   /** That file's place for messages and logs. */
   readonly path: string;
+  /** If set, it is stored only while the page still has this `content`, or with null, no transcription. */
+  readonly over?: string | null;
 }
 
 export function packed(entry: Omit<PageEntry, 'content'>, json: string): Pick<NewPage, 'entry' | 'bytes'> {
@@ -79,6 +81,7 @@ export function transcriptionKey(inputs: readonly DocumentInput[]): string {
 export async function supplyTranscription(store: Store, id: string, pages: readonly NewPage[] = []): Promise<boolean> {
   if (pages.length === 0) return false;
   await markTranscriptions(store);
+  if (pages.some(({ entry }) => entry.machine)) await markFormat5(store);
   const objects = new Map<string, Body>();
   for (const { entry, bytes, file } of pages) {
     objects.set(keys.transcriptionFile(id, entry.sha256), typeof file === 'string' ? () => readFile(file) : file);
@@ -93,12 +96,21 @@ export async function supplyTranscription(store: Store, id: string, pages: reado
   await new PQueue({ concurrency: writesAtOnce }).addAll(writes);
   const appended = await appendInput(store, id, (inputs) => {
     const earlier = entriesOf(inputs.findLast(isTranscription));
-    const byPage = new Map([...earlier, ...pages.map(({ entry }) => entry)].map((entry) => [entry.page, entry]));
+    const byPage = new Map(earlier.map((entry) => [entry.page, entry]));
+    for (const page of pages) if (replaces(page, byPage.get(page.entry.page))) byPage.set(page.entry.page, page.entry);
     const merged = [...byPage.values()].sort((one, other) => one.page - other.page);
     if (isDeepStrictEqual(merged, earlier)) return null;
     return { kind: 'transcription', at: null, data: { formatVersion: 1, pages: merged } };
   });
   return appended !== null;
+}
+
+/** An export has an empty file for each page that nobody has transcribed, which must not undo a model's work. */
+function replaces({ bytes, over }: NewPage, earlier: PageEntry | undefined): boolean {
+  if (over !== undefined) return over === (earlier?.content ?? null);
+  if (!earlier?.machine) return true;
+  const { data } = transcribedPage.safeParse(JSON.parse(gunzipSync(bytes).toString()));
+  return data !== undefined && !isEmpty(data);
 }
 
 /** For a run without a store. */

@@ -5,8 +5,7 @@ import type { PageModel } from '../../../schemas/pages.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { readJudgedPages } from '../../inputs/meeting-pages.ts';
 import { readInputs } from '../../inputs/repository.ts';
-import { readFailure } from '../../records/failures.ts';
-import { type DocumentState, meetingsOf, readRecord } from '../../records/repository.ts';
+import { type DocumentState, meetingsOf, readFailure, readRecord } from '../../records/repository.ts';
 import { baseVersion } from '../../records/versions.ts';
 import type { Store } from '../../store/store.ts';
 import { entriesOf, isEmpty, isTranscription, readTranscribedPage } from '../../transcriptions/repository.ts';
@@ -15,6 +14,8 @@ export type PageChoice = 'unreadable' | 'all';
 
 export interface SelectedPage {
   readonly page: PageModel;
+  /** The hash of its empty transcription, if it has one. */
+  readonly over: string | null;
   readonly isConfidential: boolean;
 }
 
@@ -48,7 +49,7 @@ export async function selectPages(store: Store, file: DocumentState, choice: Pag
     if (!scans.has(page.layerFinding) || (file.record && !wanted.has(page.number))) continue;
     const entry = entries.get(page.number);
     if (entry && (entry.machine || !isEmpty(await readTranscribedPage(store, file.id, entry)))) continue;
-    selected.push({ page, isConfidential: isRestricted || closed.has(page.number) });
+    selected.push({ page, over: entry?.content ?? null, isConfidential: isRestricted || closed.has(page.number) });
   }
   return selected;
 }

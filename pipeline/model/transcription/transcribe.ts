@@ -76,7 +76,10 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
       const outcomes = await writer.withOriginal(id, (path) =>
         transcribePages(pages, { ...options, id, path, writer }),
       );
-      const accepted = outcomes.flatMap((outcome) => (outcome.kind === 'transcribed' ? outcome.page : []));
+      const earlier = new Map(selected.map(({ page, over }) => [page.number, over]));
+      const accepted = outcomes.flatMap((outcome) =>
+        outcome.kind === 'transcribed' ? { ...outcome.page, over: earlier.get(outcome.page.entry.page) ?? null } : [],
+      );
       if (await supplyTranscription(store, id, accepted)) await rebuilder?.rebuild(id);
       const withheld = selected.slice(pages.length).map((): Outcome => ({ kind: 'withheld' }));
       const name = await nameInResult(store, file);

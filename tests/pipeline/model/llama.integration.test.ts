@@ -16,7 +16,7 @@ async function ask(lines: string[], parameters: Record<string, unknown>) {
   const client = await openClient({ url: llama.url, timeoutSeconds: 500 });
   const { assistWith, record } = await archiveOf(lines);
   const before = factsOf(await record());
-  const replies: Reply[] = [];
+  const replies: Reply<unknown>[] = [];
   await assistWith(
     async (request) => {
       const reply = await client(request, new AbortController().signal);
