@@ -1,6 +1,7 @@
 // The library API; see docs/library.md.
 export { openArchive } from './apps/library/archive.ts';
 export { extract } from './apps/library/extract.ts';
+export type * from './apps/library/model-types.ts';
 export { schemas } from './apps/library/schemas.ts';
 export type * from './apps/library/types.ts';
 export type { Change } from './exports/changes/entry.ts';

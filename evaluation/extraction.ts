@@ -2,12 +2,11 @@
 
 import type { Configuration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
-import type { ModelSettings } from '../pipeline/model/settings.ts';
 import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
 import { eachFile, type Outcome } from '../pipeline/run/entries.ts';
 import { extractPages, extractPagesWithoutTagger } from '../pipeline/run/extract-pages.ts';
 import type { Result } from '../pipeline/run/result.ts';
-import { runDocuments } from '../pipeline/run/run.ts';
+import { type RunOptions, runDocuments } from '../pipeline/run/run.ts';
 import { listSources } from '../pipeline/run/sources.ts';
 import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
 import type { GoldDocument, RecordFinder } from './gold-set.ts';
@@ -16,7 +15,7 @@ import { openPageReader } from './read-pages.ts';
 export interface Extraction {
   readonly configuration: Configuration;
   readonly offer?: ProfileOffer | undefined;
-  readonly model?: ModelSettings | undefined;
+  readonly prepared?: RunOptions['prepared'];
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** Called once for each document, as soon as it is done. */

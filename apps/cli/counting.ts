@@ -13,9 +13,14 @@ export interface Counting {
 }
 
 /** Starts to count up to `total`, unless the user wants quiet; ends when `signal` is aborted. */
-export function startCounting(total: number, { quiet }: Pick<Settings, 'quiet'>, signal: AbortSignal): Counting {
+export function startCounting(
+  total: number,
+  { quiet }: Pick<Settings, 'quiet'>,
+  signal: AbortSignal,
+  suffix: () => string = () => '',
+): Counting {
   if (quiet || total < 2) return { add: () => undefined, end: () => undefined };
-  const counting = process.stderr.isTTY ? countingBar(total) : countingLines(total);
+  const counting = process.stderr.isTTY ? countingBar(total, suffix) : countingLines(total, suffix);
   signal.addEventListener('abort', counting.end);
   return {
     add: counting.add,
@@ -26,15 +31,15 @@ export function startCounting(total: number, { quiet }: Pick<Settings, 'quiet'>,
   };
 }
 
-function countingBar(total: number): Counting {
-  const format = ' {bar} {value} of {total} documents · {eta_formatted} left';
+function countingBar(total: number, suffix: () => string): Counting {
+  const format = ' {bar} {value} of {total} documents{suffix} · {eta_formatted} left';
   const options = { format, stream: process.stderr, barsize: 24, clearOnComplete: true, hideCursor: true };
   const bar = new SingleBar(options, Presets.shades_classic);
-  bar.start(total, 0);
-  return { add: () => void (bar.isActive && bar.increment()), end: () => bar.stop() };
+  bar.start(total, 0, { suffix: suffix() });
+  return { add: () => void (bar.isActive && bar.increment({ suffix: suffix() })), end: () => bar.stop() };
 }
 
-function countingLines(total: number): Counting {
+function countingLines(total: number, suffix: () => string): Counting {
   let done = 0;
   let lastLine = performance.now();
   return {
@@ -42,7 +47,7 @@ function countingLines(total: number): Counting {
       done += 1;
       if ((performance.now() - lastLine) / 1000 < lineEvery) return;
       lastLine = performance.now();
-      notice(`${done.toLocaleString('en')} of ${counted(total, 'document')}`);
+      notice(`${done.toLocaleString('en')} of ${counted(total, 'document')}${suffix()}`);
     },
     end: () => undefined,
   };

@@ -8,13 +8,14 @@ import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/ru
 import type { Skipped, Source } from '../../pipeline/run/sources.ts';
 import type { JoinedFolder } from '../../pipeline/sources/page-folders.ts';
 import { openStore } from '../../pipeline/store/address.ts';
-import { showModelIssues } from './assist/other-commands.ts';
-import { type AssistReport, exitCodeOfAssist, showAssistReport } from './assist/report.ts';
+import type { ModelChoice } from '../../schemas/model-choice.ts';
+import type { AssistReport } from '../../teaching/reading/report.ts';
+import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
 import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
-import { listenForInterruption } from './interruption.ts';
+import { type Interruption, listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, oneLine, print, printJson } from './terminal.ts';
@@ -23,7 +24,7 @@ import { failuresText, reportText, skippedText, unmatchedNotice } from './views/
 export interface ReportedRun
   extends Pick<
     RunOptions,
-    'command' | 'store' | 'configuration' | 'offer' | 'split' | 'model' | 'explain' | 'total' | 'entries'
+    'command' | 'store' | 'configuration' | 'offer' | 'split' | 'prepared' | 'explain' | 'total' | 'entries'
   > {
   readonly settings: Settings;
   readonly skipped: readonly Skipped[];
@@ -32,8 +33,11 @@ export interface ReportedRun
   /** For `--report`. */
   readonly report?: { readonly file: string; readonly sources: readonly Source[] } | undefined;
   readonly strict: boolean;
-  /** For `import --model`. Runs after the last document. */
+  /** For `--model`. Runs after the last document. */
   readonly assist?: ((outcomes: RunResult['outcomes'], signal: AbortSignal) => Promise<AssistReport>) | undefined;
+  readonly choice?: ModelChoice | undefined;
+  /** If the command listens already. */
+  readonly interruption?: Interruption | undefined;
   /** Takes each outcome before it counts as done; then the results themselves are on standard output or in files. */
   readonly deliver?: RunOptions['onOutcome'];
   /** Standard output carries the results themselves: the report goes to standard error, in words. */
@@ -44,16 +48,14 @@ export interface ReportedRun
 export async function runAndReport(run: ReportedRun): Promise<number> {
   const { settings, total, strict } = run;
   await checkReportFile(run.report?.file);
-  const interruption = listenForInterruption();
+  const interruption = run.interruption ?? listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
-  let modelCode = 0;
   const end = await runDocuments({
     ...run,
     jobs: settings.jobs,
     signal: interruption.signal,
     async onOutcome(outcome, result) {
       await run.deliver?.(outcome, result);
-      if (run.model) modelCode = Math.max(modelCode, showModelIssues(result));
       progress.add(outcome);
     },
   }).finally(progress.end);
@@ -66,8 +68,10 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const files = apart.reduce((sum, { images }) => sum + images - 1, total);
   show(end, { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }) }, { ...run, joined });
   for (const { path } of apart) warnNotJoined(path);
-  if (assist && !settings.json) showAssistReport(assist, settings);
-  if (assist) modelCode = exitCodeOfAssist(assist);
+  if (assist && run.besideResults)
+    showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, run.choice, notice);
+  else if (assist && !settings.json) showAssistReport(assist, settings, run.choice);
+  const modelCode = assist ? exitCodeOfAssist(assist) : 0;
   showWarnings(run.aid?.report());
   for (const { source, summary } of end.outcomes)
     for (const message of summary?.ignoredTranscriptions ?? [])

@@ -1,7 +1,10 @@
 // What the commands `serve` and `review` share.
 
-import { InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { choiceOf, type ModelOptions, requireModel } from '../../pipeline/model/settings.ts';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
+import type { ServeOptions } from '../server/serve.ts';
+import { addModelOptions, choiceOptions } from './assist/options.ts';
 
 const maxPort = 65_535;
 
@@ -19,4 +22,16 @@ export function untilStopped(): Promise<void> {
   return new Promise((resolve) => {
     for (const signal of stopSignals) process.once(signal, () => resolve());
   });
+}
+
+export function addServerModelOptions(command: Command): void {
+  const choice = choiceOptions(
+    'no upload is sent unasked',
+    "estimate the tokens and cost of the store's documents, and exit",
+  );
+  addModelOptions(command, 'let reviewers send documents to this model; uploads follow --model-reads', ...choice);
+}
+
+export function serverModelOf(options: ModelOptions): Pick<ServeOptions, 'model' | 'modelChoice'> {
+  return { model: options.model === undefined ? undefined : requireModel(options), modelChoice: choiceOf(options) };
 }

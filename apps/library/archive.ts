@@ -27,6 +27,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
         },
         { signal, onProgress },
       ),
+    assist: async ({ signal, ...options } = {}) => call('assist', { archive, options }, { signal }),
     get: (id) => call('get', { archive, id }),
     corrections: (id) => call('corrections', { archive, id }),
     maskSuggestions: (id) => call('maskSuggestions', { archive, id }),

@@ -15,10 +15,13 @@ const client = openClient();
 /** Extracts the record of one PDF or scan, given as a path or as bytes. Rejects with a MinutebookError if it cannot be read. */
 export async function extract(
   source: string | URL | Uint8Array | ArrayBuffer,
-  { signal, ...options }: ExtractOptions = {},
+  { signal, onModelReport, ...options }: ExtractOptions = {},
 ): Promise<MinutesRecord> {
-  const extractFile = (file: string): Promise<MinutesRecord> =>
-    client.call('extract', { file, options: withProfilePaths(options) }, { signal });
+  const extractFile = async (file: string): Promise<MinutesRecord> => {
+    const { record, report } = await client.call('extract', { file, options: withProfilePaths(options) }, { signal });
+    if (report) onModelReport?.(report);
+    return record;
+  };
   const bytes = types.isArrayBuffer(source) ? new Uint8Array(source) : source;
   if (!types.isUint8Array(bytes)) return extractFile(absolutePath(source));
   const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-extract-'));

@@ -1,13 +1,16 @@
 // The methods that the library's host process offers to the client in the caller's process.
+
 import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import type { CorrectionState, MaskSuggestion } from '../../schemas/correction.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { ModelReport } from './model-types.ts';
 import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
 
 /** The result of each method. */
 export interface Results {
-  extract: MinutesRecord;
+  extract: { record: MinutesRecord; report?: ModelReport };
+  assist: ModelReport;
   open: null;
   import: ImportReport;
   get: MinutesRecord | null;

@@ -9,13 +9,14 @@ import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Grade, MinutesRecord, Outcome } from '../../schemas/record.ts';
+import type { ModelOptions, ModelReport } from './model-types.ts';
 
 export interface Abortable {
   /** Stops the call, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface ProcessingOptions extends Abortable {
+export interface ProcessingOptions extends Abortable, ModelOptions {
   /** Default `auto`: OCR only where the text layer is missing or broken. */
   readonly ocr?: 'auto' | 'never' | 'force';
   /** Up to four, most likely first. Default: detected per document. */
@@ -32,6 +33,8 @@ export interface ProcessingOptions extends Abortable {
 export interface ExtractOptions extends ProcessingOptions {
   /** The record's `file.name`. Default: the file's name, or `document.pdf` for bytes. */
   readonly name?: string;
+  /** With `model` or `dryRun`: is given the tokens and the cost before the call resolves. */
+  onModelReport?(report: ModelReport): void;
 }
 
 export interface ArchiveOptions {
@@ -89,6 +92,8 @@ export interface ImportReport {
   readonly duplicates: number;
   /** Documents that matched no profile. Only if the archive has profiles. */
   readonly unmatched?: number;
+  /** Only with `model` or `dryRun`. */
+  readonly assist?: ModelReport;
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
   readonly skipped: readonly { readonly path: string; readonly reason: string }[];
@@ -203,6 +208,8 @@ export interface PublishOptions extends SiteOptions, Abortable {}
 export interface Archive {
   /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
+  /** Lets a language model read the documents that are already in the archive. */
+  assist(options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'>): Promise<ModelReport>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;
   /** The corrections of a document, with its record and revision. */

@@ -16,6 +16,7 @@ import type { ImportBucket } from '../../pipeline/intake/import-bucket.ts';
 import type { Intake } from '../../pipeline/intake/intake.ts';
 import type { ModelSettings } from '../../pipeline/model/settings.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import type { ModelChoice } from '../../schemas/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { LiveCatalogue } from './catalogue/live-catalogue.ts';
 import type { ServerLimits } from './limits.ts';
@@ -47,6 +48,10 @@ export interface ServerContext {
   /** Also reports the change to the catalogue. */
   readonly rebuilder: Rebuilder;
   readonly model?: ModelSettings | undefined;
+  readonly modelChoice?: ModelChoice | undefined;
+  /** The app of one user on this machine, who may connect a model. */
+  readonly isLocal?: boolean | undefined;
+  readonly redis?: URL | null;
   /** `site` is the absolute path of the folder for the website, if the operator gave one. */
   readonly publishing?: { readonly site: string | undefined; readonly jobs: number };
   readonly feed: ChangeFeed;

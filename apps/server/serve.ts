@@ -12,6 +12,7 @@ import type { ModelSettings } from '../../pipeline/model/settings.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
+import type { ModelChoice } from '../../schemas/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App } from './app.ts';
 import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
@@ -28,6 +29,8 @@ export interface ServeOptions {
   readonly configuration: Configuration;
   readonly keys: readonly AccessKey[];
   readonly model?: ModelSettings | undefined;
+  /** With `modelReads` or `transcribe`, uploads go to the model. */
+  readonly modelChoice?: ModelChoice | undefined;
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
@@ -57,7 +60,10 @@ export interface RunningServer {
 /** Starts to serve. Rejects as `openStore` and `openIntake` do, and with `bad_args` when it cannot listen there. */
 export async function serve(options: ServeOptions): Promise<RunningServer> {
   const limits = { ...serverLimits, ...options.limits };
-  const { redis } = options;
+  const { redis, modelChoice = {} } = options;
+  const { price: _, ...needsModel } = modelChoice;
+  if (Object.keys(needsModel).length > 0 && !options.model && redis === null)
+    throw new MinutebookError('bad_args', 'Name the model with --model NAME.');
   checkModelFiles();
   const store = await openStore(options.store, { create: true });
   const bucket = await importBucketOf(options, store.place, limits);
@@ -79,6 +85,9 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     configuration: options.configuration,
     keys: options.keys,
     model: options.model,
+    modelChoice,
+    isLocal: options.loopbackOnly,
+    redis,
     publishing: { site: options.site && path.resolve(options.site), jobs: options.jobs },
     feed,
     bucket,

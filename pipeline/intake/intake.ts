@@ -4,6 +4,7 @@ import type { Failure } from '../../schemas/failure.ts';
 import type { Build } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { readLimits } from '../limits.ts';
+import { addJob, type JobGroup } from '../model/jobs.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { addProfiles } from '../profiles/repository.ts';
 import { type JobQueue, openRedisQueue } from '../queue/job-queue.ts';
@@ -63,6 +64,8 @@ export interface Intake {
    * `queue_unavailable` for a transient error. After `queue_unavailable`, the next sweep finds the document.
    */
   accept(file: InputFile, options: AcceptOptions): Promise<Receipt>;
+  /** While it is set, each accepted file also gets a job for the language model. */
+  modelJobs?: JobGroup | undefined;
   /** Returns the id of a new batch. */
   openBatch(): Promise<string>;
   closeBatch(batch: string): Promise<void>;
@@ -100,10 +103,11 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
     options.queue instanceof URL
       ? openRedisQueue({ redis: options.queue, place: store.place, version: build.version }, emit)
       : await openLocalQueue({ ...options.queue, store, build, configuration, log: logs.of(undefined), emit });
-  return {
+  const intake: Intake = {
     build,
     queue,
-    accept: async (file, own) => accept(file, { store, build, maxBytes, offer, log: logs.of(own.batch) }, queue, own),
+    accept: async (file, own) =>
+      accept(file, { store, build, maxBytes, offer, log: logs.of(own.batch), modelJobs: intake.modelJobs }, queue, own),
     openBatch: logs.open,
     closeBatch: logs.end,
     status: (id) => statusOf(id, store, build, queue),
@@ -117,11 +121,12 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
       await logs.close().catch(ignoreReadOnly);
     },
   };
+  return intake;
 }
 
 async function accept(
   file: InputFile,
-  context: IntakeContext & { readonly log: RunLog },
+  context: IntakeContext & Pick<Intake, 'modelJobs'> & { readonly log: RunLog },
   queue: JobQueue,
   { priority, ...options }: AcceptOptions,
 ): Promise<Receipt> {
@@ -129,6 +134,7 @@ async function accept(
     const { requested, wasStored } = await register(file, opened, context, { ...options, durable: true });
     const { sha256: id, name, size } = opened.original;
     const receipt = { id, name, duplicate: wasStored, batch: context.log.runId };
+    if (context.modelJobs) await addJob(context.store, id, context.modelJobs);
     if (requested && requested.status !== 'needed') return { ...receipt, status: requested.status };
     await queue.add({ id, name, size, batch: receipt.batch, priority });
     return { ...receipt, status: 'queued' };

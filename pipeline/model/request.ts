@@ -126,3 +126,9 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
     minTokens: minTokensOf(`${current.prompt}\n${content}`),
   };
 }
+
+/** A request about invented minutes, to test an endpoint. */
+export function testRequest(settings: RequestSettings): ModelRequest {
+  const text = '#1 Minutes of the Garden Club, 4 March 2031\n#2 {b} 1. New gate\n#3 It was agreed to buy the gate.';
+  return { ...requestFor([], [], settings), text, body: bodyOf(current, text, settings) };
+}

@@ -1,5 +1,7 @@
 // Which model is asked, how, and where. There is no default endpoint.
+
 import * as z from 'zod';
+import { type ModelChoice, modelChoice } from '../../schemas/model-choice.ts';
 import { MinutebookError } from '../errors.ts';
 
 /** Everything besides the document and the prompt that shapes a request. */
@@ -48,4 +50,60 @@ export function checkedUrl(text: string | undefined): string {
       'The model URL cannot have credentials or a query. Put the key in MINUTEBOOK_MODEL_KEY.',
     );
   return url.origin + url.pathname.replace(/(?:\/chat\/completions)?\/?$/, '');
+}
+
+/** The options of the commands and of the library. */
+export interface ModelOptions extends ModelChoice {
+  readonly model?: string | undefined;
+  readonly modelUrl?: string | undefined;
+  readonly modelKey?: string | undefined;
+  readonly modelTimeout?: number | undefined;
+  readonly modelParameters?: RequestSettings['parameters'] | undefined;
+  readonly chunkSize?: number | undefined;
+  readonly sendConfidential?: boolean | undefined;
+  readonly dryRun?: boolean | undefined;
+  readonly requests?: string | undefined;
+}
+
+export interface ModelPlan {
+  readonly request: RequestSettings;
+  /** Null if nothing may be sent. */
+  readonly endpoint: Endpoint | null;
+  readonly choice: ModelChoice;
+  readonly requestFile?: string | undefined;
+}
+
+/** Throws `bad_args` for a cost limit without a price. */
+export function choiceOf(options: ModelChoice): ModelChoice {
+  if (options.maxCost !== undefined && !options.price)
+    throw new MinutebookError(
+      'bad_args',
+      '--max-cost needs --price IN,OUT: what a million tokens cost at your provider.',
+    );
+  return modelChoice.parse(options);
+}
+
+function requestSettingsOf(options: ModelOptions): RequestSettings {
+  const { model, chunkSize = modelDefaults.chunkSize, modelParameters = {}, sendConfidential = false } = options;
+  if (!model) throw new MinutebookError('bad_args', 'Name the model with --model NAME.');
+  return { model, chunkSize, parameters: modelParameters, sendConfidential };
+}
+
+/** Throws `bad_args` without a model or an endpoint. */
+export function requireModel(options: ModelOptions): ModelSettings {
+  const { modelUrl, modelKey: key, modelTimeout: timeoutSeconds = modelDefaults.timeoutSeconds } = options;
+  return { request: requestSettingsOf(options), endpoint: { url: checkedUrl(modelUrl), timeoutSeconds, key } };
+}
+
+/** An estimate needs no endpoint, and the model's name only to find stored answers. */
+export function planOf(options: ModelOptions): ModelPlan {
+  const { dryRun, requests, model = dryRun ? 'unnamed' : undefined } = options;
+  const choice = choiceOf(options);
+  if (!dryRun && requests === undefined) return { ...requireModel(options), choice };
+  return { request: requestSettingsOf({ ...options, model }), endpoint: null, choice, requestFile: requests };
+}
+
+/** Only an option turns the model on; the environment alone never does. */
+export function wantsModel({ model, modelReads, transcribe, price, maxCost, dryRun }: ModelOptions): boolean {
+  return dryRun === true || (model ?? modelReads ?? transcribe ?? price ?? maxCost) !== undefined;
 }

@@ -6,7 +6,6 @@ import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
 import type { IntakeContext } from '../intake/register.ts';
 import { readLimits } from '../limits.ts';
-import type { ModelSettings } from '../model/settings.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { addProfiles, currentProfiles } from '../profiles/repository.ts';
 import { stageLabels } from '../stages/versions.ts';
@@ -31,8 +30,8 @@ export interface RunOptions {
   readonly offer?: ProfileOffer | undefined;
   /** Without a store, a file gives one record unless this is set. */
   readonly split?: boolean | undefined;
-  /** Only without a store. */
-  readonly model?: ModelSettings | undefined;
+  /** Only without a store: the address of one in which a language model has read the same files. */
+  readonly prepared?: string | undefined;
   /** Only without a store: deliver the explanation of each meeting. */
   readonly explain?: boolean | undefined;
   readonly jobs: number;
@@ -78,7 +77,12 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     store: session.store,
     configuration: session.configuration,
     ocrProcesses,
-    ...(session.store === null && { offer, split: session.split, model: session.model, explain: session.explain }),
+    ...(session.store === null && {
+      offer,
+      split: session.split,
+      prepared: session.prepared,
+      explain: session.explain,
+    }),
   };
   const openPool = mayOverlap(session, size) ? openOverlappingPool : openWorkerPool;
   const pool = openPool({ size, settings, signal: session.signal });
@@ -102,11 +106,11 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   }
 }
 
-/** Overlapping needs spare cores. Other limits may be too tight for it, and a model gets one request per job. */
-function mayOverlap({ configuration, model }: RunOptions, workers: number): boolean {
+/** Overlapping needs spare cores. Other limits may be too tight for it. */
+function mayOverlap({ configuration }: RunOptions, workers: number): boolean {
   const { limits, ocrLimits, workerLimits } = configuration;
   const hasDefaultLimits = Object.keys({ ...limits, ...ocrLimits, ...workerLimits }).length === 0;
-  return os.availableParallelism() >= 2 * workers && hasDefaultLimits && model === undefined;
+  return os.availableParallelism() >= 2 * workers && hasDefaultLimits;
 }
 
 function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): RunLog {

@@ -1,10 +1,8 @@
 // Stage: adds the annotations of the tagger, the template's profile and the stored inputs to those of the rules.
 
-import { assemble } from '../../extractors/assemble/assemble.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { annotateFound, annotateInputs } from '../../extractors/sources/sources.ts';
 import { withVolumeDate } from '../../extractors/sources/volume-date.ts';
-import type { DocumentInput } from '../../schemas/input.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
 import { profileHash } from '../profiles/offer.ts';
 import type { Carried, Stage } from './stage.ts';
@@ -18,15 +16,13 @@ export interface AnnotatedMeeting {
 
 export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   ...labelOf('annotate'),
-  async run({ original, content: { found, selection } }, { meeting, askModel, onAnnotated, signal }) {
+  run({ original, content: { found, selection } }, { meeting, onAnnotated }) {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
     const profiled = withVolumeDate(annotateFound(found, selection?.profile), meeting?.date);
     // Pages that were cut from a volume beforehand bring their range along. Masks in its other meetings are not lost.
     const range = meeting?.range ?? segmented.layout.info.slice ?? null;
-    const annotatedWith = (all: readonly DocumentInput[]): Annotated => annotateInputs(profiled, all, range);
-    const answer = await askModel?.(assemble(annotatedWith(inputs)), segmented, signal);
-    const annotated = annotatedWith(answer ? [...inputs, { ...answer, number: inputs.length + 1 }] : inputs);
+    const annotated = annotateInputs(profiled, inputs, range);
     onAnnotated?.(found, annotated);
     if (selection === null) return { original, content: { annotated } };
     const { profile, similarity } = selection;

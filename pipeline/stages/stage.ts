@@ -1,11 +1,9 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
 import type { Annotated } from '../../extractors/assemble/draft.ts';
-import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
-import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
-import type { DocumentInput, NewInput } from '../../schemas/input.ts';
+import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Build, StageLabel } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
@@ -50,9 +48,6 @@ export interface DocumentOptions {
   readonly emitEarly?: boolean | undefined;
 }
 
-/** Gives the model's answer or failure as an input, or null if no text may be sent. `outline` is the rules'. */
-export type AskModel = (facts: MinutesFacts, outline: Segmented, signal: AbortSignal) => Promise<NewInput | null>;
-
 /** The only I/O that a stage may use. */
 export interface Context extends DocumentOptions {
   /** Set for the stages that run once per meeting. */
@@ -68,8 +63,6 @@ export interface Context extends DocumentOptions {
   readonly network?: Network | undefined;
   /** The profiles of a run without a store. Otherwise the store's profiles are used. */
   readonly offer?: ProfileOffer | undefined;
-  /** Only in a run without a store. */
-  readonly askModel?: AskModel | undefined;
   /** Is given the candidates and annotations of each meeting, for `extract --explain` and suggestions. */
   readonly onAnnotated?: ((found: Found, annotated: Annotated) => void) | undefined;
   readonly signal: AbortSignal;

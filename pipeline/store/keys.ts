@@ -53,6 +53,7 @@ export const documentFolders: readonly string[] = [
   'pages',
   'ocr',
   'answers',
+  'model-jobs',
   'sources',
   'history',
 ];

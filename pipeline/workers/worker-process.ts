@@ -5,7 +5,6 @@ import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
-import type { ModelSettings } from '../model/settings.ts';
 import { forkChild } from '../processes/parent.ts';
 import type { PooledProcess } from '../processes/pool.ts';
 import type { CallContext } from '../processes/protocol.ts';
@@ -23,8 +22,8 @@ export interface WorkerSettings {
   readonly offer?: ProfileOffer | undefined;
   /** Only without a store: deliver one record per meeting. */
   readonly split?: boolean | undefined;
-  /** Only without a store. */
-  readonly model?: ModelSettings | undefined;
+  /** Only without a store: the address of one in which a language model has read the same files. */
+  readonly prepared?: string | undefined;
   /** Only without a store: deliver the explanation of each meeting. */
   readonly explain?: boolean | undefined;
   /** Pages it may OCR at the same time. */

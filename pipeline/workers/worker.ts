@@ -12,6 +12,7 @@ import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
 import { mayBeVolume } from './limits.ts';
+import { openPrepared } from './prepared.ts';
 import { openResultOrder } from './result-order.ts';
 import type { WorkerMethods, WorkerSettings } from './worker-process.ts';
 
@@ -78,11 +79,12 @@ async function openWorker({
   configuration,
   offer,
   split,
-  model,
+  prepared: preparedAddress,
   explain,
   ocrProcesses,
 }: WorkerSettings): Promise<Worker> {
-  const store = await openStore(address, { create: false });
+  const prepared = preparedAddress === undefined ? null : await openPrepared(preparedAddress);
+  const store = prepared?.store ?? (await openStore(address, { create: false }));
   const build = describeBuild(stageLabels, configuration);
   await storeOptions(store, build, configuration);
   const ocr = await openOcrPool({
@@ -99,7 +101,6 @@ async function openWorker({
     split: address === null ? split === true : undefined,
     configuration,
     offer,
-    askModel: model && (await (await import('../model/inline.ts')).openInlineModel(model, heartbeat)),
     onProgress: heartbeat,
     async read(file, signal) {
       // The reader has time limits of its own, which grow with the number of pages.
@@ -110,13 +111,14 @@ async function openWorker({
   return {
     readers,
     ocr,
-    run(task, signal, onOcr) {
+    async run(task, signal, onOcr) {
       const recognise: Context['recognise'] = (request, stop) => {
         onOcr();
         // A long scan is not a stuck document.
         return ocr.recognise(request, stop).finally(heartbeat);
       };
-      return processTask({ ...task, explain }, { ...context, recognise, signal });
+      const inputs = prepared ? await prepared.inputsOf(task) : task.inputs;
+      return processTask({ ...task, inputs, explain }, { ...context, recognise, signal });
     },
   };
 }

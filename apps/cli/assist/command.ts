@@ -3,19 +3,25 @@
 import { type Command, Option } from 'commander';
 import { documentsWhere } from '../../../exports/selection/where.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
-import { selectDocuments } from '../../../pipeline/model/run.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { addJob, newGroup } from '../../../pipeline/model/jobs.ts';
+import { documentsIn, selectDocuments } from '../../../pipeline/model/selection.ts';
+import { choiceOf, type ModelOptions, planOf } from '../../../pipeline/model/settings.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
+import type { ModelChoice } from '../../../schemas/model-choice.ts';
 import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
 import { withWildcards } from '../wildcards.ts';
-import { addModelOptions, budgetOption, requireModel } from './options.ts';
+import { addModelOptions, choiceOptions } from './options.ts';
 import { exitCodeOfAssist, showAssistReport } from './report.ts';
-import type { RunContext, RunOptions } from './run.ts';
+import type { RunContext } from './run.ts';
 
-interface AssistOptions extends CatalogueOptions, RunOptions {
+interface AssistOptions extends CatalogueOptions, ModelOptions {
+  readonly responses?: readonly string[];
+  readonly revert?: true;
   readonly all?: true;
   readonly where?: string;
   readonly teach?: true;
@@ -35,61 +41,67 @@ export function addAssist(program: Command): void {
     .command('assist')
     .summary('improve records with a language model')
     .description(
-      'Sends the text of documents graded fair or poor to a language model, worst first, and updates their records ' +
+      'Sends the text of stored documents to a language model, worst first, and updates their records ' +
         'with the facts that it points at. Closed items and ID numbers are withheld. Answers are stored, so repeating ' +
         'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY.',
     )
-    .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
+    .addOption(
+      new Option('--all', 'select every document that is not reviewed, and learn no profile').conflicts('where'),
+    )
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
-    .option('--teach', 'send up to three minutes per template, and learn profiles for the others')
-    .addOption(modeOption('--dry-run', 'estimate the tokens and send nothing'))
+    .addOption(new Option('--teach', 'the same as --model-reads sample').implies({ modelReads: 'sample' }))
     .addOption(modeOption('--requests <file>', 'write the requests as an OpenAI Batch file and send nothing'))
     .addOption(
-      modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens').argParser(withWildcards),
-    )
-    .addOption(
-      modeOption(
-        '--enqueue',
-        'queue the documents for `work --model`',
-        'model',
-        'maxTokens',
-        'sendConfidential',
-        'teach',
+      modeOption('--responses <file...>', 'apply OpenAI Batch results', 'where', 'maxTokens', 'maxCost').argParser(
+        withWildcards,
       ),
     )
-    .addOption(modeOption('--revert', "take the model's answers out of all records, or those of --where", 'teach'));
-  addModelOptions(addCatalogueOptions(command), 'the name of the model at the endpoint', budgetOption()).action(assist);
+    .addOption(modeOption('--enqueue', 'queue the documents for `work --model`', 'model', 'sendConfidential'))
+    .addOption(
+      modeOption(
+        '--revert',
+        "take the model's answers out of all records, or those of --where",
+        'teach',
+        'modelReads',
+        'transcribe',
+      ),
+    );
+  addModelOptions(
+    addCatalogueOptions(command),
+    'the name of the model at the endpoint',
+    ...choiceOptions('doubtful', 'estimate the tokens and the cost'),
+  ).action(assist);
   addExamples(command, [
-    ['assist --model NAME --dry-run', 'estimates the tokens for the doubtful documents'],
-    ['assist --model NAME --model-url http://localhost:8080/v1', 'sends them to a local server'],
-    ['assist --model NAME --teach', 'learns a profile for each template that has none'],
+    ['assist --model NAME --model-reads all --dry-run --price 3,15', 'estimates the cost of all documents'],
+    ['assist --model NAME --model-url http://localhost:8080/v1', 'sends the doubtful ones to a local server'],
+    ['assist --model NAME --model-reads sample', 'learns a profile for each template that has none'],
     ['assist --model NAME --all --requests requests.jsonl', 'writes a batch file for all documents'],
     ['assist --responses results.jsonl', 'applies the results of that batch'],
   ]);
 }
 
 async function assist(options: AssistOptions, command: Command): Promise<void> {
-  const { modeOf, runAssist } = await import('./run.ts');
+  const { applyResponses, revert, runModel } = await import('./run.ts');
   // Before the selection, which takes a while in a large store.
-  if (modeOf(options) === 'endpoint' && !options.enqueue) requireModel(options);
+  const choice = choiceOf(options);
+  const plan = options.responses || options.revert || options.enqueue ? null : planOf(options);
   const settings = settingsOf(command);
   const { signal, exitCode } = listenForInterruption();
   const store = await openStore(options.store, { create: false });
-  const context = { store, settings, signal };
   const ids =
     options.where === undefined
       ? null
       : new Set(await documentsWhere(await catalogueFile(options, command), options.where, signal));
-  const filter = options.revert ? 'assisted' : ids || options.all ? 'unreviewed' : 'doubtful';
-  const selected = options.responses || options.teach ? [] : await selectDocuments(store, { ids, filter });
-  if (options.enqueue) return enqueue(selected, context);
+  const byDefault = ids || options.all ? 'all' : 'doubtful';
+  const context: RunContext = { store, address: options.store, settings, signal, byDefault };
+  if (options.enqueue) return enqueue(ids, choice, context);
 
   try {
-    const report = options.teach
-      ? await (await import('./teach.ts')).runTeaching(ids, options, context)
-      : await runAssist(selected, options, context);
+    const report = plan
+      ? await runModel(ids && { ids }, plan, context)
+      : await (options.responses ? applyResponses(options.responses, choice, context) : revert(ids, context));
     if (settings.json) printJson(report);
-    else showAssistReport(report, settings);
+    else showAssistReport(report, settings, choice);
     process.exitCode = exitCode() ?? exitCodeOfAssist(report);
   } catch (error) {
     if (!signal.aborted) throw error;
@@ -97,9 +109,22 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
   }
 }
 
-async function enqueue(ids: readonly string[], { store, settings }: RunContext): Promise<void> {
-  const { enqueueForModel } = await import('../../../pipeline/model/queue.ts');
-  await enqueueForModel(await demandRedis(), store, ids);
-  if (settings.json) printJson({ queued: ids.length });
-  else if (!settings.quiet) print(`Queued ${counted(ids.length, 'document')} for \`minutebook work --model NAME\`.`);
+/** A choice makes a job of each file in the store. Without one, single documents go to the queue in Redis. */
+async function enqueue(ids: ReadonlySet<string> | null, choice: ModelChoice, context: RunContext): Promise<void> {
+  const { store, settings, byDefault } = context;
+  const hasChoice = Object.keys(choice).length > 0;
+  if (hasChoice && ids)
+    throw new MinutebookError(
+      'bad_args',
+      'With --where, --enqueue takes no --model-reads, --transcribe or budget. Leave out --enqueue.',
+    );
+  const redis = await demandRedis();
+  const queued = hasChoice
+    ? [...new Set((await documentsIn(store, null)).values())]
+    : await selectDocuments(store, { ids, filter: byDefault === 'all' ? 'unreviewed' : 'doubtful' });
+  const group = newGroup('batch', { modelReads: byDefault, ...choice });
+  if (hasChoice) for (const fileId of queued) await addJob(store, fileId, group);
+  else await (await import('../../../pipeline/model/queue.ts')).enqueueForModel(redis, store, queued);
+  if (settings.json) printJson({ queued: queued.length });
+  else if (!settings.quiet) print(`Queued ${counted(queued.length, 'document')} for \`minutebook work --model NAME\`.`);
 }

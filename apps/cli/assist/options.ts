@@ -1,22 +1,7 @@
 // The options that name a language model and its endpoint.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import {
-  checkedUrl,
-  type ModelSettings,
-  modelDefaults,
-  type RequestSettings,
-  requestSettings,
-} from '../../../pipeline/model/settings.ts';
-
-export interface ModelOptions {
-  readonly model?: string;
-  readonly modelUrl?: string;
-  readonly modelTimeout: number;
-  readonly modelParameters?: RequestSettings['parameters'];
-  readonly chunkSize: number;
-  readonly sendConfidential?: true;
-}
+import { modelDefaults, type RequestSettings, requestSettings } from '../../../pipeline/model/settings.ts';
+import { modelReads, type Price, transcribedPages } from '../../../schemas/model-choice.ts';
 
 /** `purpose` is the help text of `--model`. */
 export function addModelOptions(command: Command, purpose: string, ...more: Option[]): Command {
@@ -36,10 +21,42 @@ export function addModelOptions(command: Command, purpose: string, ...more: Opti
   return command;
 }
 
-export const budgetOption = (): Option =>
-  new Option('--max-tokens <n>', 'stop when the run has used this many tokens').argParser(wholeNumber(1, 1e12));
+/** `byDefault` and `dryRun` complete the help of `--model-reads` and `--dry-run`. */
+export function choiceOptions(byDefault: string, dryRun: string): Option[] {
+  return [
+    new Option(
+      '--model-reads <which>',
+      `every document, a sample that teaches the tagger, or those graded fair or poor; default: ${byDefault}`,
+    ).choices(modelReads.options),
+    new Option(
+      '--transcribe <pages>',
+      'send scanned pages as images, which cannot be filtered for closed business',
+    ).choices(transcribedPages.options),
+    new Option('--dry-run', `${dryRun}; sends nothing`),
+    new Option('--price <in,out>', 'price of a million input and output tokens, such as 2.50,10').argParser(priceFrom),
+    new Option('--max-cost <amount>', 'stop at this cost; needs --price').argParser(amountFrom),
+    new Option('--max-tokens <n>', 'stop at this many tokens').argParser(wholeNumber(1, 1e12)),
+  ];
+}
 
-export function wholeNumber(min: number, max: number): (text: string) => number {
+export const rateOption = (): Option =>
+  new Option('--model-rate <n>', 'requests per minute, of all workers together')
+    .argParser(wholeNumber(1, 60_000))
+    .default(modelDefaults.requestsPerMinute);
+
+function amountFrom(text: string): number {
+  if (/^(?:\d{1,9}(?:\.\d{1,9})?|\.\d{1,9})$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Write each amount with a decimal point and without a currency, such as 2.50.');
+}
+
+/** PowerShell passes an unquoted 3,15 as "3 15". */
+function priceFrom(text: string): Price {
+  const [input, output, ...more] = text.trim().split(/[, ]{1,3}/);
+  if (input && output && more.length === 0) return { input: amountFrom(input), output: amountFrom(output) };
+  throw new InvalidArgumentError('It must be two amounts with decimal points, for input and output, such as 2.50,10.');
+}
+
+function wholeNumber(min: number, max: number): (text: string) => number {
   return (text) => {
     if (/^\d{1,13}$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
     throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
@@ -52,27 +69,4 @@ function parametersFrom(text: string): RequestSettings['parameters'] {
   } catch {
     throw new InvalidArgumentError(`It must be a JSON object, such as '{"temperature": null}'.`);
   }
-}
-
-export function requestSettingsOf({
-  model,
-  chunkSize,
-  modelParameters = {},
-  sendConfidential,
-}: ModelOptions): RequestSettings {
-  if (!model) throw new MinutebookError('bad_args', 'Name the model with --model NAME.');
-  return { model, chunkSize, parameters: modelParameters, sendConfidential: sendConfidential === true };
-}
-
-/** Throws `bad_args` without a model or an endpoint. */
-export function requireModel(options: ModelOptions): ModelSettings {
-  return {
-    request: requestSettingsOf(options),
-    endpoint: { url: checkedUrl(options.modelUrl), timeoutSeconds: options.modelTimeout },
-  };
-}
-
-/** Only `--model` turns the model on; the environment alone never does. */
-export function optionalModel(options: ModelOptions): ModelSettings | undefined {
-  return options.model === undefined ? undefined : requireModel(options);
 }

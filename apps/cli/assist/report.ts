@@ -1,32 +1,14 @@
-// The report of an `assist` run: its counts, its text and its exit code.
+// The text and the exit code of a run of the language model.
 
 import { errorTable } from '../../../pipeline/errors.ts';
 import type { Assisted } from '../../../pipeline/model/assist.ts';
-import type { Usage } from '../../../pipeline/model/budget.ts';
 import type { AssistStop } from '../../../pipeline/model/run.ts';
 import { assistStatus } from '../../../schemas/model.ts';
+import type { ModelChoice } from '../../../schemas/model-choice.ts';
+import type { AssistReport } from '../../../teaching/reading/report.ts';
 import type { Taught } from '../../../teaching/store/from-model.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine, print } from '../terminal.ts';
-
-export type Mode = 'endpoint' | 'dry-run' | 'requests' | 'responses' | 'revert';
-
-export interface AssistReport {
-  readonly mode: Mode;
-  readonly selected: number;
-  readonly documents: Partial<Record<Assisted['status'], number>>;
-  readonly usage: Usage;
-  droppedPointers: number;
-  /** Of response files. */
-  skippedLines: number;
-  /** The first few. Each record has its own issue. */
-  readonly problems: Assisted[];
-  readonly stop: AssistStop;
-  readonly requestFiles?: readonly string[];
-  readonly taught?: Pick<Taught, 'profiles'> & { readonly rebuilt: number };
-}
-
-export const maxListed = 20;
 
 const statusLabels: Record<Assisted['status'], string> = {
   applied: "updated with the model's answer",
@@ -39,23 +21,18 @@ const statusLabels: Record<Assisted['status'], string> = {
 };
 
 const stopMessages: Record<NonNullable<AssistStop>, string> = {
-  budget: 'Stopped at the token budget. Run the command again to continue, or raise --max-tokens.',
+  budget: 'Stopped at the budget. Run the command again to continue, or raise --max-cost or --max-tokens.',
   endpoint: 'Stopped because the endpoint keeps failing. Run the command again to continue.',
   interrupted: 'Interrupted. Run the command again to continue.',
 };
 
-export function emptyReport(mode: Mode, usage: Usage): AssistReport {
-  return { mode, selected: 0, documents: {}, usage, droppedPointers: 0, skippedLines: 0, problems: [], stop: null };
-}
-
-export function addResult(report: AssistReport, result: Assisted): void {
-  report.documents[result.status] = (report.documents[result.status] ?? 0) + 1;
-  report.droppedPointers += result.dropped ?? 0;
-  if (result.message && report.problems.length < maxListed) report.problems.push(result);
-}
-
-export function showAssistReport(report: AssistReport, { quiet }: Settings): void {
-  if (!quiet) print(summaryText(report));
+export function showAssistReport(
+  report: AssistReport,
+  { quiet }: Settings,
+  choice: ModelChoice = {},
+  say: (text: string) => void = print,
+): void {
+  if (!quiet) say(summaryText(report, choice));
   for (const line of problemLines(report)) notice(line);
 }
 
@@ -66,30 +43,70 @@ function problemLines({ problems, stop }: AssistReport): string[] {
   return stop ? [...lines, stopMessages[stop]] : lines;
 }
 
-function summaryText(report: AssistReport): string {
-  const { selected, documents, droppedPointers, skippedLines, taught, requestFiles = [] } = report;
+function summaryText(report: AssistReport, choice: ModelChoice): string {
+  const { mode, selected, notSent, disputes, documents, pages, droppedPointers, skippedLines, taught } = report;
+  const { requestFiles = [] } = report;
+  const row = (count: number | undefined, label: string): string =>
+    count ? `${String(count).padStart(6)} ${label}` : '';
+  const labels = { ...statusLabels, ...(mode === 'dry-run' && { waiting: 'to send' }) };
   return [
+    pages && `Transcription: ${counted(pages.transcribed + pages.refused + pages.withheld + pages.waiting, 'page')}`,
+    row(pages?.transcribed, 'transcribed'),
+    row(pages?.refused, 'without a usable answer'),
+    row(pages?.withheld, 'not sent: closed, restricted or masked; --send-confidential sends them'),
+    row(pages?.waiting, labels.waiting),
     `Model assistance: ${counted(selected, 'document')}`,
-    ...assistStatus.options.map(
-      (status) => documents[status] && `${String(documents[status]).padStart(6)} ${statusLabels[status]}`,
-    ),
-    usageText(report),
+    ...assistStatus.options.map((status) => row(documents[status], labels[status])),
+    notSent &&
+      `${counted(notSent, 'other document')} not sent. --model-reads all sends every one${
+        choice.modelReads === 'sample' ? '' : ', and --model-reads sample a few of each template'
+      }.`,
+    mode === 'dry-run' || mode === 'requests' ? estimateText(report, choice) : usageText(report),
     requestFiles.length > 1 && `Submit each file as its own batch: ${oneLine(requestFiles.join(', '), Infinity)}.`,
     droppedPointers && `Dropped ${counted(droppedPointers, 'pointer')} that did not match the text.`,
     skippedLines && `Skipped ${counted(skippedLines, 'line')}.`,
-    ...(taught?.profiles ?? []).map(
-      ({ name, examples }) => `Learned the profile "${oneLine(name)}" from ${counted(examples, 'example')}.`,
-    ),
-    taught?.profiles.length === 0 &&
-      'No new profile: a template needs three documents, two usable answers and no profile yet.',
+    ...(taught?.templates ?? []).map(templateText),
     taught?.rebuilt && `Updated ${counted(taught.rebuilt, 'record')} with profiles.`,
+    disputes &&
+      `The model and the tagger differ on ${counted(disputes, 'fact')}. \`minutebook review\` shows both readings.`,
   ]
     .filter(Boolean)
     .join('\n');
 }
 
-function usageText({ mode, usage: { requests, inputTokens, outputTokens } }: AssistReport): string {
-  const tokens = `${inputTokens.toLocaleString('en')} input and ${outputTokens.toLocaleString('en')} output tokens`;
+function templateText(template: Taught['templates'][number]): string {
+  const { name, documents, read, agreementBefore, agreement, applied, reason } = template;
+  const percent = (share: number | null): string => (share === null ? '?' : `${Math.round(share * 100)}%`);
+  const measured = agreement === null ? '' : `, held-out agreement ${percent(agreementBefore)} → ${percent(agreement)}`;
+  const result = applied ? 'profile applied' : `no new profile${reason ? ` (${reason})` : ''}`;
+  return `Template "${oneLine(name)}": ${read} of ${documents} read${measured}; ${result}`;
+}
+
+export function estimateText(report: AssistReport, { modelReads, price }: ModelChoice): string {
+  const { mode, usage, pages } = report;
+  const isEstimate = mode === 'dry-run' && usage.requests > 0;
+  return [
+    usageText(report),
+    isEstimate && modelReads === 'sample' && 'A sample stops sooner where the tagger no longer improves.',
+    isEstimate && !price && 'Add --price IN,OUT for the cost.',
+    pages?.waiting &&
+      `${counted(pages.waiting, 'page')} will leave this machine as images, which cannot be filtered for closed business. ` +
+        'Reading the facts of those files is not included, because their text is not known yet.',
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+/** A small cost keeps two significant digits. */
+export function costText(cost: number | undefined): string {
+  const digits =
+    cost && cost < 0.1 ? { maximumSignificantDigits: 2 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 };
+  return cost === undefined ? '' : `, cost ${cost.toLocaleString('en', digits)}`;
+}
+
+export function usageText({ mode, usage, cost }: Pick<AssistReport, 'mode' | 'usage' | 'cost'>): string {
+  const { requests, inputTokens, outputTokens } = usage;
+  const tokens = `${inputTokens.toLocaleString('en')} input and ${outputTokens.toLocaleString('en')} output tokens${costText(cost)}`;
   return {
     endpoint: `Sent ${counted(requests, 'request')}: ${tokens}.`,
     'dry-run': `Would send ${counted(requests, 'request')}: about ${tokens}.`,

@@ -9,13 +9,16 @@ import { leaveOutLines, missLines, reportLines } from '../../../evaluation/repor
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { type ModelOptions, planOf, wantsModel } from '../../../pipeline/model/settings.ts';
 import type { Outcome } from '../../../pipeline/run/entries.ts';
+import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome } from '../../../pipeline/run/report.ts';
-import type { Result } from '../../../pipeline/run/result.ts';
+import { listSources } from '../../../pipeline/run/sources.ts';
 import { learningLines } from '../../../teaching/learning/report-text.ts';
 import { evaluateLearning, type Series, seriesOf } from '../../../teaching/series.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../assist/options.ts';
-import { showModelIssues } from '../assist/other-commands.ts';
+import { addModelOptions } from '../assist/options.ts';
+import { exitCodeOfAssist, showAssistReport } from '../assist/report.ts';
+import type { ModelReading } from '../assist/without-store.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
@@ -118,17 +121,29 @@ async function extract(
   { signal }: Interruption,
 ): Promise<RecordFinder> {
   const offer = await readOffer(options);
-  const model = optionalModel(options);
-  const progress = startProgress(golds.length, settings, signal);
   const configuration = resolveConfiguration({ ocr: options.ocr, tagger: options.tagger });
+  const askModel = async (): Promise<ModelReading> => {
+    const { readFiles } = await import('../assist/without-store.ts');
+    const pdfs = golds.filter(({ gold }) => !gold.range).map(({ pdf }) => pdf);
+    const sources = pdfs.length > 0 ? (await listSources(pdfs, null)).sources : [];
+    const files = { configuration, offer, signal, total: sources.length };
+    return readFiles({ ...files, entries: (intake) => eachNewContent(sources, intake) }, planOf(options), settings);
+  };
+  await using reading = wantsModel(options) ? await askModel() : null;
+  if (reading) {
+    showAssistReport(reading.report, { ...settings, quiet: true });
+    process.exitCode = exitCodeOfAssist(reading.report);
+  }
+  const progress = startProgress(golds.length, settings, signal);
   let unmatched = 0;
-  const onOutcome = (outcome: Outcome, result: Result | null): void => {
-    if (model) process.exitCode = showModelIssues(result) || process.exitCode;
+  const onOutcome = (outcome: Outcome): void => {
     if (offer && profileOfOutcome(outcome) === null) unmatched += 1;
     progress.add(outcome);
   };
   const { jobs } = settings;
-  const find = await extractGold(golds, { configuration, offer, model, jobs, signal, onOutcome }).finally(progress.end);
+  const find = await extractGold(golds, { configuration, offer, ...reading?.results, jobs, signal, onOutcome }).finally(
+    progress.end,
+  );
   if (unmatched > 0 && !settings.quiet) notice(unmatchedNotice(unmatched));
   return find;
 }

@@ -1,8 +1,11 @@
 // The pulse of a cluster on a terminal, redrawn every other second, or as lines elsewhere; until the user stops it.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
+import type { JobCounts } from '../../../pipeline/model/jobs.ts';
 import { queueNames } from '../../../pipeline/queue/jobs.ts';
-import type { ClusterProgress, ProgressWatch } from '../../../pipeline/queue/progress.ts';
+import type { ClusterProgress } from '../../../pipeline/queue/progress.ts';
+import { jobsText } from '../assist/jobs.ts';
 import type { Interruption } from '../interruption.ts';
 import { spanOf } from '../progress.ts';
 import { counted, print } from '../terminal.ts';
@@ -11,12 +14,16 @@ import { counted, print } from '../terminal.ts';
 const every = { terminal: 2_000, lines: 10_000 };
 
 /** Shows the pulse until the user stops it; with `json`, one line of JSON for each look. */
-export async function showPulse(watch: ProgressWatch, json: boolean, { signal }: Interruption): Promise<void> {
+export async function showPulse(
+  now: () => Promise<ClusterProgress & { modelJobs: JobCounts }>,
+  json: boolean,
+  { signal }: Interruption,
+): Promise<void> {
   const live = process.stdout.isTTY && !json;
   let drawn = 0;
   while (!signal.aborted) {
-    const pulse = await watch.now();
-    const text = json ? JSON.stringify(pulse) : pulseText(pulse);
+    const pulse = await now();
+    const text = json ? JSON.stringify(pulse) : `${pulseText(pulse)}\n${jobsText(pulse.modelJobs)}`.trimEnd();
     if (live && drawn > 0) process.stdout.write(`\u001b[${drawn}A\u001b[0J`);
     print(text);
     drawn = text.split('\n').length;

@@ -6,14 +6,19 @@ import type { Configuration } from '../../../pipeline/config/configuration.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readLimits } from '../../../pipeline/limits.ts';
+import { wantsModel } from '../../../pipeline/model/settings.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
+import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { type Source, sourcesOfFile } from '../../../pipeline/run/sources.ts';
 import { openSource } from '../../../pipeline/sources/open.ts';
 import { inlineInputs } from '../../../pipeline/transcriptions/repository.ts';
 import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
+import { importTemporarily } from '../../../teaching/reading/temporary-store.ts';
+import type { Results } from '../methods.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
+import { modelPlan, runModel } from './model.ts';
 
 const cores = os.availableParallelism();
 
@@ -28,16 +33,16 @@ interface SharedPool {
 /** A worker serves one configuration and one set of profiles. */
 const pools = new Map<string, SharedPool>();
 
-export async function extractFile(input: unknown, { signal }: CallContext): Promise<MinutesRecord> {
+export async function extractFile(input: unknown, { signal }: CallContext): Promise<Results['extract']> {
   const { file, options } = parseInput(inputs.extract, input);
   const configuration = resolveConfiguration(options);
-  const run = async (): Promise<MinutesRecord> => {
-    const offer = await resolveOffer(options);
+  const plan = wantsModel(options) && modelPlan(options);
+  const extract = async (offer: ProfileOffer | undefined, prepared?: string): Promise<MinutesRecord> => {
     const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
     const opened = await openSource(await onlySource(file), { maxBytes });
     const original = { ...opened.original, name: options.name ?? opened.original.name };
     const [text] = inlineInputs(opened.transcription);
-    const shared = poolFor(configuration, offer);
+    const shared = poolFor(configuration, offer, prepared);
     shared.users += 1;
     const { delivered, fault } = await shared.pool
       .run({ original, attemptsBefore: 0, deliver: true, ...(text && { inputs: [{ ...text, number: 1 }] }) }, signal)
@@ -45,6 +50,22 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
     shared.users -= 1;
     if (delivered !== null) return JSON.parse(delivered.json);
     throw fault === null ? signal.reason : new MinutebookError(fault.code, fault.message);
+  };
+  const run = async (): Promise<Results['extract']> => {
+    const offer = await resolveOffer(options);
+    if (!plan) return { record: await extract(offer) };
+    const sources = [await onlySource(file)];
+    await using temporary = await importTemporarily({
+      configuration,
+      offer,
+      signal,
+      jobs: 1,
+      total: 1,
+      entries: (intake) => eachNewContent(sources, intake),
+      onOutcome: () => undefined,
+    });
+    const report = await runModel(null, plan, { address: temporary.address, byDefault: 'all', signal });
+    return { record: await extract(offer, temporary.address), report };
   };
   return queue.add(run, { signal });
 }
@@ -57,13 +78,13 @@ async function onlySource(file: string): Promise<Source> {
   throw new MinutebookError('bad_args', `${file} is not a single document. Use \`archive.import\` for several.`);
 }
 
-function poolFor(configuration: Configuration, offer: ProfileOffer | undefined): SharedPool {
-  const key = JSON.stringify([configuration, offer?.profiles.map(profileHash), offer?.force]);
+function poolFor(configuration: Configuration, offer: ProfileOffer | undefined, prepared?: string): SharedPool {
+  const key = JSON.stringify([configuration, offer?.profiles.map(profileHash), offer?.force, prepared]);
   const existing = pools.get(key);
   if (existing !== undefined) return existing;
   for (const [other, { pool, users }] of pools) if (users === 0 && pools.delete(other)) void pool.close();
   // Two OCR processes speed up a single scan, and keep memory bounded when every worker has one.
-  const settings = { store: null, configuration, offer, ocrProcesses: Math.min(2, cores) };
+  const settings = { store: null, configuration, offer, prepared, ocrProcesses: Math.min(2, cores) };
   const shared = { pool: openWorkerPool({ size: cores, settings, signal: new AbortController().signal }), users: 0 };
   pools.set(key, shared);
   return shared;

@@ -4,6 +4,7 @@ import os from 'node:os';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { openFindingAid } from '../../../pipeline/metadata/open.ts';
+import { wantsModel } from '../../../pipeline/model/settings.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { eachNewContent } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
@@ -14,6 +15,7 @@ import { asImported } from '../../../pipeline/sources/source.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
+import { modelPlan, runModel } from './model.ts';
 
 export async function importPaths(
   input: unknown,
@@ -21,6 +23,7 @@ export async function importPaths(
 ): Promise<ImportReport> {
   const { archive, paths, options } = parseInput(inputs.import, input);
   const configuration = resolveConfiguration(options);
+  const plan = wantsModel(options) && modelPlan(options);
   const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store, options);
   const documents: ImportedDocument[] = [];
@@ -53,6 +56,8 @@ export async function importPaths(
     },
   });
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
+  const files = new Set(outcomes.map(({ id }) => id));
+  const assist = plan && (await runModel({ files }, plan, { address: archive.store, jobs: options.jobs, signal }));
   const count = (status: ImportedDocument['status']): number => documents.filter((one) => one.status === status).length;
   return {
     read: count('read'),
@@ -61,6 +66,7 @@ export async function importPaths(
     known: count('known'),
     duplicates: count('duplicate'),
     ...(hadProfiles && { unmatched: profileUsage(outcomes.map(profileOfOutcome)).unmatched }),
+    ...(assist && { assist }),
     documents,
     skipped,
     ...((options.joinPages || imported.some(({ pages }) => pages)) && { joined: joinedFolders(imported) }),

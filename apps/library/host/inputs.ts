@@ -5,13 +5,27 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { ocrLanguage } from '../../../pipeline/ocr/languages.ts';
 import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
 import { offerOf, type ProfileOffer } from '../../../pipeline/profiles/offer.ts';
+import { modelChoice } from '../../../schemas/model-choice.ts';
 import { outcome } from '../../../schemas/record.ts';
 
 const text = z.string().optional();
 const archive = z.strictObject({ store: z.string(), create: z.boolean().default(true), catalogue: text });
 export type ArchiveInput = z.infer<typeof archive>;
 
-const processing = z.strictObject({
+const jobs = z.int().min(1).max(1024).optional();
+const model = z.strictObject({
+  ...modelChoice.shape,
+  model: text,
+  modelUrl: text,
+  modelKey: text,
+  modelTimeout: z.int().min(1).max(86_400).optional(),
+  modelParameters: z.record(z.string(), z.unknown()).optional(),
+  chunkSize: z.int().min(500).max(200_000).optional(),
+  sendConfidential: z.boolean().optional(),
+  dryRun: z.boolean().optional(),
+});
+
+const processing = model.extend({
   ocr: z.enum(['auto', 'never', 'force']).optional(),
   ocrLanguages: z.array(ocrLanguage).min(1).max(4).optional(),
   ocrEngine: z.enum(['tesseract.js', 'native']).optional(),
@@ -31,6 +45,7 @@ export async function resolveOffer(options: z.infer<typeof processing>): Promise
 export const inputs = {
   extract: z.object({ file: z.string(), options: processing.extend({ name: text }) }),
   open: z.object({ archive }),
+  assist: z.object({ archive, options: model.extend({ jobs }) }),
   import: z.object({
     archive,
     paths: z.array(z.string()),
@@ -39,7 +54,7 @@ export const inputs = {
       transcriptions: z.boolean().optional(),
       joinPages: z.boolean().optional(),
       textFiles: z.boolean().optional(),
-      jobs: z.int().min(1).max(1024).optional(),
+      jobs,
       metadata: text,
       pathPattern: text,
       dateOrder: z.enum(['dmy', 'mdy']).optional(),

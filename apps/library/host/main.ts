@@ -5,12 +5,14 @@ import { gracePeriod, type HostMethods } from '../methods.ts';
 import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
+import { assist } from './model.ts';
 import { publish } from './publish.ts';
 import { getRecord, listChanges, open, queryCatalogue, searchCatalogue } from './read.ts';
 
 const methods: HostMethods = {
   extract: extractFile,
   open,
+  assist,
   import: importPaths,
   get: getRecord,
   corrections: getCorrections,

@@ -16,6 +16,7 @@ import { CoverageChart } from './coverage-chart.tsx';
 import { DocumentList, filterNames } from './document-list.tsx';
 import { FailuresDialog } from './failures-dialog.tsx';
 import { messages } from './messages.ts';
+import { ModelNotice } from './model/notice.tsx';
 import { ModelRunButton } from './model/run-dialog.tsx';
 import { UploadButton } from './upload/upload-button.tsx';
 import { UploadList } from './upload/upload-list.tsx';
@@ -26,6 +27,8 @@ export function ArchivePage(): ReactNode {
   const canReview = useCan('review');
   const filters = useFilters(filterNames);
   const query = useCatalogue<Overview>('/v1/overview');
+  const [showsModel, setShowsModel] = useState(false);
+  const hasFiles = !!(query.data?.documents || query.data?.failed);
   useTitle(t.title);
   useListKeys();
   return (
@@ -35,11 +38,14 @@ export function ArchivePage(): ReactNode {
           <h1>{t.title}</h1>
           {query.data && <Counts overview={query.data} />}
           {!!query.data?.documents && <MergeButton subject="body" />}
-          {!!query.data?.documents && canReview && <ModelRunButton filters={filters.values} />}
+          {hasFiles && canReview && (
+            <ModelRunButton filters={filters.values} isOpen={showsModel} setOpen={setShowsModel} />
+          )}
         </div>
         {canUpload && <UploadButton />}
       </div>
       <UploadList />
+      {canReview && <ModelNotice hasFiles={hasFiles} onOpen={() => setShowsModel(true)} />}
       <QueryState query={query}>
         {(overview) =>
           overview.documents === 0 ? (

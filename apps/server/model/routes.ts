@@ -1,20 +1,21 @@
 // Routes that let a reviewer send a document to the configured language model, and take its answer out again.
-import PQueue from 'p-queue';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type Assisted, assistDocument, revertDocument, type Send } from '../../../pipeline/model/assist.ts';
-import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
+import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
+import { assistDocument, revertDocument, type Send } from '../../../pipeline/model/assist.ts';
 import { assistResult, configuredModel } from '../../../schemas/model.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';
-import { concurrency } from './run.ts';
-import { addRunRoutes, requireModel } from './run-routes.ts';
+import { addRunRoutes } from './run-routes.ts';
 import { outgoingText } from './schemas.ts';
+import { ModelService } from './service.ts';
 
 export function addAssistRoutes(app: App, context: ServerContext): void {
-  const { store, rebuilder, model } = context;
-  const assist = assistant(context);
+  const { store, rebuilder, closing } = context;
+  const service = new ModelService(context, app.log);
+  app.addHook('onReady', () => service.start());
+  app.addHook('onClose', () => service.close());
   const config = { scope: 'review' } as const;
   const schema = { params: documentPath, response: { 200: assistResult, ...errorResponses } };
   app.get(
@@ -26,17 +27,15 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
         response: { 200: configuredModel, ...errorResponses },
       },
     },
-    async () => ({
-      model: model
-        ? {
-            name: model.request.model,
-            host: new URL(model.endpoint.url).host,
-            sendConfidential: model.request.sendConfidential,
-          }
-        : null,
-    }),
+    async () => {
+      if (!service.model) return { model: null };
+      const { request, endpoint } = service.model;
+      return {
+        model: { name: request.model, host: new URL(endpoint.url).host, sendConfidential: request.sendConfidential },
+      };
+    },
   );
-  addRunRoutes(app, context, assist);
+  addRunRoutes(app, service);
   app.get(
     '/v1/documents/:id/assist',
     {
@@ -54,7 +53,7 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
         texts.push(text);
         return null;
       };
-      await assistDocument(id, { store, rebuilder: null, settings: requireModel(context).request, send });
+      await assistDocument(id, { store, rebuilder: null, settings: service.requireModel().request, send });
       return { texts };
     },
   );
@@ -70,7 +69,9 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
     },
     async ({ params: { id } }) => {
       await requireRecord(context, id);
-      const { status, message = null } = await assist(id);
+      const reading = service.reading(closing);
+      if (!reading.settings.sendConfidential) await requireAppliedMasks(store);
+      const { status, message = null } = await service.guard(id, () => assistDocument(id, reading));
       if (status === 'failed') throw new MinutebookError('model_failed', message ?? '');
       return { status, message };
     },
@@ -83,22 +84,4 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
       return { status: (await revertDocument(id, store, rebuilder)).status, message: null };
     },
   );
-}
-
-/** A repeated request joins the running one, so that it is not paid for twice. */
-function assistant(context: ServerContext): (id: string, signal?: AbortSignal) => Promise<Assisted> {
-  const { store, rebuilder, closing } = context;
-  const queue = new PQueue({ concurrency });
-  const running = new Map<string, Promise<Assisted>>();
-  let opened: Promise<ModelClient> | undefined;
-  return async (id, signal = closing) => {
-    const model = requireModel(context);
-    opened ??= openClient(model.endpoint);
-    const client = await opened;
-    const run = (): Promise<Assisted> =>
-      assistDocument(id, { store, rebuilder, settings: model.request, send: (request) => client(request, signal) });
-    const result = running.get(id) ?? queue.add(run).finally(() => running.delete(id));
-    running.set(id, result);
-    return result;
-  };
 }

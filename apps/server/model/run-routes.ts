@@ -1,29 +1,27 @@
 // Routes that estimate, send, cancel and undo a run of the language model. A server keeps its latest run.
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Assisted } from '../../../pipeline/model/assist.ts';
-import type { ModelSettings } from '../../../pipeline/model/settings.ts';
-import type { App, ServerContext } from '../app.ts';
+import type { App } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { ModelRun } from './run.ts';
-import { latestRun, runDocuments, runRequest, runStatus } from './schemas.ts';
+import { latestRun, type RunRequest, runDocuments, runRequest, runStatus } from './schemas.ts';
+import type { ModelService } from './service.ts';
+import { addSetupRoutes } from './setup-routes.ts';
 
 const config = { scope: 'review' } as const;
 const params = z.object({ id: z.uuid() });
 const maxListed = 200;
 
-export function requireModel({ model }: ServerContext): ModelSettings {
-  if (!model)
-    throw new HttpError('not_found', 'No model is configured. Start the server with --model and --model-url.');
-  return model;
+/** On a shared server, only its operator decides that images or later uploads are sent. */
+function checkAllowed({ transcribe, uploads }: RunRequest, { context, group }: ModelService): void {
+  if (transcribe && !context.isLocal && ![transcribe, 'all'].includes(group.choice.transcribe ?? ''))
+    throw new HttpError('no_scope', `This server was not started with --transcribe ${transcribe}.`);
+  if (uploads && context.model) throw new HttpError('no_scope', 'On this server, uploads follow --model-reads.');
 }
 
-export function addRunRoutes(
-  app: App,
-  context: ServerContext,
-  assist: (id: string, signal: AbortSignal) => Promise<Assisted>,
-): void {
+export function addRunRoutes(app: App, service: ModelService): void {
+  const { context } = service;
   let latest: ModelRun | undefined;
   const runOf = (id: string): ModelRun => {
     if (latest?.status.id !== id) throw new HttpError('not_found', 'This run has expired. Make a new estimate.');
@@ -31,6 +29,10 @@ export function addRunRoutes(
   };
   const response = { 200: runStatus, ...errorResponses };
   app.addHook('onClose', async () => latest?.cancel());
+  addSetupRoutes(app, service, async () => {
+    await latest?.cancel();
+    latest = undefined;
+  });
   app.get(
     '/v1/model/runs',
     { config, schema: { summary: 'The latest run of the model', response: { 200: latestRun, ...errorResponses } } },
@@ -42,7 +44,9 @@ export function addRunRoutes(
     async ({ body }) => {
       if (latest?.status.state === 'running')
         throw new MinutebookError('conflict', 'Another run is under way. Wait until it has ended, or cancel it.');
-      latest = new ModelRun(context, requireModel(context).request, body);
+      service.requireModel();
+      checkAllowed(body, service);
+      latest = new ModelRun(service, body);
       return latest.status;
     },
   );
@@ -66,7 +70,7 @@ export function addRunRoutes(
     },
     async ({ params: { id, action } }) => {
       const run = runOf(id);
-      await (action === 'send' ? run.send(assist) : run[action]());
+      await run[action]();
       return run.status;
     },
   );

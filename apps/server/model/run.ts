@@ -2,18 +2,16 @@
 import { randomUUID } from 'node:crypto';
 import { listDocumentPage } from '../../../catalogue/browse/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
-import { type Assisted, assistDocument, currentRecord, revertDocument } from '../../../pipeline/model/assist.ts';
-import { noUsage, withinBudget } from '../../../pipeline/model/budget.ts';
-import { assistEach, selectDocuments } from '../../../pipeline/model/run.ts';
-import type { RequestSettings } from '../../../pipeline/model/settings.ts';
-import type { ServerContext } from '../app.ts';
+import { type Assisted, currentRecord, revertDocument } from '../../../pipeline/model/assist.ts';
+import { costOf, noUsage } from '../../../pipeline/model/budget.ts';
+import { newGroup } from '../../../pipeline/model/jobs.ts';
+import { documentsIn } from '../../../pipeline/model/selection.ts';
+import { choiceOf } from '../../../pipeline/model/settings.ts';
+import type { ModelChoice } from '../../../schemas/model-choice.ts';
+import { type AssistReport, emptyReport } from '../../../teaching/reading/report.ts';
+import { type Reading, readWithModel, runStep, type Steps } from '../../../teaching/reading/run.ts';
 import type { RunRequest, RunStatus } from './schemas.ts';
-
-type Assist = (id: string, signal: AbortSignal) => Promise<Assisted>;
-
-/** Documents with the model at a time. */
-export const concurrency = 2;
+import type { ModelService } from './service.ts';
 
 export class ModelRun {
   readonly status: RunStatus = {
@@ -25,106 +23,121 @@ export class ModelRun {
     results: {},
     problem: null,
   };
-  /** The documents that the estimate counted, worst first. No other is sent. */
+  /** The documents that the estimate counted, worst first. */
   readonly planned: string[] = [];
   private readonly touched: string[] = [];
-  private readonly context: ServerContext;
-  private readonly settings: RequestSettings;
+  private readonly service: ModelService;
+  private readonly request: RunRequest;
+  private readonly choice: ModelChoice;
+  /** The documents that the estimate looked at. No other is sent. */
+  private ids: ReadonlySet<string> = new Set();
   private stop = new AbortController();
   private ended: Promise<unknown> = Promise.resolve();
 
   /** Starts the estimate, which sends nothing and changes no record. */
-  constructor(context: ServerContext, settings: RequestSettings, request: RunRequest) {
-    this.context = context;
-    this.settings = settings;
-    const { store } = context;
-    const usage = noUsage();
-    const dryRun = { store, rebuilder: null, settings, send: withinBudget(async () => null, usage) };
-    this.start(
-      'estimate',
-      () => this.select(request),
-      async (id) => {
-        const result = (await this.isOpen(id)) ? await assistDocument(id, dryRun) : unchanged(id);
+  constructor(service: ModelService, request: RunRequest) {
+    this.service = service;
+    this.request = request;
+    this.choice = choiceOf({ price: service.group.choice.price, ...request });
+    this.start('estimate', async (signal) => {
+      this.ids = await this.select();
+      const choice = { ...this.choice, maxCost: undefined, maxTokens: undefined };
+      const report = await this.read({ ...service.reading(signal), choice, mode: 'dry-run' }, async (id, assist) => {
+        const result = await assist();
         if (result.status === 'waiting') this.planned.push(id);
-        const withheld = this.status.estimate.withheld + Number(result.status === 'withheld');
-        const { inputTokens, outputTokens } = usage;
-        this.status.estimate = { documents: this.planned.length, withheld, inputTokens, outputTokens };
         return result;
-      },
-    );
+      });
+      const { inputTokens, outputTokens } = report.usage;
+      const withheld = report.documents.withheld ?? 0;
+      this.status.estimate = { documents: this.planned.length, withheld, inputTokens, outputTokens };
+      return report;
+    });
   }
 
-  send(assist: Assist): void {
+  send(): void {
     if (this.status.step !== 'estimate' || this.status.state !== 'done')
       throw new MinutebookError('conflict', 'Only a finished estimate can be sent. Make a new one.');
-    this.start(
-      'send',
-      async () => this.planned,
-      async (id, signal) => {
-        if (!this.settings.sendConfidential) await requireAppliedMasks(this.context.store);
-        if (!(await this.isOpen(id))) return unchanged(id);
+    const { service, choice } = this;
+    const uploads = this.request.uploads && !service.context.intake.modelJobs ? newGroup('uploads', choice) : undefined;
+    const planned = new Set(this.planned);
+    if (!choice.transcribe && choice.modelReads !== 'sample') this.ids = planned;
+    this.start('send', (signal) =>
+      this.read({ ...service.reading(signal, uploads), choice, mode: 'endpoint' }, async (id, assist) => {
+        // Transcription makes meetings that no estimate could count.
+        if (!planned.has(id) && !choice.transcribe) return unchanged(id);
         this.touched.push(id);
-        return assist(id, signal);
-      },
+        return service.guard(id, assist);
+      }),
     );
+    if (uploads) service.follow(uploads, this.ended);
   }
 
   /** Leaves alone a document that was reviewed since, because its facts were approved as they are. */
   undo(): void {
     if (this.status.step === 'estimate' || this.status.state === 'running')
       throw new MinutebookError('conflict', 'Only a run that was sent and has ended can be undone.');
-    const { store, rebuilder } = this.context;
-    this.start(
-      'undo',
-      async () => this.touched,
-      async (id) =>
+    const { store, rebuilder } = this.service.context;
+    this.start('undo', async (signal) => {
+      if (this.request.uploads) await this.service.unfollow();
+      const report = emptyReport('revert', noUsage());
+      await runStep(this.touched, { store, rebuilder, signal, jobs: 1, onStep: this.onStep }, report, async (id) =>
         (await currentRecord(store, id)).review?.status === 'reviewed'
           ? unchanged(id)
           : revertDocument(id, store, rebuilder),
-    );
+      );
+      return report;
+    });
   }
 
   async cancel(): Promise<void> {
     this.stop.abort(new MinutebookError('conflict', 'The run was cancelled.'));
+    if (this.request.uploads) await this.service.unfollow();
     await this.ended;
   }
 
-  private start(step: RunStatus['step'], select: () => Promise<readonly string[]>, work: Assist): void {
-    const { status } = this;
-    this.stop = new AbortController();
-    const signal = AbortSignal.any([this.stop.signal, this.context.closing]);
-    Object.assign(status, { step, state: 'running', progress: { done: 0, total: 0 }, results: {}, problem: null });
-    const onDocument = ({ status: result, message }: Assisted): void => {
-      if (result === 'failed' && signal.aborted) return;
-      status.progress.done += 1;
-      status.results[result] = (status.results[result] ?? 0) + 1;
-      if (result === 'failed') status.problem = message ?? null;
+  /** An answer that is in use is never replaced, because undo could not bring it back. */
+  private read(reading: Reading, work: Required<Reading>['guard']): Promise<AssistReport> {
+    const guard: Reading['guard'] = async (id, assist) => {
+      const { review, extraction } = await currentRecord(reading.store, id);
+      return review?.status === 'reviewed' || extraction.model ? unchanged(id) : work(id, assist);
     };
-    const run = async (): Promise<void> => {
-      const ids = await select();
-      status.progress.total = ids.length;
-      const isLive = step === 'send';
-      const jobs = isLive ? concurrency : 1;
-      const assist = (id: string): Promise<Assisted> => work(id, signal);
-      const stop = await assistEach(ids, { jobs, signal, usage: noUsage(), isLive, assist, onDocument });
-      status.state = stop === null ? 'done' : stop === 'interrupted' ? 'cancelled' : 'failed';
-    };
-    this.ended = run().catch((error: Error) => Object.assign(status, { state: 'failed', problem: error.message }));
+    const byDefault = this.request.filter ? 'all' : 'doubtful';
+    return readWithModel({ ids: this.ids }, { ...reading, byDefault, guard, onStep: this.onStep });
   }
 
-  private async select({ filter }: RunRequest): Promise<string[]> {
-    const { store, catalogue } = this.context;
-    if (!this.settings.sendConfidential) await requireAppliedMasks(store);
-    if (!filter) return selectDocuments(store, { ids: null, filter: 'doubtful' });
+  private readonly onStep: Required<Steps>['onStep'] = (total, { documents, usage }) => {
+    const { status } = this;
+    status.progress.total += total;
+    status.results = documents;
+    return {
+      add: (result) => {
+        status.progress.done += 1;
+        status.cost = costOf(usage, this.choice.price);
+        if (result?.status === 'failed') status.problem = result.message ?? null;
+      },
+    };
+  };
+
+  private start(step: RunStatus['step'], work: (signal: AbortSignal) => Promise<AssistReport>): void {
+    const update = (change: Partial<RunStatus>): unknown => Object.assign(this.status, change);
+    this.stop = new AbortController();
+    update({ step, state: 'running', progress: { done: 0, total: 0 }, results: {}, problem: null, cost: undefined });
+    this.ended = work(AbortSignal.any([this.stop.signal, this.service.context.closing])).then(
+      ({ stop, cost, pages, disputes, taught, usage: { budgetReached } }) => {
+        const state = stop === 'interrupted' ? 'cancelled' : stop === 'endpoint' ? 'failed' : 'done';
+        update({ state, cost, pages, disputes, budgetReached, templates: taught && [...taught.templates] });
+      },
+      (error: Error) => update({ state: 'failed', problem: error.message }),
+    );
+  }
+
+  private async select(): Promise<Set<string>> {
+    const { store, catalogue } = this.service.context;
+    const { filter } = this.request;
+    if (!filter) return new Set((await documentsIn(store, null)).keys());
     const query = { ...filter, order: 'newest', limit: 2 ** 30 } as const;
     const { documents } = await catalogue.read(false, (db) => listDocumentPage(db, query));
-    return selectDocuments(store, { ids: new Set(documents.map(({ id }) => id)), filter: 'unreviewed' });
-  }
-
-  /** An answer that is in use is never replaced, because undo could not bring it back. */
-  private async isOpen(id: string): Promise<boolean> {
-    const { review, extraction } = await currentRecord(this.context.store, id);
-    return review?.status !== 'reviewed' && extraction.model === undefined;
+    return new Set(documents.map(({ id }) => id));
   }
 }
 

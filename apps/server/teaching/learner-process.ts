@@ -1,13 +1,18 @@
 // Runs a learner in a child process, so that it neither blocks the server nor can exhaust its memory.
+import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../../pipeline/processes/parent.ts';
+import type { Reading } from '../../../teaching/reading/run.ts';
 import type { Learner } from '../../../teaching/store/learner.ts';
 import type { LearnerMethods } from './child.ts';
 
 /** The process gets one call at a time. It starts with the first, again after a crash, and ends when `closing` aborts. */
-export function openLearnerProcess(address: string, closing: AbortSignal): Learner {
+export function openLearnerProcess(
+  address: string,
+  closing: AbortSignal,
+): Learner & Required<Pick<Reading, 'openTeaching'>> {
   const calls = new PQueue({ concurrency: 1 });
   let child: Child<LearnerMethods> | undefined;
   closing.addEventListener('abort', () => child?.kill());
@@ -20,6 +25,14 @@ export function openLearnerProcess(address: string, closing: AbortSignal): Learn
     queue: (limit, onEvent) => calls.add(() => current().call('queue', limit, { onEvent })),
     propose: (request, onEvent) => calls.add(() => current().call('propose', request, { onEvent })),
     affected: (name) => calls.add(() => current().call('affected', name)),
+    openTeaching(ids, signal) {
+      const run = { run: randomUUID(), ids: [...ids] };
+      return {
+        examplesToRead: () => calls.add(() => current().call('examplesToRead', run), { signal }),
+        plannedExamples: () => calls.add(() => current().call('plannedExamples', run), { signal }),
+        learn: () => calls.add(() => current().call('learnFromModel', run), { signal }),
+      };
+    },
   };
 }
 

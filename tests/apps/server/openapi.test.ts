@@ -73,6 +73,7 @@ describe('the OpenAPI document', () => {
       '/v1/model/runs',
       '/v1/model/runs/{id}',
       '/v1/model/runs/{id}/{action}',
+      '/v1/model/setup',
       '/v1/other-versions',
       '/v1/overview',
       '/v1/people',

@@ -86,7 +86,9 @@ describe('recovery', () => {
   it('stops at the budget, and resumes within a document', async () => {
     const { assistWith, send, received } = await against(good);
     const usage = noUsage();
-    expect((await assistWith(withinBudget(send, usage, 4000), { chunkSize: 300 })).status).toBe('waiting');
+    expect((await assistWith(withinBudget(send, usage, { maxTokens: 4000 }), { chunkSize: 300 })).status).toBe(
+      'waiting',
+    );
     expect(usage).toEqual({ requests: 1, inputTokens: 2000, outputTokens: 300, budgetReached: true });
     expect((await assistWith(send, { chunkSize: 300 })).status).toBe('applied');
     expect(received).toHaveLength(2);

@@ -1,18 +1,23 @@
 // `minutebook enqueue`: PDFs into a store and the queue, for `minutebook work` on any machine.
 
+import path from 'node:path';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
-import { errorTable } from '../../../../pipeline/errors.ts';
+import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
 import { type BatchStatus, profilesOfBatch } from '../../../../pipeline/intake/batch-status.ts';
 import { type EnqueueResult, enqueue } from '../../../../pipeline/intake/enqueue.ts';
 import { type Intake, openIntake } from '../../../../pipeline/intake/intake.ts';
 import type { FindingAid, MetadataOptions, MetadataReport } from '../../../../pipeline/metadata/finding-aid.ts';
 import { openFindingAid } from '../../../../pipeline/metadata/open.ts';
+import { newGroup } from '../../../../pipeline/model/jobs.ts';
+import { choiceOf, type ModelOptions, wantsModel } from '../../../../pipeline/model/settings.ts';
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import type { ProfileUsage } from '../../../../pipeline/run/report.ts';
 import type { Skipped, Source } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
+import { type GroupStatus, groupStatus, jobsText } from '../../assist/jobs.ts';
+import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
 import {
@@ -40,7 +45,7 @@ import { awaitBatch, batchText } from '../../views/batch-view.ts';
 import { row, skippedText, usageText } from '../../views/report-view.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface EnqueueOptions extends OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
+interface EnqueueOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
   readonly store: string;
   readonly priority: Priority;
@@ -83,8 +88,20 @@ export function addEnqueue(program: Command): void {
     )
     .option('--wait', 'wait for all results and print a report')
     .action(enqueuePaths);
+  addModelOptions(
+    command,
+    'queue the documents for the model too; the workers name it and its endpoint',
+    ...choiceOptions(
+      'doubtful with --model',
+      "read the files here and estimate the model's tokens and cost, without queueing",
+    ),
+  );
   addExamples(command, [
     ['enqueue minutes/ --store s3://minutes', 'queues every PDF under minutes/'],
+    [
+      'enqueue minutes/ --model-reads sample --price 3,15 --max-cost 20',
+      'lets the workers teach the tagger with their model',
+    ],
     ['enqueue s3://scans/2024/ --store s3://minutes', 'queues the PDFs of another bucket'],
     [
       'enqueue urgent.pdf --store s3://minutes --priority interactive --wait',
@@ -104,12 +121,30 @@ interface Tally {
   /** Filled only for `--report`. */
   readonly files: FileRow[];
   metadata?: MetadataReport | undefined;
+  modelJobs?: GroupStatus;
 }
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
   const offer = await readOffer(options);
   const aid = await openFindingAid(options);
+  const group = wantsModel(options) ? newGroup('batch', choiceOf(options)) : undefined;
+  if (options.dryRun) {
+    const files = {
+      ...options,
+      paths,
+      place: path.resolve(options.store),
+      configuration: configurationOf(options),
+      offer,
+      aid,
+    };
+    return (await import('../../assist/estimates.ts')).estimateFiles(files, options, settings);
+  }
+  if (options.sendConfidential)
+    throw new MinutebookError(
+      'bad_args',
+      'The workers decide what is withheld. Give --send-confidential to `minutebook work`.',
+    );
   await checkReportFile(options.report);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
@@ -120,12 +155,14 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
     offer,
     command: 'enqueue',
   });
+  intake.modelJobs = group;
   const interruption = listenForInterruption();
   try {
     const batch = await intake.openBatch();
     const tally = await enqueueAll(paths, options, { intake, batch, place: store.place, settings, interruption, aid });
     await intake.closeBatch(batch);
     const status = options.wait ? await awaitBatch(store, batch, settings, interruption.signal) : null;
+    if (group) tally.modelJobs = await groupStatus(store, group, settings, options.wait && interruption.signal);
     const profiles = status && (await profilesOfBatch(store, batch));
     await show(intake, batch, tally, status && { ...status, ...(profiles && { profiles }) }, settings);
     if (options.report !== undefined) await writeReport(options.report, tally.files, tally.skipped, store);
@@ -214,6 +251,7 @@ async function show(
   if (quiet) return;
   print(`batch ${batch}`);
   for (const line of rows(tally)) print(line);
+  if (tally.modelJobs) print(jobsText(tally.modelJobs));
   if (status?.profiles) print(usageText(status.profiles));
   if (status !== null) return print(batchText(status));
   if (tally.queued > 0 && (await intake.queue.workers()) === 0)

@@ -2,14 +2,14 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { configuredServices } from '../../../../pipeline/config/services.ts';
+import type { ModelOptions } from '../../../../pipeline/model/settings.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../../server/access-keys.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
-import { portFrom, siteOption, untilStopped } from '../../server-options.ts';
+import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printJson } from '../../terminal.ts';
 
@@ -63,7 +63,7 @@ export function addServe(program: Command): void {
     .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
     .option('--label <name>', 'with --new-key: the name that its corrections are saved under', labelFrom)
     .action(run);
-  addModelOptions(command, 'let reviewers send documents to this model');
+  addServerModelOptions(command);
   addExamples(command, [
     ['serve --new-key read,write', 'creates a key and prints its line for the key file'],
     ['serve --new-key review,write --label "Anna Holm"', 'creates a key for a person who uses the review app'],
@@ -79,6 +79,8 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     makeKey(options.newKey, options.label ?? '', json);
     return;
   }
+  if (options.dryRun)
+    return (await import('../../assist/estimates.ts')).estimateStore(options.store, options, settingsOf(command));
   // Loaded here, so that no other command has to wait for it.
   const { serve } = await import('../../../server/serve.ts');
   const stop = untilStopped();
@@ -89,7 +91,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     site: options.site,
     jobs,
     configuration: configurationOf(options),
-    model: optionalModel(options),
+    ...serverModelOf(options),
     keys: await configuredKeys(options.keys),
     host: options.host,
     port: options.port,

@@ -4,11 +4,11 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { describeMachine } from '../../../../pipeline/config/machine.ts';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { type ModelOptions, requireModel, wantsModel } from '../../../../pipeline/model/settings.ts';
 import { type QueueName, queueNames } from '../../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
-import { optionalModel } from '../../assist/options.ts';
-import { addModelWorkOptions, type ModelWorkOptions, startModelWork } from '../../assist/worker.ts';
+import { addModelOptions, rateOption } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
@@ -17,7 +17,8 @@ import { untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, oneLine, printable } from '../../terminal.ts';
 
-interface WorkOptions extends OcrOptions, ModelWorkOptions {
+interface WorkOptions extends OcrOptions, ModelOptions {
+  readonly modelRate: number;
   readonly store: string;
   readonly stages: readonly QueueName[];
 }
@@ -44,7 +45,7 @@ export function addWork(program: Command): void {
         .default(queueNames, 'all'),
     )
     .action(work);
-  addModelWorkOptions(command);
+  addModelOptions(command, 'also send the documents that were queued for a language model to this one', rateOption());
   addExamples(command, [
     ['work --store s3://minutes', 'processes the queue of an S3 store, one document per core'],
     ['work --store s3://minutes --stages ocr --jobs 16', 'runs only OCR on this machine'],
@@ -61,7 +62,7 @@ function stagesFrom(text: string): QueueName[] {
 async function work(options: WorkOptions, command: Command): Promise<void> {
   const { json, quiet } = settingsOf(command);
   const jobs: number = command.optsWithGlobals().jobs ?? describeMachine().suggestedJobs;
-  const model = optionalModel(options);
+  const model = wantsModel(options) ? requireModel(options) : undefined;
   const stop = untilStopped();
   const workshop = await openWorkerNode({
     ...options,
@@ -70,7 +71,8 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
     jobs,
     onEvent: (word) => show(word, { json, quiet }),
   });
-  const modelWork = model && (await startModelWork(model, options, { json, quiet, jobs }));
+  const modelWork =
+    model && (await (await import('../../assist/worker.ts')).startModelWork(model, options, { json, quiet, jobs }));
   if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;
   if (!quiet) notice('Stopping: finishing active jobs.');

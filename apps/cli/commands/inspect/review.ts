@@ -7,15 +7,15 @@ import path from 'node:path';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import { localAuthor } from '../../../../pipeline/corrections/local.ts';
+import type { ModelOptions } from '../../../../pipeline/model/settings.ts';
 import type { ReviewServer } from '../../../server/review.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { sampleBook, sampleFiles } from '../../samples.ts';
-import { portFrom, siteOption, untilStopped } from '../../server-options.ts';
+import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, print, printable, printJson } from '../../terminal.ts';
 
@@ -44,7 +44,12 @@ export function addReview(program: Command): void {
     .option('--no-open', 'do not open a browser')
     .option('--author <name>', 'name to save corrections under (default: your user name)')
     .addOption(
-      new Option('--demo', 'open the sample minutes in a temporary store').conflicts(['store', 'catalogue', 'site']),
+      new Option('--demo', 'open the sample minutes in a temporary store').conflicts([
+        'store',
+        'catalogue',
+        'site',
+        'dryRun',
+      ]),
     )
     .addOption(catalogueOption())
     .addOption(siteOption())
@@ -54,7 +59,7 @@ export function addReview(program: Command): void {
     .addOption(ocrLanguagesOption())
     .addOption(limitOption())
     .action(run);
-  addModelOptions(command, 'let reviewers send documents to this model');
+  addServerModelOptions(command);
   addExamples(command, [
     ['review', 'opens ./minutes-store in the browser'],
     ['review --demo', 'opens the sample minutes'],
@@ -64,6 +69,8 @@ export function addReview(program: Command): void {
 
 async function run(options: ReviewOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
+  if (options.dryRun)
+    return (await import('../../assist/estimates.ts')).estimateStore(options.store, options, settingsOf(command));
   const { serveReview } = await import('../../../server/review.ts');
   const stop = untilStopped();
   await using demo = options.demo && (await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-demo-')));
@@ -72,7 +79,7 @@ async function run(options: ReviewOptions, command: Command): Promise<void> {
     catalogue: options.catalogue,
     site: options.site,
     configuration: configurationOf(options),
-    model: optionalModel(options),
+    ...serverModelOf(options),
     jobs,
     port: options.port ?? defaultPort,
     portFallback: options.port === undefined,

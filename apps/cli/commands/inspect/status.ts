@@ -1,14 +1,17 @@
 // `minutebook status`: import progress and failures.
+
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
 import { statusOfBatch } from '../../../../pipeline/intake/batch-status.ts';
+import type { JobCounts } from '../../../../pipeline/model/jobs.ts';
 import { watchProgress } from '../../../../pipeline/queue/progress.ts';
 import { type StoreStatus, statusOf } from '../../../../pipeline/records/status.ts';
 import { buildWith } from '../../../../pipeline/run/run.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import type { Store } from '../../../../pipeline/store/store.ts';
+import { allJobs, jobsText } from '../../assist/jobs.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
@@ -34,8 +37,9 @@ export function addStatus(program: Command): void {
       if (options.watch) return watchQueue(store, settingsOf(self).json);
       if (options.batch !== undefined) return showBatch(store, options.batch, settingsOf(self).json);
       const status = await statusOf(store, buildWith(defaultConfiguration).version);
-      if (settingsOf(self).json) printJson(status);
-      else print(statusText(store.place, status));
+      const modelJobs = await allJobs(store);
+      if (settingsOf(self).json) printJson({ ...status, modelJobs });
+      else print(statusText(store.place, status, modelJobs));
     });
   addExamples(command, [
     ['status', 'summarises ./minutes-store'],
@@ -55,7 +59,11 @@ async function watchQueue(store: Store, json: boolean): Promise<void> {
   const { pipelineVersion } = buildWith(defaultConfiguration);
   const watch = watchProgress({ redis, place: store.place, pipelineVersion });
   try {
-    await showPulse(watch, json, listenForInterruption());
+    await showPulse(
+      async () => ({ ...(await watch.now()), modelJobs: await allJobs(store) }),
+      json,
+      listenForInterruption(),
+    );
   } finally {
     await watch.close();
   }
@@ -67,7 +75,7 @@ async function showBatch(store: Store, batch: string, json: boolean): Promise<vo
   else print(batchText(status));
 }
 
-function statusText(place: string, status: StoreStatus): string {
+function statusText(place: string, status: StoreStatus, modelJobs: JobCounts): string {
   const { documents, bytes, runs, lastRun, outdated } = status;
   const megabytes = `${(bytes / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`;
   const lastly = lastRun === null ? '' : `, the last on ${lastRun.slice(0, 16).replace('T', ' at ')} UTC`;
@@ -81,6 +89,7 @@ function statusText(place: string, status: StoreStatus): string {
     row('outdated', outdated, pc.yellow, 'read by an older version; minutebook reextract shows what would change'),
     row('pending', status.pending, pc.yellow, 'read, but a newer record is not finished'),
     row('not updated', status.failedWithRecord, pc.yellow, 'read, but a later attempt failed; minutebook failures'),
+    jobsText(modelJobs),
     gradesText(status),
     failuresText(status.failures),
     lookFirstText(status.lookFirst),

@@ -1,17 +1,21 @@
 // `minutebook extract`: PDFs into JSON files or standard output, without a store.
 
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import path from 'node:path';
 import type { Command } from 'commander';
 import type { Configuration } from '../../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
 import type { MetadataOptions } from '../../../../pipeline/metadata/finding-aid.ts';
 import { openFindingAid } from '../../../../pipeline/metadata/open.ts';
-import { eachFile } from '../../../../pipeline/run/entries.ts';
+import { type ModelOptions, type ModelPlan, planOf, wantsModel } from '../../../../pipeline/model/settings.ts';
+import { eachFile, eachNewContent } from '../../../../pipeline/run/entries.ts';
 import { listSources } from '../../../../pipeline/run/sources.ts';
-import { addModelOptions, type ModelOptions, optionalModel } from '../../assist/options.ts';
+import { addModelOptions, choiceOptions } from '../../assist/options.ts';
+import { showAssistReport } from '../../assist/report.ts';
 import { toFolder, toStandardOutput } from '../../delivery.ts';
 import { addExamples } from '../../examples.ts';
-import { reportOption } from '../../intake/file-report.ts';
+import { checkReportFile, reportOption } from '../../intake/file-report.ts';
 import {
   announceFolders,
   type JoinOptions,
@@ -20,12 +24,14 @@ import {
   textFilesOption,
 } from '../../intake/join-pages.ts';
 import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
+import { listenForInterruption } from '../../interruption.ts';
 import { limitOption } from '../../limit-option.ts';
 import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
 import { noTaggerOption, strictOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
-import { runAndReport } from '../../reported-run.ts';
+import { type ReportedRun, runAndReport } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
+import { printJson } from '../../terminal.ts';
 import { withWildcards } from '../../wildcards.ts';
 
 interface ExtractOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
@@ -74,7 +80,11 @@ export function addExtract(program: Command): void {
     .addOption(limitOption())
     .addOption(strictOption())
     .action(extractPaths);
-  addModelOptions(command, 'send every document to this model');
+  addModelOptions(
+    command,
+    'let this model read the documents',
+    ...choiceOptions('all', "print the model's estimated tokens and cost instead of records"),
+  );
   addExamples(command, [
     ['extract minutes.pdf', 'prints the record of one PDF'],
     ['extract minutes/ --out records/', 'writes a record for every PDF under minutes/'],
@@ -91,13 +101,12 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
   const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, null, options);
   const lines = options.split === true || sources.some(({ entry }) => entry) || (await namesSeveral(paths));
-  process.exitCode = await runAndReport({
+  const run: ReportedRun = {
     command: 'extract',
     store: null,
     configuration,
     split: options.split,
     explain: options.explain,
-    model: optionalModel(options),
     offer: await readOffer(options),
     settings: settingsOf(command),
     total: sources.length,
@@ -109,7 +118,35 @@ async function extractPaths(paths: string[], options: ExtractOptions, command: C
     report: options.report === undefined ? undefined : { file: options.report, sources },
     strict: options.strict ?? false,
     besideResults: out === undefined,
-  });
+  };
+  const entries: ReportedRun['entries'] = async function* (intake) {
+    // A finding aid counts its matches, so each pass has its own.
+    yield* eachNewContent(sources, intake, { aid: await openFindingAid(options) });
+  };
+  process.exitCode = await (wantsModel(options) ? runWithModel(run, entries, planOf(options), out) : runAndReport(run));
+}
+
+/** The answers stay in the output folder, so that a rerun does not pay for them again. */
+async function runWithModel(
+  run: ReportedRun,
+  entries: ReportedRun['entries'],
+  plan: ModelPlan,
+  out?: string,
+): Promise<number> {
+  const { settings } = run;
+  await checkReportFile(run.report?.file);
+  const { readFiles } = await import('../../assist/without-store.ts');
+  const interruption = listenForInterruption('Stopping.');
+  const { signal } = interruption;
+  const folder = out && path.join(out, '.model-answers');
+  const answers = folder && (plan.endpoint || existsSync(folder)) ? folder : undefined;
+  await using reading = await readFiles({ ...run, entries, answers, signal }, plan, settings);
+  const { report, results } = reading;
+  if (plan.endpoint)
+    return await runAndReport({ ...run, ...results, interruption, choice: plan.choice, assist: async () => report });
+  if (settings.json) printJson(report);
+  else showAssistReport(report, settings, plan.choice);
+  return interruption.exitCode() ?? 0;
 }
 
 function checkedConfiguration(options: ExtractOptions): Configuration {

@@ -3,13 +3,13 @@
 import type { Command } from 'commander';
 import type { MetadataOptions } from '../../../../pipeline/metadata/finding-aid.ts';
 import { openFindingAid } from '../../../../pipeline/metadata/open.ts';
+import { type ModelOptions, planOf, wantsModel } from '../../../../pipeline/model/settings.ts';
 import { eachNewContent } from '../../../../pipeline/run/entries.ts';
 import { listSources } from '../../../../pipeline/run/sources.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../../pipeline/store/s3-address.ts';
 import { checkModelFiles } from '../../../../pipeline/tagger/model-files.ts';
-import { addModelOptions, budgetOption, type ModelOptions, optionalModel } from '../../assist/options.ts';
-import { assistImported } from '../../assist/other-commands.ts';
+import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
 import {
@@ -32,7 +32,6 @@ import { withWildcards } from '../../wildcards.ts';
 interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
   readonly report?: string;
   readonly store: string;
-  readonly maxTokens?: number;
   readonly strict?: true;
 }
 
@@ -67,7 +66,11 @@ export function addImport(program: Command): void {
     .addOption(limitOption())
     .addOption(strictOption())
     .action(importPaths);
-  addModelOptions(command, 'then send the documents graded fair or poor to this model', budgetOption());
+  addModelOptions(
+    command,
+    'let this model read the imported documents',
+    ...choiceOptions('doubtful', "import offline, and estimate the model's tokens and cost"),
+  );
   addExamples(command, [
     ['import minutes/', 'imports every PDF under minutes/ into ./minutes-store'],
     [
@@ -81,12 +84,16 @@ export function addImport(program: Command): void {
     ],
     ['import scans/ --join-pages', 'makes each folder of page images one document or volume'],
     ['import export/', 'imports images with their ALTO, PAGE XML or hOCR as one document or volume, without OCR'],
+    [
+      'import minutes/ --model NAME --model-reads all --price 3,15 --max-cost 20',
+      'lets a language model read them too',
+    ],
     ['import minutes/ --json --quiet > report.json', 'saves the report as JSON'],
   ]);
 }
 
 async function importPaths(paths: string[], options: ImportOptions, command: Command): Promise<void> {
-  const model = optionalModel(options);
+  const plan = wantsModel(options) ? planOf(options) : undefined;
   const settings = settingsOf(command);
   const offer = await readOffer(options);
   const aid = await openFindingAid(options);
@@ -108,7 +115,20 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
     joined: await announceFolders(sources, settings),
     aid,
     report: options.report === undefined ? undefined : { file: options.report, sources },
-    assist: model && ((outcomes, signal) => assistImported(outcomes, options, { store, settings, signal })),
+    choice: plan?.choice,
+    assist:
+      plan &&
+      (async (outcomes, signal) => {
+        // It loads the extractors, which an import otherwise leaves to its workers.
+        const { runModel } = await import('../../assist/run.ts');
+        // Files that were imported before are included, so that repeating the command resumes.
+        return runModel({ files: new Set(outcomes.map(({ id }) => id)) }, plan, {
+          store,
+          address: options.store,
+          settings,
+          signal,
+        });
+      }),
     strict: options.strict ?? false,
     besideResults: false,
   });

@@ -4,6 +4,20 @@ import { defineMessages } from '../../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     which: 'Meetings to send',
+    all: 'Every meeting: the most accurate',
+    sample: 'A sample of each template, from which the offline reader learns',
+    cost: 'Cost, about',
+    pages: {
+      transcribed: 'Pages transcribed',
+      refused: 'Pages without a usable answer',
+      withheld: 'Closed or masked pages, not sent',
+      waiting: 'Pages to send as images',
+    },
+    afterImages: 'Their text is then sent to find the facts, which this estimate cannot include.',
+    sendPages: 'Send pages and meetings',
+    budget: 'Stopped at the budget. What was finished is kept.',
+    disputes: 'Disputed facts to review',
+    agreement: (name: string) => `Learned “${name}”, agreement in %`,
     doubtful: 'All that are graded fair or poor',
     listed: 'All that the list shows with its current filters',
     skips: 'Meetings that are reviewed or already have an answer are skipped.',
@@ -24,7 +38,8 @@ export const messages = defineMessages({
     cancel: 'Cancel',
     undo: 'Undo this run',
     again: 'New selection',
-    lastUndo: 'After a new estimate or a restart, answers can only be removed one meeting at a time.',
+    lastUndo:
+      'Undo keeps transcriptions and learned templates. After a new estimate or a restart, answers can only be removed one meeting at a time.',
     ended: {
       done: 'Finished. Check the new facts against the pages.',
       cancelled: 'Cancelled. What was finished is kept.',
@@ -44,6 +59,20 @@ export const messages = defineMessages({
   },
   da: {
     which: 'Møder, der skal sendes',
+    all: 'Hvert møde: det mest præcise',
+    sample: 'En stikprøve af hver skabelon, som offline-læseren lærer af',
+    cost: 'Pris, ca.',
+    pages: {
+      transcribed: 'Transskriberede sider',
+      refused: 'Sider uden brugbart svar',
+      withheld: 'Lukkede eller maskerede sider, sendes ikke',
+      waiting: 'Sider, der sendes som billeder',
+    },
+    afterImages: 'Derefter sendes deres tekst for at finde oplysningerne, og det kan overslaget ikke medregne.',
+    sendPages: 'Send sider og møder',
+    budget: 'Stoppet ved budgettet. Det færdige er bevaret.',
+    disputes: 'Omstridte oplysninger til gennemgang',
+    agreement: (name) => `Har lært “${name}”, enighed i %`,
     doubtful: 'Alle med vurderingen middel eller ringe',
     listed: 'Alle, som listen viser med de nuværende filtre',
     skips: 'Møder, som er gennemgået eller allerede har et svar, springes over.',
@@ -64,7 +93,8 @@ export const messages = defineMessages({
     cancel: 'Annullér',
     undo: 'Fortryd denne kørsel',
     again: 'Nyt udvalg',
-    lastUndo: 'Efter et nyt overslag eller en genstart kan svar kun fjernes for ét møde ad gangen.',
+    lastUndo:
+      'Transskriptioner og lærte skabeloner bevares. Efter et nyt overslag eller en genstart kan svar kun fjernes for ét møde ad gangen.',
     ended: {
       done: 'Færdig. Sammenhold de nye oplysninger med siderne.',
       cancelled: 'Annulleret. Det færdige er bevaret.',

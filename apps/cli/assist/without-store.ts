@@ -1,0 +1,30 @@
+// What `--model` adds to the commands `extract` and `evaluate`, which have no store.
+import type { ModelPlan } from '../../../pipeline/model/settings.ts';
+import type { RunOptions } from '../../../pipeline/run/run.ts';
+import type { AssistReport } from '../../../teaching/reading/report.ts';
+import { importTemporarily, type TemporaryImport } from '../../../teaching/reading/temporary-store.ts';
+import { startCounting } from '../counting.ts';
+import type { Settings } from '../settings.ts';
+import { runModel } from './run.ts';
+
+export interface ModelReading extends AsyncDisposable {
+  readonly report: AssistReport;
+  readonly results: Pick<RunOptions, 'prepared' | 'offer'>;
+}
+
+export async function readFiles(
+  files: Omit<TemporaryImport, 'jobs' | 'onOutcome'>,
+  plan: ModelPlan,
+  settings: Settings,
+): Promise<ModelReading> {
+  const { signal } = files;
+  const { add, end } = startCounting(files.total, settings, signal);
+  const temporary = await importTemporarily({ ...files, jobs: settings.jobs, onOutcome: add }).finally(end);
+  try {
+    const report = await runModel(null, plan, { ...temporary, settings, signal, byDefault: 'all' });
+    return { ...temporary, report, results: await temporary.results() };
+  } catch (error) {
+    await temporary[Symbol.asyncDispose]();
+    throw error;
+  }
+}

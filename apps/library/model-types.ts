@@ -1,0 +1,60 @@
+// The library's public types for the language model. See docs/assist.md.
+
+export interface ModelOptions {
+  /** The model's name at the endpoint. Without it, nothing is sent. */
+  readonly model?: string;
+  /** The base URL of an OpenAI-compatible API. Default: MINUTEBOOK_MODEL_URL. */
+  readonly modelUrl?: string;
+  /** Default: MINUTEBOOK_MODEL_KEY. */
+  readonly modelKey?: string;
+  /** Default: `all` for `extract`, and `doubtful` in an archive. */
+  readonly modelReads?: 'all' | 'sample' | 'doubtful';
+  /** Sends scanned pages as images, which cannot be filtered for closed business. */
+  readonly transcribe?: 'unreadable' | 'all';
+  /** Reads offline and estimates the tokens. Nothing is sent. */
+  readonly dryRun?: boolean;
+  /** Of a million tokens, in any currency. */
+  readonly price?: { readonly input: number; readonly output: number };
+  /** Needs `price`. */
+  readonly maxCost?: number;
+  readonly maxTokens?: number;
+  /** Seconds to wait for an answer. */
+  readonly modelTimeout?: number;
+  /** Added to each request; null removes a parameter. */
+  readonly modelParameters?: Readonly<Record<string, unknown>>;
+  /** Characters of text per request. */
+  readonly chunkSize?: number;
+  /** Also sends closed items, restricted documents and identity numbers. */
+  readonly sendConfidential?: boolean;
+}
+
+export interface ModelReport {
+  readonly selected: number;
+  /** Documents that `modelReads` left to the tagger. */
+  readonly notSent: number;
+  readonly documents: Readonly<
+    Partial<Record<'applied' | 'unchanged' | 'rejected' | 'failed' | 'withheld' | 'waiting', number>>
+  >;
+  /** Facts on which the model and the tagger differ, and that nobody has decided. */
+  readonly disputes: number;
+  /** Only with `transcribe`. */
+  readonly pages?: Readonly<Record<'transcribed' | 'refused' | 'withheld' | 'waiting', number>>;
+  readonly usage: { readonly requests: number; readonly inputTokens: number; readonly outputTokens: number };
+  /** Only with `price`. */
+  readonly cost?: number | undefined;
+  /** The first few. */
+  readonly problems: readonly { readonly id: string; readonly message?: string }[];
+  /** Why the run ended early. In an archive, the same call resumes it. */
+  readonly stop: 'budget' | 'endpoint' | 'interrupted' | null;
+  readonly taught?: {
+    readonly templates: readonly {
+      readonly name: string;
+      readonly documents: number;
+      readonly read: number;
+      /** With the model on held-out documents, from 0 to 1: without the profile, and with it. */
+      readonly agreementBefore: number | null;
+      readonly agreement: number | null;
+      readonly applied: boolean;
+    }[];
+  };
+}

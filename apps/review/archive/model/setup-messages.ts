@@ -1,0 +1,56 @@
+// The texts with which a language model is offered, connected and given its task.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const setupMessages = defineMessages({
+  en: {
+    offer:
+      'These minutes were read offline. A language model of your choice finds more, and can transcribe handwriting.',
+    connect: 'Connect a model',
+    dismiss: 'Stay offline',
+    introduction:
+      'Use any OpenAI-compatible service, or a model on this machine. You see an estimate before any minutes are sent.',
+    url: 'Endpoint',
+    name: 'Name of the model',
+    key: 'API key, if it needs one',
+    testNote: 'The test sends three invented lines. The key is kept in memory until the app stops, and never saved.',
+    test: 'Test and connect',
+    testing: 'Testing…',
+    connected: (name: string, host: string) => `Connected to ${name} at ${host}.`,
+    disconnect: 'Disconnect',
+    transcribe: 'Scanned pages to transcribe',
+    pages: { none: 'None', unreadable: 'Those that OCR cannot read, such as handwriting', all: 'All' },
+    images: 'Pages leave this machine as images, which cannot be filtered for closed business.',
+    amounts: { input: 'Input price', output: 'Output price', maxCost: 'Spend at most' },
+    priceNote: 'Optional: what your provider charges for a million tokens, in any currency.',
+    follow: 'Do the same with later uploads, until I disconnect or the app stops',
+    following: (host: string | undefined) => `Uploads are sent to the language model${host ? ` at ${host}` : ''}.`,
+    waiting: (count: number) => `Files waiting: ${count}.`,
+    stopped: (count: number) => `The budget is spent. Files not sent: ${count}.`,
+    spent: (cost: string) => `Cost so far: ${cost}.`,
+  },
+  da: {
+    offer: 'Referaterne er læst offline. En sprogmodel efter dit valg finder mere og kan transskribere håndskrift.',
+    connect: 'Tilslut en model',
+    dismiss: 'Forbliv offline',
+    introduction:
+      'Brug en OpenAI-kompatibel tjeneste eller en model på denne maskine. Du ser et overslag, før der sendes referater.',
+    url: 'Adresse',
+    name: 'Modellens navn',
+    key: 'API-nøgle, hvis den kræves',
+    testNote: 'Testen sender tre opdigtede linjer. Nøglen huskes, til programmet stopper, og gemmes aldrig.',
+    test: 'Test og tilslut',
+    testing: 'Tester…',
+    connected: (name, host) => `Tilsluttet ${name} på ${host}.`,
+    disconnect: 'Afbryd forbindelsen',
+    transcribe: 'Scannede sider, der skal transskriberes',
+    pages: { none: 'Ingen', unreadable: 'Dem, som OCR ikke kan læse, fx håndskrift', all: 'Alle' },
+    images: 'Siderne forlader maskinen som billeder, og lukkede sager kan ikke sorteres fra dem.',
+    amounts: { input: 'Pris for input', output: 'Pris for output', maxCost: 'Brug højst' },
+    priceNote: 'Valgfrit: din udbyders pris for en million tokens, i en vilkårlig valuta.',
+    follow: 'Gør det samme med senere filer, til jeg afbryder, eller programmet stopper',
+    following: (host) => `Nye filer sendes til sprogmodellen${host ? ` på ${host}` : ''}.`,
+    waiting: (count) => `Filer, der venter: ${count}.`,
+    stopped: (count) => `Budgettet er brugt. Filer, der ikke er sendt: ${count}.`,
+    spent: (cost) => `Pris indtil nu: ${cost}.`,
+  },
+});

@@ -1,0 +1,149 @@
+// The server's language model: its endpoint, its budget, and the uploads that go to it.
+import type { FastifyBaseLogger } from 'fastify';
+import PQueue from 'p-queue';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { Assisted, Send } from '../../../pipeline/model/assist.ts';
+import { billedTokens, withinBudget } from '../../../pipeline/model/budget.ts';
+import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
+import { openCoordination } from '../../../pipeline/model/coordination.ts';
+import { addJob, type JobGroup, listJobs, newGroup, noteUsage, usageOf } from '../../../pipeline/model/jobs.ts';
+import type { ModelSettings } from '../../../pipeline/model/settings.ts';
+import { runJobs } from '../../../teaching/reading/job-runner.ts';
+import type { Reading } from '../../../teaching/reading/run.ts';
+import type { ServerContext } from '../app.ts';
+import { HttpError } from '../http-errors.ts';
+import { openLearnerProcess } from '../teaching/learner-process.ts';
+
+/** Documents with the model at a time. */
+const concurrency = 2;
+
+export class ModelService {
+  readonly context: ServerContext;
+  /** Holds the operator's choice, whose budget covers all that this server sends. */
+  readonly group: JobGroup;
+  /** The latest failure with an upload. */
+  problem: string | null = null;
+  #model: ModelSettings | undefined;
+  #client: Promise<ModelClient> | undefined;
+  #following: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
+  readonly #log: FastifyBaseLogger;
+  readonly #learner: ReturnType<typeof openLearnerProcess>;
+  readonly #queue = new PQueue({ concurrency });
+  readonly #running = new Map<string, Promise<Assisted>>();
+
+  constructor(context: ServerContext, log: FastifyBaseLogger) {
+    this.context = context;
+    this.group = newGroup('uploads', context.modelChoice ?? {});
+    this.#model = context.model;
+    this.#log = log;
+    this.#learner = openLearnerProcess(context.store.place, context.closing);
+  }
+
+  get model(): ModelSettings | undefined {
+    return this.#model;
+  }
+
+  requireModel(): ModelSettings {
+    if (this.#model) return this.#model;
+    throw new HttpError('not_found', 'No model is configured. Start the server with --model and --model-url.');
+  }
+
+  /** The settings and their key stay in memory. */
+  async setModel(model: ModelSettings | undefined): Promise<void> {
+    await this.unfollow();
+    [this.#model, this.#client] = [model, undefined];
+  }
+
+  /** A repeated request joins the running one, so that it is not paid for twice. */
+  readonly guard = (id: string, assist: () => Promise<Assisted>): Promise<Assisted> => {
+    const result = this.#running.get(id) ?? this.#queue.add(assist).finally(() => this.#running.delete(id));
+    this.#running.set(id, result);
+    return result;
+  };
+
+  /** What every run on this server shares. The tokens count for `group`. */
+  reading(signal: AbortSignal, group: JobGroup = this.group): Omit<Reading, 'choice' | 'mode'> {
+    const { store, rebuilder } = this.context;
+    const client = this.#connect();
+    const noted: Send = async (request) => {
+      const reply = await client(request, signal);
+      await noteUsage(store, group.id, billedTokens(request, reply));
+      return reply;
+    };
+    const limited: Send = async (...call) => {
+      const reply = await withinBudget(noted, await usageOf(store, this.group.id), this.group.choice)(...call);
+      if (reply) return reply;
+      throw new MinutebookError(
+        'conflict',
+        "The server's budget is spent. Its operator can restart it with a new one.",
+      );
+    };
+    const [settings, send] = [this.requireModel().request, this.hasBudget ? limited : noted];
+    const { openTeaching } = this.#learner;
+    return { store, rebuilder, settings, send, signal, jobs: concurrency, openTeaching, guard: this.guard };
+  }
+
+  get hasBudget(): boolean {
+    return (this.group.choice.maxCost ?? this.group.choice.maxTokens) !== undefined;
+  }
+
+  /** Follows the operator's choice, also for the uploads that an earlier server left unfinished. */
+  async start(): Promise<void> {
+    const { store } = this.context;
+    const { modelReads, transcribe } = this.group.choice;
+    if (!modelReads && !transcribe) return;
+    for (const { fileId, group } of await listJobs(store))
+      if (group.startsWith('uploads-')) await addJob(store, fileId, this.group);
+    this.follow(this.group);
+  }
+
+  /** Gives each upload a job from now on, and starts on them after `ready`. Without a model, workers do that. */
+  follow(group: JobGroup, ready?: Promise<unknown>): void {
+    const { intake, store, redis, closing } = this.context;
+    intake.modelJobs = group;
+    if (!this.#model) return;
+    const stop = new AbortController();
+    const reading = { ...this.reading(AbortSignal.any([stop.signal, closing])), client: this.#connect() };
+    const run = async (): Promise<void> => {
+      await ready;
+      const coordination = redis && openCoordination(redis, store);
+      await runJobs({
+        ...reading,
+        group: group.id,
+        exclusively: coordination?.exclusively,
+        onError: (message) => {
+          this.problem = message;
+          this.#log.warn(message);
+        },
+        onReport: ({ documents, pages, usage, cost, stop, problems }) => {
+          this.problem = problems.find(({ status }) => status === 'failed')?.message ?? null;
+          this.#log[stop === 'budget' || documents.failed ? 'warn' : 'info'](
+            { documents, pages, usage, cost, stop },
+            'model',
+          );
+        },
+      }).finally(coordination?.close);
+    };
+    this.#following = { stop, ended: run() };
+  }
+
+  /** Sends no more uploads, and drops their jobs. */
+  async unfollow(): Promise<void> {
+    const { intake, store } = this.context;
+    const id = intake.modelJobs?.id;
+    intake.modelJobs = undefined;
+    await this.close();
+    for (const { key, group } of await listJobs(store)) if (group === id) await store.delete(key);
+  }
+
+  async close(): Promise<void> {
+    this.#following?.stop.abort();
+    await this.#following?.ended;
+  }
+
+  #connect(): ModelClient {
+    this.#client ??= openClient(this.requireModel().endpoint);
+    const opened = this.#client;
+    return async (request, signal) => (await opened)(request, signal);
+  }
+}

@@ -1,0 +1,28 @@
+// Gives a run without a store the pages, transcriptions and answers of a temporary store that holds the same files.
+import type { DocumentInput } from '../../schemas/input.ts';
+import { readInputs } from '../inputs/repository.ts';
+import type { Task } from '../run/result.ts';
+import { openStore } from '../store/address.ts';
+import { openNullStore } from '../store/null.ts';
+import type { Store } from '../store/store.ts';
+
+interface Prepared {
+  /** Keeps nothing, and has no records. */
+  readonly store: Store;
+  inputsOf(task: Task): Promise<DocumentInput[]>;
+}
+
+const cached = /^(?:pages\/|ocr\/|sources\/[0-9a-f]{64}\/transcription\.)/;
+
+export async function openPrepared(address: string): Promise<Prepared> {
+  const source = await openStore(address, { create: false });
+  return {
+    store: { ...openNullStore(), get: async (key) => (cached.test(key) ? source.get(key) : null) },
+    async inputsOf({ original, inputs = [] }) {
+      // Two copies of a file share their answers, but each has its own metadata.
+      const own = inputs.filter(({ kind }) => kind === 'metadata');
+      const stored = (await readInputs(source, original.sha256)).filter(({ kind }) => kind !== 'metadata');
+      return [...own, ...stored].map((input, index) => ({ ...input, number: index + 1 }));
+    },
+  };
+}

@@ -1,0 +1,31 @@
+// Runs the language model from a command or a library call, with workers and a connection of its own.
+import { availableParallelism } from 'node:os';
+import { openRebuilder } from '../../pipeline/inputs/rebuild.ts';
+import { openRequestFile } from '../../pipeline/model/batch-files.ts';
+import { openClient } from '../../pipeline/model/client.ts';
+import type { Scope } from '../../pipeline/model/selection.ts';
+import type { ModelPlan } from '../../pipeline/model/settings.ts';
+import type { AssistReport } from './report.ts';
+import { type Reading, readWithModel } from './run.ts';
+
+export type LocalRun = Pick<Reading, 'store' | 'jobs' | 'signal' | 'onStep' | 'byDefault'> & {
+  readonly address: string;
+};
+
+export async function readLocally(scope: Scope, plan: ModelPlan, run: LocalRun): Promise<AssistReport> {
+  const { request: settings, endpoint, choice, requestFile } = plan;
+  const client = endpoint && (await openClient(endpoint));
+  const file = requestFile === undefined ? null : await openRequestFile(requestFile, run.store, settings);
+  const rebuilder = openRebuilder({ ...run, jobs: Math.min(run.jobs, availableParallelism()) });
+  const report = await readWithModel(scope, {
+    ...run,
+    rebuilder,
+    settings,
+    choice,
+    mode: file ? 'requests' : client ? 'endpoint' : 'dry-run',
+    send: file?.send ?? (async (request) => client?.(request, run.signal) ?? null),
+  })
+    .finally(rebuilder.close)
+    .finally(file?.close);
+  return file ? { ...report, requestFiles: file.paths } : report;
+}

@@ -1,0 +1,134 @@
+// One run of the language model over stored documents: transcribe, read, learn. Every entry point goes through it.
+
+import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import { requireAppliedMasks } from '../../pipeline/masks/repository.ts';
+import { type Assisted, assistDocument, type Send } from '../../pipeline/model/assist.ts';
+import { costOf, noUsage, type Usage, withinBudget } from '../../pipeline/model/budget.ts';
+import { assistEach } from '../../pipeline/model/run.ts';
+import { documentsIn, openWork, type Scope, selectDocuments } from '../../pipeline/model/selection.ts';
+import type { RequestSettings } from '../../pipeline/model/settings.ts';
+import { openTranscriber } from '../../pipeline/model/transcription/transcribe.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import type { ModelChoice } from '../../schemas/model-choice.ts';
+import { type ModelTeaching, openModelTeaching } from '../store/from-model.ts';
+import { rebuildAll } from '../store/rebuild.ts';
+import { type AssistReport, addResult, emptyReport, type StepResult } from './report.ts';
+
+export interface Steps {
+  readonly store: Store;
+  readonly rebuilder: Rebuilder;
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  /** Called as each step starts. The report fills as the run goes on. */
+  onStep?(total: number, report: AssistReport): { add(result?: StepResult): void; end?(): void };
+}
+
+export interface Reading extends Steps {
+  readonly settings: RequestSettings;
+  readonly choice: ModelChoice;
+  /** What is read if the choice names nothing. No profile is learned then. Default: `doubtful`. */
+  readonly byDefault?: 'all' | 'doubtful' | undefined;
+  readonly mode: 'endpoint' | 'dry-run' | 'requests';
+  readonly send: Send;
+  /** What earlier runs have used of the same budget. */
+  readonly usage?: Usage;
+  /** For servers and workers, which learn in another process. */
+  openTeaching?(ids: ReadonlySet<string>, signal: AbortSignal): ModelTeaching;
+  /** Lets the caller skip a document, or join a request that is under way. */
+  guard?(id: string, assist: () => Promise<Assisted>): Promise<Assisted>;
+}
+
+/** Repeating a run resumes it. An interruption is reported as its `stop`; a failure of the store rejects. */
+export async function readWithModel(scope: Scope, given: Reading): Promise<AssistReport> {
+  const { store, settings, choice, mode, signal } = given;
+  const report = emptyReport(mode, given.usage ?? noUsage());
+  const checked: Send = async (request, document) => {
+    if (!settings.sendConfidential) await requireAppliedMasks(store);
+    return mode === 'dry-run' ? null : given.send(request, document);
+  };
+  // One at a time keeps the lines of a request file, and what a budget admits, in the same order on every run.
+  const jobs = mode === 'endpoint' ? given.jobs : 1;
+  const run = { ...given, jobs, send: withinBudget(checked, report.usage, choice) };
+  if (!settings.sendConfidential) await requireAppliedMasks(store);
+  try {
+    const ids = await transcribe(scope, run, report);
+    const selected = await read(ids, run, report);
+    Object.assign(report, await openWork(store, ids, selected));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    report.stop = 'interrupted';
+  }
+  return { ...report, cost: costOf(report.usage, choice.price) };
+}
+
+/** Returns the documents that can be read. A transcription may divide its file into other meetings. */
+async function transcribe(scope: Scope, run: Reading, report: AssistReport): Promise<Set<string>> {
+  const { store, choice, mode } = run;
+  const before = await documentsIn(store, scope);
+  if (!choice.transcribe) return new Set(before.keys());
+  const rebuilder = mode === 'dry-run' ? null : run.rebuilder;
+  const transcriber = openTranscriber({ ...run, rebuilder, pages: choice.transcribe });
+  const [changed, unfinished] = [new Set<string>(), new Set<string>()];
+  await runStep([...new Set(before.values())], { ...run, jobs: 1 }, report, async (fileId) => {
+    const result = await transcriber.transcribe(fileId);
+    if (result.pages.transcribed > 0) changed.add(fileId);
+    // An answer about the present text would be paid for again once the other pages are transcribed.
+    if (result.pages.waiting > 0) unfinished.add(fileId);
+    return result;
+  }).finally(() => transcriber.close());
+  const after = await documentsIn(store, { ids: new Set(before.keys()), files: changed });
+  return new Set([...after].filter(([, fileId]) => !unfinished.has(fileId)).map(([id]) => id));
+}
+
+/** Returns the documents that it selected. */
+async function read(ids: ReadonlySet<string>, run: Reading, report: AssistReport): Promise<Set<string>> {
+  const { store, choice, mode, signal, guard = (_id, assist) => assist() } = run;
+  const reads = choice.modelReads ?? run.byDefault ?? 'doubtful';
+  const teaching = run.openTeaching?.(ids, signal) ?? openModelTeaching(store, ids, signal);
+  const assistance = { ...run, rebuilder: mode === 'dry-run' ? null : run.rebuilder };
+  const selected = new Set<string>();
+  const ask = async (wanted: readonly string[]): Promise<boolean> => {
+    const next = wanted.filter((id) => !selected.has(id));
+    for (const id of next) selected.add(id);
+    report.selected = selected.size;
+    await runStep(next, run, report, (id) => guard(id, () => assistDocument(id, assistance)));
+    return next.length > 0 && report.stop === null;
+  };
+  if (reads !== 'sample')
+    await ask(await selectDocuments(store, { ids, filter: reads === 'all' ? 'unreviewed' : reads }));
+  else if (mode !== 'endpoint') await ask(await teaching.plannedExamples());
+  else while (await ask(await teaching.examplesToRead()));
+  const hasAnswers = mode === 'endpoint' || (mode === 'requests' && report.usage.requests === 0);
+  if (learnsProfiles(choice) && hasAnswers && !signal.aborted) await learn(teaching, run, report);
+  return selected;
+}
+
+export const learnsProfiles = ({ modelReads }: ModelChoice): boolean => modelReads === 'all' || modelReads === 'sample';
+
+/** Does nothing once the run has stopped. */
+export async function runStep(
+  ids: readonly string[],
+  { jobs, signal, onStep }: Steps,
+  report: AssistReport,
+  assist: (id: string) => Promise<StepResult>,
+): Promise<void> {
+  if (report.stop !== null) return;
+  const progress = onStep?.(ids.length, report);
+  const onDocument = (result: StepResult): void => {
+    if (result.status === 'failed' && signal.aborted) return;
+    addResult(report, result);
+    progress?.add(result);
+  };
+  const [usage, isLive] = [report.usage, report.mode === 'endpoint'];
+  report.stop = await assistEach(ids, { jobs, signal, usage, isLive, assist, onDocument }).finally(progress?.end);
+}
+
+/** Learns profiles from the stored answers, and applies them. Rejects when the signal aborts. */
+export async function learn(teaching: ModelTeaching, steps: Steps, report: AssistReport): Promise<void> {
+  const { outdated, ...taught } = await teaching.learn();
+  const progress = steps.onStep?.(outdated.length, report);
+  const options = { ...steps, onProgress: () => progress?.add() };
+  const failures = await rebuildAll(steps.rebuilder, outdated, options).finally(progress?.end);
+  for (const failure of failures) addResult(report, { ...failure, status: 'failed' });
+  report.taught = { ...taught, rebuilt: outdated.length - failures.length };
+}
