@@ -1,6 +1,7 @@
 // Turns the raw scores of the extractors into calibrated confidences: of facts with 0.9, nine in ten are right.
 import * as z from 'zod';
 import type { MinutesRecord } from '../schemas/record.ts';
+import { type Agreement, agreementConfidence } from './confidence/agreement.ts';
 import committed from './confidence/calibration.json' with { type: 'json' };
 import { type Features, featuresIn } from './confidence/features.ts';
 import { isSupplied } from './confidence/ocr.ts';
@@ -67,10 +68,18 @@ export function probability({ intercept, weights }: LogisticModel, features: Fea
  * Given a record with raw scores, the same record with calibrated confidences: the last step of extraction. Extractors
  * never see the table, so that `npm run train` can always get the raw scores back by running with `identityTable`.
  */
-export function withConfidence(record: MinutesRecord, table: CalibrationTable = committedTable): MinutesRecord {
+export function withConfidence(
+  record: MinutesRecord,
+  table: CalibrationTable = committedTable,
+  agreements?: ReadonlyMap<string, Agreement>,
+): MinutesRecord {
   const features = featuresIn(record);
-  const of = <Fact extends { confidence: number }>(group: FactGroup, facts: readonly Fact[]): Fact[] =>
-    facts.map((fact) => ({ ...fact, confidence: calibrated(group, features.of(fact), table) }));
+  const estimate = (group: FactGroup, id: string, own: Features): number => {
+    const agreement = agreements?.get(id);
+    return agreement ? agreementConfidence(group, agreement) : calibrated(group, own, table);
+  };
+  const of = <Fact extends { id: string; confidence: number }>(group: FactGroup, facts: readonly Fact[]): Fact[] =>
+    facts.map((fact) => ({ ...fact, confidence: estimate(group, fact.id, features.of(fact)) }));
   const fields = Object.keys(record.meeting.confidence);
   return {
     ...record,
@@ -79,7 +88,7 @@ export function withConfidence(record: MinutesRecord, table: CalibrationTable = 
       confidence: Object.fromEntries(
         fields.map((field) => [
           field,
-          isSupplied(record, field) ? 1 : calibrated('meeting', features.ofField(field), table),
+          isSupplied(record, field) ? 1 : estimate('meeting', field, features.ofField(field)),
         ]),
       ),
     },

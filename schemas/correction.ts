@@ -5,7 +5,7 @@ import { cleared } from './clearance.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { meetingRange, position } from './input.ts';
-import { sensitiveName } from './masks.ts';
+import { privatePerson, sensitiveName } from './masks.ts';
 import {
   amountKind,
   attendanceRole,
@@ -112,6 +112,11 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('set'), fact, values }),
   z.strictObject({ op: z.literal('accept'), fact }).describe('confirms a fact, or that a meeting field is empty'),
   z.strictObject({ op: z.literal('delete'), fact }),
+  z.strictObject({
+    op: z.literal('decide'),
+    dispute: z.string().max(100).describe('its id (q1)'),
+    reading: z.enum(['model', 'tagger']),
+  }),
   z.strictObject({ op: z.literal('dismiss'), issue: z.string().max(100).describe('a JSON Pointer (/issues/0)') }),
   z.strictObject({ op: z.literal('dismiss-suggestion'), role, selection }),
   z.strictObject({ op: z.literal('merge'), fact }).describe('joins an item to the one before it'),
@@ -296,5 +301,9 @@ export type MaskSuggestion = z.infer<typeof maskSuggestion>;
 export const maskSuggestionList = suggestionList.extend({
   suggestions: z.array(maskSuggestion).describe('in printed order, without those that are masked or dismissed'),
   sensitiveNames: z.array(sensitiveName).describe('private people named with a sensitive subject, likewise'),
+  privatePersons: z
+    .array(privatePerson)
+    .optional()
+    .describe('further names that a language model pointed out, likewise'),
 });
 export type MaskSuggestionList = z.infer<typeof maskSuggestionList>;

@@ -27,6 +27,9 @@ export const sensitiveName = z.strictObject({
 });
 export type SensitiveName = z.infer<typeof sensitiveName>;
 
+export const privatePerson = sensitiveName.pick({ selection: true, text: true, evidence: true });
+export type PrivatePerson = z.infer<typeof privatePerson>;
+
 export const archiveMask = z.strictObject({
   id: z.string().regex(/^[0-9a-f]{12}$/),
   quote: z.string(),

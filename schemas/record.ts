@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { closure } from './closure.ts';
 import { issue } from './codes.ts';
+import { dispute } from './dispute.ts';
 import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { doubtfulMatch } from './masks.ts';
@@ -81,6 +82,10 @@ export const appliedModel = z.strictObject({
   requests: z.array(z.string()).describe('hashes of the requests whose answers were used'),
   anchored: z.int().nonnegative().describe('pointers, names and numbers of the answers that were found in the text'),
   dropped: z.int().nonnegative().describe('those that were not'),
+  privatePersons: z
+    .array(z.strictObject({ start: z.int(), end: z.int() }))
+    .optional()
+    .describe('the names that it suggests masking'),
 });
 export type AppliedModel = z.infer<typeof appliedModel>;
 
@@ -176,6 +181,7 @@ export const minutesRecord = z.strictObject({
   items: z.array(item).describe('flat, in printed order; sub-items point to their parent'),
   attachments: z.array(attachment).describe('those listed for the document as a whole'),
   closures: z.array(closure).optional().describe('business that is closed to the public'),
+  disputes: z.array(dispute).optional().describe('between a language model and the tagger; omitted if there are none'),
   review: review.optional().describe('omitted if no correction is in force'),
   issues: z.array(issue).describe('findings that need review'),
 });

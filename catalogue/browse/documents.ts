@@ -10,6 +10,7 @@ const review = z.enum(['unreviewed', 'corrected', 'reviewed']);
 export const publicationStatus = z.enum(['waiting', 'public', 'withheld']);
 export type PublicationStatus = z.infer<typeof publicationStatus>;
 const publicationOf = "CASE WHEN d.withheld THEN 'withheld' WHEN d.cleared THEN 'public' ELSE 'waiting' END";
+const undecided = '(SELECT count(*) FROM disputes WHERE document = d.id AND NOT decided)';
 
 export const documentsQuery = z.strictObject({
   q: typedText.optional().describe('words in the file path, shelf mark, body, organization or date'),
@@ -19,7 +20,10 @@ export const documentsQuery = z.strictObject({
     .regex(/^(?:\d{4}|none)$/)
     .optional(),
   grade: grade.optional(),
-  review: review.optional(),
+  review: z
+    .enum([...review.options, 'disputed'])
+    .optional()
+    .describe('`disputed`: with an undecided dispute'),
   cleared: z.enum(['true', 'false']).optional().describe('for publication, by itself or by a review'),
   publication: publicationStatus
     .optional()
@@ -52,6 +56,7 @@ const listedDocument = z.object({
   pages: z.int(),
   items: z.int(),
   issues: z.int().describe('warnings and errors'),
+  disputes: z.int().describe('those that are undecided'),
 });
 export type ListedDocument = z.infer<typeof listedDocument>;
 
@@ -84,7 +89,8 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
           m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
           d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
           (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
-          (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues
+          (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
+          ${undecided} AS disputes
         FROM ${scan.tables}
         CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
         WHERE ${conditions.map(([sql]) => sql).join(' AND ') || 'true'}
@@ -119,7 +125,8 @@ function conditionsOf(
   if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : body]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
-  if (review) conditions.push(['d.review = ?', review]);
+  if (review === 'disputed') conditions.push([`${undecided} > 0`]);
+  else if (review) conditions.push(['d.review = ?', review]);
   if (cleared) conditions.push(['d.cleared = ?', cleared === 'true' ? 1 : 0]);
   if (publication) conditions.push([`${publicationOf} = ?`, publication]);
   return conditions;

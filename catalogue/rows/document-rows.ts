@@ -4,7 +4,7 @@ import { isWithheld } from '../../pipeline/public/view.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
+import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { Ids } from './ids.ts';
 import { placeOf } from './places.ts';
 
@@ -115,6 +115,20 @@ export function issueRows(record: MinutesRecord, ids: Ids): IssueRow[] {
     message: issue.message,
     item: ids.item(itemAt(record, issue.path)),
     ...placeOf(issue.evidence),
+  }));
+}
+
+export function disputeRows({ id: document, disputes = [] }: MinutesRecord, ids: Ids): DisputeRow[] {
+  return disputes.map(({ id, role, fact, readings, decided, evidence }) => ({
+    id: ids.of(id),
+    document,
+    role,
+    fact: fact === null || fact === role ? null : ids.of(fact),
+    text: readings?.text ?? null,
+    model: readings?.model ? JSON.stringify(readings.model) : null,
+    tagger: readings ? JSON.stringify(readings.tagger) : null,
+    decided,
+    ...placeOf(evidence),
   }));
 }
 

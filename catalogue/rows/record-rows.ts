@@ -2,12 +2,12 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { keywordsOf } from '../facets/keywords.ts';
 import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
-import type { DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
+import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { AttachmentRow, ItemRow, PassageRow, SectionRow } from '../tables/items.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
 import { amountRows, ballotRows, decisionRows, dissentRows, electionRows, voteRows } from './decision-rows.ts';
-import { documentRow, issueRows } from './document-rows.ts';
+import { disputeRows, documentRow, issueRows } from './document-rows.ts';
 import { actionRows, historyRows, referralRows } from './handling-rows.ts';
 import { idsOf } from './ids.ts';
 import { attachmentRows, closedItems, itemRow, sectionRows } from './item-rows.ts';
@@ -34,6 +34,7 @@ export interface DocumentRows {
   readonly referrals: readonly ReferralRow[];
   readonly actions: readonly ActionRow[];
   readonly issues: readonly IssueRow[];
+  readonly disputes: readonly DisputeRow[];
 }
 
 export const noRows: DocumentRows = {
@@ -56,6 +57,7 @@ export const noRows: DocumentRows = {
   referrals: [],
   actions: [],
   issues: [],
+  disputes: [],
 };
 
 /**
@@ -91,6 +93,7 @@ export function recordRows(record: MinutesRecord, version: string, sha256: strin
     referrals: items.flatMap((item) => referralRows(item, ids)),
     actions: items.flatMap((item) => actionRows(item, ids)),
     issues: issueRows(record, ids),
+    disputes: disputeRows(record, ids),
   };
 }
 

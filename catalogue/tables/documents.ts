@@ -89,3 +89,21 @@ export const issues = table({
   indices: ['code', 'severity'],
 });
 export type IssueRow = Row<typeof issues>;
+
+export const disputes = table({
+  name: 'disputes',
+  note: 'A fact on which a language model and the tagger disagree.',
+  columns: {
+    id: column('text', 'document id and running number: `….q1`'),
+    document: owner('documents', 'the document'),
+    role: column('text', '`heading`, `decision`, `vote`, `attendee`, `attachment` or a field of the meeting'),
+    fact: optional('text', 'id of the row of that fact, if it has one'),
+    text: optional('text', 'as printed'),
+    model: optional('text', "the model's values as JSON; null if it omits the fact"),
+    tagger: optional('text', "the tagger's values as JSON"),
+    decided: column('integer', '1 if a correction, a review or supplied metadata decided it'),
+    ...place,
+  },
+  indices: [],
+});
+export type DisputeRow = Row<typeof disputes>;

@@ -1,7 +1,7 @@
 // Lists the catalogue tables in documentation order.
 import type { Table } from './column.ts';
 import { amounts, ballots, decisions, dissent, elections, votes } from './decisions.ts';
-import { documents, failures, issues } from './documents.ts';
+import { disputes, documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, passages, sections } from './items.ts';
 import { attendance, attendanceChanges, bodies, meetings, people } from './meetings.ts';
@@ -26,6 +26,7 @@ export const recordTables = [
   referrals,
   actions,
   issues,
+  disputes,
   failures,
 ] as const;
 

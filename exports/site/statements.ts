@@ -1,4 +1,5 @@
 // What the site states of a record: no doubtful outcomes, and no paragraphs as titles. Its JSON files are not affected.
+import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
 /** Measured in docs/publishing.md#outcomes-and-titles. Review and correction give a fact confidence 1. */
@@ -8,15 +9,26 @@ const minConfidence = 0.5;
 const maxTitle = 160;
 const shortenedTitle = 70;
 
+const noCounts = { yes: null, no: null, abstain: null, absent: null };
+
 export function withoutGuesses(record: MinutesRecord): MinutesRecord {
+  const disputed = new Set(undecidedDisputes(record).map(({ fact }) => fact));
   const items = record.items.map((item) => ({
     ...item,
     decisions: item.decisions.map((decision) =>
-      decision.confidence < minConfidence ? { ...decision, outcome: 'unknown' as const } : decision,
+      decision.confidence < minConfidence || disputed.has(decision.id)
+        ? { ...decision, outcome: 'unknown' as const }
+        : decision,
     ),
-    votes: item.votes.map((vote) => (vote.confidence < minConfidence ? { ...vote, result: null } : vote)),
+    votes: item.votes.map((vote) => {
+      if (disputed.has(vote.id)) return { ...vote, result: null, majority: null, counts: noCounts, ballots: [] };
+      return vote.confidence < minConfidence ? { ...vote, result: null } : vote;
+    }),
   }));
-  return { ...record, items };
+  const attendance = record.attendance.map((person) =>
+    disputed.has(person.id) ? { ...person, status: 'unknown' as const } : person,
+  );
+  return { ...record, attendance, items };
 }
 
 export const isParagraph = (title: string): boolean => title.length > maxTitle;

@@ -2,7 +2,7 @@
 
 import type { IssueCode } from '../../schemas/codes.ts';
 import type { FactValues } from '../../schemas/correction.ts';
-import type { AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
+import type { AmountKind, AttendanceRole, AttendanceStatus, Outcome, Vote } from '../../schemas/record.ts';
 import type { NamedVote } from '../parse/votes/ballots.ts';
 import type { NameSpan } from '../text/names/names.ts';
 import type { Span } from '../text/span.ts';
@@ -83,6 +83,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly number?: Span | undefined;
   /** The recommendation or motion that it decides on, within its item. Searched for if omitted; empty if there is none. */
   readonly operative?: readonly Span[];
+  /** Its sums of money, within its item. */
+  readonly amounts?: readonly (Span & { readonly kind: AmountKind })[];
   /** Equal to that of its vote. Without it, the nearest vote is taken. */
   readonly link?: number | undefined;
 }

@@ -3,7 +3,8 @@
 import type { SeenPage, Unpublished } from '../../schemas/clearance.ts';
 import type { Closure } from '../../schemas/closure.ts';
 import type { Issue, IssueCode } from '../../schemas/codes.ts';
-import type { FactRole } from '../../schemas/correction.ts';
+import type { FactRole, Target } from '../../schemas/correction.ts';
+import type { Dispute } from '../../schemas/dispute.ts';
 import type { MeetingRange } from '../../schemas/input.ts';
 import type {
   AppliedModel,
@@ -18,9 +19,11 @@ import type {
 } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
 import type { Annotation, ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
+import type { Agreement } from '../confidence/agreement.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
+import type { RecordFact } from './record-facts.ts';
 
 export interface MinutesFacts extends SourceNotes {
   readonly segmented: Segmented;
@@ -52,6 +55,9 @@ export interface SourceNotes {
   /** What the sources below the highest one had closed. */
   readonly earlier?: EarlierAccess & { readonly below: Source };
   readonly model?: AppliedModel;
+  readonly compared?: readonly Compared[];
+  /** Where a model says that another meeting starts. */
+  readonly openings?: readonly Span[];
   /** Set if a profile was applied. */
   readonly profile?: {
     /** Share of the facts, 0..1, on which the profile and the lower sources disagree. */
@@ -63,7 +69,15 @@ export interface SourceNotes {
   readonly publication?: Publication;
 }
 
+/** A fact of a model, or one of the tagger that the model omits, before any correction. */
+export interface Compared {
+  readonly fact: RecordFact;
+  readonly agreement: Agreement;
+  readonly dispute?: Pick<Dispute, 'fields' | 'readings'>;
+}
+
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
+  readonly changes: readonly (Pick<Target, 'role' | 'values' | 'before'> & { op: string; passages: readonly Span[] })[];
   readonly access: readonly AccessChange[];
   readonly dismissals: readonly Dismissal[];
 }

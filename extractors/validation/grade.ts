@@ -1,6 +1,8 @@
 // Estimates the quality of a record and derives its grade. See docs/record.md.
 import type { IssueCode } from '../../schemas/codes.ts';
+import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { Grade, MinutesRecord } from '../../schemas/record.ts';
+import type { Agreement } from '../confidence/agreement.ts';
 import { withOcrConfidence } from '../confidence/ocr.ts';
 import { type Missed, qualityFeatures } from '../confidence/quality.ts';
 import { type CalibrationTable, calibrated, identityTable, withConfidence } from '../confidence.ts';
@@ -27,8 +29,9 @@ export function withEstimates(
   table: CalibrationTable,
   missed?: Missed,
   layout?: Layout,
+  agreements?: ReadonlyMap<string, Agreement>,
 ): MinutesRecord {
-  const fitted = withConfidence(raw, table);
+  const fitted = withConfidence(raw, table, agreements);
   // The identity table must return the raw scores.
   const record = layout && table !== identityTable ? withOcrConfidence(fitted, layout) : fitted;
   const quality = Number(
@@ -38,12 +41,13 @@ export function withEstimates(
 }
 
 /** Known faults limit the estimate, because the labelled documents have too few of them to fit. */
-function qualityCeiling({ extraction: { coverage }, items, issues }: MinutesRecord): number {
+function qualityCeiling({ extraction: { coverage }, items, issues, disputes }: MinutesRecord): number {
   const below = (grade: keyof typeof minQuality): number => minQuality[grade] - 0.01;
   const errors = issues.filter(({ severity }) => severity === 'error').length;
   if (coverage.characters === 0) return 0;
   if (items.length === 0 || errors > coverage.pages / 2) return below('fair');
   if (errors > 0) return below('good');
+  if (undecidedDisputes({ disputes }).length > 0) return below('excellent');
   return issues.some(({ severity, code }) => severity === 'warning' && !contentWarnings.has(code))
     ? below('excellent')
     : 1;

@@ -2,6 +2,7 @@
 
 import type { Issue } from '../../schemas/codes.ts';
 import type { Item } from '../../schemas/record.ts';
+import { sharedLength } from '../annotations/spans.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import { titleOverlap } from '../segment/document/agenda-entries.ts';
@@ -64,11 +65,17 @@ function missingParts(facts: MinutesFacts): Issue[] {
   return [...issues, ...severalMeetings(facts)];
 }
 
-function severalMeetings({ segmented }: MinutesFacts): Issue[] {
+function severalMeetings({ segmented, openings = [] }: MinutesFacts): Issue[] {
   const { layout } = segmented;
   const found = laterMeetings(layout);
   const titles = (found.length > 0 ? found : suspectedMeetings(layout)).map(({ title }) => title);
-  if (titles.length === 0) return [];
+  const answered = openings
+    .filter((span) => !titles.some(({ words }) => sharedLength(words, [span]) > 0))
+    .map((span) => {
+      const advice = 'The language model reads the start of another meeting here. If it is one, set a boundary.';
+      return issueOf('SEVERAL_MEETINGS', 'warning', '/meeting', advice, evidenceOf(layout, span, 'model-opening'));
+    });
+  if (titles.length === 0) return answered;
   const pages = titles.map(({ page }) => pdfPageOf(layout, page)).join(', ');
   const message =
     found.length === 0
@@ -77,7 +84,7 @@ function severalMeetings({ segmented }: MinutesFacts): Issue[] {
   const evidence = titles.flatMap(({ words }) =>
     evidenceOf(layout, { start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 }, 'meeting-head'),
   );
-  return [issueOf('SEVERAL_MEETINGS', 'warning', '/meeting', message, evidence)];
+  return [issueOf('SEVERAL_MEETINGS', 'warning', '/meeting', message, evidence), ...answered];
 }
 
 /** Gaps and repeats among the whole numbers of top items. */

@@ -11,6 +11,7 @@ import type { Build, Minutes, Original } from '../record-build.ts';
 import { withDismissals } from '../sources/corrections/dismissals.ts';
 import { withPublicationStatus } from '../sources/corrections/publication.ts';
 import { withReview } from '../sources/corrections/review.ts';
+import { disputesOf } from '../sources/model/disputes.ts';
 import { contradictionIssues } from './contradictions.ts';
 import { coverageOf } from './coverage.ts';
 import { evidenceIssues } from './evidence-checks.ts';
@@ -48,6 +49,7 @@ export function validate(
     ...coverageIssues(facts, coverage),
     ...(facts.issues ?? []),
   ];
+  const { disputes, agreements } = disputesOf(facts);
   const record: MinutesRecord = {
     schemaVersion,
     id: build.meeting?.id ?? original.sha256,
@@ -63,12 +65,19 @@ export function validate(
     attendanceChanges: facts.changes,
     items: facts.items,
     attachments: facts.attachments,
+    ...(disputes.length > 0 && { disputes }),
     issues,
   };
   if (facts.corrections?.status !== 'reviewed')
     record.issues.push(...contradictionIssues(facts, issues), ...unsureValueIssues(record, layout));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
-  const estimated = withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout);
+  const estimated = withEstimates(
+    withDismissals(closed, facts.corrections?.dismissals),
+    table,
+    facts.missed,
+    layout,
+    agreements,
+  );
   return { record: withPublicParts(withReview(estimated, facts), facts), text: layout.text };
 }
 

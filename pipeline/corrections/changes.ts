@@ -38,6 +38,7 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
   const deleted = edits.flatMap((edit) => (edit.op === 'delete' ? findFact(source.record, edit.fact).id : []));
   const changes = edits.flatMap((edit): Change[] => {
     if ('fact' in edit) return changesTo(source, findFact(source.record, edit.fact), edit);
+    if (edit.op === 'decide') return decisionOn(source, edit);
     if (edit.op === 'dismiss') return [issueDismissal(source, edit.issue)];
     if (edit.op === 'dismiss-suggestion') {
       const anchors = anchorsOf(source.layout, [selectedSpan(source.layout, edit.selection)]);
@@ -115,6 +116,25 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
   checkValues(fact.role, edit.values);
   return [{ op: 'set', ...target, values: edit.values }];
+}
+
+/** Gives ordinary changes, which hold whatever either reader says later. */
+function decisionOn(source: LaidOutRecord, { dispute: id, reading }: Extract<Edit, { op: 'decide' }>): Change[] {
+  const dispute = source.record.disputes?.find((each) => each.id === id);
+  if (!dispute?.readings)
+    throw invalid(
+      `The record has no dispute ${JSON.stringify(id)}. \`minutebook corrections disputes ID\` lists them.`,
+    );
+  const { fact, readings } = dispute;
+  const values = readings[reading];
+  if (fact !== null)
+    return changesTo(
+      source,
+      findFact(source.record, fact),
+      values ? { op: 'set', fact, values } : { op: 'delete', fact },
+    );
+  const target = { ...factTarget(source, dispute), before: readings.tagger };
+  return [values ? { op: 'add', ...target, values } : { op: 'delete', ...target }];
 }
 
 function checkValues(role: FactRole, values: FactValues = {}): void {

@@ -4,9 +4,10 @@ import { overlap, sharedLength } from '../../extractors/annotations/spans.ts';
 import { contactsIn } from '../../extractors/masks/contacts.ts';
 import { subjectMentions } from '../../extractors/masks/subjects.ts';
 import { closedPassages } from '../../extractors/sources/corrections/clearance.ts';
+import { findWords } from '../../extractors/sources/model/pointers.ts';
 import { evidenceOf, sliceOf } from '../../extractors/text/span.ts';
 import type { CorrectionState, MaskSuggestion, MaskSuggestionList } from '../../schemas/correction.ts';
-import type { SensitiveName } from '../../schemas/masks.ts';
+import type { PrivatePerson, SensitiveName } from '../../schemas/masks.ts';
 import { MinutebookError } from '../errors.ts';
 import { maskerFor } from '../public/masking.ts';
 import type { Store } from '../store/store.ts';
@@ -18,7 +19,14 @@ export async function readMaskSuggestions(store: Store, state: CorrectionState):
   const source = await withLayout(store, state);
   if (source === null) return { textSha256: null, suggestions: [], sensitiveNames: [] };
   const { textSha256 } = state.record.extraction;
-  return { textSha256, suggestions: maskSuggestions(source), sensitiveNames: sensitiveNames(source) };
+  const sensitive = sensitiveNames(source);
+  const further = privatePersons(source).filter(({ text }) => !sensitive.some((name) => name.text === text));
+  return {
+    textSha256,
+    suggestions: maskSuggestions(source),
+    sensitiveNames: sensitive,
+    ...(further.length > 0 && { privatePersons: further }),
+  };
 }
 
 /** By id or unique id prefix. Throws `conflict` for an outdated record. */
@@ -42,6 +50,21 @@ export function sensitiveNames({ record, layout }: LaidOutRecord): SensitiveName
     const { subject, cue, item, ...selection } = open;
     const [text, evidence] = [sliceOf(layout.text, open), evidenceOf(layout, open, 'suggestion')];
     return { subject, cue: sliceOf(layout.text, cue), item, selection, text, evidence };
+  });
+}
+
+/** One for each name that a model pointed out, at its first public mention. */
+function privatePersons({ record, layout }: LaidOutRecord): PrivatePerson[] {
+  const pointed = record.extraction.model?.privatePersons;
+  if (!pointed || isClosedDocument(record, record.closures ?? [])) return [];
+  const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
+  const hidden = [...masks, ...closedPassages(record, layout)];
+  const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');
+  return [...new Set(pointed.map((span) => sliceOf(layout.text, span)))].flatMap((text) => {
+    const places = findWords(layout, { start: 0, end: layout.text.length }, text);
+    const selection = places.find((place) => sharedLength([place], hidden) === 0);
+    if (!selection || sharedLength(places, dismissed) > 0) return [];
+    return { selection, text, evidence: evidenceOf(layout, selection, 'suggestion') };
   });
 }
 

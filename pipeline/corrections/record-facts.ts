@@ -1,68 +1,9 @@
-// Lists the facts of a record that a correction can name.
-import { meetingFields } from '../../extractors/annotations/annotation.ts';
-import { valuesOf } from '../../extractors/assemble/typed-values.ts';
-import type { FactRole, FactValues } from '../../schemas/correction.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+// Finds the fact that a correction names.
+import { type RecordFact, recordFacts } from '../../extractors/assemble/record-facts.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { MinutebookError } from '../errors.ts';
 
-export interface RecordFact {
-  readonly role: FactRole;
-  readonly pointer: string;
-  /** For a meeting field, its name. */
-  readonly id: string;
-  readonly evidence: readonly Evidence[];
-  /** Empty for a meeting field that has no value. */
-  readonly values: FactValues;
-  readonly isClosed?: boolean;
-  /** The item of a decision, vote or attachment; null for an attachment of the document. */
-  readonly item?: Item | null | undefined;
-}
-
-export function recordFacts({ meeting, attendance, items, attachments }: MinutesRecord): RecordFact[] {
-  const fields = meetingFields.map((role): RecordFact => {
-    const value = meeting[role];
-    return {
-      role,
-      pointer: `/meeting/${role}`,
-      id: role,
-      evidence: meeting.evidence[role] ?? [],
-      values: value === null ? {} : { value },
-    };
-  });
-  return [
-    ...fields,
-    ...listed('attendee', '/attendance', attendance, valuesOf.attendee),
-    ...listed('heading', '/items', items, valuesOf.heading).flatMap((heading, i) => {
-      const item = items[i];
-      return [
-        heading,
-        ...listed('decision', `/items/${i}/decisions`, item?.decisions ?? [], valuesOf.decision, item),
-        ...listed('vote', `/items/${i}/votes`, item?.votes ?? [], valuesOf.vote, item),
-        ...listed('attachment', `/items/${i}/attachments`, item?.attachments ?? [], valuesOf.attachment, item),
-      ];
-    }),
-    ...listed('attachment', '/attachments', attachments, valuesOf.attachment, null),
-  ];
-}
-
-function listed<Fact extends { id: string; evidence: Evidence[]; public?: boolean | null }>(
-  role: FactRole,
-  path: string,
-  facts: readonly Fact[],
-  values: (fact: Fact) => FactValues,
-  item?: Item | null,
-): RecordFact[] {
-  return facts.map((fact, i) => ({
-    role,
-    pointer: `${path}/${i}`,
-    id: fact.id,
-    evidence: fact.evidence,
-    values: values(fact),
-    isClosed: fact.public === false,
-    item,
-  }));
-}
+export { type RecordFact, recordFacts };
 
 /** By pointer or id. Throws `bad_args` if there is none. */
 export function findFact(record: MinutesRecord, name: string): RecordFact {

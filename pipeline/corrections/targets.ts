@@ -18,7 +18,10 @@ export interface LaidOutRecord {
 /** Characters that are anchored at each end of a closed or opened text. */
 const endLength = 60;
 
-export function factTarget(source: LaidOutRecord, { role, evidence, item }: RecordFact): Target {
+export function factTarget(
+  source: LaidOutRecord,
+  { role, evidence, item }: Pick<RecordFact, 'role' | 'evidence' | 'item'>,
+): Target {
   const passages = anchorsOf(source.layout, evidence);
   // Further evidence of these is only another mention.
   const anchors = ['heading', 'attendee', 'attachment'].includes(role) ? passages.slice(0, 1) : passages;

@@ -14,7 +14,7 @@ export type Policy = (typeof policies)[number];
 const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   record: {
     copied: 'schemaVersion id type language documentKind approvalStatus',
-    nested: 'file supplied extraction meeting attendance attendanceChanges items attachments closures issues',
+    nested: 'file supplied extraction meeting attendance attendanceChanges items attachments closures disputes issues',
     omitted: 'review',
   },
   file: {
@@ -92,6 +92,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
   referrals: { copied: 'date evidence', text: 'body text' },
   actions: { copied: 'deadline evidence', text: 'text responsible' },
   closures: { copied: 'scope items suspectedItems evidence' },
+  disputes: { copied: 'id role fact fields decided', cleared: 'evidence', omitted: 'readings' },
   issues: { copied: 'code severity path evidence', text: 'message', omitted: 'dismissed' },
 };
 

@@ -4,7 +4,9 @@ import { closedTextTest, isClosedDocument } from '../../extractors/access/closed
 import { closuresOf } from '../../extractors/access/closures.ts';
 import { isUncheckedDocument, pagesOf, uncheckedPages, unpublishedItems } from '../../extractors/access/unchecked.ts';
 import type { Reason } from '../../extractors/access/withheld.ts';
+import { recordFacts } from '../../extractors/assemble/record-facts.ts';
 import type { Issue } from '../../schemas/codes.ts';
+import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
 import { readText } from '../records/repository.ts';
@@ -104,7 +106,18 @@ function openParts(record: MinutesRecord, closedItems: ReadonlySet<string>, isCl
     items: record.items.filter(({ id }) => !closedItems.has(id)).map((item) => openItem(item, closedPeople, isClosed)),
     attachments: openAttachments(record.attachments, isClosed),
   };
-  return { ...open, issues: openFacts(record.issues, isClosed).flatMap((issue) => openIssue(issue, record, open)) };
+  return {
+    ...open,
+    disputes: openDisputes(open),
+    issues: openFacts(record.issues, isClosed).flatMap((issue) => openIssue(issue, record, open)),
+  };
+}
+
+/** Only marks the public facts that are in dispute. A reading may come from closed or masked text. */
+function openDisputes(open: MinutesRecord): MinutesRecord['disputes'] {
+  const ids = new Set(open.disputes && recordFacts(open).map(({ id }) => id));
+  const disputes = undecidedDisputes(open).filter(({ fact }) => ids.has(fact ?? ''));
+  return disputes.length > 0 ? disputes : undefined;
 }
 
 function openFacts<Fact extends { evidence?: Evidence[] | undefined }>(

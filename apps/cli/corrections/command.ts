@@ -14,8 +14,10 @@ import { correctionText } from './fact-view.ts';
 import {
   exportGold,
   listCorrections,
+  listDisputes,
   listFacts,
   listMaskSuggestions,
+  listPrivatePersons,
   listSensitiveNames,
   statusText,
   storeOf,
@@ -47,6 +49,11 @@ const editCommands: readonly (readonly [
     'delete <id> <fact...>',
     'delete facts; an item merges into the one before it',
     (facts) => facts.map((fact) => ({ op: 'delete', fact })),
+  ],
+  [
+    'decide <id> <model|tagger> <dispute...>',
+    "decide disputes for the model's or the tagger's reading",
+    ([reading, ...disputes]) => disputes.map((dispute) => ({ op: 'decide', dispute, reading })),
   ],
   [
     'close <id> <fact...>',
@@ -107,6 +114,10 @@ export function addCorrections(program: Command): void {
     .description('list the facts of a document with their ids')
     .action((id: string) => listFacts(id, command));
   command
+    .command('disputes <id>')
+    .description('list the undecided disputes between a language model and the tagger')
+    .action((id: string) => listDisputes(id, command));
+  command
     .command('suggest-masks <id>')
     .description('list the e-mail addresses and telephone numbers that the public can read')
     .action((id: string) => listMaskSuggestions(id, command));
@@ -114,6 +125,10 @@ export function addCorrections(program: Command): void {
     .command('sensitive <id>')
     .description('list the private people who are named with arrears, health or another sensitive subject')
     .action((id: string) => listSensitiveNames(id, command));
+  command
+    .command('private <id>')
+    .description('list the further private people whom a language model pointed out')
+    .action((id: string) => listPrivatePersons(id, command));
   for (const [usage, description, editsOf] of editCommands) {
     const subcommand = command.command(usage).description(description);
     subcommand.action(async () => {

@@ -1,5 +1,7 @@
 // Formats facts and corrections as lines of text.
+
 import type { CorrectionEntry, FactValues } from '../../../schemas/correction.ts';
+import type { Dispute } from '../../../schemas/dispute.ts';
 import { oneLine } from '../terminal.ts';
 
 /** Characters of a list, in JSON, that are shown. `--json` gives all of it. */
@@ -34,4 +36,10 @@ export function correctionText({ number, time, author, state, changes }: Correct
   return [`#${number}  ${time.slice(0, 16).replace('T', ' ')} UTC  ${oneLine(author)}  ${state}`, ...lines].join(
     '\n    ',
   );
+}
+
+export function disputeText({ id, role, readings, evidence }: Dispute): string {
+  const { text = '', model, tagger = {} } = readings ?? {};
+  const both = `model: ${model ? valuesText(model) : 'omits it'}; tagger: ${valuesText(tagger)}`;
+  return `${id} ${role} "${oneLine(text, 60)}" p. ${evidence[0]?.page}: ${both}`;
 }

@@ -16,6 +16,7 @@ import { orCorruption } from '../../../pipeline/store/faults.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import type { CorrectionState } from '../../../schemas/correction.ts';
+import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { reportSkipped } from '../labelled-pages.ts';
 import { writeBelow } from '../out-folder.ts';
@@ -23,7 +24,7 @@ import { settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { tableText } from '../views/table-view.ts';
-import { correctionText, valuesText } from './fact-view.ts';
+import { correctionText, disputeText, valuesText } from './fact-view.ts';
 
 export function storeOf(command: Command): Promise<Store> {
   return openStore(command.optsWithGlobals().store, { create: false });
@@ -73,6 +74,12 @@ export async function listFacts(document: string, command: Command): Promise<voi
     print(`${id.padEnd(13)}${valuesText(values) || '–'}${isClosed ? ' (closed)' : ''}`);
 }
 
+export async function listDisputes(document: string, command: Command): Promise<void> {
+  const disputes = undecidedDisputes((await findCorrections(await storeOf(command), document)).record);
+  if (settingsOf(command).json) return printJson(disputes);
+  print(disputes.map(disputeText).join('\n') || 'There is no undecided dispute.');
+}
+
 export async function listMaskSuggestions(document: string, command: Command): Promise<void> {
   const store = await storeOf(command);
   const { suggestions } = await findMaskSuggestions(store, document);
@@ -98,6 +105,13 @@ export async function listSensitiveNames(document: string, command: Command): Pr
   print('Mask a name, close its item, or leave it public with `minutebook corrections dismiss-mask`.');
 }
 
+export async function listPrivatePersons(document: string, command: Command): Promise<void> {
+  const { privatePersons = [] } = await findMaskSuggestions(await storeOf(command), document);
+  if (settingsOf(command).json) return printJson(privatePersons);
+  const rows = privatePersons.map(({ text, evidence }) => [evidence[0]?.page ?? null, text]);
+  print(rows.length > 0 ? tableText(['page', 'name'], rows) : 'No further name was pointed out in the public text.');
+}
+
 /** Names what has been cleared although nobody has decided on it. */
 export async function warnOfUndecided(store: Store, state: CorrectionState): Promise<void> {
   const id = state.id.slice(0, shownDigits);
@@ -106,11 +120,21 @@ export async function warnOfUndecided(store: Store, state: CorrectionState): Pro
     if (list) notice(`${pc.yellow('warning')} Public, and ${what}: ${list}. See \`minutebook ${command} ${id}\`.`);
   };
   warn('perhaps a masked name', publicMatches(state.record), 'masks doubts');
-  const { sensitiveNames } = await readMaskSuggestions(store, state);
+  const { sensitiveNames, privatePersons = [] } = await readMaskSuggestions(store, state);
   warn(
     'named in a sensitive matter',
     sensitiveNames.map(({ text }) => text),
     'corrections sensitive',
+  );
+  warn(
+    'perhaps a private person',
+    privatePersons.map(({ text }) => text),
+    'corrections private',
+  );
+  warn(
+    'in dispute',
+    undecidedDisputes(state.record).flatMap(({ fact }) => fact ?? []),
+    'corrections disputes',
   );
 }
 

@@ -2,9 +2,11 @@
 
 import pc from 'picocolors';
 import type { Issue } from '../../../schemas/codes.ts';
+import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { Failure } from '../../../schemas/failure.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { Supplied } from '../../../schemas/supplied.ts';
+import { disputeText } from '../corrections/fact-view.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { attachmentLine, itemText } from './item-view.ts';
@@ -20,6 +22,7 @@ export function recordText(record: MinutesRecord): string {
     attendanceText(record.attendance, record.attendanceChanges),
     ...record.items.map((item) => itemText(item, record)),
     list('Attachments', record.attachments.map(attachmentLine)),
+    list('Disputes', undecidedDisputes(record).map(disputeText)),
     list('Issues', record.issues.filter(({ severity }) => severity !== 'info').map(issueLine)),
   ]
     .filter((part) => part !== '')

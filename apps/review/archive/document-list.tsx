@@ -89,6 +89,7 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
       {canRead && (
         <select aria-label={t.review} value={values.review} onChange={(event) => set({ review: event.target.value })}>
           <option value="">{t.allReviews}</option>
+          <option value="disputed">{t.disputed}</option>
           {Object.entries(t.reviews).map(([value, label]) => (
             <option key={value} value={value}>
               {label}
@@ -140,6 +141,7 @@ function DocumentRow({ row }: { readonly row: ListedDocument }): ReactNode {
         <div className="row">
           <TermBadge kind="grade" value={row.grade} />
           {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
+          {row.disputes > 0 && <Badge tone="warning">{t.disputes(row.disputes)}</Badge>}
           {row.cleared && <Badge tone="success">{t.cleared}</Badge>}
           {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
           {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}

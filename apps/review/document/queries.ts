@@ -8,7 +8,7 @@ import type {
   Suggestion,
   SuggestionList,
 } from '../../../schemas/correction.ts';
-import type { SensitiveName } from '../../../schemas/masks.ts';
+import type { PrivatePerson } from '../../../schemas/masks.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
 import { ApiError, api } from '../frame/api.ts';
@@ -73,7 +73,7 @@ export function useSuggestions({ record, status }: CorrectionState): readonly Su
 export function useMaskSuggestions({
   id,
   record,
-}: CorrectionState): readonly (MaskSuggestion | SensitiveName)[] | undefined {
+}: CorrectionState): readonly (MaskSuggestion | PrivatePerson)[] | undefined {
   const { extraction, review, closures } = record;
   const { data } = useQuery({
     queryKey: ['masks', id, extraction.textSha256, review?.masks?.length, review?.dismissedSuggestions, closures],
@@ -83,7 +83,10 @@ export function useMaskSuggestions({
     gcTime: 0,
     enabled: useCan('review'),
   });
-  const all = useMemo(() => data && [...data.suggestions, ...data.sensitiveNames], [data]);
+  const all = useMemo(
+    () => data && [...data.suggestions, ...data.sensitiveNames, ...(data.privatePersons ?? [])],
+    [data],
+  );
   return data?.textSha256 === extraction.textSha256 ? all : undefined;
 }
 

@@ -9,7 +9,7 @@ import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
 import { type Doubts, doubtsOf, ranked } from './facts/doubts.ts';
 import { type Fact, factsOf } from './facts/facts.ts';
-import { withGaps } from './facts/gaps.ts';
+import { withDisputes, withGaps } from './facts/gaps.ts';
 import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
 import { useMaskSuggestions, useMeetings, useSuggestions } from './queries.ts';
@@ -64,7 +64,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     const found = factsOf(state.record);
     const listed = canReview
       ? withGaps(found, state, suggestions ?? [])
-      : found.filter(({ group, text }) => group !== 'meeting' || text !== '');
+      : withDisputes(found, state.record).filter(({ group, text }) => group !== 'meeting' || text !== '');
     return withMasks(listed, state, contacts ?? []);
   }, [state, suggestions, contacts, canReview]);
   const doubts = useMemo(() => doubtsOf(facts), [facts]);

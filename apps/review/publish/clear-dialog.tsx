@@ -6,6 +6,7 @@ import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
 import type { CorrectionState, Edit, MaskSuggestionList } from '../../../schemas/correction.ts';
+import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -98,7 +99,8 @@ async function clear({ id, revision }: Selected, isCareful: boolean): Promise<st
   if (isCareful && undecidedMatches(state.record).length > 0) return 'undecided';
   const list = isCareful ? await api<MaskSuggestionList>(`/v1/documents/${id}/mask-suggestions`) : null;
   if (list?.suggestions.length) return 'suggestions';
-  if (list?.sensitiveNames.length) return 'sensitive';
+  if (list?.sensitiveNames.length || list?.privatePersons) return 'sensitive';
+  if (isCareful && undecidedDisputes(state.record).length > 0) return 'disputed';
   await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
   return null;
 }

@@ -1,7 +1,9 @@
 // Reads the amounts of a decision and of its operative text, or else those of the matter that it approves.
 import type { Amount, DecisionPart } from '../../../schemas/record.ts';
+import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { hull } from '../../annotations/spans.ts';
+import { disjoint, hull, itemSpan, overlap } from '../../annotations/spans.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
 import type { Span } from '../../text/span.ts';
 import { amountsIn, type FoundAmount, type Passage } from './amount-kinds.ts';
 import { localCurrency } from './currency.ts';
@@ -12,7 +14,10 @@ import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
-export function amountsOf(place: Place, operative: readonly DecisionPart[]): Amount[] {
+type Marked = NonNullable<DecisionAnnotation['amounts']>;
+
+/** `marked` are the sums that the decision's source found. Their kinds stand, and any further sum is `other`. */
+export function amountsOf(place: Place, operative: readonly DecisionPart[], marked: Marked = []): Amount[] {
   const sources = [
     () => dittoAmounts(place),
     () => stated(operative, place),
@@ -21,13 +26,35 @@ export function amountsOf(place: Place, operative: readonly DecisionPart[]): Amo
     () => acceptedOffer(place),
   ];
   const amounts = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
-  return amounts.map(({ value, currency, verbatim, kind: named, start, end, offset }) => {
+  const given = markedAmounts(marked, amounts, place);
+  const further = amounts
+    .filter(({ value }) => !given.some((each) => each.value === value))
+    .map((amount): FoundAmount => (given.length > 0 ? { ...amount, kind: 'other' } : amount));
+  return [...given, ...further].map(({ value, currency, verbatim, kind: named, start, end, offset }) => {
     const span = offset === null ? printedAt(verbatim, place) : { start: offset + start, end: offset + end };
     // A sum without a sign is not in the currency of a "$".
     const local = /[^\d.,]/u.test(verbatim) ? () => localCurrency(place.segmented) : () => null;
-    const kind = named === 'expenditure' && span && isRequested(span, place) ? 'other' : named;
+    const kind = given.length === 0 && named === 'expenditure' && span && isRequested(span, place) ? 'other' : named;
     return { value, currency: currency ?? local(), verbatim, kind, evidence: cite(place, span, 'amount') };
   });
+}
+
+/** Only within the item, since another may be closed. The value is always parsed from the page. */
+function markedAmounts(marked: Marked, found: readonly FoundAmount[], place: Place): FoundAmount[] {
+  if (marked.length === 0) return [];
+  const { text, offset } = passageAt(itemSpan(place.segment), place);
+  const inItem = moneyIn(text, place.segmented.lexicon).map((money) => ({ ...money, offset, isListed: false }));
+  const printed = [...found, ...inItem].flatMap((money) =>
+    money.offset === null
+      ? []
+      : { ...money, start: money.offset + money.start, end: money.offset + money.end, offset: 0 },
+  );
+  return disjoint(
+    marked.flatMap(({ kind, ...span }) => {
+      const money = printed.find((each) => overlap(each, span) > 0);
+      return money ? { ...money, kind } : [];
+    }),
+  );
 }
 
 function stated(operative: readonly DecisionPart[], place: Place): FoundAmount[] {

@@ -1,7 +1,7 @@
 // Adds to each decision what is read around it: operative text, amounts, dissent and elected people.
 import type { FactValues } from '../../../schemas/correction.ts';
 import type { Decision, Item } from '../../../schemas/record.ts';
-import type { FactAnnotation } from '../../annotations/annotation.ts';
+import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
 import { firstOffset, itemIndexAt } from '../../annotations/spans.ts';
 import type { Span } from '../../text/span.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
@@ -47,7 +47,9 @@ function detailed(place: Place, annotation: FactAnnotation | undefined): Decisio
   const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
   const moved = operativeOf(place, markedOperative(annotation));
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
-  const read = { operative: moved, amounts: amountsOf(place, operative), dissent: dissentOf(place) };
+  const sums =
+    annotation?.role === 'decision' && !place.decision.typed?.includes('text') ? originalOf(annotation).amounts : [];
+  const read = { operative: moved, amounts: amountsOf(place, operative, sums), dissent: dissentOf(place) };
   const named = electedOf(place, operative);
   const elected = typed.elected?.map((person) => typedElected(person, named, place)) ?? named;
   const decision: Decision = {

@@ -44,7 +44,11 @@ export function withCorrections(
     );
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
-  return withSource(draft.input, 'correction', [], { issues, corrections: { access, dismissals, unanchored, status } });
+  const changes = batches.flatMap((batch) => batch.changes);
+  return withSource(draft.input, 'correction', [], {
+    issues,
+    corrections: { changes, access, dismissals, unanchored, status },
+  });
 }
 
 /** Headings come first, since the other changes may concern facts that are found only under them. */

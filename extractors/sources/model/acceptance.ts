@@ -27,11 +27,14 @@ const contradictions: readonly IssueCode[] = [
 ];
 
 /** Why the reading must not be used, or null. The reason quotes nothing. */
-export function objectionTo({ facts, anchored, dropped }: Reading, base: MinutesFacts): string | null {
+export function objectionTo(
+  { anchored, dropped }: Reading,
+  before: MinutesRecord,
+  after: MinutesRecord,
+): string | null {
   if (dropped > thresholds.maxDroppedShare * (anchored + dropped))
     return `${dropped} of its ${anchored + dropped} pointers do not match the text`;
   if (anchored === 0) return 'it points at nothing';
-  const [before, after] = [draftRecord(base), draftRecord(facts)];
   const increase = (count: (record: MinutesRecord) => number): number => count(after) - count(before);
   if (after.items.length === 0 && before.items.length > 0) return 'it has no items';
   if (after.meeting.date === null && before.meeting.date !== null) return 'it has no date';

@@ -4,7 +4,9 @@ import type { DocumentInput } from '../../../schemas/input.ts';
 import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/model.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../validation/issues.ts';
-import { objectionTo } from './acceptance.ts';
+import { draftRecord, objectionTo } from './acceptance.ts';
+import { withAnsweredClosures } from './closures.ts';
+import { compareReadings } from './comparison.ts';
 import { readAnswer } from './reading.ts';
 
 export type Attempt = Exclude<ModelInput, { type: 'revert' }>;
@@ -30,12 +32,19 @@ export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
 }
 
 export function withModel(base: Draft, inputs: readonly DocumentInput[]): Annotated {
+  const attempts = attemptsIn(inputs);
+  // A later request lacks what an earlier answer closed, so the closures of every answer hold.
+  const parts = attempts.flatMap((attempt) => (attempt.type === 'answer' ? attempt.parts : []));
+  return withAnsweredClosures(withNewestUsable(base, attempts), parts);
+}
+
+function withNewestUsable(base: Draft, attempts: readonly Attempt[]): Annotated {
   const problems: Issue[] = [];
   const reported = (input: Annotated): Annotated => {
     const issues = [...(base.issues ?? []), ...problems.slice(0, 1)];
     return problems.length === 0 ? input : { ...input, notes: { ...input.notes, issues } };
   };
-  for (const attempt of attemptsIn(inputs)) {
+  for (const attempt of attempts) {
     const result = applyAttempt(base, attempt);
     if ('annotations' in result) return reported(result);
     problems.push(result);
@@ -51,9 +60,19 @@ function applyAttempt(base: Draft, attempt: Attempt): Annotated | Issue {
   const reading = readAnswer(base, parts);
   if (!reading)
     return issue('MODEL_STALE', `The text has changed since ${name} answered. Run minutebook assist again.`);
-  const objection = objectionTo(reading, base);
+  const { facts, anchored, dropped, openings, privatePersons } = reading;
+  const [before, after] = [draftRecord(base), draftRecord(facts)];
+  const objection = objectionTo(reading, before, after);
   if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
-  const { facts, anchored, dropped } = reading;
-  const model = { name, promptVersion, requests: parts.map(({ request }) => request), anchored, dropped };
-  return { ...facts.input, notes: { ...facts.input.notes, model } };
+  const model = {
+    name,
+    promptVersion,
+    requests: parts.map(({ request }) => request),
+    anchored,
+    dropped,
+    ...(privatePersons.length > 0 && { privatePersons }),
+  };
+  const compared = compareReadings(before, after, base.segmented.layout.text);
+  // The facts that the tagger may have missed say nothing about the model's reading.
+  return { ...facts.input, notes: { ...facts.input.notes, model, compared, openings, missed: {} } };
 }

@@ -37,13 +37,13 @@ function fieldAt(role: MeetingField, span: Span, { meeting, segmented }: Minutes
   const current = currentValue(meeting, role);
   if (isTextField(role)) {
     if (current && textKey(current.value) === textKey(sliceOf(segmented.layout.text, span)))
-      return { ...fromModel(current, true), role };
+      return { ...fromModel(current), role };
     return span.end - span.start <= maxLength.field ? { ...fromModel(span), role } : null;
   }
   // The rules settle the century, the order of day and month, and am or pm from the whole document.
-  if (current && overlap(current, span) > 0) return { ...fromModel(current, true), role };
+  if (current && overlap(current, span) > 0) return { ...fromModel(current), role };
   const value = valueAround(segmented, role, span, meeting.date);
-  return value ? { ...fromModel(value, value.value === current?.value), role } : null;
+  return value ? { ...fromModel(value), role } : null;
 }
 
 /** One per name. Where the rules have the person, their entry is kept for its party and title. */
@@ -55,7 +55,7 @@ export function attendeeAnnotations(parts: readonly PlacedAnswer[], facts: Minut
       for (const span of names.flatMap((name) => pointers.resolve(name) ?? [])) {
         const name = textKey(sliceOf(facts.segmented.layout.text, span));
         const ruled = known.get(name);
-        const place = fromModel(ruled ? factSpan(ruled) : span, ruled?.status === status);
+        const place = fromModel(ruled ? factSpan(ruled) : span);
         if (name.length > maxLength.name || !/\p{L}/u.test(name) || crossesHeading(span, facts.segmented))
           pointers.counted(null);
         else if (!people.has(name)) people.set(name, { ...place, role: 'attendee', status, office });

@@ -30,7 +30,7 @@ export function headingOf(item: AnsweredItem, segmented: Segmented, pointers: Po
   const keyOf = (span: Span): string => textKey(sliceOf(layout.text, span));
   // For a heading that is only a number, the rules take the title from the agenda.
   if (ruled && isSameNumber && (!title || keyOf(title) === keyOf(ruled.title)))
-    return { ...fromModel(headingSpan(ruled), true), ...common, from: ruled.heading.start };
+    return { ...fromModel(headingSpan(ruled)), ...common, from: ruled.heading.start };
   const start = Math.min((title ?? pointed).start, number?.start ?? Infinity);
   const blockStart = layout.blocks[indexAfter(layout.blocks, start)]?.start ?? start;
   const from = start - blockStart <= maxKeywordLength ? Math.min(start, blockStart) : start;

@@ -22,7 +22,7 @@ import { fromModel } from './source.ts';
 const sameDecision = 0.75;
 
 export function decisionOf(
-  { text, outcome }: AnsweredItem['decisions'][number],
+  { text, outcome, operative, amounts }: AnsweredItem['decisions'][number],
   { segmented: { layout }, items }: Draft,
   pointers: Pointers,
 ): DecisionAnnotation | null {
@@ -31,10 +31,24 @@ export function decisionOf(
   if (found.length === 0 || found.length < text.length) return null;
   const passages = disjoint(found.map((span) => withPunctuation(layout.text, span))).sort(byStart);
   const span = hull(passages);
+  const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
+  const sums = amounts?.flatMap(({ at, kind }) => {
+    const figure = pointers.resolve(at);
+    return figure ? { ...figure, kind } : [];
+  });
+  const values = {
+    role: 'decision',
+    outcome,
+    ...(referred &&
+      referred.length === operative?.length && {
+        operative: disjoint(referred.map((each) => withPunctuation(layout.text, each))),
+      }),
+    ...(sums && { amounts: sums }),
+  } as const;
   const ruled = items.flatMap((item) => item.decisions).find((each) => spanDice(factSpan(each), span) >= sameDecision);
   if (ruled && textKey(ruled.text) === textKey(passages.map((each) => sliceOf(layout.text, each)).join(' ')))
-    return { ...fromModel(factSpan(ruled), true), role: 'decision', outcome };
-  return { ...fromModel(span, ruled !== undefined), role: 'decision', outcome, passages };
+    return { ...fromModel(factSpan(ruled)), ...values };
+  return { ...fromModel(span), ...values, passages };
 }
 
 export function attachmentOf(pointer: string, facts: Draft, pointers: Pointers): AttachmentAnnotation | null {
@@ -45,7 +59,7 @@ export function attachmentOf(pointer: string, facts: Draft, pointers: Pointers):
   const ruled = [facts, ...facts.items]
     .flatMap(({ attachments }) => attachments)
     .find((each) => overlap(factSpan(each), span) > 0 && textKey(each.name) === name);
-  return { ...fromModel(ruled ? factSpan(ruled) : span, ruled !== undefined), role: 'attachment' };
+  return { ...fromModel(ruled ? factSpan(ruled) : span), role: 'attachment' };
 }
 
 /** A count is used only if that number is printed in the vote's passage, and a voter only if the name is. */
@@ -62,7 +76,7 @@ export function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): Vo
         named.length === ballots.length && stated.every((option) => counts[option] === vote.counts?.[option]),
     );
   const annotation: VoteAnnotation = {
-    ...fromModel(ruled ? factSpan(ruled) : span, ruled?.result === vote.result),
+    ...fromModel(ruled ? factSpan(ruled) : span),
     role: 'vote',
     result: vote.result,
     ...(ballots.length > 0 && { ballots }),

@@ -2,6 +2,8 @@
 //
 //   12     12-14     12|Ada Finch     12-14|It was agreed|by next May
 
+import type { AnsweredPart } from '../../../schemas/model.ts';
+import { resolveAnchor } from '../../annotations/anchor.ts';
 import { findQuote, tokenize, tokensOf } from '../../annotations/quotes.ts';
 import { spansIn } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
@@ -9,7 +11,7 @@ import type { Segmented } from '../../segment/model.ts';
 import type { Span } from '../../text/span.ts';
 
 /** A block of a request, where it is now. Null if it is no longer found. */
-export type PlacedBlock = (Span & { readonly run: number }) | null;
+type PlacedBlock = (Span & { readonly run: number }) | null;
 
 export interface Pointers {
   /** Null, and counted as dropped, if the pointer does not anchor. */
@@ -26,6 +28,15 @@ export interface PointerCounts {
 /** Admits an OCR error in each word, but not half of a name. */
 const minSimilarity = 0.69;
 const maxPointerLength = 2000;
+
+export function placeBlocks(layout: Layout, runs: AnsweredPart['runs']): PlacedBlock[] {
+  return runs.flatMap((anchors, run) =>
+    anchors.map((anchor) => {
+      const span = anchor && resolveAnchor(layout, anchor);
+      return span && { ...span, run };
+    }),
+  );
+}
 
 export function pointersInto(layout: Layout, blocks: readonly PlacedBlock[], counts: PointerCounts): Pointers {
   const counted: Pointers['counted'] = (found) => {

@@ -1,23 +1,23 @@
 // Turns a stored answer into annotations. Text that the model did not see keeps its facts.
 import type { AnsweredItem, AnsweredPart } from '../../../schemas/model.ts';
-import { resolveAnchor } from '../../annotations/anchor.ts';
 import { type Annotation, type FactAnnotation, meetingFields } from '../../annotations/annotation.ts';
 import { disjoint, hull } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Draft } from '../../assemble/draft.ts';
-import type { Layout } from '../../layout/model.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../rules/reread.ts';
 import { attendeeAnnotations, fieldAnnotations } from './header.ts';
 import { headingOf } from './headings.ts';
 import { attachmentOf, decisionOf, voteOf } from './item-facts.ts';
-import { type PlacedBlock, type PointerCounts, type Pointers, pointersInto } from './pointers.ts';
+import { type PointerCounts, type Pointers, placeBlocks, pointersInto } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 export interface Reading extends Readonly<PointerCounts> {
   /** The draft with the answer. */
   readonly facts: Draft;
+  readonly openings: Span[];
+  readonly privatePersons: Span[];
 }
 
 const listRoles = ['attendee', 'decision', 'vote', 'attachment'] as const;
@@ -60,16 +60,14 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
   const chosen = [...fieldAnnotations(parts, ruled), ...attendeeAnnotations(parts, ruled), ...found];
   const unstated = meetingFields.filter((field) => parts.every(({ answer }) => answer.meeting[field] === null));
   const annotations = [...[...listRoles, ...unstated].flatMap(replacing), ...chosen];
-  return { ...counts, facts: assemble(withSource(ruled.input, 'model', annotations)) };
-}
-
-function placeBlocks(layout: Layout, runs: AnsweredPart['runs']): PlacedBlock[] {
-  return runs.flatMap((anchors, run) =>
-    anchors.map((anchor) => {
-      const span = anchor && resolveAnchor(layout, anchor);
-      return span && { ...span, run };
-    }),
-  );
+  const pointed = (list: 'otherMeetings' | 'privatePersons'): Span[] =>
+    disjoint(
+      parts.flatMap(({ answer, pointers }) => answer[list]?.flatMap((each) => pointers.resolve(each) ?? []) ?? []),
+    );
+  const firstItem = ruled.segmented.items[0]?.heading.start ?? 0;
+  const openings = pointed('otherMeetings').filter(({ start }) => start > firstItem && start < layout.bodyEnd);
+  const privatePersons = pointed('privatePersons');
+  return { ...counts, openings, privatePersons, facts: assemble(withSource(ruled.input, 'model', annotations)) };
 }
 
 /** Joins neighbouring blocks, as the assembler compares each fact with each rejection. */

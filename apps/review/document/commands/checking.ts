@@ -22,8 +22,10 @@ export function checkCommands(workspace: Workspace): Commands {
     for (const edit of masks) editor.save(edit);
     moveOn(workspace);
   };
+  const opening = current.issue?.code === 'SEVERAL_MEETINGS' && passageOf(current);
   const dismissals = selected.flatMap(dismissalOf);
-  const isAlike = ({ kind, issue, suggestion, contact }: Fact): boolean =>
+  const isAlike = ({ kind, issue, suggestion, contact, dispute }: Fact): boolean =>
+    !dispute === !current.dispute &&
     kind === current.kind &&
     issue?.code === current.issue?.code &&
     !(suggestion ?? contact) === !(current.suggestion ?? current.contact);
@@ -36,9 +38,19 @@ export function checkCommands(workspace: Workspace): Commands {
         ...cursor.marked,
         ...(tab === 'check' ? facts.filter((fact) => doubts.has(fact)) : listed).filter(isAlike),
       ]),
+    ...(opening && { newMeeting: () => editor.save({ op: 'add-boundary', selection: opening }) }),
     unmark: cursor.marked.length > 0 && (() => cursor.mark([])),
-    ...choiceCommands(workspace, selected),
+    ...(selected.every(({ dispute }) => dispute)
+      ? {
+          takeModel: settle(selected.flatMap((fact) => decisionFor('model', fact))),
+          takeTagger: settle(selected.flatMap((fact) => decisionFor('tagger', fact))),
+        }
+      : choiceCommands(workspace, selected)),
   };
+}
+
+function decisionFor(reading: 'model' | 'tagger', { dispute }: Pick<Fact, 'dispute'>): Edit[] {
+  return dispute ? [{ op: 'decide', dispute: dispute.id, reading }] : [];
 }
 
 /** Accepting a question such as "Missed vote?" adds the fact. Accepting another issue dismisses it. */
@@ -46,14 +58,15 @@ function acceptanceOf(fact: Fact): Edit[] {
   const { issue, suggestion, values, confidence, pointer } = fact;
   if (fact.contact) return [{ op: 'mask', selection: fact.contact.selection, everywhere: true }];
   if (fact.doubtfulMatch) return [{ op: 'mask', selection: hull([fact.doubtfulMatch]) }];
-  if (suggestion) return [editOf(fact, {})];
-  if (!issue) return values && confidence !== 1 ? [{ op: 'accept', fact: pointer }] : [];
+  if (suggestion) return fact.dispute ? decisionFor('tagger', fact) : [editOf(fact, {})];
+  if (!issue) return values && (confidence !== 1 || fact.dispute) ? [{ op: 'accept', fact: pointer }] : [];
   const role = issue.code === 'VOTE_UNEXPLAINED' ? 'vote' : issue.code === 'DECISION_UNEXPLAINED' && 'decision';
   const selection = passageOf(fact);
   return role && selection ? [{ op: 'add', role, selection }] : dismissalOf(fact);
 }
 
-export function dismissalOf({ issue, suggestion, contact, doubtfulMatch, pointer }: Fact): Edit[] {
+export function dismissalOf({ issue, suggestion, contact, doubtfulMatch, dispute, pointer }: Fact): Edit[] {
+  if (suggestion && dispute) return decisionFor('model', { dispute });
   if (doubtfulMatch) return [{ op: 'dismiss-mask', selection: hull([doubtfulMatch]) }];
   if (contact) return [{ op: 'dismiss-mask', selection: contact.selection }];
   if (suggestion) return [{ op: 'dismiss-suggestion', role: suggestion.role, selection: suggestion.selection }];

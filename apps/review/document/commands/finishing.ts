@@ -44,7 +44,9 @@ async function nextInArchive({ id, meeting }: MinutesRecord, op: Step, url: stri
   const { searchParams } = new URL(url, location.href);
   const filters = Object.fromEntries(filterNames.map((name) => [name, searchParams.get(name)]));
   if (op === 'clear' && filters.cleared === 'true') return undefined;
-  const statuses = ['unreviewed', 'corrected'].filter((status) => !filters.review || status === filters.review);
+  const statuses = (filters.review ? [filters.review] : ['unreviewed', 'corrected']).filter(
+    (each) => each !== 'reviewed',
+  );
   const queries = op === 'review' ? statuses.map((review) => ({ review })) : [{ cleared: 'false' }];
   const finished = finishedBy[op];
   const limit = String(Math.min(100, finished.size + 1));

@@ -44,6 +44,7 @@ export const keyGroups = {
     choice8: ['8'],
     choice9: ['9'],
   },
+  disputes: { takeModel: ['1'], takeTagger: ['2'] },
   correct: {
     edit: ['E', 'Enter'],
     delete: ['X', 'Delete'],

@@ -44,7 +44,7 @@ export type Doubts = ReadonlyMap<Fact | undefined, readonly Fact[]>;
 /** Suggested attachments are a doubt apart, because accepting the others must not add them. */
 export function doubtsOf(facts: readonly Fact[]): Doubts {
   const lists = Map.groupBy(ranked(facts.filter(needsCheck)), (fact) =>
-    fact.kind === 'attachment' ? `${fact.item?.id} ${fact.suggestion !== undefined}` : fact,
+    fact.kind === 'attachment' && !fact.dispute ? `${fact.item?.id} ${fact.suggestion !== undefined}` : fact,
   );
   return new Map([...lists.values()].flatMap((list) => list.map((fact) => [fact, list])));
 }

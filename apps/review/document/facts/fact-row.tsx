@@ -6,6 +6,7 @@ import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { TermBadge } from '../../ui/term.tsx';
+import { disputeMessages } from '../messages/disputes.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';
 import { doubtMessages } from '../messages/masks.ts';
@@ -24,6 +25,7 @@ interface FactRowProps {
 
 export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode => {
   const t = useMessages(factMessages);
+  const { disputed } = useMessages(disputeMessages);
   const titles = useMessages(issueTitles);
   const { uncheckedTitle } = useMessages(privacyMessages);
   const format = useFormat();
@@ -69,9 +71,10 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
           {source === 'correction' ? '✓' : t.sources[source]}
         </small>
       )}
-      {fact.suggestion && <Badge tone="info">{t.suggested}</Badge>}
+      {fact.dispute && <Badge tone="warning">{disputed}</Badge>}
+      {fact.suggestion && !fact.dispute && <Badge tone="info">{t.suggested}</Badge>}
       {fact.isMissing && <Badge tone="warning">{t.missing}</Badge>}
-      {isUncertain(fact) && (
+      {isUncertain(fact) && !fact.dispute && (
         <Badge tone="warning" title={t.lowConfidence}>
           {format.percent(confidence)}
         </Badge>
@@ -84,7 +87,9 @@ function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowP
   const t = useMessages(publishingMessages);
   const { kinds, suggested } = useMessages(factMessages);
   const doubts = useMessages(doubtMessages);
-  const cause = contact && ('kind' in contact ? t[contact.kind] : `${t.subjects[contact.subject]}: “${contact.cue}”`);
+  const subject =
+    contact && 'subject' in contact ? `${t.subjects[contact.subject]}: “${contact.cue}”` : t.privatePerson;
+  const cause = contact && ('kind' in contact ? t[contact.kind] : subject);
   const extent = doubtfulMatch
     ? doubts.question(doubtfulMatch.quote)
     : mask?.everywhere

@@ -5,8 +5,9 @@ import { lowConfidence } from '../../../../extractors/confidence/low-confidence.
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
+import type { Dispute } from '../../../../schemas/dispute.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { DoubtfulMatch, SensitiveName } from '../../../../schemas/masks.ts';
+import type { DoubtfulMatch, PrivatePerson, SensitiveName } from '../../../../schemas/masks.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
@@ -38,10 +39,12 @@ interface Entry {
   readonly issue?: Issue;
   /** Not in the record yet. */
   readonly suggestion?: Suggestion;
+  /** Undecided. A fact that the model omits is also a `suggestion`. */
+  readonly dispute?: Dispute;
   /** `number` is that of its correction. */
   readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean; isArchive: boolean };
   /** A suggested mask. */
-  readonly contact?: MaskSuggestion | SensitiveName;
+  readonly contact?: MaskSuggestion | SensitiveName | PrivatePerson;
   /** A place that a mask may apply to. */
   readonly doubtfulMatch?: DoubtfulMatch;
   /** An empty meeting field that nearly all minutes state. */
@@ -206,6 +209,7 @@ export function isUncertain({ confidence = 1 }: Entry): boolean {
 export function needsCheck(fact: Entry): boolean {
   const { issue, suggestion, isMissing = false, values } = fact;
   if (fact.kind === 'mask') return fact.mask?.isLost ?? true;
+  if (fact.dispute) return true;
   if (!issue) return suggestion !== undefined || isMissing || (isUncertain(fact) && values !== undefined);
   return !issue.dismissed && (issue.severity !== 'info' || isPassage(fact) || missingCodes.includes(issue.code));
 }

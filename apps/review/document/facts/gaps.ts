@@ -1,5 +1,10 @@
-// Adds what may be missing to the list of facts: the tagger's suggestions, and the fields that should not be empty.
+// Adds what may be missing to the list of facts: the tagger's suggestions, disputes, and the fields that should not be empty.
+
+import { hull } from '../../../../extractors/annotations/spans.ts';
+import { recordFacts } from '../../../../extractors/assemble/record-facts.ts';
 import type { CorrectionState, Suggestion } from '../../../../schemas/correction.ts';
+import { type Dispute, undecidedDisputes } from '../../../../schemas/dispute.ts';
+import type { MinutesRecord } from '../../../../schemas/record.ts';
 import { overlaps } from '../pages/geometry.ts';
 import { type Fact, type FactKind, type Group, isPassage, isUncertain, startOf } from './facts.ts';
 
@@ -20,19 +25,36 @@ export function withGaps(
       .map(({ op, role }) => (op === 'dismiss' ? undefined : role)),
   );
   const dismissed = record.review?.dismissedSuggestions ?? [];
-  const byKind = Map.groupBy(facts, ({ kind }) => kind);
+  const known = withDisputes(facts, record);
+  const byKind = Map.groupBy(known, ({ kind }) => kind);
   const open = suggestions.filter(
     (suggestion) =>
       !dismissed.some((each) => each.role === suggestion.role && overlaps(each, suggestion.selection)) &&
       !(suggestion.values.value !== undefined && corrected.has(suggestion.role)) &&
       isNew(suggestion, byKind),
   );
-  const listed = facts.map((fact) =>
+  const listed = known.map((fact) =>
     expectedFields.includes(fact.kind) && fact.text === '' && !corrected.has(fact.kind)
       ? { ...fact, isMissing: true }
       : fact,
   );
   for (const suggestion of open) insert(listed, suggestion);
+  return listed;
+}
+
+export function withDisputes(facts: readonly Fact[], record: MinutesRecord): Fact[] {
+  const disputes = undecidedDisputes(record);
+  const pointers = new Map(recordFacts(record).map(({ id, pointer }) => [id, pointer]));
+  const listed = facts.map((fact) => {
+    const dispute = disputes.find((each) => pointers.get(each.fact ?? '') === fact.pointer);
+    return dispute ? { ...fact, dispute } : fact;
+  });
+  for (const dispute of disputes) {
+    const { role, fact, readings, evidence } = dispute;
+    if (fact !== null || !readings) continue;
+    const { text, tagger: values } = readings;
+    insert(listed, { role, selection: hull(evidence), values, text, probability: 0, evidence }, dispute);
+  }
   return listed;
 }
 
@@ -51,7 +73,7 @@ function wordsOf(name: string): Set<string> {
 }
 
 /** After its field, or in printed order within its group. */
-function insert(facts: Fact[], suggestion: Suggestion): void {
+function insert(facts: Fact[], suggestion: Suggestion, dispute?: Dispute): void {
   const { role: kind, selection, values, text, evidence } = suggestion;
   const group = values.value !== undefined ? 'meeting' : kind === 'attendee' ? 'attendance' : 'items';
   const follows = (fact: Fact): boolean =>
@@ -62,6 +84,16 @@ function insert(facts: Fact[], suggestion: Suggestion): void {
   const index = found < 0 ? facts.length : found;
   const item = facts[index - 1]?.item;
   const key = `suggested-${kind}-${selection.start}`;
-  const fact: Fact = { key, kind, group, pointer: key, text: values.value ?? text, values, evidence, suggestion };
+  const fact: Fact = {
+    key,
+    kind,
+    group,
+    pointer: key,
+    text: values.value ?? text,
+    values,
+    evidence,
+    suggestion,
+    ...(dispute && { dispute }),
+  };
   facts.splice(index, 0, item && kind !== 'heading' ? { ...fact, item } : fact);
 }

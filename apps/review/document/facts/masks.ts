@@ -1,13 +1,13 @@
 // Adds the masks of a document, the suggested ones and the doubtful matches to its list of facts.
 import type { CorrectionState, MaskSuggestion } from '../../../../schemas/correction.ts';
-import type { SensitiveName } from '../../../../schemas/masks.ts';
+import type { PrivatePerson } from '../../../../schemas/masks.ts';
 import { type Fact, startOf } from './facts.ts';
 
 /** They follow the items. A correction is one row, with all the places that it masks. */
 export function withMasks(
   facts: readonly Fact[],
   { record, corrections }: CorrectionState,
-  suggestions: readonly (MaskSuggestion | SensitiveName)[],
+  suggestions: readonly (MaskSuggestion | PrivatePerson)[],
 ): readonly Fact[] {
   const { masks = [], lostMasks = [], dismissedSuggestions = [], doubtfulMatches = [] } = record.review ?? {};
   const row = (key: string) => ({ key, pointer: `/${key}`, kind: 'mask', group: 'masks' }) as const;

@@ -24,6 +24,7 @@ export const publishingMessages = defineMessages({
       discipline: 'discipline',
       employment: 'employment',
     },
+    privatePerson: 'Private person',
     sensitiveHint:
       'This person is named in a sensitive matter. Accept to mask the name everywhere, dismiss to leave it public, or close the item.',
     text: 'Text',
@@ -53,6 +54,7 @@ export const publishingMessages = defineMessages({
       discipline: 'sanktion',
       employment: 'ansættelse',
     },
+    privatePerson: 'Privatperson',
     sensitiveHint:
       'Personen nævnes i en følsom sag. Godkend for at maskere navnet overalt, afvis for at lade det være offentligt, eller luk punktet.',
     text: 'Tekst',

@@ -14,6 +14,7 @@ import { doubtCount } from '../facts/doubts.ts';
 import { type Fact, type FactKind, isPassage, sourceOf } from '../facts/facts.ts';
 import { fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { linkTo } from '../links.ts';
+import { disputeMessages } from '../messages/disputes.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueAdvice } from '../messages/issue-advice.ts';
 import { doubtMessages } from '../messages/masks.ts';
@@ -22,6 +23,7 @@ import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
 import { useWorkspace } from '../workspace.ts';
 import { ClosureCause } from './privacy.tsx';
+import { Readings } from './readings.tsx';
 
 export function Inspector(): ReactNode {
   const t = useMessages(messages);
@@ -61,12 +63,19 @@ function Selected(): ReactNode {
     return (
       <>
         {marked.length > 0 ? <strong role="status">{t.marked(marked.length)}</strong> : <SelectedFact fact={fact} />}
-        <Choices kind={fact.kind} />
+        {selected.every(({ dispute }) => dispute?.readings) ? (
+          <Readings readings={selected.length === 1 ? fact.dispute?.readings : undefined} />
+        ) : (
+          <Choices kind={fact.kind} />
+        )}
         <CommandRow
           names={[
             // On a warning, Y only dismisses.
-            ...((fact.mask || (fact.issue && !isPassage(fact))) && marked.length === 0 ? [] : ['accept' as const]),
-            'dismiss',
+            ...((fact.mask || fact.dispute || (fact.issue && !isPassage(fact))) && marked.length === 0
+              ? []
+              : ['accept' as const]),
+            ...(fact.dispute ? [] : ['dismiss' as const]),
+            'newMeeting',
             ...(fact.issue?.code === 'NO_ATTENDANCE' ? ['signers' as const] : []),
             'decision',
             'vote',
@@ -101,8 +110,17 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const { hint } = useMessages(doubtMessages);
   const format = useFormat();
   const { describe } = useValueNames();
-  const { kind, evidence, issue, suggestion, confidence = suggestion?.probability, values = {}, typed = [] } = fact;
-  const canRead = useCan('read');
+  const {
+    kind,
+    evidence,
+    issue,
+    suggestion,
+    confidence = suggestion?.probability || undefined,
+    values = {},
+    typed = [],
+  } = fact;
+  const [canRead, canReview] = [useCan('read'), useCan('review')];
+  const disputes = useMessages(disputeMessages);
   const { language } = useLanguage();
   const { pages } = useWorkspace().record.extraction;
   const page = evidence[0]?.page ?? pages[Number(issue?.path.split('/extraction/pages/')[1])]?.number;
@@ -136,7 +154,8 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
           <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
         ) : (
           <p>
-            {(fact.contact && ('subject' in fact.contact ? sensitiveHint : suggestionHint)) ||
+            {(fact.contact && ('kind' in fact.contact ? suggestionHint : sensitiveHint)) ||
+              (fact.dispute && canReview && disputes.hint) ||
               (fact.doubtfulMatch && hint) ||
               describe(details) ||
               fact.text ||

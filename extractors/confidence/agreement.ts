@@ -1,0 +1,25 @@
+// The confidence of a language model's facts. A model gives no score, so agreement with the tagger is the only signal.
+import committed from './agreement.json' with { type: 'json' };
+import { lowConfidence } from './low-confidence.ts';
+
+/** Best first. `similar`: the tagger has the fact with other edges or fewer values. */
+export const agreements = ['agreed', 'similar', 'alone', 'disputed'] as const;
+export type Agreement = (typeof agreements)[number];
+
+/** The right facts and all facts of each group, as training/agreement.ts counts them. */
+export type AgreementCounts = Record<string, Partial<Record<Agreement, { right: number; all: number }>>>;
+
+/** Small counts are smoothed with this many facts at the rate of all groups. */
+const priorWeight = 5;
+
+/** Less agreement never gives more confidence, and a disputed fact is always doubtful. */
+export function agreementConfidence(group: string, agreement: Agreement, counts: AgreementCounts = committed): number {
+  const rate = (level: Agreement): number => {
+    const total = (key: 'right' | 'all'): number =>
+      Object.values(counts).reduce((sum, each) => sum + (each[level]?.[key] ?? 0), 0);
+    const { right = 0, all = 0 } = counts[group]?.[level] ?? {};
+    return (right + (priorWeight * (total('right') + 1)) / (total('all') + 2)) / (all + priorWeight);
+  };
+  const ceiling = agreement === 'disputed' ? Math.min(lowConfidence - 0.01, rate('alone')) : 0.999;
+  return Number(Math.min(rate(agreement), rate('agreed'), ceiling).toFixed(3));
+}

@@ -1,0 +1,117 @@
+// What version 2 of the answer added, and that version 1 stays valid.
+import { expect, it } from 'vitest';
+import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
+import { saveCorrection } from '../../../pipeline/corrections/save.ts';
+import { readInputs } from '../../../pipeline/inputs/repository.ts';
+import { storeReply } from '../../../pipeline/model/repository.ts';
+import { requestFor, settingsHash } from '../../../pipeline/model/request.ts';
+import { publicView } from '../../../pipeline/public/view.ts';
+import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import type { AnsweredItem } from '../../../schemas/model.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import { fileOf, keysIn } from '../volumes/samples.ts';
+import { answerTo, archiveOf, minutes, pointerTo, settings } from './samples.ts';
+
+const withItem =
+  (index: number, change: (at: (words: string) => string) => Partial<AnsweredItem>) => (text: string) => {
+    const answer = answerTo(text);
+    Object.assign(
+      answer.items[index] ?? {},
+      change((words) => pointerTo(text, words) ?? '999'),
+    );
+    return answer;
+  };
+const withheld = (record: MinutesRecord) => publicView(record).withheld.map(({ id, reason }) => `${id} ${reason}`);
+const unusual = minutes().toSpliced(6, 0, 'Onlookers were shown the door for this one.');
+const closing = withItem(1, (at) => ({ closed: at('shown the door') }));
+
+it('takes the operative text and the kinds of amounts, but only from the same item', async () => {
+  const offer = 'The mill pays £300 and the stile takes £450.';
+  const { assist, record } = await archiveOf(minutes(2031, offer, 'So be it.').toSpliced(6, 0, 'Reeds cost £70.'));
+  await assist(
+    withItem(2, (at) => ({
+      decisions: [
+        {
+          text: [at('So be it')],
+          outcome: 'adopted',
+          operative: [at(offer), at('Reeds cost')],
+          amounts: [
+            { at: at('£300'), kind: 'income' },
+            { at: at('£450'), kind: 'expenditure' },
+            { at: at('£70'), kind: 'fee' },
+          ],
+        },
+      ],
+    })),
+  );
+  expect((await record()).items[2]?.decisions).toMatchObject([
+    {
+      operative: [{ text: offer }],
+      amounts: [
+        { value: 300, kind: 'income' },
+        { value: 450, kind: 'expenditure' },
+      ],
+    },
+  ]);
+});
+
+it('closes an item, which a later answer cannot open but a reviewer can', async () => {
+  const archive = await archiveOf(unusual);
+  expect(withheld(await archive.record())).toEqual([]);
+  await archive.assist(closing);
+  expect(withheld(await archive.record())).toEqual(['i2 closed-item']);
+  expect(await keysIn(archive.store)).toContain('format/5.json');
+  await archive.assist(answerTo, { model: 'another' });
+  expect(archive.sent[1]).not.toContain('pond');
+  expect(withheld(await archive.record())).toEqual(['i2 closed-item']);
+  const { record } = await saveCorrection(archive, archive.id, { author: 'A', edits: [{ op: 'open', fact: 'i2' }] });
+  expect(withheld(record)).toEqual([]);
+});
+
+it('withholds an item whose closing words are not found', async () => {
+  const { assist, record } = await archiveOf(minutes());
+  await assist(closing);
+  expect(withheld(await record())).toEqual(['i2 possibly-closed']);
+});
+
+it('withholds the page of a closed item whose heading is lost', async () => {
+  const { assist, store, id } = await archiveOf(unusual);
+  await assist(closing);
+  const { document } = fileOf('', [unusual.with(5, '!2. Quite another heading')]);
+  const { record } = await extractPages(document, undefined, undefined, undefined, await readInputs(store, id));
+  expect(JSON.stringify(publicView(record))).not.toContain('railing');
+});
+
+it.each(['mask', 'dismiss-mask'] as const)('suggests a boundary, and a private person until %s', async (op) => {
+  const archive = await archiveOf(minutes(2031, 'Dexter Oakes wants a gate.', 'We sat again at Whitsun.'));
+  await archive.assist((text) => ({
+    ...answerTo(text),
+    otherMeetings: ['Minutes of the', 'We sat again'].flatMap((words) => pointerTo(text, words) ?? []),
+    privatePersons: [pointerTo(text, 'Dexter Oakes') ?? ''],
+  }));
+  expect((await archive.record()).issues.filter(({ code }) => code === 'SEVERAL_MEETINGS')).toHaveLength(1);
+  const suggested = async () => (await findMaskSuggestions(archive.store, archive.id)).privatePersons;
+  expect(await suggested()).toMatchObject([{ text: 'Dexter Oakes' }]);
+  await saveCorrection(archive, archive.id, { author: 'A', edits: [{ op, selection: { quote: 'Dexter Oakes' } }] });
+  expect(await suggested()).toBeUndefined();
+});
+
+it('computes the hashes that 0.7.0 stored', () => {
+  const chunk = [{ start: 0, end: 7, page: 1, cell: null, run: 0, content: 'Minutes' }];
+  expect(requestFor(chunk, chunk, settings).earlierHash).toBe('df4b596d27ee3fc7c11bb58b99250dd0');
+  expect(settingsHash(settings, 1)).toBe('81e300490f479c51cd45a77b1e2d89ae');
+});
+
+it('does not pay again for an answer to version 1, whether it has just arrived or is applied', async () => {
+  const { store, id, assistWith, assist, sent } = await archiveOf(minutes());
+  await assistWith(async ({ earlierHash = '', text }) => {
+    await storeReply(store, { fileId: id, hash: earlierHash }, { answer: answerTo(text) });
+    return null;
+  });
+  expect((await assist()).status).toBe('applied');
+  expect(await readInputs(store, id)).toMatchObject([
+    { data: { promptVersion: 1, settings: settingsHash(settings, 1) } },
+  ]);
+  expect((await assist()).status).toBe('unchanged');
+  expect(sent).toEqual([]);
+});
