@@ -127,7 +127,7 @@ export function disputeRows({ id: document, disputes = [] }: MinutesRecord, ids:
     text: readings?.text ?? null,
     model: readings?.model ? JSON.stringify(readings.model) : null,
     tagger: readings ? JSON.stringify(readings.tagger) : null,
-    decided,
+    decided: decided ? 1 : 0,
     ...placeOf(evidence),
   }));
 }

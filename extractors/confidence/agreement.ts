@@ -3,7 +3,7 @@ import committed from './agreement.json' with { type: 'json' };
 import { lowConfidence } from './low-confidence.ts';
 
 /** Best first. `similar`: the tagger has the fact with other edges or fewer values. */
-export const agreements = ['agreed', 'similar', 'alone', 'disputed'] as const;
+export const agreements = ['same', 'similar', 'alone', 'disputed'] as const;
 export type Agreement = (typeof agreements)[number];
 
 /** The right facts and all facts of each group, as training/agreement.ts counts them. */
@@ -21,5 +21,5 @@ export function agreementConfidence(group: string, agreement: Agreement, counts:
     return (right + (priorWeight * (total('right') + 1)) / (total('all') + 2)) / (all + priorWeight);
   };
   const ceiling = agreement === 'disputed' ? Math.min(lowConfidence - 0.01, rate('alone')) : 0.999;
-  return Number(Math.min(rate(agreement), rate('agreed'), ceiling).toFixed(3));
+  return Number(Math.min(rate(agreement), rate('same'), ceiling).toFixed(3));
 }

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { attemptsIn } from '../../extractors/sources/model/apply.ts';
+import { closesItems } from '../../extractors/sources/model/closures.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
 import type { AssistResult, ModelFailure, ModelInput } from '../../schemas/model.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -13,6 +14,7 @@ import { appendInput } from '../inputs/repository.ts';
 import { currentProfiles } from '../profiles/repository.ts';
 import { documentState, readRecord } from '../records/repository.ts';
 import { extractPages, extractRuleFacts } from '../run/extract-pages.ts';
+import { markFormat5 } from '../store/format.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { consult } from './consultation.ts';
@@ -68,9 +70,9 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
     settings,
     async (request, isSmallest) => {
       const address = { fileId, hash: request.hash };
-      const stored =
-        (await storedReply(store, address, wasReverted)) ??
-        (request.earlierHash ? await storedReply(store, { fileId, hash: request.earlierHash }, wasReverted) : null);
+      const { earlierHash } = request;
+      const earlier = earlierHash && (await storedReply(store, { fileId, hash: earlierHash }, wasReverted));
+      const stored = (await storedReply(store, address, wasReverted)) ?? (earlier && { ...earlier, earlierHash });
       if (stored && ('answer' in stored || !isSmallest)) return stored;
       const reply = await send(request, { id, fileId });
       if (reply === null) return null;
@@ -83,6 +85,8 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
   );
   if (typeof result === 'string') return { id, status: result };
   if (rebuilder === null) return { id, status: 'waiting' };
+  const [attempt] = attemptsIn([{ ...result.input, number: 1 }]);
+  if (attempt?.type === 'answer' && attempt.parts.some(closesItems)) await markFormat5(store);
   await appendOnce(store, meeting, result.input);
   await rebuilder.rebuild(id);
   return outcomeOf(await currentRecord(store, id), result.failed);

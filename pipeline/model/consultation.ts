@@ -14,8 +14,14 @@ import { type FailedReply, isTooLong, type Reply } from './reply.ts';
 import { type ModelRequest, requestFor, settingsHash } from './request.ts';
 import type { RequestSettings } from './settings.ts';
 
-/** Null if there is no reply yet. `isSmallest`: the request will not be split if it is too long. */
-export type Ask = (request: ModelRequest, isSmallest: boolean) => Promise<Reply | null>;
+/**
+ * Null if there is no reply yet. `isSmallest`: the request will not be split if it is too long. A reply to version 1 of
+ * the prompt has `earlierHash`.
+ */
+export type Ask = (
+  request: ModelRequest,
+  isSmallest: boolean,
+) => Promise<(Reply & { readonly earlierHash?: string }) | null>;
 
 export interface Consultation {
   readonly input: NewInput;
@@ -36,13 +42,15 @@ export async function consult(
   const blocks = promptBlocks(layout, disclosureOf(record, segmented, settings));
   if (blocks.length === 0) return 'withheld';
   const { textSha256: text } = record.extraction;
-  const asked = {
-    formatVersion: 1,
-    model: settings.model,
-    promptVersion,
-    settings: settingsHash(settings),
-    text,
-  } as const;
+  let version = promptVersion;
+  const asked = () =>
+    ({
+      formatVersion: 1,
+      model: settings.model,
+      promptVersion: version,
+      settings: settingsHash(settings, version),
+      text,
+    }) as const;
   // The middle of a meeting stays inside it when a boundary moves a little.
   const inputOf = (data: Attempt): NewInput => ({ kind: 'model', at: positionAt(layout, layout.bodyEnd >> 1), data });
   const anchored = (chunk: Chunk): AnsweredPart['runs'] =>
@@ -56,11 +64,13 @@ export async function consult(
     const request = requestFor(chunk, blocks, settings);
     const isSmallest = splits === maxSplits || chunk.length === 1;
     const reply = await ask(request, isSmallest);
+    if (reply?.earlierHash && 'answer' in reply) version = 1;
     if (reply === null) isWaiting = true;
-    else if ('answer' in reply) parts.push({ request: request.hash, runs: anchored(chunk), answer: reply.answer });
+    else if ('answer' in reply)
+      parts.push({ request: reply.earlierHash ?? request.hash, runs: anchored(chunk), answer: reply.answer });
     else if (isTooLong(reply) && !isSmallest)
       pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
-    else return { input: inputOf({ ...asked, type: 'failure', reason: reply.failure }), failed: reply };
+    else return { input: inputOf({ ...asked(), type: 'failure', reason: reply.failure }), failed: reply };
   }
-  return isWaiting ? 'waiting' : { input: inputOf({ ...asked, type: 'answer', parts }), failed: null };
+  return isWaiting ? 'waiting' : { input: inputOf({ ...asked(), type: 'answer', parts }), failed: null };
 }

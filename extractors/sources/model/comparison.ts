@@ -34,7 +34,7 @@ export function compareReadings(tagged: MinutesRecord, answered: MinutesRecord, 
     const other = others.find((each) => differingFields(fact, each).length === 0) ?? others[0];
     if (!other) return { fact, agreement: 'alone' };
     const fields = differingFields(fact, other);
-    if (fields.length === 0) return { fact, agreement: isSame(fact.values, other.values) ? 'agreed' : 'similar' };
+    if (fields.length === 0) return { fact, agreement: isSame(fact.values, other.values) ? 'same' : 'similar' };
     if (inAfter(other).some((each) => differingFields(each, other).length === 0)) return { fact, agreement: 'alone' };
     const [model = {}, tagger = {}] = [fact, other].map(({ values }) =>
       Object.fromEntries(fields.map((field) => [field, values[field]])),
