@@ -5,7 +5,6 @@ import { cleared } from './clearance.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { meetingRange, position } from './input.ts';
-import { privatePerson, sensitiveName } from './masks.ts';
 import {
   amountKind,
   attendanceRole,
@@ -288,22 +287,3 @@ export const suggestionList = z.strictObject({
   suggestions: z.array(suggestion).describe('in printed order, whether or not they were accepted or dismissed'),
 });
 export type SuggestionList = z.infer<typeof suggestionList>;
-
-const maskSuggestion = z.strictObject({
-  kind: z.enum(['email', 'phone']),
-  selection: suggestion.shape.selection.describe('to accept it, send this in a `mask` edit'),
-  text: z.string().describe('as printed'),
-  evidence: evidenceList,
-});
-export type MaskSuggestion = z.infer<typeof maskSuggestion>;
-
-/** The response of GET /v1/documents/:id/mask-suggestions. */
-export const maskSuggestionList = suggestionList.extend({
-  suggestions: z.array(maskSuggestion).describe('in printed order, without those that are masked or dismissed'),
-  sensitiveNames: z.array(sensitiveName).describe('private people named with a sensitive subject, likewise'),
-  privatePersons: z
-    .array(privatePerson)
-    .optional()
-    .describe('further names that a language model pointed out, likewise'),
-});
-export type MaskSuggestionList = z.infer<typeof maskSuggestionList>;

@@ -56,3 +56,23 @@ export const archiveMaskUpdate = z.strictObject({
   failed: z.array(z.strictObject({ id: z.string(), message: z.string() })).describe('files that keep their old record'),
 });
 export type ArchiveMaskUpdate = z.infer<typeof archiveMaskUpdate>;
+
+const maskSuggestion = z.strictObject({
+  kind: z.enum(['email', 'phone']),
+  selection: sensitiveName.shape.selection.describe('to accept it, send this in a `mask` edit'),
+  text: z.string().describe('as printed'),
+  evidence: evidenceList,
+});
+export type MaskSuggestion = z.infer<typeof maskSuggestion>;
+
+/** The response of GET /v1/documents/:id/mask-suggestions. */
+export const maskSuggestionList = z.strictObject({
+  textSha256: z.string().nullable().describe('of the text that the offsets refer to; null for an outdated record'),
+  suggestions: z.array(maskSuggestion).describe('in printed order, without those that are masked or dismissed'),
+  sensitiveNames: z.array(sensitiveName).describe('private people named with a sensitive subject, likewise'),
+  privatePersons: z
+    .array(privatePerson)
+    .optional()
+    .describe('further names that a language model pointed out, likewise'),
+});
+export type MaskSuggestionList = z.infer<typeof maskSuggestionList>;

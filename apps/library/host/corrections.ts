@@ -2,7 +2,8 @@
 import { correctOnce } from '../../../pipeline/corrections/local.ts';
 import { findMaskSuggestions } from '../../../pipeline/corrections/mask-suggestions.ts';
 import { findCorrections } from '../../../pipeline/corrections/state.ts';
-import { type CorrectionState, correctionRequest, type MaskSuggestion } from '../../../schemas/correction.ts';
+import { type CorrectionState, correctionRequest } from '../../../schemas/correction.ts';
+import type { MaskSuggestion } from '../../../schemas/masks.ts';
 import { inputs, parseInput } from './inputs.ts';
 import { storeOf } from './read.ts';
 

@@ -7,8 +7,9 @@ import { type CorrectedMeeting, readCorrections } from '../../../pipeline/correc
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
 import { documentState } from '../../../pipeline/records/repository.ts';
-import { correctionRequest, correctionState, maskSuggestionList, suggestionList } from '../../../schemas/correction.ts';
+import { correctionRequest, correctionState, suggestionList } from '../../../schemas/correction.ts';
 import { goldRecord } from '../../../schemas/gold.ts';
+import { maskSuggestionList } from '../../../schemas/masks.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';

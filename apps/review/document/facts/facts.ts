@@ -4,10 +4,10 @@ import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
 import { lowConfidence } from '../../../../extractors/confidence/low-confidence.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
-import type { FactRole, FactValues, MaskSuggestion, Suggestion } from '../../../../schemas/correction.ts';
+import type { FactRole, FactValues, Suggestion } from '../../../../schemas/correction.ts';
 import type { Dispute } from '../../../../schemas/dispute.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { DoubtfulMatch, PrivatePerson, SensitiveName } from '../../../../schemas/masks.ts';
+import type { DoubtfulMatch, MaskSuggestion, PrivatePerson, SensitiveName } from '../../../../schemas/masks.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
