@@ -27,7 +27,7 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
   if (loaded instanceof Error) return damagedRows(inputs, loaded.message);
   const { version } = inputs.record;
   const text = await textOf(store, loaded.record, version);
-  const { record, passages } = await (isPublic ? publicParts : allParts)(loaded.record, text);
+  const { record, passages } = isPublic ? await publicParts(store, loaded.record, text) : allParts(loaded.record, text);
   if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, null)] };
   return { ...recordRows(record, version, loaded.sha256), passages, failures, record };
 }
@@ -50,7 +50,9 @@ function allParts(record: MinutesRecord, text: string | null): Parts {
 }
 
 /** The public view is imported on demand, because it loads the word lists of all languages. */
-async function publicParts(record: MinutesRecord, text: string | null): Promise<Parts> {
+async function publicParts(store: Store, record: MinutesRecord, text: string | null): Promise<Parts> {
+  const { needsReextraction } = await import('../pipeline/public/outdated.ts');
+  if (await needsReextraction(store, record)) return { record: null, passages: [] };
   const { publicView } = await import('../pipeline/public/view.ts');
   const { publicTextOutsideItems } = await import('../pipeline/public/outside-items.ts');
   const view = publicView(record, text);

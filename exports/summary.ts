@@ -21,6 +21,8 @@ export interface ExportSummary {
   readonly onlyCleared?: boolean;
   /** Documents of a public export that are not cleared for publication. With `onlyCleared` they are left out. */
   readonly uncleared?: number;
+  /** Documents that are withheld until they are extracted again. Omitted if there are none. */
+  readonly outdated?: number;
   /** PDFs that were copied as they are, or not written. `problems.ndjson` gives the reasons. */
   readonly unchanged?: number;
   readonly skipped?: number;

@@ -172,6 +172,14 @@ export const outlineEntry = z.strictObject({
   page: z.int().positive().nullable().describe('1-based target page, null if unresolved'),
 });
 
+const typeset = z.strictObject({
+  omitted: z.partialRecord(omissionReason, z.int().positive()).optional().describe('words that were not typeset'),
+  doubt: z.string().optional().describe('why it is unknown what a reader of the text sees'),
+  revised: z.enum(['in-place', 'reflowed']).optional().describe('how the pages differ from those of the stored PDF'),
+  removedWords: z.array(z.string()).optional().describe('those that only the stored PDF has, in lowercase'),
+});
+export type Typeset = z.infer<typeof typeset>;
+
 /** What is known of the file as a whole. */
 export const documentInfo = z.strictObject({
   pageCount: z.int().nonnegative(),
@@ -187,6 +195,7 @@ export const documentInfo = z.strictObject({
   activeContent: z
     .array(z.string())
     .describe('active content that was found and never run, such as javascript, launch-action'),
+  typeset: typeset.optional().describe('only for a PDF that was made from a text'),
   transcriptionInput: z
     .int()
     .positive()

@@ -41,6 +41,10 @@ export const file = z.strictObject({
   createdAt: z.string().nullable().describe('ISO 8601 as far as the PDF gives it'),
   encrypted: z.boolean().describe('true if the PDF is encrypted but opens without a password'),
   attachmentsEmbedded: z.array(z.string()).describe('names of files embedded in the PDF; they are never opened'),
+  revised: z
+    .literal(true)
+    .optional()
+    .describe('of a typeset text: evidence refers to revised pages, with its markings and without hidden words'),
 });
 export type FileFacts = z.infer<typeof file>;
 

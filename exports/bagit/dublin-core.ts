@@ -38,14 +38,14 @@ export interface BaggedFile {
 /** The values of each column. Every row has the same columns. */
 export type Row = Readonly<Record<string, readonly (string | null | undefined)[]>>;
 
-export function describeMeeting(record: MinutesRecord, text: string): BaggedMeeting {
+export function describeMeeting(record: MinutesRecord, text: string, mayHideText = false): BaggedMeeting {
   const { id, language, file, meeting, items, review, issues } = record;
   const view = publicView(record, text);
   const found = {
     'closed business': view.withheld.length > 0 || closuresOf(record, text).length > 0,
     'masked passages': Boolean(review?.masks?.length),
     'personal identity numbers': issues.some(({ code }) => code === 'PERSONAL_NUMBER'),
-    'hidden or redacted text': issues.some(({ code }) => code === 'HIDDEN_TEXT'),
+    'hidden or redacted text': mayHideText || issues.some(({ code }) => code === 'HIDDEN_TEXT'),
   };
   return {
     id,

@@ -3,6 +3,7 @@ import { slug } from '../../catalogue/links/names.ts';
 import { metadataIn, suppliedBy } from '../../extractors/sources/metadata/state.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readInputs } from '../../pipeline/inputs/repository.ts';
+import { needsReextraction } from '../../pipeline/public/outdated.ts';
 import { documentDescriber } from '../../pipeline/records/backlog.ts';
 import { padded } from '../../pipeline/records/history.ts';
 import {
@@ -53,7 +54,7 @@ export function fileWriter(store: Store, bag: Bag): (file: DocumentState) => Pro
     if (profile) await copyOnce(keys.profile(profile), `data/metadata/profiles/${profile}.json`, profile);
     const options = optionsOf(state.record.version);
     await copyOnce(keys.options(options), `data/metadata/options/${options}.json`);
-    return describeMeeting(record, Buffer.from(text).toString());
+    return describeMeeting(record, Buffer.from(text).toString(), await needsReextraction(store, record));
   }
 
   return async (file) => {

@@ -1,5 +1,6 @@
 // Appends a journal entry for every document whose current record is new, changed or gone.
 
+import { needsReextraction } from '../../pipeline/public/outdated.ts';
 import { currentRecords, type RecordRef, readRecord, storedRecord } from '../../pipeline/records/repository.ts';
 import { orCorruption } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
@@ -97,7 +98,7 @@ async function changeOf(store: Store, ref: RecordRef, known: Known): Promise<Jou
 
 type ItemChanges = Pick<JournalEntry, 'changed' | 'removed'>;
 
-/** If the previous record is missing or damaged, every item counts as changed. */
+/** If the previous record is missing, damaged or was withheld as outdated, every item counts as changed. */
 async function itemChanges(
   store: Store,
   record: MinutesRecord,
@@ -105,7 +106,7 @@ async function itemChanges(
 ): Promise<ItemChanges> {
   const { version = null, items = 0 } = before ?? {};
   const old = version === null ? null : await orCorruption(storedRecord(store, record.id, version));
-  const hashes = old === null || old instanceof Error ? null : itemHashes(old);
+  const hashes = old === null || old instanceof Error || (await needsReextraction(store, old)) ? null : itemHashes(old);
   const now = itemHashes(record);
   return {
     changed: [...now]

@@ -34,6 +34,8 @@ export interface PushSummary extends Delivered {
   readonly onlyCleared: boolean;
   /** Those of `documents` that have a public view but are not cleared. With `onlyCleared` they are left out. */
   readonly uncleared: number;
+  /** Documents that are withheld until they are extracted again. Omitted if there are none. */
+  readonly outdated?: number;
   /** Documents that were new, changed or removed. */
   readonly documents: number;
   readonly cursor: string;
@@ -48,9 +50,10 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const state = await resumeState(index, head, { onlyPublic, onlyCleared });
   const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
   const progress = order.startProgress?.(changes.length);
-  let uncleared = 0;
+  let [uncleared, outdated] = [0, 0];
   const updates = observed(updatesOf(store, changes, { onlyPublic, onlyCleared }), order.signal, (update) => {
     if (update.uncleared) uncleared += 1;
+    if (update.outdated) outdated += 1;
     progress?.add();
   });
   const delivered = await deliver(index, batchesOf(updates, index.encode, batchBytes), state).finally(progress?.end);
@@ -61,6 +64,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     public: onlyPublic,
     onlyCleared,
     uncleared,
+    ...(outdated > 0 && { outdated }),
     documents,
     ...delivered,
     cursor: changes.at(-1)?.cursor ?? state.cursor,

@@ -21,6 +21,7 @@ export interface Update {
   readonly deletions: readonly string[];
   /** The document has a public view, but is not cleared for publication. */
   readonly uncleared?: boolean;
+  readonly outdated?: boolean;
 }
 
 export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<PendingChange[]> {
@@ -37,12 +38,13 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
     const last = lastChanges.get(change.document) ?? change;
     // Items are numbered from 1, so deletions need no record.
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
-    const { record, uncleared = false } = change === last ? await visible(store, change, audience) : { record: null };
+    const { record, ...flags } = change === last ? await visible(store, change, audience) : { record: null };
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
     return {
       cursor: change.cursor,
-      uncleared,
+      uncleared: false,
+      ...flags,
       upserts: record?.items.map((item) => searchDocument(record, item)) ?? [],
       deletions: gone.map((id) => searchId(change.document, id)),
     };
@@ -54,10 +56,11 @@ async function visible(
   store: Store,
   change: PendingChange,
   { onlyPublic, onlyCleared }: Audience,
-): Promise<{ record: MinutesRecord | null; uncleared?: boolean }> {
+): Promise<{ record: MinutesRecord | null; uncleared?: boolean; outdated?: true }> {
   const found = await recordOf(store, change);
   if (found === null || !onlyPublic) return { record: found?.record ?? null };
-  const { record } = await readPublicView(store, found.record, found.version);
+  const { record, withheld } = await readPublicView(store, found.record, found.version);
+  if (withheld[0]?.outdated) return { record, outdated: true };
   const uncleared = record !== null && !isCleared(found.record);
   if (record === null || !onlyCleared) return { record, uncleared };
   return { record: uncleared ? null : await withoutSourceNames(store, record, found.record), uncleared };

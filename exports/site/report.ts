@@ -5,14 +5,15 @@ import type { LeftOutReason, PublishReport, ReportedDocument } from './options.t
 const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
   'not-cleared': 'Not cleared for publication. Clear it in `minutebook review`, or add --unreviewed.',
   unchecked:
-    'Scanned pages were not checked for blacked-out words. Run `minutebook reextract --apply` with OCR, or check and release them in `minutebook review`.',
+    'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored': 'A masked passage is no longer found. Mask it again in `minutebook review`.',
   superseded: 'Another version of the meeting is published instead.',
   filtered: 'Excluded by the filter.',
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
   damaged: 'The stored record is damaged. Run `minutebook verify`.',
-  outdated: 'The record is outdated, and extracting it again failed. Import the PDF again.',
+  outdated:
+    'The record is outdated, and is not published until it is re-extracted. Run `minutebook reextract --apply`; if that fails, import the file again.',
 };
 
 export function reportOn(

@@ -4,8 +4,9 @@ import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
 import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
+import { wordsIn } from '../text/word-changes.ts';
 import { findQuote, textKey, tokensOf, withPunctuation } from './quotes.ts';
-import { overlap, spansIn } from './spans.ts';
+import { hull, overlap, spansIn } from './spans.ts';
 
 type Place = Anchor['last'];
 type PlacedSpan = Place & Span;
@@ -33,7 +34,7 @@ export function anchorOf(layout: Layout, span: Span): Anchor | null {
   };
 }
 
-/** Null if the quote is no longer in its place. The same words elsewhere are never taken for it. */
+/** Null if the quote is no longer in its place. Only in a revised text may it have moved. */
 export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
   const { text } = layout;
   const { quote } = anchor;
@@ -42,11 +43,31 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
     const at = text.slice(word.start, word.end + quote.length - 1).indexOf(quote);
     if (at >= 0) return { start: word.start + at, end: word.start + at + quote.length };
   }
+  const { revised } = layout.info.typeset ?? {};
+  const moved = revised ? movedQuote(layout, anchor, revised === 'reflowed') : null;
+  if (moved || revised === 'reflowed') return moved;
   const [best] = firsts
     .flatMap(({ start }) => lasts.map(({ end }) => ({ start, end, score: bigramDice(text.slice(start, end), quote) })))
     .sort((a, b) => b.score - a.score);
   if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
   return alignedNear(layout, quote, [...firsts, ...lasts]);
+}
+
+/** The only occurrence of what is left of the quote: in the rest of its lines, or `anywhere`. */
+function movedQuote(layout: Layout, { page, box: [x, y], last, quote }: Anchor, anywhere: boolean): Span | null {
+  const removed = new Set(layout.info.typeset?.removedWords);
+  const wanted = wordsIn(quote).filter(({ key }) => !removed.has(key));
+  const isInLines = (word: Place): boolean =>
+    (word.page - page || Math.round(word.box[1] - y) || word.box[0] + word.box[2] - x) > 0 &&
+    (word.page - last.page || word.box[1] - last.box[1] - maxShift) < 0;
+  const words = wordsOf(layout)
+    .all.filter((word) => anywhere || isInLines(word))
+    .flatMap(({ start, end }) => wordsIn(layout.text.slice(start, end)).map(({ key }) => ({ key, start, end })));
+  const [at = -1, another] = [...words.keys()].filter((i) => wanted.every(({ key }, k) => words[i + k]?.key === key));
+  if (wanted.length === 0 || at < 0 || another !== undefined) return null;
+  const span = hull(words.slice(at, at + wanted.length));
+  const start = layout.text.slice(0, span.end).indexOf(quote, span.start);
+  return start < 0 ? span : { start, end: start + quote.length };
 }
 
 function alignedNear(layout: Layout, quote: string, words: readonly Span[]): Span | null {

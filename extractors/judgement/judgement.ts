@@ -23,7 +23,13 @@ export interface JudgedDocument {
 export function judgePages(read: ReadDocument): JudgedDocument {
   const document = { ...read, pages: withoutTypedCopies(read.pages) };
   const known = languageOf(document.pages);
-  const judgements = document.pages.map((page) => judgePage(page, languageOf([page]) ?? known));
+  const judgements = document.pages.map((page): PageJudgement => {
+    const judgement = judgePage(page, languageOf([page]) ?? known);
+    // However odd a typeset text looks, its characters are the right ones.
+    return read.info.typeset && judgement.regions.length > 0
+      ? { ...judgement, layer: 'true', reason: null, regions: [] }
+      : judgement;
+  });
   const pages = document.pages.map((page, index) => marked(page, judgements[index]));
   return { document: { ...document, pages }, judgements, language: languageToRecognise(document, judgements) };
 }

@@ -1,6 +1,13 @@
 // Pages → issues: what could not be read, what cannot be believed, what is hidden.
 import type { Issue } from '../../schemas/codes.ts';
-import type { DocumentInfo, HiddenReason, LayerFinding, PageModel, UncheckedReason } from '../../schemas/pages.ts';
+import {
+  type DocumentInfo,
+  type HiddenReason,
+  type LayerFinding,
+  omissionReason,
+  type PageModel,
+  type UncheckedReason,
+} from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import type { Layout } from '../layout/model.ts';
 import { issueOf } from './issues.ts';
@@ -8,11 +15,17 @@ import { validationThresholds as t } from './thresholds.ts';
 
 /** Checks every page and what the file carries besides its text. */
 export function pageIssues(layout: Layout, info: DocumentInfo): Issue[] {
-  const pages = layout.pdfPages.flatMap((page, i) => issuesOfPage(page, `/extraction/pages/${i}`));
-  return [...pages, ...missingPages(layout, info), ...hiddenIssues(layout), ...fileIssues(info)];
+  const pages = layout.pdfPages.flatMap((page, i) => issuesOfPage(page, `/extraction/pages/${i}`, info));
+  return [
+    ...pages,
+    ...missingPages(layout, info),
+    ...hiddenIssues(layout),
+    ...omissionIssues(info),
+    ...fileIssues(info),
+  ];
 }
 
-function issuesOfPage(page: PageModel, path: string): Issue[] {
+function issuesOfPage(page: PageModel, path: string, { typeset }: DocumentInfo): Issue[] {
   const found = pageFinding(page);
   const issues = found ? [issueOf(found.code, found.severity, path, found.message)] : [];
   if (page.redactionMarks) {
@@ -20,7 +33,10 @@ function issuesOfPage(page: PageModel, path: string): Issue[] {
     issues.push(issueOf('HIDDEN_TEXT', 'warning', path, message));
   }
   if (page.unchecked) {
-    const message = `Page ${page.number} is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}. It is withheld from the public unless a reviewer releases it.`;
+    const finding = typeset?.doubt
+      ? `may hold text that a reader of the original does not see, because ${typeset.doubt}`
+      : `is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}`;
+    const message = `Page ${page.number} ${finding}. It is withheld from the public unless a reviewer releases it.`;
     issues.push(issueOf('HIDDEN_TEXT', 'warning', `${path}/unchecked`, message));
   }
   if (page.ignoredTranscription) {
@@ -177,6 +193,23 @@ function hiddenIssues(layout: Layout): Issue[] {
       `/extraction/pages/${Number(page) - (layout.pdfPages[0]?.number ?? 1)}`,
       `Page ${page} holds ${count} words that a reader does not see (${why}); they are left out.`,
     );
+  });
+}
+
+function omissionIssues({ typeset }: DocumentInfo): Issue[] {
+  const causes = {
+    ...reasons,
+    invisible: 'formatted as hidden',
+    struck: 'struck through',
+    unknown: 'formatted in a way that may hide them',
+  };
+  return omissionReason.options.flatMap((reason) => {
+    const count = typeset?.omitted?.[reason];
+    if (!count) return [];
+    const message = `${count === 1 ? '1 word of the original is' : `${count} words of the original are`} left out (${causes[reason]}).`;
+    return reason === 'struck'
+      ? issueOf('TEXT_STRUCK', 'info', '/file', message)
+      : issueOf('HIDDEN_TEXT', 'warning', '/file', message);
   });
 }
 

@@ -104,6 +104,7 @@ function fileFacts(facts: MinutesFacts, original: Original): MinutesRecord['file
     createdAt: info.createdAt,
     encrypted: info.encrypted,
     attachmentsEmbedded: info.attachmentsEmbedded,
+    ...(info.typeset?.revised && { revised: true }),
   };
 }
 

@@ -19,7 +19,7 @@ export async function recoverGlyphs(
 ): Promise<ReadDocument> {
   const occurrences = document.glyphsRecovered ? [] : occurrencesIn(document.pages);
   if (occurrences.length === 0) return document;
-  const samples = context.configuration.ocr === 'never' ? [] : samplesOf(occurrences);
+  const samples = context.configuration.ocr === 'never' || document.info.typeset ? [] : samplesOf(occurrences);
   const readings = await readSamples(samples.flat(), document, original, context);
   const texts = votedTexts(samples, { byWord: Map.groupBy(occurrences, ({ word }) => word), readings });
   const byPage = Map.groupBy(occurrences, ({ page }) => page);

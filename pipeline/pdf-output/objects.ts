@@ -24,8 +24,11 @@ export interface PdfFileOptions {
   readonly identified?: boolean;
 }
 
-/** The hash of a wrapped scan is its document id, so the bytes that this writes must never change. */
-export function startPdf(descriptor: number, { onSize, identified }: PdfFileOptions): PdfFile {
+/**
+ * `output` is a file descriptor, or a list for the bytes. The hash of a wrapped scan is its document id, so the bytes
+ * that this writes must never change.
+ */
+export function startPdf(output: number | Uint8Array[], { onSize, identified }: PdfFileOptions): PdfFile {
   const offsets: number[] = [];
   const digest = identified ? createHash('sha256') : null;
   let size = 0;
@@ -34,7 +37,8 @@ export function startPdf(descriptor: number, { onSize, identified }: PdfFileOpti
       size += part.length;
       onSize?.(size);
       digest?.update(part);
-      writeFileSync(descriptor, part, 'latin1');
+      if (typeof output === 'number') writeFileSync(output, part, 'latin1');
+      else output.push(typeof part === 'string' ? Buffer.from(part, 'latin1') : part);
     }
   };
   const reserve = (): string => `${offsets.push(0)} 0 R`;

@@ -1,7 +1,7 @@
 // Runs the sandboxed processes that render and amend stored originals.
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline as pipe } from 'node:stream/promises';
 import type * as z from 'zod';
@@ -9,6 +9,7 @@ import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
+import { revisedPdf } from '../sources/revised-pdf.ts';
 import { errnoOf, storeFault } from '../store/faults.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
@@ -17,7 +18,7 @@ import type { WriterRequest } from './messages.ts';
 export interface PdfWriter {
   /** Rejects with a MinutebookError or the abort reason. */
   send<Value>(request: WriterRequest, result: z.ZodType<Value>): Promise<Value>;
-  /** Runs `work` with the paths of the original and of a temporary file, which is removed afterwards. */
+  /** Runs `work` with the paths of the original, revised if it is a text, and of a file that is removed afterwards. */
   withOriginal<Value>(fileId: string, work: (original: string, output: string) => Promise<Value>): Promise<Value>;
   close(): Promise<void>;
 }
@@ -67,8 +68,10 @@ export async function openPdfWriter(store: Store, { jobs = 1, signal }: PdfWrite
       try {
         if ((await store.stat(key)) === null)
           throw new MinutebookError('store_corrupt', 'The original is not in the store any more.');
-        const kept = store.filePath(key);
-        if (kept === null) await pipe((await store.open(key)) ?? [], createWriteStream(copy));
+        const revised = await revisedPdf(store, fileId);
+        const kept = revised ? null : store.filePath(key);
+        if (revised) await writeFile(copy, revised);
+        else if (kept === null) await pipe((await store.open(key)) ?? [], createWriteStream(copy));
         return await work(path.resolve(kept ?? copy), output);
       } catch (error) {
         throw errnoOf(error) === null || signal?.aborted ? error : storeFault(error, 'Writing a PDF');

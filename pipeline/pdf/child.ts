@@ -1,6 +1,9 @@
 // Entry point of a reader process.
+
+import type { PageModel } from '../../schemas/pages.ts';
 import type { CallContext } from '../processes/protocol.ts';
 import { serveSandboxed } from '../sandbox/child.ts';
+import { isTypesetPdf } from '../sources/formats.ts';
 import { DocumentError, readPdf } from './document/document-reading.ts';
 import { bytesOf } from './file-bytes.ts';
 import type { ReaderRequest } from './messages.ts';
@@ -9,7 +12,9 @@ import { packed } from './packing.ts';
 /** Emits null at once, so that loading this program does not count towards the first page's stall time. */
 async function read({ path, limits }: ReaderRequest, { emit }: CallContext<object | null>): Promise<object> {
   emit(null);
-  const info = await readPdf(bytesOf(path), limits, (page) => emit(packed(page)));
+  const bytes = bytesOf(path);
+  const reader = isTypesetPdf(bytes) ? (await import('./document/typeset-reading.ts')).readTypesetPdf : readPdf;
+  const info = await reader(bytes, limits, (page: PageModel | null) => emit(page && packed(page)));
   return { info, processorSeconds: processorSeconds() };
 }
 

@@ -18,7 +18,7 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     omitted: 'review',
   },
   file: {
-    copied: 'size sha256 mediaType pageCount createdAt encrypted',
+    copied: 'size sha256 mediaType pageCount createdAt encrypted revised',
     nested: 'part',
     text: 'name',
     cleared: 'title author creator producer attachmentsEmbedded',

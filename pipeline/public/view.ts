@@ -15,6 +15,7 @@ import type { Store } from '../store/store.ts';
 import { allowedFields } from './fields.ts';
 import { withMasks } from './masked-facts.ts';
 import { maskerFor } from './masking.ts';
+import { needsReextraction } from './outdated.ts';
 import type { Withheld } from './withheld.ts';
 
 export interface PublicView {
@@ -27,6 +28,12 @@ type IsClosed = (evidence: Evidence) => boolean;
 
 /** Loads the canonical text if the record has masks, or is too old to list its closures. */
 export async function readPublicView(store: Store, record: MinutesRecord, version: string): Promise<PublicView> {
+  const { id } = record;
+  if (await needsReextraction(store, record))
+    return {
+      record: null,
+      withheld: [{ document: id, type: 'document', id, page: null, reason: 'possibly-closed', outdated: true }],
+    };
   const text = record.closures && !record.review?.masks ? null : await orCorruption(readText(store, record, version));
   return publicView(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
 }

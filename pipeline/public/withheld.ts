@@ -10,4 +10,6 @@ export interface Withheld {
   readonly reason: Reason;
   /** The pages for which it is withheld, because they were not checked for blacked-out words. */
   readonly uncheckedPages?: readonly number[];
+  /** It is withheld until it is extracted again. */
+  readonly outdated?: true;
 }

@@ -21,6 +21,13 @@ export function textFormatOf(name: string, head: Buffer): TextFormat | null {
   return /\.(?:xml|tei)$/i.test(name) && /^(?:TEI(?:\.2)?|teiCorpus)$/.test(firstTag(start) ?? '') ? 'tei' : null;
 }
 
+/** How every PDF that is made from a text begins, as Latin-1. */
+export const typesetStart =
+  '%PDF-1.7\n%\xe2\xe3\xcf\xd3\n2 0 obj\n<< /Type /Font /Subtype /Type1 /BaseFont /Courier /Encoding /WinAnsiEncoding >>';
+
+export const isTypesetPdf = (bytes: Uint8Array): boolean =>
+  Buffer.from(typesetStart, 'latin1').equals(bytes.subarray(0, typesetStart.length));
+
 const asPdf = 'Save it as PDF, DOCX or plain text, and import that.';
 const asScan = 'Convert it to TIFF, PNG, JPEG or PDF, and import that.';
 const asDocx = 'Save it as PDF. A DOCX file can also be imported, but not uploaded, if its name ends in .docx.';

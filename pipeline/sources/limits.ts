@@ -13,6 +13,8 @@ export const sourceLimits = {
   zipFreeBytes: 256 * mebibyte,
   /** One text file: about 3,000 pages. */
   textBytes: 8 * mebibyte,
+  /** Twenty pages without a space are data, not text. */
+  wordCharacters: 100_000,
   /** A Word document with its pictures. Its XML may unpack to `transcriptionBytes`. */
   docxBytes: 128 * mebibyte,
   /** Open elements of an HTML file. Browsers stop at the same depth. */

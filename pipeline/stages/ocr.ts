@@ -55,7 +55,7 @@ export function pagesNeedingOcr(judged: JudgedDocument, configuration: Configura
 }
 
 function pagesToRead({ judgements, document }: JudgedDocument, { ocr }: Configuration): number[] {
-  if (ocr === 'never') return [];
+  if (ocr === 'never' || document.info.typeset) return [];
   const readable = new Set(
     document.pages.filter((page) => page.failed === null && !page.machineTranscription).map(({ number }) => number),
   );
@@ -67,7 +67,7 @@ function pagesToRead({ judgements, document }: JudgedDocument, { ocr }: Configur
 /** By page number. Forced OCR reads only what the pixels show, so it needs none. */
 function inspectionsOf(judged: JudgedDocument, configuration: Configuration): Map<number, Inspection> {
   const inspections = new Map<number, Inspection>();
-  if (configuration.ocr !== 'auto') return inspections;
+  if (configuration.ocr !== 'auto' || judged.document.info.typeset) return inspections;
   const tooLarge = pagesTooLarge(judged, configuration);
   for (const one of judgedPages(judged)) {
     const inspection = inspectionOf(one, judged.document.pages);

@@ -38,6 +38,7 @@ describe('outside pipeline/records', () => {
       'pipeline/removal/plan.ts',
       'pipeline/run/run-log.ts',
       'pipeline/sources/part-index.ts',
+      'pipeline/sources/revised-pdf.ts',
       'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',

@@ -17,7 +17,11 @@ import { useWorkspace } from './workspace.ts';
 
 interface Preview {
   readonly record: MinutesRecord | null;
-  readonly withheld: readonly { readonly reason: string; readonly uncheckedPages?: readonly number[] }[];
+  readonly withheld: readonly {
+    readonly reason: string;
+    readonly outdated?: true;
+    readonly uncheckedPages?: readonly number[];
+  }[];
 }
 
 const views = ['text', 'pages'] as const;
@@ -32,8 +36,9 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
     queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
     gcTime: 0,
   });
-  const { unchecked } = useMessages(privacyMessages);
+  const { unchecked, outdated } = useMessages(privacyMessages);
   const reasonOf = ([first]: Preview['withheld']): string => {
+    if (first?.outdated) return outdated;
     const [page, ...more] = first?.uncheckedPages ?? [];
     if (page !== undefined) return unchecked(page, more.length);
     return first?.reason === 'mask-unanchored' ? t.lostHint : t.closedDocument;

@@ -145,7 +145,8 @@ function Details({
       {Array.from(causes, ([cause, parts]) => (
         <p key={cause} className="publish-withheld">
           {parts[0]?.title && <strong>{parts.map(({ title }) => title).join('; ')}: </strong>}
-          {t.reasons[parts[0]?.reason ?? '']} {parts[0]?.words && <q className="muted">{parts[0].words}</q>}
+          {t.reasons[parts[0]?.outdated ? 'outdated' : (parts[0]?.reason ?? '')]}{' '}
+          {parts[0]?.words && <q className="muted">{parts[0].words}</q>}
         </p>
       ))}
     </>

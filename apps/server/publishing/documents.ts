@@ -29,6 +29,7 @@ const withheldPart = z.object({
   id: z.string(),
   title: z.string().describe('of an item or attachment'),
   reason: z.string().describe('as in withheld.ndjson, or `restricted`, or `unchecked` for a scan that awaits release'),
+  outdated: z.boolean().optional().describe('it is withheld until it is extracted again'),
   words: z.string().describe('the wording that closes it, if any'),
 });
 const details = z.object({
@@ -116,7 +117,14 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
       : part.uncheckedPages && !closure
         ? 'unchecked'
         : part.reason;
-    return { type: part.type, id: part.id, title: titles.get(part.id) ?? '', reason, words: quote(closure?.evidence) };
+    return {
+      type: part.type,
+      id: part.id,
+      title: titles.get(part.id) ?? '',
+      reason,
+      words: quote(closure?.evidence),
+      ...(part.outdated && { outdated: true }),
+    };
   });
   const undecided = publicMatches(record);
   return {

@@ -19,7 +19,15 @@ import { documentPath } from '../schemas.ts';
 
 const publicPreview = z.object({
   record: minutesRecord.nullable().describe('null if the whole document is withheld'),
-  withheld: z.array(z.object({ type: z.string(), id: z.string(), page: z.int().nullable(), reason: z.string() })),
+  withheld: z.array(
+    z.object({
+      type: z.string(),
+      id: z.string(),
+      page: z.int().nullable(),
+      reason: z.string(),
+      outdated: z.literal(true).optional(),
+    }),
+  ),
 });
 
 export function addCorrections(app: App, context: ServerContext): void {

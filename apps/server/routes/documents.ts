@@ -7,6 +7,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
 import { nameInResult } from '../../../pipeline/records/backlog.ts';
 import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/records/repository.ts';
+import { revisedPdf } from '../../../pipeline/sources/revised-pdf.ts';
 import { keys } from '../../../pipeline/store/keys.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
@@ -39,6 +40,7 @@ export function addDocuments(app: App, context: ServerContext): void {
     body: ({ record }, version) => readText(context.store, record, version),
   });
   addOriginal(plain, context);
+  addRevised(plain, context);
 }
 
 function addStatus(app: App, { intake }: ServerContext): void {
@@ -102,6 +104,25 @@ async function reasonWithout({ intake, limits }: ServerContext, id: string): Pro
   if (status === null) return noDocument();
   if (status.status === 'failed') return new MinutebookError(status.failure.code, status.failure.message);
   return new HttpError('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
+}
+
+function addRevised(app: PlainApp, { store }: ServerContext): void {
+  const type = 'application/pdf';
+  const summary = 'The pages that the evidence refers to, if the record has file.revised';
+  const response = { 200: content(type, z.string(), summary), ...errorResponses };
+  app.get(
+    '/v1/documents/:id/revised',
+    { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
+    async (request, reply) => {
+      const { fileId, originalSize } = await documentState(store, documentPath.parse(request.params).id);
+      const pdf = originalSize === null ? null : await revisedPdf(store, fileId);
+      if (pdf === null) throw noDocument();
+      return reply
+        .header('content-disposition', contentDisposition(`${fileId}.pdf`))
+        .type(type)
+        .send(pdf);
+    },
+  );
 }
 
 function addOriginal(app: PlainApp, { store }: ServerContext): void {

@@ -34,9 +34,9 @@ export function overlaysOf(
   });
 }
 
-/** The page numbers and running lines that a transcription marks as such. */
+/** The page numbers and running lines that a transcription or a typeset text marks as such. */
 function markedFurniture(page: PageModel, words: readonly Word[], taken: ReadonlySet<Word>): Furniture[] {
-  if (!page.transcription) return [];
+  if (!page.styles.some(({ furniture }) => furniture)) return [];
   const kindOf = (word: Word | undefined) => page.styles[word?.style ?? -1]?.furniture ?? 'margin';
   const marked = words.filter((word) => kindOf(word) !== 'margin' && !word.turned && !taken.has(word));
   return [...Map.groupBy(marked, ({ region }) => region).values()].flatMap((own) => {

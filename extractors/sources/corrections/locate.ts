@@ -14,6 +14,7 @@ import type { Span } from '../../text/span.ts';
 import { resolveInMeeting } from './clipping.ts';
 import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
+import { withoutRemovedWords } from './removed-words.ts';
 
 export interface Located {
   readonly batches: Batch[];
@@ -40,7 +41,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
     return passages
       ? [
           {
-            ...target,
+            ...withoutRemovedWords(target, passages, layout),
             op,
             passages: passages.filter(({ start, end }) => start < end),
             under: target.under && lastOffset(resolveAnchor(layout, target.under)),
@@ -97,6 +98,7 @@ function lastOffset(span: Span | null): number | undefined {
 
 /** Closed text that is not found must not become public, so all of its pages are closed instead. */
 function pagesOf(layout: Layout, { anchors }: Target): Span {
+  if (layout.info.typeset?.revised === 'reflowed') return { start: 0, end: layout.bodyEnd };
   const [first = 0, last = 0] = [anchors[0]?.page, anchors.at(-1)?.last.page];
   const lines = layout.blocks.flatMap((block) => block.lines);
   return hull(

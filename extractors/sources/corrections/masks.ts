@@ -14,6 +14,7 @@ import type { Segmented } from '../../segment/model.ts';
 import { isInRange } from '../../split/position.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
 import type { LoggedCorrection } from './log.ts';
+import { isRemoved } from './removed-words.ts';
 
 /** Characters between two lines of a mask that it covers too, since new OCR may find another word at a line's end. */
 const maxGap = 40;
@@ -108,6 +109,8 @@ function locateMask(
     spans: widened([...certain, ...kept, ...doubts.filter(({ isHidden }) => isHidden)]),
     certain,
     doubts,
-    isLost: lines.some(({ at }, i) => !found[i] && (!range || isInRange(at, range))),
+    isLost: lines.some(
+      ({ at, anchor }, i) => !found[i] && !isRemoved(anchor.quote, layout) && (!range || isInRange(at, range)),
+    ),
   };
 }

@@ -6,6 +6,7 @@ import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
 import { isUncheckedDocument, uncheckedPages, unpublishedItems } from '../../access/unchecked.ts';
 import { hull, indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import { isCorrected } from '../../assemble/typed-values.ts';
+import { watermarkStatus } from '../../languages/watermark-status.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
@@ -86,7 +87,11 @@ function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][
   const body = items.flatMap((item) => [item, ...item.sections].flatMap(({ evidence }) => evidence));
   const factsAt = overlapIndex([hull(body.filter(({ end }) => end <= layout.bodyEnd)), ...header.flat()]);
   const numbers = [...personalNumbersIn(layout.text, record.language), ...labelledNumbersIn(layout.text)];
-  const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers]);
+  // "DRAFT" discloses nothing, and a text may have been cleared before its watermark was drawn.
+  const stamps = layout.furniture.filter(
+    ({ kind, line }) => layout.info.typeset && kind === 'watermark' && watermarkStatus(line.text, 'whole'),
+  );
+  const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers, ...stamps.map(({ line }) => hull(line.words))]);
   const lines = layout.lines.map(({ words }) => hull(words));
   return wordsIn(layout.text).flatMap((word) => {
     const page = pdfPageOf(layout, layout.lines[indexAfter(lines, word.start)]?.page ?? 1);

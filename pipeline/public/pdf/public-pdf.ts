@@ -17,6 +17,7 @@ import { openPdfWriter, type PdfWriterOptions } from '../../pdf-output/writer.ts
 import type { Store } from '../../store/store.ts';
 import { textLayerOf } from '../../text-layer/text-layer.ts';
 import { blackOut, maskerFor } from '../masking.ts';
+import { needsReextraction } from '../outdated.ts';
 import { publicView } from '../view.ts';
 import { omissionLabel } from './labels.ts';
 import { openLinesOf } from './open-lines.ts';
@@ -83,7 +84,7 @@ async function readPublicMeeting(
 ): Promise<{ meeting: PublicMeeting; shown: MinutesRecord }> {
   const { pages, range } = await readMeeting(store, record.id);
   const layout = layOut(pages);
-  if (hash('sha256', layout.text) !== record.extraction.textSha256)
+  if (hash('sha256', layout.text) !== record.extraction.textSha256 || (await needsReextraction(store, record)))
     throw new MinutebookError(
       'conflict',
       'The pages are now read differently than when the record was made. Run minutebook reextract --apply.',

@@ -1,6 +1,7 @@
 // Decodes a text file and breaks it into lines and pages. The result decides the document's id, so it must not change.
 import { isUtf8 } from 'node:buffer';
 import { decodeText } from '../encoding.ts';
+import { checkText } from './problems.ts';
 import { a4 as page, pitch, printable, type TextPage, type TypedLine } from './text-pdf.ts';
 
 /** In points. */
@@ -15,9 +16,9 @@ const sniffedLength = 4_096;
 const terminalColours = /\p{Cc}(?<!\s)\[[\d;]{0,20}m/gu;
 
 export function plainTextPages(bytes: Buffer): TextPage[] {
-  const sheets = decodePlainText(bytes)
-    .split('\f')
-    .map((sheet) => sheet.split(/\r{1,2}\n|[\r\n\v\u0085\u2028\u2029]/).map(withoutTabs));
+  const text = decodePlainText(bytes);
+  checkText(text);
+  const sheets = text.split('\f').map((sheet) => sheet.split(/\r{1,2}\n|[\r\n\v\u0085\u2028\u2029]/).map(withoutTabs));
   const { limit, hasParagraphs } = lineLimit(sheets.flat().map(({ length }) => length));
   const width = Math.max(page.width, 2 * page.margin + limit * pitch * page.size);
   return sheets

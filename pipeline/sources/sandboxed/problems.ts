@@ -1,6 +1,7 @@
 // Describes the errors of the ZIP, image and workbook parsers.
 import { MinutebookError } from '../../errors.ts';
 import { readLimits } from '../../limits.ts';
+import { sourceLimits } from '../limits.ts';
 import { type Problem, problem } from '../messages.ts';
 
 export function problemOf(error: unknown, subject: string): Problem {
@@ -20,6 +21,16 @@ export function checkCount(count: number, max: number, subject: string, unit: st
 /** Call before any work per page. */
 export const checkPages = (count: number, subject: string): void =>
   checkCount(count, readLimits.pages, subject, 'pages');
+
+/** Call before a text is typeset. */
+export function checkText(text: string): void {
+  checkCount(text.length, sourceLimits.textBytes, 'text', 'characters');
+  let start = 0;
+  for (const { index } of text.matchAll(/[\s\0]|$/g)) {
+    checkCount(index - start, sourceLimits.wordCharacters, 'text', 'characters without a space');
+    start = index + 1;
+  }
+}
 
 export function checkSize(bytes: number, maxBytes: number, subject: string): void {
   if (bytes > maxBytes)

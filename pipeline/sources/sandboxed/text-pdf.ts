@@ -2,7 +2,7 @@
 // The hash of the output is the document's id. So the font is Courier, which needs neither a font file nor metrics.
 import { closeSync, openSync } from 'node:fs';
 import { glyph, startFont } from '../../pdf-output/glyphless-font.ts';
-import { addCompressed, numbers, startPdf } from '../../pdf-output/objects.ts';
+import { addCompressed, numbers, type PdfFile, startPdf } from '../../pdf-output/objects.ts';
 import { attachmentEntries, attachSource } from './attachments.ts';
 import { checkPages, checkSize } from './problems.ts';
 
@@ -40,7 +40,7 @@ export const a4 = { width: 595, height: 842, margin: 57, size: 10, leading: 13 }
 export const pitch = 0.6;
 
 /** By `TypedLine.font`: the name in the page's resources, and the standard font. */
-const fonts = [
+export const fonts = [
   ['Text', 'Courier'],
   ['Bold', 'Courier-Bold'],
   ['Italic', 'Courier-Oblique'],
@@ -48,7 +48,7 @@ const fonts = [
 ] as const;
 
 /** The characters of codes 128 to 159 in WinAnsiEncoding. Its other codes are those of Unicode. */
-const winAnsi = '€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ';
+export const winAnsi = '€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ';
 const inFont = (character: string): boolean => /^[ -~¡-ÿ]$/.test(character) || winAnsi.includes(character);
 
 /** A page with a larger share of its letters as boxes would be of no use to a reader. */
@@ -73,32 +73,42 @@ export function writeTextPdf(
   checkLetters(pages);
   const descriptor = openSync(output, 'w');
   try {
-    const pdf = startPdf(descriptor, { onSize: (size) => checkSize(size, maxBytes, 'PDF of the text') });
-    const isStyled = pages.some(({ lines }) => lines.some(({ font }) => font));
-    const couriers = fonts.slice(0, isStyled ? fonts.length : 1).map(([name, base]) => {
-      const font = pdf.add(`/Type /Font /Subtype /Type1 /BaseFont /${base} /Encoding /WinAnsiEncoding`);
-      return `/${name} ${font}`;
-    });
-    const boxes = startFont(pdf);
-    const resources = `/Resources << /Font << ${couriers.join(' ')} /Box ${boxes.reference} >> >>`;
-    const references = pages.map(({ width, height, lines, strokes: rules = [] }) => {
-      const operators = lines.map((line) => operatorsOf(line, height, boxes.encode));
-      const strokes = [
-        ...lines.filter(({ struck }) => struck).map((line) => strikethrough(line, height)),
-        ...rules.map(([x1, y1, x2, y2]) => `${numbers([x1, height - y1])} m ${numbers([x2, height - y2])} l S`),
-      ];
-      const contents = addCompressed(pdf, ['0.4 w BT', ...operators, 'ET', ...strokes].join('\n'));
-      const size = numbers([width, height]);
-      return pdf.add(`/Type /Page /Parent ${pdf.tree} /MediaBox [0 0 ${size}] /Contents ${contents} ${resources}`);
-    });
-    boxes.finish();
-    const attached = files.map(({ bytes, extension }, index) =>
-      attachSource(pdf, bytes, extension, files.length > 1 ? index + 1 : null),
-    );
-    pdf.finish(references, attachmentEntries(attached));
+    addText(startPdf(descriptor, { onSize: (size) => checkSize(size, maxBytes, 'PDF of the text') }), pages, files);
   } finally {
     closeSync(descriptor);
   }
+}
+
+export function textPdf(pages: readonly TextPage[], files: readonly TextFile[]): Buffer {
+  checkLetters(pages);
+  const parts: Uint8Array[] = [];
+  addText(startPdf(parts, {}), pages, files);
+  return Buffer.concat(parts);
+}
+
+function addText(pdf: PdfFile, pages: readonly TextPage[], files: readonly TextFile[]): void {
+  const isStyled = pages.some(({ lines }) => lines.some(({ font }) => font));
+  const couriers = fonts.slice(0, isStyled ? fonts.length : 1).map(([name, base]) => {
+    const font = pdf.add(`/Type /Font /Subtype /Type1 /BaseFont /${base} /Encoding /WinAnsiEncoding`);
+    return `/${name} ${font}`;
+  });
+  const boxes = startFont(pdf);
+  const resources = `/Resources << /Font << ${couriers.join(' ')} /Box ${boxes.reference} >> >>`;
+  const references = pages.map(({ width, height, lines, strokes: rules = [] }) => {
+    const operators = lines.map((line) => operatorsOf(line, height, boxes.encode));
+    const strokes = [
+      ...lines.filter(({ struck }) => struck).map((line) => strikethrough(line, height)),
+      ...rules.map(([x1, y1, x2, y2]) => `${numbers([x1, height - y1])} m ${numbers([x2, height - y2])} l S`),
+    ];
+    const contents = addCompressed(pdf, ['0.4 w BT', ...operators, 'ET', ...strokes].join('\n'));
+    const size = numbers([width, height]);
+    return pdf.add(`/Type /Page /Parent ${pdf.tree} /MediaBox [0 0 ${size}] /Contents ${contents} ${resources}`);
+  });
+  boxes.finish();
+  const attached = files.map(({ bytes, extension }, index) =>
+    attachSource(pdf, bytes, extension, files.length > 1 ? index + 1 : null),
+  );
+  pdf.finish(references, attachmentEntries(attached));
 }
 
 function checkLetters(pages: readonly TextPage[]): void {

@@ -33,6 +33,7 @@ const unixSymbolicLink = 0xa;
 
 const exceeded = (what: string): MinutebookError =>
   new MinutebookError('limit', `The ZIP file ${what}. If you trust it, unpack it and import the folder.`);
+const notZip = 'it is incomplete, split into parts or not a ZIP file';
 const tooMany = `has more than ${limits.zipEntries.toLocaleString('en')} entries`;
 
 /** Sorted by path, like a folder. */
@@ -93,19 +94,29 @@ function otherKind(name: string, head: Buffer): ZipEntry['kind'] {
   return isPlainText(name) ? 'text' : 'not a PDF by its name';
 }
 
-/** Unpacks the entries with a matching name into memory, if they fit into `maxBytes` together. */
-export async function readEntries(file: Buffer, names: RegExp, maxBytes: number): Promise<Map<string, Buffer>> {
-  using zip = await openZip(file);
-  const wanted = zip.entries.filter((entry) => names.test(nameOf(entry).replaceAll('\\', '/')));
-  if (wanted.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0) > maxBytes)
-    throw new MinutebookError('limit', `The text unpacks to more than ${maxBytes / 2 ** 20} MiB. Split it.`);
-  const contents = new Map<string, Buffer>();
-  for (const entry of wanted)
-    contents.set(
-      nameOf(entry).replaceAll('\\', '/'),
-      Buffer.concat(await Array.fromAsync(contentOf(zip.reader, entry))),
-    );
-  return contents;
+/** Returns a function that unpacks an entry by its name, in any case. Those that it reads must fit into `maxBytes`. */
+export async function entryReader(
+  bytes: Buffer,
+  maxBytes: number,
+): Promise<(name: string) => Promise<Buffer | undefined>> {
+  const reader = await yauzl.fromBufferPromise(bytes, { decodeStrings: false }).catch(() => {
+    throw new Error(notZip);
+  });
+  if (reader.entryCount > limits.zipEntries) throw exceeded(tooMany);
+  const entries = new Map(
+    await Array.fromAsync(
+      reader.eachEntry(),
+      (entry) => [nameOf(entry).replaceAll('\\', '/').toLowerCase(), entry] as const,
+    ),
+  );
+  let size = 0;
+  return async (name) => {
+    const entry = entries.get(name.toLowerCase());
+    size += entry?.uncompressedSize ?? 0;
+    if (size > maxBytes)
+      throw new MinutebookError('limit', `The text unpacks to more than ${maxBytes / 2 ** 20} MiB. Split it.`);
+    return entry && Buffer.concat(await Array.fromAsync(contentOf(reader, entry)));
+  };
 }
 
 /** The ZIP files around the last entry, outermost first. They stay open, since the next entry is usually beside it. */
@@ -137,7 +148,7 @@ async function openZip(file: Buffer | string): Promise<Zip> {
   const descriptor = openSync(file, 'r');
   const reader = await yauzl.fromFdPromise(descriptor, { decodeStrings: false, autoClose: false }).catch(() => {
     closeSync(descriptor);
-    throw new Error('it is incomplete, split into parts or not a ZIP file');
+    throw new Error(notZip);
   });
   try {
     if (reader.entryCount > limits.zipEntries) throw exceeded(tooMany);

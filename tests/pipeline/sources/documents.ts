@@ -14,6 +14,29 @@ export const paragraph = (content: string, properties = ''): string =>
 export const inList = (id: number, level = 0): string =>
   `<w:numPr><w:ilvl w:val="${level}"/><w:numId w:val="${id}"/></w:numPr>`;
 
+export const table = (rows: string[][], properties = ''): string =>
+  `<w:tbl><w:tblPr>${properties}</w:tblPr>${rows.map((cells) => `<w:tr><w:tc>${cells.join('</w:tc><w:tc>')}</w:tc></w:tr>`).join('')}</w:tbl>`;
+
+export const fieldMark = (type: string, data = ''): string =>
+  `<w:r><w:fldChar w:fldCharType="${type}"><w:ffData>${data}</w:ffData></w:fldChar></w:r>`;
+
+/** Shows "carried" for 0 and "failed" for 1. */
+export const dropDown = (result: number): string =>
+  fieldMark(
+    'begin',
+    `<w:ddList><w:result w:val="${result}"/><w:listEntry w:val="carried"/><w:listEntry w:val="failed"/></w:ddList>`,
+  ) + fieldMark('end');
+
+export const watermark = (text: string): string =>
+  paragraph(`<w:r><w:pict><v:shape><v:textpath string="${text}"/></v:shape></w:pict></w:r>`);
+
+/** A document whose last section has a header or a footer. */
+export const withMargin = (body: string, content: string, kind = 'header', type = 'default'): Uint8Array =>
+  docx(`${body}<w:sectPr><w:${kind}Reference w:type="${type}" r:id="a"/></w:sectPr>`, {
+    '_rels/document.xml.rels': `<Relationship Id="a" Target="${kind}1.xml"/>`,
+    [`${kind}1.xml`]: content,
+  });
+
 const part = (root: string, content: string): Uint8Array =>
   strToU8(`<w:${root} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${content}</w:${root}>`);
 

@@ -20,7 +20,7 @@ import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { warnOfStaleFeed } from '../../stale-feed.ts';
 import { counted, notice, print, printable, printJson } from '../../terminal.ts';
-import { unclearedText } from './uncleared.ts';
+import { outdatedText, unclearedText } from './uncleared.ts';
 
 const exportOptions = z.object({
   store: z.string(),
@@ -167,6 +167,7 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
     withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',
     unclearedText(summary),
+    outdatedText(summary),
     isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]
     .filter((line) => line !== '')

@@ -16,7 +16,7 @@ import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
-import { unclearedText } from './uncleared.ts';
+import { outdatedText, unclearedText } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -115,6 +115,6 @@ function report(summary: PushSummary, { json, quiet }: Settings): void {
   if (json) print(JSON.stringify(summary));
   else if (!quiet)
     print(
-      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${unclearedText(summary)}`.trimEnd(),
+      `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}. ${[unclearedText(summary), outdatedText(summary)].join(' ').trim()}`.trimEnd(),
     );
 }

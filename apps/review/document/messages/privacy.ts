@@ -5,11 +5,13 @@ export const privacyMessages = defineMessages({
   en: {
     unchecked: (page: number, more: number) =>
       `Page ${page}${more > 0 ? ` and ${more} more are` : ' is'} withheld, as not checked for blacked-out words.`,
+    outdated:
+      'Withheld until it is extracted again: it may hold text that the original hides. Run minutebook reextract --apply.',
     uncheckedTitle: 'Not checked for blacked-out words',
     causes: {
       'ocr-off': 'OCR was turned off.',
       'too-large': 'The image is too large.',
-      'not-rendered': 'The image could not be rendered.',
+      'not-rendered': 'The original could not be rendered.',
       misaligned: 'The text does not line up with the image.',
     },
     uncheckedHint: 'Compare the text with the page, and mask what is blacked out before you release it.',
@@ -29,9 +31,11 @@ export const privacyMessages = defineMessages({
     causes: {
       'ocr-off': 'OCR var slået fra.',
       'too-large': 'Billedet er for stort.',
-      'not-rendered': 'Billedet kunne ikke vises.',
+      'not-rendered': 'Originalen kunne ikke vises.',
       misaligned: 'Teksten ligger ikke, hvor billedet viser den.',
     },
+    outdated:
+      'Tilbageholdt, til det er læst igen: det kan rumme tekst, som originalen skjuler. Kør minutebook reextract --apply.',
     uncheckedHint: 'Sammenhold teksten med siden, og maskér det overstregede, før du frigiver den.',
     layer: 'Tekst, der bliver offentlig',
     release: (page) => `Frigiv side ${page}`,

@@ -12,15 +12,14 @@ const maxWholeBytes = 8 * 2 ** 20;
 const maxImagePixels = 150e6;
 
 /** The file that was opened last stays open, because the meetings of a volume are read one after another. */
-let opened: { readonly id: string; readonly pdf: Promise<PDFDocumentProxy>; readonly abort: AbortController } | null =
+let opened: { readonly url: string; readonly pdf: Promise<PDFDocumentProxy>; readonly abort: AbortController } | null =
   null;
 
 // The legacy build also runs in browsers that are a few years old.
 const loadPdfjs = () => import('pdfjs-dist/legacy/build/pdf.mjs');
 
-async function load(id: string, size: number, abort: AbortController): Promise<PDFDocumentProxy> {
+async function load(url: string, size: number, abort: AbortController): Promise<PDFDocumentProxy> {
   const { PDFDataRangeTransport } = await loadPdfjs();
-  const url = `/v1/documents/${id}/original`;
   const range = new PDFDataRangeTransport(size, null);
   range.requestDataRange = (begin, end) => {
     request(url, { headers: { range: `bytes=${begin}-${end - 1}` }, signal: abort.signal })
@@ -52,19 +51,22 @@ export async function openPdf(
 }
 
 /** Null while it loads. A range that fails later also turns it into an error. */
-export function usePdf({ sha256: id, size }: FileFacts): PDFDocumentProxy | Error | null {
+export function usePdf(file: FileFacts): PDFDocumentProxy | Error | null {
+  const url = `/v1/documents/${file.sha256}/${file.revised ? 'revised' : 'original'}`;
+  // Revised pages are not served in ranges.
+  const size = file.revised ? 0 : file.size;
   const [result, setResult] = useState<PDFDocumentProxy | Error | null>(null);
   useEffect(() => {
-    if (opened?.id !== id || opened.abort.signal.aborted) {
+    if (opened?.url !== url || opened.abort.signal.aborted) {
       opened?.abort.abort();
       const abort = new AbortController();
-      opened = { id, abort, pdf: load(id, size, abort) };
+      opened = { url, abort, pdf: load(url, size, abort) };
     }
     const { pdf, abort } = opened;
     const fail = (): void => setResult(new Error(String(abort.signal.reason)));
     abort.signal.addEventListener('abort', fail);
     pdf.then(setResult, (error: unknown) => abort.abort(error));
     return () => abort.signal.removeEventListener('abort', fail);
-  }, [id, size]);
+  }, [url, size]);
   return result;
 }

@@ -33,6 +33,8 @@ export type Omitted = Partial<Record<OmissionReason, number>>;
 export interface Marking {
   readonly text: string;
   readonly kind: 'watermark' | 'running-line';
+  /** Set when it is selected for drawing. */
+  readonly closes?: boolean;
 }
 
 export interface Section {

@@ -3,7 +3,15 @@
 import { lineLimit, tabAt, wrap } from '../plain-text.ts';
 import { checkPages } from '../problems.ts';
 import { a4, pitch, printable, type Stroke, type TextPage, type TypedLine } from '../text-pdf.ts';
-import { type Cell, type FormattedText, type Paragraph, plainText, type Table } from './model.ts';
+import {
+  type Cell,
+  type FormattedText,
+  type Marking,
+  type Paragraph,
+  plainText,
+  type Section,
+  type Table,
+} from './model.ts';
 
 /** A line of a paragraph. `fonts` has a digit for each character: 1 for bold, plus 2 for italic. */
 interface Line {
@@ -17,11 +25,26 @@ const widths = { level: 3, deepest: 24, gutter: 4, table: 110, cell: 16 } as con
 const footerLines = 3;
 const pageBreak: Line = { text: '\f', fonts: '' };
 
-export function formattedPages({ blocks, footer = [] }: FormattedText): TextPage[] {
+export interface MarkedPage extends TextPage {
+  readonly markings?: readonly Marking[];
+}
+
+export const closingKey = (markings: readonly Marking[] = []): string =>
+  markings.flatMap(({ text, closes }) => (closes ? text : [])).join('\n');
+
+/** A marking closes whole pages, so one of the `sections` starts a page if it is closed otherwise than the last. */
+export function formattedPages(
+  { blocks, footer = [] }: FormattedText,
+  sections: readonly Section[] = [],
+): MarkedPage[] {
   const lengths = blocks.flatMap((block) => ('runs' in block ? plainText(block).split(/[\n\f]/) : []));
   const { limit } = lineLimit(lengths.map((line) => line.trim().length));
   const sheets = new Sheets(limit);
-  for (const block of blocks) {
+  const starts = new Map(sections.map(({ start, markings }) => [start, markings]));
+  for (const [index, block] of blocks.entries()) {
+    const markings = starts.get(index) ?? sheets.markings;
+    if (closingKey(markings) !== closingKey(sheets.markings)) sheets.add(pageBreak);
+    sheets.markings = markings;
     if ('rows' in block) setTable(sheets, block);
     else for (const line of linesOf(block, limit)) sheets.add(line);
     sheets.skipLine();
@@ -29,11 +52,12 @@ export function formattedPages({ blocks, footer = [] }: FormattedText): TextPage
   const foot = footer.flatMap((paragraph) => linesOf(paragraph, limit)).slice(0, footerLines);
   const typed = foot.flatMap((line, i) => piecesOf(line, 0, a4.height - a4.margin + (i + 2) * a4.leading));
   const width = Math.max(a4.width, 2 * a4.margin + sheets.columns * character);
-  return sheets.pages.map(({ lines, strokes }) => ({ width, height: a4.height, lines: [...lines, ...typed], strokes }));
+  return sheets.pages.map((page) => ({ ...page, width, height: a4.height, lines: [...page.lines, ...typed] }));
 }
 
 class Sheets {
-  readonly pages: { lines: TypedLine[]; strokes: Stroke[] }[] = [];
+  readonly pages: { lines: TypedLine[]; strokes: Stroke[]; markings: readonly Marking[] }[] = [];
+  markings: readonly Marking[] = [];
   /** Of the widest text, in characters. */
   columns: number;
   baseline: number = Number.POSITIVE_INFINITY;
@@ -65,7 +89,7 @@ class Sheets {
     this.#isSkipped = false;
     if (this.fits(1)) this.baseline += a4.leading;
     else {
-      checkPages(this.pages.push({ lines: [], strokes: [] }), 'text');
+      checkPages(this.pages.push({ lines: [], strokes: [], markings: this.markings }), 'text');
       this.baseline = a4.margin + a4.size;
     }
   }
@@ -101,20 +125,23 @@ function linesOf(paragraph: Paragraph, limit: number): Line[] {
 /** The lines as their author broke them, except that one which must wrap anyway takes the rest of its sentence along. */
 function typedLines({ runs }: Paragraph, limit: number): Line[] {
   const lines: Line[] = [];
-  let [text, fonts] = ['', ''];
+  // `end` is that of `text`: slicing a string while it grows would copy it each time.
+  let [text, fonts, end] = ['', '', ''];
+  const add = (more: string): void => {
+    [text, end] = [text + more, (end + more).slice(-2)];
+  };
   const pieces = runs.flatMap((run) => run.text.split(/([\n\f\t])/).map((piece) => ({ ...run, piece })));
   for (const [i, { piece, bold, italic }] of pieces.entries()) {
     const next = pieces[i + 1]?.piece || pieces[i + 2]?.piece || '';
-    const runsOn =
-      piece === '\n' && text.length > limit && /^\p{Ll}/u.test(next) && /[\p{L}\d,] ?$/u.test(text.slice(-2));
-    if (runsOn) text += text.endsWith(' ') ? '' : ' ';
-    else if (piece === '\t') text += tabAt(text.length);
-    else if (piece !== '\n' && piece !== '\f') text += printable(piece.replaceAll('\u00AD', ''));
+    const runsOn = piece === '\n' && text.length > limit && /^\p{Ll}/u.test(next) && /[\p{L}\d,] ?$/u.test(end);
+    if (runsOn) add(end.endsWith(' ') ? '' : ' ');
+    else if (piece === '\t') add(tabAt(text.length));
+    else if (piece !== '\n' && piece !== '\f') add(printable(piece.replaceAll('\u00AD', '')));
     else {
       lines.push({ text, fonts }, ...(piece === '\f' ? [pageBreak] : []));
       [text, fonts] = ['', ''];
     }
-    fonts = fonts.padEnd(text.length, String(Number(bold) + 2 * Number(italic)));
+    fonts += String(Number(bold) + 2 * Number(italic)).repeat(text.length - fonts.length);
   }
   // A line break at the edge of a paragraph or a page is no empty line.
   return [...lines, { text, fonts }].filter(

@@ -4,8 +4,9 @@ import { MinutebookError } from '../../../errors.ts';
 import { otherFormat, type TextFormat } from '../../formats.ts';
 import { sourceLimits } from '../../limits.ts';
 import { decodePlainText } from '../plain-text.ts';
+import { checkText } from '../problems.ts';
 import type { TextFile } from '../text-pdf.ts';
-import type { FormattedText } from './model.ts';
+import { type FormattedText, paragraphsIn, plainText } from './model.ts';
 import { formattedPages } from './pages.ts';
 
 const formats = {
@@ -16,19 +17,29 @@ const formats = {
 } as const;
 
 export async function readFormatted(file: Buffer, format: TextFormat): Promise<TextFile> {
-  const { extension, maxBytes } = formats[format];
+  const { maxBytes } = formats[format];
   if (statSync(file).size > maxBytes)
     throw new MinutebookError('limit', `The text is larger than ${maxBytes / 2 ** 20} MiB. Split it.`);
   const bytes = readFileSync(file);
-  return { bytes, extension, pages: formattedPages(await parse(file, bytes, format)) };
+  const { extension, text } = await parseFormatted(bytes, format);
+  return { bytes, extension, pages: formattedPages(text) };
 }
 
-async function parse(file: Buffer, bytes: Buffer, format: TextFormat): Promise<FormattedText> {
+export async function parseFormatted(
+  bytes: Buffer,
+  format: TextFormat,
+): Promise<Pick<TextFile, 'extension'> & { text: FormattedText }> {
+  const text = await parse(bytes, format);
+  checkText([...paragraphsIn(text.blocks), ...(text.footer ?? [])].map(plainText).join('\n'));
+  return { extension: formats[format].extension, text };
+}
+
+async function parse(bytes: Buffer, format: TextFormat): Promise<FormattedText> {
   if (format === 'tei') return (await import('./tei.ts')).readTei(decodePlainText(bytes));
   if (format === 'html') return (await import('./html.ts')).readHtml(decodePlainText(bytes));
   if (format === 'markdown') return (await import('./markdown.ts')).readMarkdown(decodePlainText(bytes));
   const start = bytes.toString('latin1', 0, 100);
   if (!start.startsWith('PK'))
     throw new Error(`it is ${otherFormat(start)?.name ?? 'not a Word document'}. Save it as DOCX or PDF`);
-  return (await import('./docx.ts')).readDocx(file);
+  return (await import('./word/docx.ts')).readDocx(bytes);
 }

@@ -1,0 +1,41 @@
+// Finds the records of earlier releases that show text which their original hides, or marks as confidential.
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { MinutebookError } from '../errors.ts';
+import { readInputs } from '../inputs/repository.ts';
+import { isNewer } from '../records/versions.ts';
+import { revisionWithholdsMore } from '../sources/revised-pdf.ts';
+import type { Store } from '../store/store.ts';
+import { missedRedactions } from '../transcriptions/missed-redactions.ts';
+import { entriesOf, isTranscription } from '../transcriptions/repository.ts';
+
+/** The first releases that read formatted text, and that check what it and a transcription hide. */
+const releases = { formatted: '0.7.0', checked: '0.8.0' };
+
+/** By file, because every meeting of a volume asks. */
+const verdicts = new WeakMap<Store, Map<string, Promise<boolean>>>();
+
+/** Also true if the original cannot be checked. */
+export async function needsReextraction(store: Store, { file, extraction }: MinutesRecord): Promise<boolean> {
+  const { pipelineVersion, pages } = extraction;
+  if (!isNewer(releases.checked, pipelineVersion)) return false;
+  const isTranscribed = pages.some(({ transcription }) => transcription) || extraction.coverage.ocrPages > 0;
+  const mayBeText = file.producer === null && !isNewer(releases.formatted, pipelineVersion);
+  const known = verdicts.get(store) ?? new Map<string, Promise<boolean>>();
+  verdicts.set(store, known);
+  const cached = (check: typeof missesRedactions): Promise<boolean> => {
+    const key = `${file.sha256} ${check.name}`;
+    const verdict = known.get(key) ?? check(store, file.sha256);
+    known.set(key, verdict);
+    return verdict.catch((error: unknown) => {
+      known.delete(key);
+      if (error instanceof MinutebookError && error.row.retry !== 'backoff') return true;
+      throw error;
+    });
+  };
+  return (isTranscribed && (await cached(missesRedactions))) || (mayBeText && cached(revisionWithholdsMore));
+}
+
+async function missesRedactions(store: Store, fileId: string): Promise<boolean> {
+  const entries = entriesOf((await readInputs(store, fileId)).findLast(isTranscription));
+  return (await missedRedactions(store, fileId, entries)).size > 0;
+}
