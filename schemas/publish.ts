@@ -67,7 +67,7 @@ const published: readonly Published[] = [
 
 /** File name to content of every published schema, JSON Schema draft 2020-12. */
 export function publishedSchemas(): Map<string, string> {
-  nameParts();
+  using _names = nameParts();
   return new Map(
     published.map(({ name, version = '1.0.0', schema, title, description }) => {
       const { $schema, ...rest } = z.toJSONSchema(schema, { target: 'draft-2020-12' });
@@ -78,13 +78,18 @@ export function publishedSchemas(): Map<string, string> {
 }
 
 /** Every exported schema that is not published itself gets its name under `$defs`: `voteCounts` → `VoteCounts`. */
-function nameParts(): void {
+function nameParts(): Disposable {
+  // The registry is global, and the names would change the schema in a model's request.
+  const names = new DisposableStack();
   const whole = new Set(published.map(({ schema }) => schema));
   for (const [name, part] of Object.entries({ ...codes, ...evidence, ...failure, ...gold, ...pages, ...record })) {
     if (!(part instanceof z.ZodType) || whole.has(part)) continue;
     const id = name.charAt(0).toUpperCase() + name.slice(1).replace(/Schema$/, '');
-    z.globalRegistry.add(part, { ...z.globalRegistry.get(part), id });
+    const before = z.globalRegistry.get(part);
+    z.globalRegistry.add(part, { ...before, id });
+    names.defer(() => z.globalRegistry.remove(part).add(part, before ?? {}));
   }
+  return names;
 }
 
 /** Writes the files into `directory`. */

@@ -1,13 +1,18 @@
 // Counts the actions that correct labelled minutes, without and with the one-key commands. It prints only totals.
-//   npx node bench/review/actions.ts FOLDER [PAGE_CACHE]
+//   npx node bench/review/actions.ts FOLDER [PAGE_CACHE] [--answers STORE]
 import path from 'node:path';
+import { parseArgs } from 'node:util';
+import { doubtCount, doubtsOf } from '../../apps/review/document/facts/doubts.ts';
 import { factsOf } from '../../apps/review/document/facts/facts.ts';
 import { withGaps } from '../../apps/review/document/facts/gaps.ts';
 import { readGold } from '../../evaluation/gold-set.ts';
 import { openPageReader } from '../../evaluation/read-pages.ts';
+import { mean } from '../../evaluation/tally.ts';
 import { suggestionsOf } from '../../extractors/explain/suggestions.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { extractWithCandidates } from '../../pipeline/run/extract-pages.ts';
+import { openStore } from '../../pipeline/store/address.ts';
+import { extractAnswered } from '../../training/data/answered.ts';
 import { cachedPages } from '../../training/data/page-cache.ts';
 import { type CostModel, countActions } from './reviewer.ts';
 import { tasksOf } from './tasks.ts';
@@ -18,18 +23,24 @@ const models: Readonly<Record<string, CostModel>> = {
   'with a mouse, a click or drag counts once': { typing: () => 1, pointing: 1 },
 };
 
-const [folder, cache] = process.argv.slice(2);
+const { positionals, values } = parseArgs({ allowPositionals: true, options: { answers: { type: 'string' } } });
+const [folder, cache] = positionals;
+const store = values.answers && (await openStore(values.answers, { create: false }));
 if (folder === undefined) throw new Error('Give a folder of PDFs and gold records.');
 const golds = await readGold(folder);
 const reader = await openPageReader(defaultConfiguration, 1);
-const totals = { changes: 0, additions: 0, suggestions: 0, 'additions suggested': 0 };
-const actions = new Map<string, { before: number; after: number }>();
+const figures = new Map<string, number[]>();
+const note = (label: string, value: number): unknown => figures.set(label, [...(figures.get(label) ?? []), value]);
 try {
-  for (const { pdf, gold, name, folder: own } of golds) {
-    const pages = await (cache && !gold.range
-      ? cachedPages(reader, pdf, path.join(cache, own, `${name}.json`))
-      : reader.read(pdf, gold.range));
-    const { record, found } = await extractWithCandidates(pages);
+  for (const document of golds) {
+    const { pdf, gold, name, folder: own } = document;
+    const pages = () =>
+      cache && !gold.range
+        ? cachedPages(reader, pdf, path.join(cache, own, `${name}.json`))
+        : reader.read(pdf, gold.range);
+    const extracted = await (store ? extractAnswered(store, document) : extractWithCandidates(await pages()));
+    if (!extracted) continue;
+    const { record, found } = extracted;
     const facts = factsOf(record);
     const listed = withGaps(facts, { record, status: 'unreviewed', corrections: [] }, suggestionsOf(found));
     const tasks = tasksOf(record, listed, gold, found.rules);
@@ -42,27 +53,27 @@ try {
       lexicon: found.rules.segmented.lexicon,
     };
     for (const [label, model] of Object.entries(models)) {
-      const { before = 0, after = 0 } = actions.get(label) ?? {};
-      actions.set(label, {
-        before: before + countActions(tasks, { rows: facts, text, model, hasOneKeyCommands: false }),
-        after: after + countActions(tasks, { rows: listed, text, model, hasOneKeyCommands: true }),
-      });
+      note(label, countActions(tasks, { rows: listed, text, model, hasOneKeyCommands: true }));
+      note(
+        `${label}, without one-key commands`,
+        countActions(tasks, { rows: facts, text, model, hasOneKeyCommands: false }),
+      );
     }
     const additions = tasks.filter((task) => task.op === 'add');
     const suggested = new Set(listed.filter(({ suggestion }) => suggestion).map(({ key }) => key));
-    totals.changes += tasks.length;
-    totals.additions += additions.length;
-    totals.suggestions += suggested.size;
-    totals['additions suggested'] += additions.filter(({ offers }) =>
-      offers.some(({ key }) => suggested.has(key)),
-    ).length;
+    note('changes', tasks.length);
+    note('additions', additions.length);
+    note('suggestions', suggested.size);
+    note('additions suggested', additions.filter(({ offers }) => offers.some(({ key }) => suggested.has(key))).length);
+    note('doubts', doubtCount(doubtsOf(listed)));
+    note('disputes', record.disputes?.length ?? 0);
   }
 } finally {
   await reader.close();
 }
 
-const mean = (total: number): string => (total / golds.length).toFixed(1);
-console.log(`Per document, of ${golds.length}:`);
-for (const [label, total] of Object.entries(totals)) console.log(`  ${label}: ${mean(total)}`);
-for (const [label, { before, after }] of actions)
-  console.log(`  ${label}: ${mean(before)} → ${mean(after)} actions (${Math.round((100 * after) / before)}%)`);
+console.log(`Per document, of ${figures.get('changes')?.length ?? 0}:`);
+for (const [label, all] of figures) {
+  const middle = all.toSorted((a, b) => a - b).slice((all.length - 1) >> 1, (all.length >> 1) + 1);
+  console.log(`  ${label}: mean ${mean(all)?.toFixed(1)}, median ${mean(middle)}`);
+}

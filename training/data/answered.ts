@@ -1,0 +1,28 @@
+// Extracts labelled minutes again with the answers that a store holds for them, without profiles or corrections.
+import { hash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import type { GoldDocument } from '../../evaluation/gold-set.ts';
+import { assemble } from '../../extractors/assemble/assemble.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
+import { draftRecord } from '../../extractors/sources/model/acceptance.ts';
+import { annotateFound, annotateInputs, type Found } from '../../extractors/sources/sources.ts';
+import { readMeeting } from '../../pipeline/inputs/meeting-pages.ts';
+import { documentState } from '../../pipeline/records/repository.ts';
+import { extractWithCandidates } from '../../pipeline/run/extract-pages.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+
+/** Null unless the store has the PDF as one meeting that was sent to a model. */
+export async function extractAnswered(
+  store: Store,
+  { pdf }: GoldDocument,
+): Promise<{ record: MinutesRecord; facts: Draft; found: Found } | null> {
+  const id = hash('sha256', await readFile(pdf));
+  if ((await documentState(store, id)).record === null) return null;
+  const { pages, range, inputs } = await readMeeting(store, id);
+  const answers = inputs.filter(({ kind }) => kind === 'model');
+  if (range !== null || answers.length === 0) return null;
+  const { found } = await extractWithCandidates(pages);
+  const facts = assemble(annotateInputs(annotateFound(found), answers, null));
+  return { record: draftRecord(facts), facts, found };
+}
