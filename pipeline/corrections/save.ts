@@ -161,7 +161,9 @@ async function planBoundary(
   const { add, remove, cut } = boundaryChange(source, edit, meeting.range);
   const edge = 'edge' in edit ? edit.edge : null;
   const inputs = correctionOf(source, keptClosed(source, cut, Infinity), meeting);
-  if (edge === 'start') inputs.push(...correctionOf(source, keptClosed(source, 0, cut), meeting));
+  // A model's answer, with what it closed, may go to the later meeting.
+  if (edge === 'start' || meeting.inputs.some(({ kind }) => kind === 'model'))
+    inputs.push(...correctionOf(source, keptClosed(source, 0, cut), meeting));
   const next = meeting.meetings[meeting.meetings.findIndex(({ id }) => id === meeting.state.id) + 1];
   if (edge === 'end' && next) {
     const following = await readCorrections(archive.store, next.id);

@@ -68,6 +68,21 @@ it('closes an item, which a later answer cannot open but a reviewer can', async 
   expect(withheld(record)).toEqual([]);
 });
 
+it('keeps an item closed when a boundary gives the answer to the next meeting', async () => {
+  const later = [
+    'We sat again at Whitsun.',
+    ...Array.from({ length: 14 }, (_, i) => `Stile ${i} was looked at and found to be in fair order.`),
+  ];
+  const archive = await archiveOf([...unusual, ...later]);
+  await archive.assist(closing);
+  await saveCorrection(archive, archive.id, {
+    author: 'A',
+    edits: [{ op: 'add-boundary', selection: { quote: 'We sat again' } }],
+  });
+  const record = await archive.record();
+  expect([record.extraction.model, withheld(record)]).toEqual([undefined, ['i2 closed-item']]);
+});
+
 it('withholds an item whose closing words are not found', async () => {
   const { assist, record } = await archiveOf(minutes());
   await assist(closing);
