@@ -9,7 +9,17 @@ import type { Store } from '../store/store.ts';
 import { settleFault } from '../workers/document.ts';
 import type { WorkerPool } from '../workers/pool.ts';
 import { BackoffWorker } from './backoff-worker.ts';
-import { type JobData, type JobResult, jobData, prefixOf, type QueueName, taskOf } from './jobs.ts';
+import {
+  backoffAfter,
+  documentErrorIn,
+  type JobData,
+  type JobResult,
+  jobData,
+  prefixOf,
+  type QueueName,
+  stalledReason,
+  taskOf,
+} from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { type OutageWatch, watchForOutage } from './outage.ts';
 import type { Queues } from './queues.ts';
@@ -52,10 +62,7 @@ export function openConsumer(options: ConsumerOptions): Consumer {
   const workers: Worker<JobData, JobResult>[] = [];
   const work = {
     pause: async () => void (await Promise.all(workers.map((worker) => worker.pause(true)))),
-    resume: async () => {
-      await Promise.all(workers.map((worker) => worker.resume()));
-      await options.queues.hasten();
-    },
+    resume: async () => void (await Promise.all(workers.map((worker) => worker.resume()))),
   };
   const outage = watchForOutage(options.store, work, (state) => options.onEvent({ kind: 'store', state }));
   const context: ConsumerContext = { ...options, outage, closing: closing.signal };
@@ -85,6 +92,7 @@ function openWorker(queue: QueueName, connection: Redis, context: ConsumerContex
       lockDuration: queueLimits.lockMilliseconds,
       stalledInterval: queueLimits.stalledMilliseconds,
       maxStalledCount: queueLimits.stalls,
+      settings: { backoffStrategy: backoffAfter },
     },
   );
   // The heartbeat reports connection errors, and jobs report their own.
@@ -99,10 +107,10 @@ function openWorker(queue: QueueName, connection: Redis, context: ConsumerContex
   return worker;
 }
 
-/** Stores a failure for a job that has stalled too often. */
+/** Stores a failure for a job that has stalled too often. A failed child has reported its own error. */
 async function failStalled(job: Job<JobData, JobResult> | undefined, context: ConsumerContext): Promise<void> {
   const { data } = jobData.safeParse(job?.data);
-  if (job?.deferredFailure === undefined || data === undefined) return;
+  if (job?.deferredFailure !== stalledReason || data === undefined) return;
   const message = `${queueLimits.stalls + 1} workers in a row died while processing this document.`;
   const fault: Fault = { code: 'internal', message, stage: job.queueName };
   const { status } = await settleFault(taskOf('read', data), fault, context);
@@ -140,7 +148,7 @@ async function settleCrash(
   context: ConsumerContext,
 ): Promise<Result> {
   if (result.status !== 'failed' || result.failure !== null || result.fault === null) return result;
-  if (job.attemptsMade === 0) return stoppedBy(result.fault);
+  if (documentErrorIn(job.failedReason) === null) return stoppedBy(result.fault);
   return { ...result, ...(await settleFault(task, result.fault, context)) };
 }
 
@@ -148,14 +156,20 @@ async function settleCrash(
 async function requeue(
   job: Job<JobData, JobResult>,
   token: string | undefined,
-  { fault }: Result,
+  result: Result,
   context: ConsumerContext,
 ): Promise<never> {
+  const { fault } = result;
   if (fault === null && context.closing.aborted) {
     await job.moveToWait(token);
     throw new WaitingError();
   }
   if (fault !== null && isTransient(fault.code)) context.outage.begin();
+  if (fault !== null && job.attemptsMade + 1 >= queueLimits.attempts) {
+    logDone(job.data, result, context);
+    const message = `${job.data.name} is left for the next sweep: ${fault.code} ${fault.message}`;
+    context.onEvent({ kind: 'trouble', message });
+  }
   throw new Error(fault?.code ?? 'given up');
 }
 

@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import type { JobsOptions } from 'bullmq';
 import * as z from 'zod';
-import type { Part, Task } from '../run/result.ts';
+import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
+import { isTransient, type Part, type Task } from '../run/result.ts';
 import { queueLimits } from './limits.ts';
 
 /** The queues, in the order in which a document passes them. */
@@ -69,13 +70,34 @@ export function optionsOf(jobId: string, priority: Priority): JobsOptions {
   return {
     jobId,
     priority: priorities[priority],
-    attempts: queueLimits.attempts,
+    attempts: queueLimits.modelAttempts,
     backoff: { type: 'exponential', delay: queueLimits.backoffMilliseconds, jitter: queueLimits.jitter },
     removeOnComplete: true,
     removeOnFail: true,
     keepLogs: 0,
     stackTraceLimit: 0,
   };
+}
+
+/** For the four stages, whose workers use `backoffAfter`. */
+export function stageOptionsOf(jobId: string, priority: Priority): JobsOptions {
+  return { ...optionsOf(jobId, priority), attempts: queueLimits.attempts, backoff: { type: 'custom' } };
+}
+
+/** In milliseconds. BullMQ's own exponential backoff has no maximum, and its jitter only shortens a wait. */
+export function backoffAfter(attempts: number): number {
+  const { backoffMilliseconds, maxBackoffMilliseconds, jitter } = queueLimits;
+  const wait = Math.min(backoffMilliseconds * 2 ** (attempts - 1), maxBackoffMilliseconds);
+  return Math.round(wait * (1 + jitter * (2 * Math.random() - 1)));
+}
+
+/** BullMQ's reason for failing a job that lost too many workers. Only this text tells that from a failed child. */
+export const stalledReason = 'job stalled more than allowable limit';
+
+/** Null if the reason of a failed attempt does not blame the document: a transient error, a lost lock or a child. */
+export function documentErrorIn(reason: string | undefined): ErrorCode | null {
+  const code = reason === stalledReason ? 'internal' : errorCode.safeParse(reason).data;
+  return code === undefined || isTransient(code) ? null : code;
 }
 
 /** What the keys of a queue begin with: stores and versions of the pipeline share a server without meeting. */

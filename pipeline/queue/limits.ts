@@ -7,11 +7,14 @@ export const queueLimits = {
   stalledMilliseconds: 5_000,
   /** How often a job may lose its worker: a machine that dies is not the document's fault, six that die are. */
   stalls: 5,
-  /** Tries of a job that the world stops (no store, no disk): 2 s, 4 s … together nearly nine minutes. */
-  attempts: 8,
+  /** Attempts of a job after transient errors. The waits are 2, 4, 8, 16 and then 30 s: nine minutes in all. */
+  attempts: 22,
+  /** Attempts of a job for a language model, each of which may cost money. */
+  modelAttempts: 8,
   backoffMilliseconds: 2_000,
-  /** Share of a wait that is left to chance, so that a hundred jobs do not come back in the same moment. */
-  jitter: 0.5,
+  maxBackoffMilliseconds: 30_000,
+  /** Share by which a wait is randomly longer or shorter, so that a hundred jobs do not return at once. */
+  jitter: 0.25,
   /** Milliseconds between two looks whether a store that was away is back. */
   probeMilliseconds: 3_000,
   /** Milliseconds that documents in hand are given when a worker is told to stop; containers are killed after 30 s. */

@@ -1,7 +1,7 @@
 // The four queues of a store and version: documents in, ranges of pages out and back, how much is waiting.
 import { FlowProducer, Queue } from 'bullmq';
 import { type Heartbeat, openHeartbeat } from './heartbeat.ts';
-import { type JobData, jobIdOf, optionsOf, pagesJobIdOf, prefixOf, type QueueName, queueNames } from './jobs.ts';
+import { type JobData, jobIdOf, pagesJobIdOf, prefixOf, type QueueName, queueNames, stageOptionsOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { checkWritable, connectRedis, queueAnswer } from './redis.ts';
 
@@ -28,8 +28,6 @@ export interface Queues {
   readonly heartbeat: Heartbeat;
   /** Rejects if the server refuses writes, as a replica or a full server does. */
   checkWritable(): Promise<void>;
-  /** Lets jobs that wait for another try begin at once. */
-  hasten(): Promise<void>;
   /** True for the first who asks within `milliseconds`. */
   takeTurn(name: string, milliseconds: number): Promise<boolean>;
   close(): Promise<void>;
@@ -61,7 +59,7 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
       const jobs = documents.map((data) => ({
         name,
         data,
-        opts: optionsOf(jobIdOf(data.id, version), data.priority),
+        opts: stageOptionsOf(jobIdOf(data.id, version), data.priority),
       }));
       await ask('Adding to the queue', async () => queues.get(name)?.addBulk(jobs));
     },
@@ -70,9 +68,9 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
         name: 'ocr',
         queueName: 'ocr',
         data: { ...data, pages },
-        opts: { ...optionsOf(pagesJobIdOf(data.id, version, pages), data.priority), failParentOnFailure: true },
+        opts: { ...stageOptionsOf(pagesJobIdOf(data.id, version, pages), data.priority), failParentOnFailure: true },
       }));
-      const opts = optionsOf(jobIdOf(data.id, version), data.priority);
+      const opts = stageOptionsOf(jobIdOf(data.id, version), data.priority);
       await ask('Adding to the queue', () =>
         flows.add({ name: 'extract', queueName: 'extract', data, opts, children }),
       );
@@ -106,7 +104,6 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
     workers: heartbeat.count,
     heartbeat,
     checkWritable: () => checkWritable(connection),
-    hasten: async () => void (await Promise.all([...queues.values()].map((queue) => queue.promoteJobs()))),
     async takeTurn(name, milliseconds) {
       return (
         (await ask('Taking turns', () => connection.set(`${prefix}:${name}`, '1', 'PX', milliseconds, 'NX'))) === 'OK'

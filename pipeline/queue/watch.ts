@@ -1,13 +1,13 @@
 // Events of the queues into words about documents: what workers anywhere have just done.
 import * as z from 'zod';
-import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
+import type { ErrorCode } from '../../schemas/failure.ts';
 import { openEventStreams, type StreamEvent } from './event-streams.ts';
-import { eventsKeyOf, type JobResult, jobResult, type QueueName, queueNames } from './jobs.ts';
+import { documentErrorIn, eventsKeyOf, type JobResult, jobResult, type QueueName, queueNames } from './jobs.ts';
 
 export type WatchEvent =
   /** A part of the way is done; in the queue `emit` it was the last. */
   | { readonly kind: 'done'; readonly queue: QueueName; readonly result: JobResult }
-  /** It came to its verdict, which is in the store; or the world did not let it come to one, and a sweep takes it up. */
+  /** The document has failed. One that a transient error stopped has not: it waits for a sweep. */
   | { readonly kind: 'failed'; readonly queue: QueueName; readonly id: string; readonly code: ErrorCode };
 
 export interface Watch {
@@ -55,8 +55,8 @@ function wordOf(
     return result && { kind: 'done', queue, result };
   }
   const id = idInJob.exec(jobId)?.[1];
-  if (event !== 'failed' || id === undefined) return null;
-  return { kind: 'failed', queue, id, code: errorCode.safeParse(failedReason).data ?? 'internal' };
+  const code = documentErrorIn(failedReason);
+  return event === 'failed' && id !== undefined && code !== null ? { kind: 'failed', queue, id, code } : null;
 }
 
 /** What a job has left as JSON. */

@@ -3,13 +3,15 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { flateBomb } from '../../../fixtures/hostile/bombs.ts';
 import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import { jobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts';
+import { jobIdOf, pagesJobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts';
+import { queueLimits } from '../../../pipeline/queue/limits.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
+import { openWatch } from '../../../pipeline/queue/watch.ts';
 import { storedFailure } from '../../../pipeline/records/repository.ts';
-import { end, fillFolder, start } from '../../apps/command.ts';
+import { end, fillFolder, makePdf, start } from '../../apps/command.ts';
 import {
   type Cluster,
   descendantsOf,
@@ -106,6 +108,32 @@ describe('the queue', () => {
       code: 'internal',
       message: expect.stringContaining('workers in a row'),
     });
+  });
+
+  it('leaves a document due when the store refuses its OCR for longer than the retries last', async () => {
+    cluster = await openCluster(redis, null, 'auto');
+    const [{ store, intake }, scan] = [cluster, path.join(scratch, 'scan.pdf')];
+    const { version } = intake.build;
+    fs.writeFileSync(scan, await makePdf([{ picture: true }]));
+    const kinds: string[] = [];
+    const watch = openWatch({ redis: redis.url, place: store.place, version }, ({ kind }) => kinds.push(kind));
+    onTestFinished(watch.close);
+    // A file in the place of the folder also stops root from writing.
+    const obstacle = path.join(cluster.address, 'ocr');
+    fs.writeFileSync(obstacle, '');
+    const { id } = await accept(scan, 'scan.pdf');
+    const worker = await cluster.work('--jobs', '1');
+    await until(async () => (await intake.queue.depth()).ocr.delayed === 1);
+    // Skips to the last attempt.
+    const job = `${prefixOf(store.place, version)}:ocr:${pagesJobIdOf(id, version, [1])}`;
+    await redis.send('HSET', job, 'atm', String(queueLimits.attempts - 1));
+    await until(async () => (await intake.queue.placeOf(id)) === null);
+    expect(worker.said()).toContain('scan.pdf is left for the next sweep: store_unavailable');
+    fs.rmSync(obstacle);
+    expect(await cluster.run('sweep')).toMatchObject({ unfinished: 1, queued: 1 });
+    await until(async () => (await recordsIn(store)) === 1);
+    expect(await storedFailure(store, id, version)).toBeNull();
+    expect([...new Set(kinds)]).toEqual(['done']);
   });
 
   it('knows a document that was read before, and one that is no PDF is refused at the door', async () => {
