@@ -14,7 +14,7 @@ export function withClosures<Record extends Scanned>(
   record: Record,
   { segmented: { layout }, closings }: Pick<MinutesFacts, 'segmented' | 'closings'>,
 ): Record & { closures: Closure[] } {
-  const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), closings });
+  const { found, open } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
   const closed = new Set(found.flatMap(({ items }) => items));
   const suspected = new Set(found.flatMap(({ suspectedItems }) => suspectedItems));
   return {

@@ -7,6 +7,17 @@ export interface Finding extends Omit<Closure, 'evidence'> {
   readonly span: Span | null;
 }
 
+/** A closure that begins later. */
+interface Announced {
+  readonly finding: Finding;
+  /** The id of its first item, if that is stated. */
+  readonly from: string | undefined;
+  /** Its end is unknown, so every item from its start on is suspect. */
+  readonly goesOn: boolean;
+  /** Ids of the items from the announcement on. */
+  readonly since: string[];
+}
+
 export class Findings {
   readonly all: Finding[] = [];
   /** Ids of the items under the heading of an open part. */
@@ -16,6 +27,7 @@ export class Findings {
   inOpenPart = false;
   /** Ids of the items since the last reopening. */
   private entered: string[] = [];
+  private announced: Announced[] = [];
 
   add(scope: Closure['scope'], span: Span | null, items: string[] = [], suspectedItems: string[] = []): Finding {
     const finding = { scope, items, suspectedItems, span };
@@ -30,7 +42,27 @@ export class Findings {
     return this.active;
   }
 
+  announce(finding: Finding, from: string | undefined, goesOn: boolean): void {
+    this.announced.push({ finding, from, goesOn, since: this.entered.slice(-1) });
+  }
+
+  /** The closure that was announced for later begins here, so the items in between were open. */
+  beginAnnounced(): void {
+    const others = this.all.filter((other) => !this.announced.some(({ finding }) => finding === other));
+    const hinted = new Set(others.flatMap(({ items, suspectedItems }) => [...items, ...suspectedItems]));
+    for (const { finding, from } of this.announced) {
+      // It may already have begun at an item with closed business.
+      const first = finding.suspectedItems.findIndex((id, at) => at > 0 && hinted.has(id));
+      if (from === undefined) finding.suspectedItems.splice(0, first < 0 ? Infinity : first);
+    }
+    this.announced = this.announced.filter(({ from }) => from !== undefined);
+  }
+
   reopen(): void {
+    // If no other closure ends here, the announced one may have begun at once.
+    const waiting = this.announced.filter(({ from }) => from !== undefined && !this.entered.includes(from));
+    if (this.active === null) for (const { finding, since } of waiting) finding.suspectedItems.push(...since);
+    this.announced = waiting;
     if (this.active?.scope === 'document') this.active.scope = 'part';
     this.active = null;
     this.inOpenPart = true;
@@ -47,6 +79,10 @@ export class Findings {
   enter(id: string): void {
     this.entered.push(id);
     this.active?.items.push(id);
+    for (const { finding, from, goesOn, since } of this.announced) {
+      since.push(id);
+      if (goesOn && (from === undefined || since.includes(from))) finding.suspectedItems.push(id);
+    }
     if (this.inOpenPart) this.open.add(id);
   }
 }

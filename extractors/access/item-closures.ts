@@ -6,13 +6,15 @@
 import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
 import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import { isOpening, type Signal, signalOf } from './signals.ts';
 import type { ItemText, Source } from './source.ts';
 import { statementsIn } from './statements.ts';
+import { tableValuesIn } from './table-values.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
 /** Sentences below a heading in which a template may print a marker. */
@@ -29,6 +31,7 @@ interface Sentence {
   readonly span: Span;
   readonly text: string;
   readonly signal: Signal | null;
+  readonly announcement?: Announcement | null;
 }
 
 interface Scan {
@@ -44,20 +47,39 @@ interface Scan {
 export function scanItem(source: Source, entry: ItemText, findings: Findings): void {
   const { language } = source.record;
   const lexicon = lexiconFor(language);
+  const values = source.layout ? tableValuesIn(source.layout, entry.body, language) : [];
+  const isValue = (span: Span): boolean => values.some((value) => overlaps(value, span));
   const listed = statementsIn(source.text, entry.body, lexicon).map((span, index) => {
     const text = sliceOf(source.text, span);
-    return { span, text, signal: signalOf(text, language, index < metaSentences ? 'meta' : 'text') };
+    const signal = signalOf(text, language, index < metaSentences ? 'meta' : 'text');
+    if (signal?.kind !== 'marker' || !isValue(span)) return { span, text, signal };
+    if (values.some((value) => !value.isCertain && overlaps(value, span)))
+      findings.add('item', span, [], [entry.item.id]);
+    return { span, text, signal: null };
   });
   const listedTitle =
     signalOf(sliceOf(source.text, entry.heading), language, 'title') ?? signalOf(entry.item.title, language, 'title');
   const isUnderstood = [listedTitle, ...listed.map(({ signal }) => signal)].some(
     (signal) => signal && !isOpening(signal),
   );
-  const tagged = (span: Span): Signal | null => (isUnderstood ? null : taggedSignal(source, span));
-  const sentences = listed.map((sentence) => ({ ...sentence, signal: sentence.signal ?? tagged(sentence.span) }));
+  const isOneWord = (span: Span): boolean => !sliceOf(source.text, span).includes(' ');
+  const tagged = (span: Span): Signal | null =>
+    isUnderstood || (isValue(span) && isOneWord(span)) ? null : taggedSignal(source, span);
   const title = listedTitle ?? tagged(entry.heading);
   const isMotion = title?.kind === 'closing';
-  const isProcedure = ({ text, signal }: Sentence): boolean =>
+  const withAnnouncement = ({ span, text, signal }: Sentence): Sentence => {
+    const mayAnnounce = signal && findings.active === null && (isMotion || signal.kind === 'closing');
+    return {
+      span,
+      text,
+      signal,
+      announcement: mayAnnounce ? announcementIn(text, signal, entry.item, source.record) : null,
+    };
+  };
+  const sentences = listed.map((one) => withAnnouncement({ ...one, signal: one.signal ?? tagged(one.span) }));
+  const heading = withAnnouncement({ span: entry.heading, text: entry.item.title, signal: title });
+  const isProcedure = ({ text, signal, announcement }: Sentence): boolean =>
+    Boolean(announcement) ||
     signal?.kind === 'closing' ||
     entry.item.sections.some(({ heading }) => heading === text.replace(/:$/u, '')) ||
     (text.length <= resultLength && hasPhrase(phrases(lexicon).results, fold(text)));
@@ -70,8 +92,12 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     content.length === 1 && wholeIn(phrases(lexicon).none, fold(content[0]?.text ?? '').replace(/\.$/u, '')) !== null;
   if (title?.kind === 'reopening' || (title?.kind === 'open-part' && findings.active)) findings.reopen();
   findings.enter(entry.item.id);
+  if (isMotion && [heading, ...sentences].some(({ announcement }) => announcement)) {
+    if (heading.announcement) applyAnnouncement(scan, heading.span, heading.announcement);
+    if (content.length > 0) findings.add('item', heading.span, [], [entry.item.id]);
+  }
   // "Executive session: None."
-  if (title && !isOpening(title) && !(isUnused && (title.bare || isMotion))) applyTitle(scan, title);
+  else if (title && !isOpening(title) && !(isUnused && (title.bare || isMotion))) applyTitle(scan, title);
   for (const sentence of sentences) if (sentence.signal) applySentence(scan, sentence, sentence.signal);
 }
 
@@ -83,6 +109,7 @@ function applyTitle({ source, entry: { item, heading }, findings, content, isMot
     title.kind === 'closed-part'
       ? !isNumbered || (!hasSubItems && (title.bare || title.at === 0))
       : !isNumbered && content.length === 0 && title.kind !== 'item-marker';
+  if (isMotion || (isPartHeading && title.kind === 'closed-part')) findings.beginAnnounced();
   if (isMotion) {
     const session = findings.close('session', heading);
     if (content.length > 0 || !title.bare) session.suspectedItems.push(item.id);
@@ -97,10 +124,21 @@ function applySentence(scan: Scan, sentence: Sentence, signal: Signal): void {
     applyOpening(scan, sentence, signal);
     return;
   }
-  findings.add('item', sentence.span, referencedItems(sentence.text, source.record));
-  if (signal.kind === 'whole-document') findings.add('document', sentence.span);
+  if (!sentence.announcement) findings.add('item', sentence.span, referencedItems(sentence.text, source.record));
+  if (sentence.announcement) applyAnnouncement(scan, sentence.span, sentence.announcement);
+  else if (signal.kind === 'whole-document') findings.add('document', sentence.span);
   else if (signal.kind === 'closing' || signal.kind === 'closed-part') applyClosing(scan, sentence, signal);
   else if (!isAboutSomethingElse(scan, sentence, signal)) applyMarker(scan, sentence, signal);
+}
+
+function applyAnnouncement(scan: Scan, span: Span, { items, isOpenEnded }: Announcement): void {
+  const { source, entry, findings } = scan;
+  const [first] = items;
+  // If the next item is named, the public leaves now, and may not have come back.
+  const isNext = first === source.items[source.items.indexOf(entry) + 1]?.item.id;
+  const hasText = scan.content.some((sentence) => sentence.span.start > span.start);
+  const finding = findings.add('session', span, [...items], !first || hasText ? [entry.item.id] : []);
+  findings.announce(finding, first, !first || isNext || isOpenEnded);
 }
 
 function isLast({ content }: Scan, { span }: Sentence): boolean {
@@ -133,6 +171,7 @@ function applyOpening(scan: Scan, sentence: Sentence, { kind }: Signal): void {
 }
 
 function applyClosing(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+  scan.findings.beginAnnounced();
   const closure = scan.findings.close(kind === 'closing' ? 'session' : 'part', sentence.span);
   const staysOpen = scan.isMotion ? isLast(scan, sentence) : isBetweenItems(scan, sentence);
   if (!staysOpen) closure.suspectedItems.push(scan.entry.item.id);

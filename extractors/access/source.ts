@@ -2,6 +2,7 @@
 import type { Attendance, Item, Meeting } from '../../schemas/record.ts';
 import type { ClosedAnnotation } from '../annotations/annotation.ts';
 import type { EarlierAccess, Printed } from '../assemble/facts.ts';
+import type { Layout } from '../layout/model.ts';
 import type { Span } from '../text/span.ts';
 
 export interface ItemText {
@@ -45,6 +46,7 @@ export interface Source {
   readonly header: Span;
   readonly items: readonly ItemText[];
   readonly stamps: readonly Stamp[];
+  readonly layout?: Layout;
   readonly closings?: readonly ClosedAnnotation[];
 }
 

@@ -6,6 +6,10 @@ import { phrases } from './list-schemas.ts';
 export const accessWords = z.strictObject({
   /** Markers that are also everyday words ("closed"), and so count only where a marker is expected. */
   ambiguous: phrases,
+  /** Those of them that a table may say of a tree, a road or a task. No feature of the tagger. */
+  everyday: phrases,
+  /** Words that show that a table may classify business or papers. No feature of the tagger. */
+  classified: phrases,
   /** Markers of a single item: "confidential item". */
   itemMarkers: phrases,
   /** Other markers, in addition to `items.closed`. */
@@ -36,6 +40,14 @@ export const accessWords = z.strictObject({
   following: phrases,
   /** Phrases that limit a closure to the current item. */
   thisItem: phrases,
+  /** Words that make a closing statement a proposal or a plan. This and the next three are no features of the tagger. */
+  intended: phrases,
+  /** Words that put it off. */
+  later: phrases,
+  /** Words that show that it takes effect at once. */
+  immediate: phrases,
+  /** Words that make a numbered item the start of a closure. */
+  onwards: phrases,
   /** Phrases that contain one of the above but close nothing: "no closed session". */
   exceptions: phrases,
   /** Further exceptions, which are no feature of the tagger: "no items were confidential". */

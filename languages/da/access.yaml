@@ -62,6 +62,12 @@ exceptions: [fortrolig* med, ingen (lukkede|fortrolige) (punkter|sager), 'ikke [
   ingen (sager|punkter) (til|på|for) (lukket|lukkede) (møde|dagsorden|døre)]
 denials: [ingen (sager|punkter) (til|på|for) lukket behandling, 'lukket (dagsorden|møde|referat)[:] ingen',
   (ønske|forslag*|begæring*) om … (lukket punkt|lukkede døre) (blev ikke fulgt|faldt|blev forkastet|blev afvist)]
+everyday: [lukket, lukkede]
+classified: [adgang, offentlighed, sags*, sager, bilag*, dokument*, dagsorden*, titel, emne, beslutning*, behandling]
+intended: [foresl*, forslag, beslut*, vedt*, vil, ville, skal, skulle, lukkes]
+later: [senere, (sidst|til sidst) (på|i) mødet]
+immediate: [nu, straks, herefter, derefter, indtil, forlod, blev … lukket, lukkedes]
+onwards: [fra, efter, før]
 itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]

@@ -46,6 +46,12 @@ thisItem: [(diesen|diesem|dieser|dieses) (*punkt*|top)]
 exceptions: ['bekanntgabe … (nichtöffentlich*|nicht öffentlich*) [sitzung]', 'keine nichtöffentliche* [sitzung]']
 denials: [nichtöffentliche* (teil|sitzung) (fand|findet) nicht statt,
   punkte für … nichtöffentliche* (teil|sitzung) (liegen|lagen) nicht vor]
+everyday: [intern]
+classified: [zugang, öffentlichkeit*, vorlage*, anlage*, betreff, sitzung*, gremium]
+intended: [beantrag*, antrag, schlägt, vorgeschlagen, beschlie*, beschloss*, soll, auszuschließen]
+later: [später, zu einem späteren zeitpunkt, am ende der sitzung]
+immediate: [jetzt, nun, sofort, sodann, vorgezogen, verließ*, verlassen, wurde … ausgeschlossen]
+onwards: [ab, nach (top|punkt|tagesordnungspunkt), vor (top|punkt|tagesordnungspunkt)]
 itemWords: [top, tops, tagesordnungspunkt*, punkt*]
 rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,

@@ -94,6 +94,17 @@ denials: ['no (item|items|business|matters) (was|were) [deemed|considered] (conf
   'no (item|items|business) (required|requiring) the exclusion of the [press and] (press|public)',
   '(unnecessary|not necessary|no need) to exclude the [press and] (public|press)',
   nothing … require … (closed|executive) session, 'review of (closed|executive) [session] minutes']
+everyday: [closed, exempt, restricted, private]
+classified: [public, unrestricted,
+  access, classification, publication, confidentiality, report*, paper*, document*, appendi*, annex*, agenda,
+  minute*, session, title, subject, matter*, case*]
+intended: [be, to (exclude|go|move|enter|close), will, would, shall, propos*, resolved, agreed, excluding, exclusion of]
+later: [later (in|on|for|during|to|when|that evening|this evening), later., (will|would) later,
+  at a later (point|stage), at the (end|close|conclusion) of (the|this) (meeting|agenda),
+  at the appropriate (point|time)]
+immediate: [now, immediately, forthwith, at this (point|stage), until, (brought|bring|moved) forward,
+  '(was|were) [*] (excluded|asked)', left, withdrew, went, entered]
+onwards: ['from [agenda] item', after, following, onward*, (starting|beginning) (at|with), before, prior to]
 itemWords: [item, items]
 rangeWords: [to, through]
 idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),

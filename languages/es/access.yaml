@@ -33,6 +33,12 @@ following: [(siguiente*|restantes|demás) (punto*|asunto*), (punto*|asunto*) (si
 thisItem: [este (punto|asunto)]
 exceptions: [no hubo sesión (secreta|reservada)]
 denials: [(mantener|mantengan|dejar|dejen) (la puerta cerrada|las puertas cerradas)]
+everyday: [reservado, reservada]
+classified: [acceso, carácter, anexo*, informe*, expediente*, asunto*, sesión]
+intended: [propon*, propuesta, acuerda, acordó, será]
+later: [más (tarde|adelante), al final de la sesión]
+immediate: [ahora, inmediatamente, seguidamente, abandon*]
+onwards: [a partir de*, desde, tras, después, antes]
 itemWords: [punto, puntos]
 rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,

@@ -33,6 +33,12 @@ following: [(point|points|questions|affaires) (suivant*|restant*), (reste|suite)
 thisItem: [ce point, cette (question|affaire|délibération)]
 exceptions: [(pas de|aucun) huis clos]
 denials: [aucune demande de (huis clos|huis-clos)]
+everyday: [privé]
+classified: [accès, diffusion, annexe*, rapport*, dossier*, objet, séance*]
+intended: [propos*, décid*, demand*, sera, seront]
+later: [plus tard, ultérieurement, en fin de séance]
+immediate: [maintenant, immédiatement, aussitôt, quitte*]
+onwards: [à partir d*, après, avant]
 itemWords: [point, points]
 rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,

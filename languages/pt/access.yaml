@@ -35,6 +35,12 @@ following: [(seguinte*|restantes|demais) (ponto*|assunto*), (ponto*|assunto*) (s
 thisItem: [(este|deste|neste) (ponto|assunto)]
 exceptions: [não houve sessão (secreta|reservada)]
 denials: [(manter|mantenham|deixar) (a porta fechada|as portas fechadas)]
+everyday: [reservado, reservada]
+classified: [acesso, anexo*, relatório*, processo*, assunto*, sessão]
+intended: [propõe, propôs, propost*, deliber*, será]
+later: [mais tarde, no (final|fim) da (reunião|sessão)]
+immediate: [agora, imediatamente, de seguida, saiu]
+onwards: [a partir d*, após, depois, antes]
 itemWords: [ponto, pontos]
 rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,

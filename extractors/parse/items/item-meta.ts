@@ -3,9 +3,10 @@
 //   Punkt 21: Lukket: Køb af ejendom     ← closed
 import type { Item } from '../../../schemas/record.ts';
 import { signalOf } from '../../access/signals.ts';
+import { tableValuesIn } from '../../access/table-values.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { itemNumbersOf, metaLines } from './case-numbers.ts';
 import { handlingMatchers } from './matchers.ts';
 
@@ -33,7 +34,9 @@ interface Access {
 
 /** The item's own marker, in the title or on a line below it. `access/closures.ts` handles wider scopes. */
 function accessOf(item: ItemSegment, segmented: Segmented): Access | null {
-  const own = [item.title, ...metaLines(item, segmented)].flatMap((span, i) => markIn(segmented, span, i === 0));
+  const values = tableValuesIn(segmented.layout, item.body, segmented.lexicon.language.code);
+  const lines = metaLines(item, segmented).filter((line) => !values.some((value) => overlaps(value, line)));
+  const own = [item.title, ...lines].flatMap((span, i) => markIn(segmented, span, i === 0));
   return own[0] ?? null;
 }
 

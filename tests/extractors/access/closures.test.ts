@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withheldItems } from '../../../extractors/access/withheld.ts';
 import type { Minutes } from '../../../extractors/record-build.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/run/extract-pages.ts';
@@ -243,6 +244,59 @@ describe('closure', () => {
     expect(record.closures).toMatchObject([
       { scope: 'part', items: ['i3'], evidence: [{ start: text.indexOf('EXEMPT') }] },
     ]);
+  });
+});
+
+/** One letter for each item: open, closed, or `?` for one that is withheld until a reviewer decides. */
+async function statuses(lines: string[]) {
+  const { record } = await extractPages(documentOf(lines));
+  const reasons = withheldItems(record, record.closures ?? []);
+  return record.items
+    .map(({ id }) => (reasons.get(id) === 'possibly-closed' ? '?' : reasons.has(id) ? 'c' : 'o'))
+    .join('');
+}
+
+describe('an announced closure', () => {
+  const later = 'The Chair proposed to exclude the press and public later in the meeting.';
+  it.each<[Language, string, string]>([
+    ['en', '1|It was resolved that the public be excluded for item 4.|2|3|4|5', 'oooco'],
+    ['en', '1|It was resolved that the public be excluded from item 4 onwards.|2|3|4|5', 'oooc?'],
+    ['en', '1|It was resolved that the public be excluded for item 2.|2|3', 'oc?'],
+    ['en', '1|!2. Exclusion of press and public|Resolved to exclude the public for items 4 and 5.|3|4|5', 'ooocc'],
+    ['en', '1|!2. Exclusion of press and public|Item 4 will be taken in private.|3|4|5', 'oooco'],
+    ['en', `1|${later}|2|3|The public were excluded.|4|5`, 'ooocc'],
+    ['en', `1|${later}|2|3|EXEMPT ITEMS|4`, 'oooc'],
+    ['en', `1|2|${later}|3|4`, 'o???'],
+    ['en', `1|${later}|2|The public were readmitted.|3|The public were excluded.|4`, '??oc'],
+    ['en', `1|${later}|2|This item was considered in private.|3|EXEMPT ITEMS|4`, 'oc?c'],
+    ['en', '1|Resolved to exclude the public for item 5.|2|3|The public were readmitted.|4|5', '???oc'],
+    ['en', '1|Resolved to exclude the public for the rest of the meeting, including item 3.|2|3', 'occ'],
+    ['en', '1|Later in the meeting the public were excluded.|2|3|EXEMPT ITEMS|4', 'occc'],
+    ['en', '1|Resolved that the public be excluded and the grant be taken later.|2|EXEMPT ITEMS|3', '?cc'],
+    ['en', '1|Resolved that the public be excluded under item 3 of Schedule 2.|2|3|4', '?ccc'],
+    ['en', '1|Resolved that the public be excluded until item 4.|2|3|4', 'occc'],
+    ['en', '1|The board went into closed session to discuss item 4.|2|3|4', '?ccc'],
+    ['da', '1|Formanden foreslog at lukke dørene under punkt 4.|2|3|4|5', 'oooco'],
+    ['da', '1|Det blev foreslået at lukke dørene senere på mødet.|2|Dørene blev lukket.|3', 'ooc'],
+    ['de', '1|Es wird beantragt, die Öffentlichkeit ab TOP 3 auszuschließen.|2|3|4', 'ooc?'],
+  ])('in %s of %s gives %s', async (language, script, expected) => {
+    expect(await statuses(page(language, script))).toBe(expected);
+  });
+});
+
+describe('a marker in a table', () => {
+  it.each([
+    ['Tree,Work,Decision|Oak,Reduce crown,Approved.|Ash,Fell,Exempt.|Elm,Prune,Refused.', 'ooo'],
+    ['Oak,Fell,Exempt.|Ash,Reduce crown,No objection.', 'ooo'],
+    ['Tree,Work,Decision|Oak,Reduce crown,Approved|Ash,Fell,Exempt', 'ooo'],
+    ['Road,Surface,Status|Mill Lane,Gravel,Private|High Street,Asphalt,Adopted', 'ooo'],
+    ['Report,Author,Status|Budget,Clerk,Final|Lease,Solicitor,Exempt', 'o?o'],
+    ['Topic,Author,Status|Budget,Clerk,Public|Lease,Solicitor,Exempt', 'o?o'],
+    ['Ward,All|Status,Exempt|Author,Clerk', 'oco'],
+    ['Tree,Work,Decision|Ash,Fell,Confidential|Oak,Reduce crown,Approved', 'oco'],
+  ])('of %s gives %s', async (table, expected) => {
+    const rows = table.split('|').map((row) => row.replace(/([^,]+),/gu, (_, cell) => cell.padEnd(22)));
+    expect(await statuses([...page('en', '1|2'), ...rows, '', ...page('en', '3')])).toBe(expected);
   });
 });
 
