@@ -19,7 +19,7 @@ import { type Interruption, listenForInterruption } from './interruption.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, oneLine, print, printJson } from './terminal.ts';
-import { failuresText, reportText, skippedText, unmatchedNotice } from './views/report-view.ts';
+import { failuresText, reportText, skippedText, skipWarnings, unmatchedNotice } from './views/report-view.ts';
 
 export interface ReportedRun
   extends Pick<
@@ -67,6 +67,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   );
   const files = apart.reduce((sum, { images }) => sum + images - 1, total);
   show(end, { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }) }, { ...run, joined });
+  for (const line of skipWarnings(run.skipped)) notice(line);
   for (const { path } of apart) warnNotJoined(path);
   if (assist && run.besideResults)
     showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, run.choice, notice);

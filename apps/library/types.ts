@@ -97,7 +97,7 @@ export interface ImportReport {
   readonly assist?: ModelReport;
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
-  readonly skipped: readonly { readonly path: string; readonly reason: string }[];
+  readonly skipped: readonly { readonly path: string; readonly reason: string; readonly warning?: string }[];
   /** Only with `joinPages`, or for transcribed folders. */
   readonly joined?: readonly {
     readonly path: string;

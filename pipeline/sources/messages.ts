@@ -6,6 +6,7 @@ export type Operation =
   | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' }
   | { readonly kind: 'transcription'; readonly withPages: boolean }
   | { readonly kind: 'revise'; readonly output?: string }
+  | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
   | ({ readonly kind: 'wrap' } & Conversion);

@@ -64,6 +64,8 @@ export interface Skipped {
   readonly reason: keyof typeof skipReasons;
   /** The option `textFiles` would take it. */
   readonly isText?: true;
+  /** Why a file of a kind that is read was left out. */
+  readonly warning?: string;
 }
 
 /** `markup` is set for a transcription or a METS file, which is skipped unless it is paired with its images. */

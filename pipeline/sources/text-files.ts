@@ -1,23 +1,47 @@
 // Takes the text files of folders and ZIP files as documents, as `--text-files` asks.
 import path from 'node:path';
+import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
 import { readLimits } from '../limits.ts';
+import { acquireConverter } from './converter.ts';
+import { localFile } from './local-file.ts';
 import { openSource } from './open.ts';
 import { folderOf, joinedSource } from './page-folders.ts';
 import { inNaturalOrder } from './page-order.ts';
 import type { Find, Source } from './source.ts';
 
-/** Deliveries come with web pages and notes that have nothing to typeset. Those are skipped, and fail only if named. */
+/** The names of files that describe a delivery: `README.md`, `00_læs mig.txt`, `index-2.html`. */
+const noteName =
+  /(?:^|\P{L})(?:read.?me|l(?:æ|ä|ae|a|e)s.?m[ie]g|lies.?mich|lees.?mij|lisez.?moi|l[eé][ea]me|leia.?me|lue.?minut|index|indeks|default)(?:\P{L}|$)/iu;
+
+/** Deliveries come with notes, web pages and locked letters. Those are skipped, and taken or refused only if named. */
 export async function asText(find: Find): Promise<Find> {
   if (!find.text) return find;
   const source: Source = { ...find.text, kind: 'text' };
-  if (!source.isFormatted || /\.(?:docx|xml|tei)$/i.test(source.name)) return { source };
+  const [isNote, isWord] = [noteName.test(source.name.normalize()), /\.docx$/i.test(source.name)];
+  if (!('skipped' in find) || !(source.isFormatted || isNote) || /\.(?:xml|tei)$/i.test(source.name)) return { source };
+  const skip = (warning: string): Find => ({ skipped: { ...find.skipped, warning } });
   try {
-    await (await openSource(source, { maxBytes: readLimits.fileBytes })).release();
-    return { source };
+    await (await openSource(source, target)).release();
+    if (!isNote || (await holdsMeeting(source))) return { source };
+    return { ...skip('It seems to hold no meeting. To import it anyway, name it.'), text: source };
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
-    return error.code === 'not_pdf' ? find : { source };
+    const isLocked = isWord && error.code === 'encrypted' && !source.problem;
+    if (error.code !== 'not_pdf' && !isLocked) return { source };
+    return { ...skip(error.message), ...((isWord || !source.isFormatted) && { text: source }) };
+  }
+}
+
+const target = { maxBytes: readLimits.fileBytes };
+
+async function holdsMeeting(source: Source): Promise<boolean> {
+  const converter = await acquireConverter();
+  try {
+    const file = await localFile(source, converter, target);
+    return await converter.run(file, { kind: 'holds-meeting', name: source.name }, z.boolean());
+  } finally {
+    await converter.release();
   }
 }
 
@@ -25,18 +49,21 @@ export async function asText(find: Find): Promise<Find> {
 export const withTextNoted = (find: Find): Find =>
   find.text && 'skipped' in find ? { ...find, skipped: { ...find.skipped, isText: true } } : find;
 
-/** The texts of a folder that have the same extension become one source, in the place of the first. */
+/**
+ * The texts of a folder that have the same extension become one source, in the place of the first. A text that
+ * `asText` skipped is a page among the others, such as the index of a volume, so that none is silently missing.
+ */
 export function joinTexts(finds: readonly Find[]): Find[] {
   const groupOf = (source: Source): string =>
     path.join(folderOf(source), `${source.isFormatted ? 'formatted' : ''}*${path.extname(source.name).toLowerCase()}`);
-  const texts = finds.flatMap((find) => ('source' in find && find.source.kind === 'text' ? find.source : []));
-  const groups = Map.groupBy(texts, groupOf);
+  const textOf = (find: Find): Source[] =>
+    ['source' in find ? find.source : find.text].flatMap((text) => (text?.kind === 'text' ? text : []));
+  const groups = Map.groupBy(finds.flatMap(textOf), groupOf);
+  const taken = new Set(finds.flatMap((find) => ('source' in find ? textOf(find).map(groupOf) : [])));
   return finds.flatMap((find): Find | Find[] => {
-    if (!('source' in find) || find.source.kind !== 'text') return find;
-    const pages = groups.get(groupOf(find.source)) ?? [];
-    if (pages.length === 1) return find;
-    return pages[0] === find.source
-      ? { source: { ...joinedSource(find.source, inNaturalOrder(pages)), kind: 'text' } }
-      : [];
+    const [text] = textOf(find);
+    const pages = (text && groups.get(groupOf(text))) ?? [];
+    if (!text || pages.length === 1 || !taken.has(groupOf(text))) return find;
+    return pages[0] === text ? { source: { ...joinedSource(text, inNaturalOrder(pages)), kind: 'text' } } : [];
   });
 }

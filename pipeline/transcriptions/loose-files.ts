@@ -24,7 +24,7 @@ export async function supplyLooseFiles(
     markup,
   }));
   const results = new Map<string, string | MinutebookError>();
-  for (const find of await withTranscriptions([...documents, ...loose], { join: false })) {
+  for (const find of await withTranscriptions([...documents, ...loose], { join: false, strict: true })) {
     if (!('source' in find)) continue;
     const { path, problem, transcriptions } = find.source;
     const id = ids.get(path);

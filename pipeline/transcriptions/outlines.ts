@@ -73,7 +73,7 @@ export async function outlinesOf(files: readonly Source[]): Promise<Outlines> {
       else outlines.transcriptions.push({ ...content, file });
     } catch (error) {
       if (!(error instanceof MinutebookError)) throw error;
-      const advice = error.code === 'not_pdf' ? ' Export it again; until then its pages get OCR.' : '';
+      const advice = error.code === 'not_pdf' ? ' Export it again; until then its scanned pages get OCR.' : '';
       outlines.unreadable.set(file, { code: error.code, message: error.message + advice });
     } finally {
       await converter.release();

@@ -23,8 +23,14 @@ const formatOrder: readonly Outline['format'][] = ['page', 'alto', 'hocr'];
 const noImage =
   'The transcription belongs to no image or PDF. Give it the name of its image, and put it beside that or in page/ or alto/. If it has no image, add --text-files.';
 
-/** A transcription that is unreadable or has no image becomes a source with a `problem`. */
-export async function withTranscriptions(finds: readonly Find[], { join = true } = {}): Promise<Find[]> {
+/**
+ * A transcription that is unreadable or has no image becomes a source with a `problem`. If it is named after a PDF, which is
+ * complete without it, it is skipped with a warning instead, unless `strict` is set.
+ */
+export async function withTranscriptions(
+  finds: readonly Find[],
+  { join = true, strict = false } = {},
+): Promise<Find[]> {
   const files = finds.flatMap((find) => ('markup' in find && find.markup) || []);
   if (files.length === 0) return [...finds];
   const documents = finds
@@ -40,11 +46,21 @@ export async function withTranscriptions(finds: readonly Find[], { join = true }
   // These would have had no effect: an empty file that is named after no page, and a METS file without transcriptions.
   const isUnrelated = (file: Source): boolean =>
     file.size === 0 ? index.named(file, file.name).length === 0 : /mets/i.test(file.name) && matches.size === 0;
+  const refused = (file: Source, problem: Source['problem']): Find => {
+    const namesakes = index.named(file, file.name);
+    return problem && !strict && namesakes.length > 0 && !namesakes.some(isImage)
+      ? { skipped: { path: file.path, reason: 'not a PDF by its name', warning: problem.message } }
+      : { source: { ...file, problem } };
+  };
   for (const [file, problem] of outlines.unreadable)
-    if (!isUnrelated(file)) replaced.set(file, [{ source: { ...file, problem } }]);
+    if (!isUnrelated(file)) replaced.set(file, [refused(file, problem)]);
   for (const [{ file, pages }, found] of matches) {
     if (used.has(file)) replaced.set(file, []);
     else if (found.length > 0) replaced.set(file, [copy(file)]);
+    else if (pages.length === 0)
+      replaced.set(file, [
+        refused(file, { code: 'not_pdf', message: 'The transcription has no pages. Export it again.' }),
+      ]);
     else {
       const transcriptions = pages.map((_, index) => ({ file, index, page: index + 1, pageCount: pages.length }));
       const source = { ...file, problem: { code: 'not_pdf', message: noImage } } as const;

@@ -62,7 +62,11 @@ export async function writeReport(
 ): Promise<void> {
   const all: FileRow[] = [
     ...(await Array.fromAsync(rows, (row) => (store ? withStoredResult(row, store).catch(() => row) : row))),
-    ...skipped.map(({ path, reason }) => ({ path, status: 'skipped', fault: { message: skipReasons[reason] } })),
+    ...skipped.map(({ path, reason, warning }) => ({
+      path,
+      status: 'skipped',
+      fault: { message: warning ?? skipReasons[reason] },
+    })),
   ];
   const lines = all.sort((one, other) => (one.path < other.path ? -1 : 1)).map(lineOf);
   await writeFile(file, header + lines.join('')).catch((error: unknown) => cannotWrite(file, error));

@@ -94,16 +94,22 @@ function duplicatesText(duplicates: Report['duplicates']): string {
 
 const unsupportedExtension = /\.(?:doc|odt|rtf|wpd|pages|epub|djvu?|gif|webp|heic|avif|bmp)$/;
 
+export function skipWarnings(skipped: readonly Skipped[]): string[] {
+  return skipped.flatMap(({ path, warning }) =>
+    warning ? `${pc.yellow('warning')} ${oneLine(path, 300)} was skipped. ${oneLine(warning, 400)}` : [],
+  );
+}
+
 /** Files that could not be opened are all named, because they may be minutes. */
 export function skippedText(skipped: readonly Skipped[]): string {
-  return [...Map.groupBy(skipped, ({ reason }) => reason)]
+  return [...Map.groupBy(skipped, ({ reason, warning }) => (warning ? 'see the warnings' : skipReasons[reason]))]
     .flatMap(([reason, files]) => {
-      const named = reason === 'cannot be opened' ? files : files.slice(0, maxSkipped);
+      const named = reason === skipReasons['cannot be opened'] ? files : files.slice(0, maxSkipped);
       const more = files.length - named.length;
       const texts = files.filter(({ isText }) => isText).length;
       const unsupported = new Set(files.flatMap(({ path }) => unsupportedExtension.exec(path.toLowerCase()) ?? []));
       return [
-        row('ignored', files.length, String, skipReasons[reason]),
+        row('ignored', files.length, String, reason),
         ...named.map(({ path }) => `    ${printable(path)}`),
         ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
         ...(texts > 0 ? [`    Add --text-files to import ${counted(texts, 'text file')} among them.`] : []),

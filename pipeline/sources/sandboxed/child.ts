@@ -13,6 +13,7 @@ const subjects: Readonly<Record<string, string>> = {
   revise: 'text',
   'one-page': 'scan',
   'page-count': 'scan',
+  'holds-meeting': 'text',
   sheet: 'workbook',
   transcription: 'transcription',
 } satisfies Record<ConverterRequest['kind'], string>;
@@ -26,6 +27,7 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);
+  if (request.kind === 'holds-meeting') return (await import('./notes.ts')).isMinutes(file, request.name);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);

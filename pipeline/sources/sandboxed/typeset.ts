@@ -32,7 +32,7 @@ export async function typeset(
   writeTextPdf(files, request);
 }
 
-async function readText(file: Buffer, name: string): Promise<TextFile> {
+export async function readText(file: Buffer, name: string): Promise<TextFile> {
   const format = textFormatOf(name, await headOf(file));
   if (format) return readFormatted(file, format);
   if (isPlainText(name)) {

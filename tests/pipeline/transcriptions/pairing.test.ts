@@ -132,7 +132,11 @@ it('reports a damaged, oversized or stray transcription, and still joins the fol
 it('reads one named PDF although its transcription is damaged', async () => {
   const files = { 'a.pdf': pdf, 'a.xml': page.replace('</TextLine>', '') };
   const file = path.join(writeFiles(fs.mkdtempSync(path.join(scratch, 'f-')), files), 'a.pdf');
-  expect((await listSources([file], null)).sources).toHaveLength(2);
+  for (const given of [file, path.dirname(file)])
+    expect(await listSources([given], null)).toMatchObject({
+      sources: [{ name: 'a.pdf' }],
+      skipped: [{ warning: expect.stringContaining('not well-formed') }],
+    });
   expect((await sourcesOfFile(file)).map(described)).toEqual(['a.pdf']);
 });
 

@@ -42,7 +42,7 @@ import { forceProfileOption, type ProfileOptions, profileOption, readOffer } fro
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 import { awaitBatch, batchText } from '../../views/batch-view.ts';
-import { row, skippedText, usageText } from '../../views/report-view.ts';
+import { row, skippedText, skipWarnings, usageText } from '../../views/report-view.ts';
 import { withWildcards } from '../../wildcards.ts';
 
 interface EnqueueOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
@@ -220,6 +220,7 @@ async function enqueueAll(
   });
   tally.metadata = aid?.report();
   showWarnings(tally.metadata);
+  for (const line of skipWarnings(tally.skipped)) notice(line);
   return tally;
 }
 
