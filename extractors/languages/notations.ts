@@ -5,6 +5,23 @@ const struckLabel =
 const pageLabel =
   'p|pp|pg|page|pag|pág|pagina|página|f|fol|folio|s|side|sida|seite|bl|blatt|blz|sivu|begin page|end page';
 
+const pageWord =
+  'Page|Pagina|Página|Pag|Pág|Folio|Fol|Folha|Feuillet|Hoja|Side|Sida|Sid|Seite|Blatt|Blad|Bladzijde|Blz|Sivu';
+const pageCount = '(?: ?(?:/|of|af|av|von|van|de|sur) ?\\d{1,4})?';
+const decorated = (core: string): string => `^[-–—=*_#/|([{< ]{0,40}${core}[-–—=*_#/|)\\]}> ]{0,40}$`;
+
+/** A whole line that numbers a page: `Side 48`, `-- PAGE 3 of 9 --`. */
+export const pageLine: RegExp = new RegExp(
+  decorated(`(?:${pageWord}|${pageWord.toUpperCase()})[.:]? ?\\d{1,4} ?[rvab]?${pageCount}:?`),
+  'u',
+);
+
+/** These may also be a reference, a sum or the number of an item: `p. 48`, `Seite 48.`, `- 48 -`, `48`. */
+export const doubtfulPageLine: RegExp = new RegExp(
+  decorated(`(?:(?:${pageWord}|${pageLabel})[.:]? ?\\d{1,4} ?[rvab]?[.:]?|\\d{1,4}[rv]?(?!\\)))`),
+  'iu',
+);
+
 /** What a notation matches is removed from the body. Its first group is the text that stood on the page, if any. */
 export const notations: readonly (readonly ['struck' | 'page-mark', RegExp])[] = [
   ['struck', /[⟦〚]([^⟧〛]{1,2000})[⟧〛]/dgu],

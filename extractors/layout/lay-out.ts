@@ -27,6 +27,7 @@ import { withSuperscripts } from './superscripts.ts';
 import { type RowPart, withContinuedTables } from './tables/continued-tables.ts';
 import { type Margin, marginsOf } from './transcriptions/margins.ts';
 import { withoutMarks } from './transcriptions/marks.ts';
+import { copiedPages } from './transcriptions/source-breaks.ts';
 import { orderedColumns, statedParts } from './transcriptions/stated-regions.ts';
 
 /** Lays out a read document. Pure: the same pages give the same layout. */
@@ -51,7 +52,12 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
     margins,
   );
-  const { blocks: kept, furniture } = withoutStruck(pages, found.blocks, [...found.furniture, ...overlays.flat()]);
+  const { blocks: kept, furniture } = withoutStruck(
+    pages,
+    found.blocks,
+    [...found.furniture, ...overlays.flat()],
+    copiedPages(info, pages),
+  );
   const blocks = withRecurringHeadings(partedAtHeads(pages, withoutFillers(pages, kept)));
   markContents(blocks, pages.length);
   const hidden = hiddenWords(pdfPages, perPage(readWords));

@@ -8,6 +8,8 @@ export type Point = z.infer<typeof point>;
 const transcribedWord = z.strictObject({
   /** Without spaces. A word that is broken at the end of its line ends in a hyphen or `¬`. */
   text: z.string().min(1),
+  /** A part of a broken word as the whole word spells it, if that differs. Needs store format 5. */
+  spelled: z.string().min(1).optional(),
   box: boxSchema.optional(),
   bold: z.literal(true).optional(),
   struck: z.literal(true).optional(),

@@ -70,6 +70,6 @@ export function hasBlackening({ blackened, regions }: TranscribedPage): boolean 
 }
 
 /** A redacted word keeps its punctuation, so that sentences and lists still end. */
-export function shownText({ text, blackened }: TranscribedWord): string {
-  return blackened ? maskedName + (/[.,;:)]{1,2}$/u.exec(text)?.[0] ?? '') : text;
+export function shownText({ text, spelled = text, blackened }: TranscribedWord): string {
+  return blackened ? maskedName + (/[.,;:)]{1,2}$/u.exec(text)?.[0] ?? '') : spelled;
 }

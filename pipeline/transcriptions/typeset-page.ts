@@ -33,7 +33,7 @@ export function withStatedRegions(page: PageModel, stored: TranscribedPage): Pag
     const [key, style] = [`${own.style} ${furniture}`, page.styles[own.style]];
     if (furniture && style && !indexes.has(key)) indexes.set(key, styles.push({ ...style, furniture }) - 1);
     if (word?.blackened) marks.push(own.box);
-    const text = word?.blackened ? shownText(word) : own.text;
+    const text = word?.blackened || word?.spelled ? shownText(word) : own.text;
     return { ...own, text, style: indexes.get(key) ?? own.style, region, ...(row !== undefined && { row }) };
   });
   // Sorting is stable, so the words of a region keep their order.

@@ -4,6 +4,7 @@ import { lineOf } from '../lines.ts';
 import { type Block, type Furniture, firstLine, type Line, lastLine, type PlacedWord } from '../model.ts';
 import { rowsOf } from '../rows.ts';
 import type { Margin } from '../transcriptions/margins.ts';
+import { completesWord, pageMarkLines } from '../transcriptions/source-breaks.ts';
 import { continuesTranscribed } from '../transcriptions/transcriptions.ts';
 import { commentsOn } from './comments.ts';
 import { footnoteLines } from './footnotes.ts';
@@ -63,11 +64,15 @@ export function withoutStruck(
   pages: readonly PageModel[],
   blocks: readonly Block[],
   furniture: readonly Furniture[],
+  copied: ReadonlySet<number>,
 ): { blocks: Block[]; furniture: Furniture[] } {
   const removed: Furniture[] = [];
+  const marks = pageMarkLines(blocks, copied);
+  const isMark = (line: Line, at: number): boolean => marks.has(line) || line.words.at(at)?.word.mark === 'page-mark';
   const remainder = (line: Line): Line[] => {
+    const whole = marks.has(line) ? 'page-mark' : undefined;
     const page = pages[line.page - 1];
-    const kindOf = ({ word }: PlacedWord) => word.mark ?? (page?.styles[word.style]?.struck ? 'struck' : undefined);
+    const kindOf = ({ word }: PlacedWord) => word.mark ?? (page?.styles[word.style]?.struck ? 'struck' : whole);
     if (!page || !line.words.some(kindOf)) return [line];
     return [...Map.groupBy(line.words, kindOf)].flatMap(([kind, own]) => {
       const part = lineOf(
@@ -83,16 +88,21 @@ export function withoutStruck(
   let followsMark = false;
   for (const block of blocks) {
     const [last, lines] = [body.at(-1), block.lines.flatMap(remainder)];
-    followsMark ||= firstLine(block).words[0]?.word.mark === 'page-mark';
-    if (lines.length === 0) continue;
-    if (followsMark && last && !last.cell && !block.cell && goesOnOverMark(last.lines, lines))
+    followsMark ||= isMark(firstLine(block), 0);
+    if (!lines[0]) continue;
+    const isBroken =
+      last && copied.has(lines[0].page) && isSameCell(last, block) && completesWord(lastLine(last), lines[0]);
+    if (isBroken || (followsMark && last && !last.cell && !block.cell && goesOnOverMark(last.lines, lines)))
       last.lines.push(...lines);
     else body.push({ ...block, lines });
-    followsMark = lastLine(block).words.at(-1)?.word.mark === 'page-mark';
+    followsMark = isMark(lastLine(block), -1);
   }
   const rest = furniture.flatMap(({ kind, line }) => remainder(line).map((kept) => ({ kind, line: kept })));
   return { blocks: body, furniture: [...rest, ...removed] };
 }
+
+const isSameCell = ({ cell: one }: Block, { cell: other }: Block): boolean =>
+  one?.table === other?.table && one?.row === other?.row && one?.column === other?.column;
 
 function goesOnOverMark(last: readonly Line[], [line, below]: readonly Line[]): boolean {
   return line !== undefined && continuesTranscribed(last, line, [...last.slice(-2), line], below);

@@ -7,6 +7,7 @@ import {
   type Transcription,
   transcribedPage,
 } from '../model.ts';
+import { type BrokenParts, brokenPartsOf } from './broken-words.ts';
 import {
   boxAround,
   furnitureOf,
@@ -24,8 +25,6 @@ import { childrenOf, type Element, findAll, sortedBy, textOf } from './markup.ts
 
 /** The tags and styles of a file, by id. */
 type Definitions = ReadonlyMap<string | undefined, Element>;
-
-type Heads = ReadonlyMap<Element, string>;
 
 const margins = new Map<string, TranscribedRegion['furniture']>([
   ['TopMargin', 'running-line'],
@@ -48,7 +47,7 @@ export function readAlto(root: Element): Transcription {
   );
   const image = described('fileName');
   const pages = findAll(root, 'Page');
-  const heads = headsOf(findAll(root, 'String'));
+  const broken = brokenPartsOf(findAll(root, 'String'));
   return {
     format: 'alto',
     producer: producerOf(`${described('softwareName')} ${described('softwareVersion')}`),
@@ -59,7 +58,7 @@ export function readAlto(root: Element): Transcription {
         ...(image && pages.length === 1 && { image }),
         ...(size && { size }),
         unit,
-        regions: regionsOf(page, order, definitions, heads),
+        regions: regionsOf(page, order, definitions, broken),
         ...(blackened.length > 0 && { blackened }),
       };
     }),
@@ -81,20 +80,6 @@ function blackenedIn(page: Element, definitions: Definitions, size: Point | unde
 
 const idsIn = (references = ''): string[] => references.split(/\s/).filter((id) => id !== '');
 
-/** The first part of each broken word as `SUBS_CONTENT` spells it: `Bek-` before `ker` is `Bec`. */
-function headsOf(strings: readonly Element[]): Map<Element, string> {
-  const parts = strings.filter(({ attributes }) => attributes.SUBS_TYPE?.startsWith('HypPart'));
-  const bare = (text = ''): string => text.replace(/^\P{L}{1,4}|\P{L}{1,4}$/gu, '');
-  return new Map(
-    parts.flatMap((part, index): [Element, string][] => {
-      const { SUBS_TYPE, SUBS_CONTENT, CONTENT = '' } = part.attributes;
-      const [whole, tail] = [bare(SUBS_CONTENT), bare(parts[index + 1]?.attributes.CONTENT)];
-      const head = SUBS_TYPE === 'HypPart1' && tail && whole.endsWith(tail) && bare(whole.slice(0, -tail.length));
-      return head ? [[part, CONTENT.replace(bare(CONTENT), () => head)]] : [];
-    }),
-  );
-}
-
 /** Lines that stand in no block are one. */
 function blocksIn(space: Element): Element[] {
   const inner = childrenOf(space).flatMap((child) => (child.name === 'TextLine' ? [] : blocksIn(child)));
@@ -105,7 +90,7 @@ function regionsOf(
   page: Element,
   order: readonly string[],
   definitions: Definitions,
-  heads: Heads,
+  broken: BrokenParts,
 ): TranscribedRegion[] {
   const blocks = childrenOf(page).flatMap((space) => blocksIn(space).map((block) => ({ space, block })));
   const ids = order.length > 0 ? order : chainOf(blocks.map(({ block }) => block));
@@ -115,7 +100,7 @@ function regionsOf(
     ({ space, block }) => {
       const labels = labelsOf(block, definitions);
       const lines = sortedBy(childrenOf(block, 'TextLine'), rankOf).flatMap((line) =>
-        read(line, block, definitions, heads),
+        read(line, block, definitions, broken),
       );
       return regionOf(lines, boxOf(block), labels.map(furnitureOf).find(Boolean) ?? margins.get(space.name));
     },
@@ -135,7 +120,7 @@ function chainOf(blocks: readonly Element[]): string[] {
 const labelsOf = ({ attributes }: Element, definitions: Definitions): (string | undefined)[] =>
   idsIn(attributes.TAGREFS).map((id) => definitions.get(id)?.attributes.LABEL);
 
-function read(line: Element, block: Element, definitions: Definitions, heads: Heads): TranscribedLine[] {
+function read(line: Element, block: Element, definitions: Definitions, broken: BrokenParts): TranscribedLine[] {
   const children = childrenOf(line).filter(({ name }) => name === 'String' || name === 'SP' || name === 'HYP');
   const hasSpaces = children.some(({ name }) => name === 'SP');
   const pieces: Piece[] = [];
@@ -143,7 +128,7 @@ function read(line: Element, block: Element, definitions: Definitions, heads: He
   for (const [index, child] of children.entries()) {
     if (child.name !== 'String') continue;
     const { SUBS_TYPE, STYLE } = child.attributes;
-    const written = heads.get(child) ?? child.attributes.CONTENT ?? '';
+    const written = broken.get(child)?.text ?? child.attributes.CONTENT ?? '';
     const isBroken = children[index + 1]?.name === 'HYP' || SUBS_TYPE === 'HypPart1';
     const content = isBroken && !/[-¬=⸗\u00AD]$/u.test(written) ? `${written}-` : written;
     const inherited = [child, line, block].flatMap(({ attributes }) => idsIn(attributes.STYLEREFS));
@@ -151,6 +136,7 @@ function read(line: Element, block: Element, definitions: Definitions, heads: He
     const blackened = [child, line, block].some((element) => labelsOf(element, definitions).some(isBlackening));
     pieces.push({
       text: content,
+      spelled: broken.get(child)?.spelled,
       box: boxOf(child),
       bold: /bold/.test(style),
       struck: /strikethrough/.test(style),

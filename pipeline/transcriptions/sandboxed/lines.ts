@@ -6,6 +6,7 @@ import type { Point, TranscribedLine, TranscribedRegion, TranscribedWord } from 
 /** What a file calls a word. It may also be a part of one, or several. */
 export interface Piece {
   readonly text: string;
+  readonly spelled?: string | undefined;
   readonly box?: Box | undefined;
   readonly bold?: boolean | undefined;
   readonly struck?: boolean | undefined;
@@ -78,8 +79,11 @@ export function lineOf(
 
 function wordOf(text: string, pieces: readonly Piece[]): TranscribedWord {
   const boxes = pieces.flatMap(({ box }) => (box ? [box] : []));
+  const spelled =
+    pieces.some((piece) => piece.spelled) && pieces.flatMap((piece) => tokensOf(piece.spelled ?? piece.text)).join('');
   return {
     text,
+    ...(spelled && { spelled }),
     ...(boxes.length > 0 && boxes.length === pieces.length && { box: enclosing(boxes) }),
     ...(pieces[0]?.bold && { bold: true }),
     ...(pieces[0]?.struck && { struck: true }),

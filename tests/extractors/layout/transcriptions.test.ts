@@ -219,3 +219,36 @@ describe('a correction that was stored when each line was a block', () => {
     expect(span && layout.text.slice(span.start, span.end)).toBe(expected);
   });
 });
+
+describe('a text file', () => {
+  const textOf = (...lines: string[]) => {
+    const { info, pages } = documentOf(['A letter was read about the state of the stove in the school.', ...lines]);
+    const { text, bodyEnd } = layOut({ info: { ...info, attachmentsEmbedded: ['source.txt'] }, pages });
+    return text.slice(0, bodyEnd);
+  };
+
+  it.each([
+    [['It was re-', 'fused.'], 'It was refused.'],
+    [['Re=', '=fused.'], 'Refused.'],
+    [['It was re-', '', '48', '', 'fused.'], 'It was refused.'],
+    [['Resolved-', 'that it be sold.'], 'Resolved-\nthat'],
+  ])('reads the short lines %j as %j', (lines, text) => {
+    expect(textOf(...lines)).toContain(text);
+  });
+
+  it.each(['Side 48', 'Seite 48.', 'PAGE 3 of 9', '(Sivu 4)', '-- Pagina 7 --', 'fol. 12v', 'p. 48', '- 48 -', '48'])(
+    'continues a sentence after the page mark %s',
+    (mark) => {
+      expect(textOf('It was resolved to grant', '', mark, '', 'up to £85.')).toContain('to grant up to £85.');
+    },
+  );
+
+  it.each([
+    ['It was resolved to grant', '', '48', '', 'kr. for it.'],
+    ['It was resolved to buy', '48', 'chairs.'],
+    ['The sum is given on', 'page 48', 'of the accounts.'],
+    ['Refused.', '', 'P. 48', '', 'The pump was sold.'],
+  ])('keeps the number after "%s"', (...lines) => {
+    expect(textOf(...lines)).toContain('48');
+  });
+});

@@ -250,12 +250,18 @@ describe('ALTO', () => {
     expect(pages[0]?.words[0]?.box[1]).toBeCloseTo(72);
   });
 
-  it('spells a broken word as SUBS_CONTENT does', async () => {
+  it.each([
+    ['Schiff', 'fahrt', 'Schiffahrt'],
+    ['be', 'eindiging', 'beëindiging'],
+    ['café', 'tje', 'cafeetje'],
+    ['zee', 'egel', 'zee-egel'],
+    ['Noord', 'Holland', 'Noord-Holland'],
+    ['Mac', 'Leod', 'MacLeod'],
+  ])('spells %s-%s as SUBS_CONTENT does: %s', async (first, second, whole) => {
     const part = (y: number, content: string, number: number) =>
-      altoLine(y, content, `SUBS_TYPE="HypPart${number}" SUBS_CONTENT="Schiffahrt"`);
-    expect(
-      (await readOnScan(alto(`<PrintSpace>${part(100, '(Schiff', 1)}${part(140, 'fahrt)', 2)}</PrintSpace>`))).body,
-    ).toEqual(['(Schiffahrt)']);
+      altoLine(y, content, `SUBS_TYPE="HypPart${number}" SUBS_CONTENT="${whole}"`);
+    const file = alto(`<PrintSpace>${part(100, `(${first}`, 1)}${part(140, `${second})`, 2)}</PrintSpace>`);
+    expect((await readOnScan(file)).body).toEqual([`(${whole})`]);
   });
 });
 
