@@ -81,7 +81,8 @@ export function transcriptionKey(inputs: readonly DocumentInput[]): string {
 export async function supplyTranscription(store: Store, id: string, pages: readonly NewPage[] = []): Promise<boolean> {
   if (pages.length === 0) return false;
   await markTranscriptions(store);
-  if (pages.some(({ entry }) => entry.machine)) await markFormat5(store);
+  if (pages.some(({ entry, bytes }) => entry.machine || gunzipSync(bytes).includes('"spelled":')))
+    await markFormat5(store);
   const objects = new Map<string, Body>();
   for (const { entry, bytes, file } of pages) {
     objects.set(keys.transcriptionFile(id, entry.sha256), typeof file === 'string' ? () => readFile(file) : file);
