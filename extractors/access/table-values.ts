@@ -58,7 +58,9 @@ const isOtherMarker = (folded: string, language: string): boolean =>
   hasPhrase(triggerPhrases(language), folded) && !isEveryday(folded, language);
 
 const isLabel = (folded: string): boolean =>
-  /[:?]$|^status$/u.test(folded) || wholeIn(accessPhrases('classified'), folded) !== null;
+  /[:?]$/u.test(folded) ||
+  wholeIn(accessPhrases('statusLabels'), folded) !== null ||
+  wholeIn(accessPhrases('classified'), folded) !== null;
 
 const namesBusiness = (folded: string): boolean =>
   hasPhrase(accessPhrases('classified'), folded) || hasPhrase(accessPhrases('itemWords'), folded);

@@ -10,6 +10,8 @@ export const accessWords = z.strictObject({
   everyday: phrases,
   /** Words that show that a table may classify business or papers. No feature of the tagger. */
   classified: phrases,
+  /** Labels that show this only in a form, left of their value. No feature of the tagger. */
+  statusLabels: phrases.exactOptional(),
   /** Markers of a single item: "confidential item". */
   itemMarkers: phrases,
   /** Other markers, in addition to `items.closed`. */

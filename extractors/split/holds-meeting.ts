@@ -11,7 +11,7 @@ import { mentions } from './cues.ts';
 const maxLines = 2_000;
 /** A dated text with a meeting's title needs so many numbered items, or else so many lines of its own. */
 const minBody = { items: 2, lines: 40 } as const;
-const fileName = /\w\.(?:pdf|txt|md|html?|docx?|xml|tiff?|jpe?g|png|zip|csv|xlsx?)\b/u;
+const fileName = /\w\.[a-z]{2,4}(?![\p{L}.])/u;
 
 const deciding = perLexicon(({ language: { decisions } }) =>
   listMatcher([...decisions.formal, ...decisions.soft, ...decisions.bare, ...decisions.openings]),

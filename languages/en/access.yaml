@@ -98,6 +98,7 @@ everyday: [closed, exempt, restricted, private]
 classified: [public, unrestricted,
   access, classification, publication, confidentiality, report*, paper*, document*, appendi*, annex*, agenda,
   minute*, session, title, subject, matter*, case*]
+statusLabels: [status, type, category]
 intended: [be, to (exclude|go|move|enter|close), will, would, shall, propos*, resolved, agreed, excluding, exclusion of]
 later: [later (in|on|for|during|to|when|that evening|this evening), later., (will|would) later,
   at a later (point|stage), at the (end|close|conclusion) of (the|this) (meeting|agenda),

@@ -42,6 +42,7 @@ describe('outside pipeline/records', () => {
       'pipeline/sources/stored-path.ts',
       'pipeline/stages/intake.ts',
       'pipeline/store/cache.ts',
+      'pipeline/transcriptions/missed-redactions.ts',
       'pipeline/transcriptions/repository.ts',
       'pipeline/workers/fetched-original.ts',
     ]);

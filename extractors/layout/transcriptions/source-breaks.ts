@@ -13,14 +13,11 @@ import { endsOpen, endsSentence } from './transcriptions.ts';
 /** In line distances: a larger step has an empty line in it. */
 const emptyLineStep = 1.5;
 /** The hyphen before these is a dash: `Resolved-` / `that the pump be sold`. */
-const opensClause = /^(?:that|to|att?|dass|daß|dat|que|että) /iu;
+const conjunctions = new Set(lexicons.flatMap(({ language }) => language.general.that));
 
-/** The pages whose breaks are not those of a word processor. A text that minutebook has typeset is attached to its PDF. */
-export function copiedPages(info: ReadDocument['info'], pages: readonly PageModel[]): Set<number> {
-  const isTypeset = info.attachmentsEmbedded.some((name) =>
-    /^source(?:-\d{6})?\.(?:txt|md|html|xml|docx)$/u.test(name),
-  );
-  const copied = pages.filter(({ transcription, words }) => isTypeset || transcription || words[0]?.lineBox);
+/** The pages whose breaks are not those of a word processor. */
+export function copiedPages({ typeset }: ReadDocument['info'], pages: readonly PageModel[]): Set<number> {
+  const copied = pages.filter(({ transcription }) => typeset || transcription);
   return new Set(copied.map(({ number }) => number));
 }
 
@@ -51,7 +48,8 @@ function opensWithCurrency(text: string): boolean {
 
 /** True if `line` starts with the rest of the last word of `above`. */
 export function completesWord(above: Line, line: Line): boolean {
-  if (!endsBroken(above.text) || opensClause.test(line.text) || /^\p{L}[.)] /u.test(line.text)) return false;
+  const [first = ''] = line.text.toLowerCase().split(' ', 1);
+  if (!endsBroken(above.text) || conjunctions.has(first) || /^\p{L}[.)] /u.test(line.text)) return false;
   const isCapitals = /\p{Lu}{2}.$/u.test(above.text);
   return (isCapitals ? /^[-=¬]?\p{Lu}{2}/u : /^[-=¬]?\p{Ll}/u).test(line.text);
 }

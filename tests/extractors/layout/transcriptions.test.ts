@@ -223,7 +223,7 @@ describe('a correction that was stored when each line was a block', () => {
 describe('a text file', () => {
   const textOf = (...lines: string[]) => {
     const { info, pages } = documentOf(['A letter was read about the state of the stove in the school.', ...lines]);
-    const { text, bodyEnd } = layOut({ info: { ...info, attachmentsEmbedded: ['source.txt'] }, pages });
+    const { text, bodyEnd } = layOut({ info: { ...info, typeset: {} }, pages });
     return text.slice(0, bodyEnd);
   };
 

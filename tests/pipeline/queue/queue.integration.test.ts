@@ -127,7 +127,11 @@ describe('the queue', () => {
     // Skips to the last attempt.
     const job = `${prefixOf(store.place, version)}:ocr:${pagesJobIdOf(id, version, [1])}`;
     await redis.send('HSET', job, 'atm', String(queueLimits.attempts - 1));
-    await until(async () => (await intake.queue.placeOf(id)) === null);
+    await until(async () =>
+      Object.values(await intake.queue.depth()).every(
+        ({ waiting, active, delayed }) => waiting + active + delayed === 0,
+      ),
+    );
     expect(worker.said()).toContain('scan.pdf is left for the next sweep: store_unavailable');
     fs.rmSync(obstacle);
     expect(await cluster.run('sweep')).toMatchObject({ unfinished: 1, queued: 1 });

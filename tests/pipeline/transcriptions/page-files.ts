@@ -55,3 +55,8 @@ export async function readOnScan(file: string): Promise<{ body: string[]; furnit
   const { text, bodyEnd, furniture } = layOut(await onScan(file));
   return { body: text.slice(0, bodyEnd).split('\n'), furniture: furniture.map(({ line }) => line.text) };
 }
+
+export const alto = (page: string, before = '', size = 'WIDTH="1200" HEIGHT="1600"') =>
+  `<alto xmlns="http://www.loc.gov/standards/alto/ns-v2#">${before}<Layout><Page ${size}>${page}</Page></Layout></alto>`;
+export const altoLine = (y: number, content: string, attributes = '') =>
+  `<TextLine HPOS="100" VPOS="${y}" WIDTH="${12 * content.length}" HEIGHT="30"><String CONTENT="${content}" ${attributes}/></TextLine>`;
