@@ -19,6 +19,10 @@ export const sourceLimits = {
   docxBytes: 128 * mebibyte,
   /** Open elements of an HTML file. Browsers stop at the same depth. */
   htmlDepth: 512,
+  /** Steps of parsing HTML and of applying its styles: about ten seconds. */
+  markupSteps: 100_000_000,
+  /** Line breaks and the characters that start Markdown's markup, each of which can become an element. */
+  markdownMarks: 300_000,
   /** Word allows 63. */
   tableColumns: 100,
   /** A3 at 600 dpi has 70. */

@@ -90,6 +90,21 @@ export function decodePlainText(bytes: Buffer): string {
   return text;
 }
 
+/** For HTML and XML. Valid UTF-8 overrides the declaration, because editors change the encoding and leave that. */
+export function decodeDeclared(bytes: Buffer): string {
+  const head = bytes.toString('latin1', 0, 16 * sniffedLength).replace(/<!--.{0,2000}?-->/gs, '');
+  const label = /<(?:meta|\?xml)\s[^<>]{0,200}?(?:charset|encoding) ?= ?["']?([\w-]{1,30})/i.exec(head)?.[1];
+  if (!label || isUtf8(bytes) || head.startsWith('\xEF\xBB\xBF')) return decodePlainText(bytes);
+  try {
+    const decoder = new TextDecoder(label);
+    // Editors declare these whatever they write.
+    if (!/^(?:utf|windows-1252)/.test(decoder.encoding)) return decoder.decode(bytes);
+  } catch {
+    // A browser also ignores an encoding that it does not know.
+  }
+  return decodePlainText(bytes);
+}
+
 /** Without a byte order mark, the zero bytes of Latin letters show the order. */
 function utf16Order(bytes: Buffer): 'utf-16le' | 'utf-16be' | null {
   const start = bytes.toString('hex', 0, 2);

@@ -56,6 +56,8 @@ const maxMissingLetters = 0.2;
 
 /** Composes accents, and replaces or drops characters that only affect the layout. Tabs stay. */
 export function printable(line: string): string {
+  // Composing takes time that grows with the square of a letter's accents.
+  if (/(?<!\p{M})\p{M}{100}/u.test(line)) throw new Error('a letter has 100 accents or more');
   return line
     .normalize('NFC')
     .replace(/[\uFB00-\uFB06]/g, (ligature) => ligature.normalize('NFKC'))

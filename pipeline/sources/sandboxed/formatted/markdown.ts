@@ -1,23 +1,39 @@
 // Reads Markdown through HTML. Line breaks and the numbers of lists stay as they were typed.
 import markdownIt from 'markdown-it';
-import { readHtml } from './html.ts';
+import { sourceLimits } from '../../limits.ts';
+import { checkCount } from '../problems.ts';
+import { readHtml } from './html/read.ts';
 import type { FormattedText } from './model.ts';
 
 /** The parser silently drops what is deeper. */
 const maxNesting = 100;
 /** People indent paragraphs without meaning code. */
 const parser = markdownIt({ html: true, breaks: true, maxNesting }).disable('code');
+/** Without its end tag, such an element would take in the rest of the file. */
+const enclosingTag =
+  /<(\/?)(title|textarea|style|script|xmp|plaintext|iframe|noembed|noframes|noscript|template|select|datalist|object|video|audio|canvas|svg|nav|button|dialog|meter|progress|desc|defs|symbol|annotation|rp|main|footer)(?=[\s/>])/gi;
+/** A noncharacter that stands for a literal `<` while the text is parsed. */
+const lessThan = '\uFDD0';
 
 export function readMarkdown(text: string): FormattedText {
+  checkCount(
+    text.length - text.replace(/[\n*_~`[<|]/g, '').length,
+    sourceLimits.markdownMarks,
+    'file',
+    'lines and formatting characters',
+  );
   // Markdown does not count a no-break space after `##` or `1.` as a space.
   const lines = text
     .replaceAll('\u00A0', ' ')
     .replaceAll('\0', '')
     .split(/\r{1,2}\n|[\r\n]/);
-  const tokens = parser.parse(withoutNotes(withoutFrontMatter(lines)).join('\n'), {});
+  const tokens = parser.parse(withStrayTagsAsText(withoutNotes(withoutFrontMatter(lines)).join('\n')), {});
   /** By level: the first number of the open list, and how many entries it has had. */
   const lists: { first?: string; count: number }[] = [];
-  for (const token of tokens) {
+  for (const [i, token] of tokens.entries()) {
+    const first = tokens[i - 2]?.type === 'list_item_open' && token.children?.[0];
+    if (first && first.type === 'text')
+      first.content = first.content.replace(/^\[x\](?= )/i, '☒').replace(/^\[ \](?= )/, '☐');
     if (token.level >= maxNesting - 1) throw new Error(`it is nested more than ${maxNesting / 2 - 1} deep`);
     if (token.type === 'ordered_list_open') lists[token.level + 1] = { count: 0 };
     const list = token.type === 'list_item_open' && token.info !== '' && lists[token.level];
@@ -28,7 +44,21 @@ export function readMarkdown(text: string): FormattedText {
     token.attrSet('data-label', `${number}${token.markup}`);
     list.count += 1;
   }
-  return readHtml(parser.renderer.render(tokens, parser.options, {}));
+  return readHtml(parser.renderer.render(tokens, parser.options, {}).replaceAll(lessThan, '&lt;'));
+}
+
+/** A sentence may mention a tag without backticks. */
+function withStrayTagsAsText(text: string): string {
+  const open = new Map<string, number[]>();
+  for (const { 1: slash, 2: name = '', index } of text.matchAll(enclosingTag)) {
+    if (text[index - 1] === '`' || text[index - 1] === '\\') continue;
+    const starts = open.get(name.toLowerCase()) ?? [];
+    open.set(name.toLowerCase(), starts);
+    if (slash) starts.pop();
+    else starts.push(index);
+  }
+  const strays = new Set([...open.values()].flat());
+  return text.replace(/</g, (character, index: number) => (strays.has(index) ? lessThan : character));
 }
 
 /** YAML or TOML. Between two horizontal rules, minutes would not begin with a key in lowercase. */

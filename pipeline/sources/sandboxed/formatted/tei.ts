@@ -1,8 +1,11 @@
 // Reads the text of a TEI edition: its body, without what the writer deleted and what the editor added.
+
+import { maskedName } from '../../../../schemas/redacted-text.ts';
 import { childrenOf, type Element, findAll, parseMarkup, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import { checkPages } from '../problems.ts';
 import { blocksOf, type Meaning } from './blocks.ts';
-import type { FormattedText } from './model.ts';
+import { type FormattedText, type Marking, type Omitted, paragraphsIn, plainText } from './model.ts';
+import { replaceHidden } from './tei-visibility.ts';
 
 const omitted =
   /^(?:teiHeader|front|back|del|surplus|fw|figure|figDesc|desc|index|metamark|certainty|witDetail|interp)$/;
@@ -22,7 +25,22 @@ export function readTei(text: string): FormattedText {
   );
   // Some transcription tools put the lines with the page images instead.
   const parts = bodies.some((body) => textOf(body).trim() !== '') ? bodies : findAll(document, 'sourceDoc');
-  return { blocks: blocksOf(parts, meaningOf) };
+  const counts: Omitted = {};
+  replaceHidden(document, (hidden, reason) => {
+    counts[reason] = (counts[reason] ?? 0) + hidden.trim().split(/\s+/).length;
+    return reason === 'redacted' ? hidden.replace(hidden.trim(), maskedName) : '';
+  });
+  const markings = findAll(document, ({ name }) => /^(?:teiHeader|fw|stamp|watermark)$/.test(name)).flatMap(markingsOf);
+  return { blocks: blocksOf(parts, meaningOf), omitted: counts, sections: [{ start: 0, markings }] };
+}
+
+/** Running heads, footers and stamps, line by line. */
+function markingsOf({ name, children }: Element): Marking[] {
+  const lines =
+    name === 'teiHeader'
+      ? []
+      : paragraphsIn(blocksOf(children, meaningOf)).flatMap((each) => plainText(each).split('\n'));
+  return lines.map((text) => ({ text, kind: name === 'fw' ? 'running-line' : 'watermark' }));
 }
 
 function meaningOf(element: Element): Meaning | null {
