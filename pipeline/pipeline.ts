@@ -15,13 +15,14 @@ import { eachMeeting, split } from './stages/split.ts';
 import { reusedForUpdates, startWith } from './stages/stage.ts';
 import { tag } from './stages/tag.ts';
 import { validate } from './stages/validate.ts';
+import { withCorrectedLines } from './transcriptions/corrected-lines.ts';
 import { transcriptionKey } from './transcriptions/repository.ts';
 
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
 export const reading = startWith(read).to(judge);
 
 /** From a stored PDF to its pages, with OCR where they need it. */
-export const pageReading = reading.to(recognise);
+export const pageReading = reading.to(withCorrectedLines(recognise));
 
 const laidOut = reusedForUpdates(pageReading.to(layout), async ({ sha256 }, { store }) =>
   transcriptionKey(await readInputs(store, sha256)),

@@ -17,6 +17,8 @@ import {
 } from './record.ts';
 
 export const correctionVersion = '1.2.0';
+/** Only corrections of lines have it, so that the previous release can read the others. */
+export const lineCorrectionVersion = '1.3.0';
 
 const text = z.string().trim().min(1);
 const count = z.int().nonnegative().nullable();
@@ -134,6 +136,9 @@ export const edit = z.discriminatedUnion('op', [
   z
     .strictObject({ op: z.literal('release'), page: z.int().positive() })
     .describe('lets the public see a page that was not checked for blacked-out words'),
+  z
+    .strictObject({ op: z.literal('line'), selection, text: z.string().max(1000).describe('empty to delete the line') })
+    .describe('replaces the whole line of a transcription that holds the selection'),
   z.strictObject({ op: z.literal('add-boundary'), selection }).describe('starts a meeting at the selected line'),
   z.strictObject({ op: z.literal('remove-boundary'), edge }),
   z.strictObject({ op: z.literal('move-boundary'), edge, selection }).describe('to above the selected line'),
@@ -157,7 +162,7 @@ export const correctionRequest = z.strictObject({
     .min(1)
     .max(1000)
     .describe(
-      'saved and undone together. Send undo, review, clear and boundary edits alone, masks only with masks, and releases only with releases',
+      'saved and undone together. Send undo, review, clear, line and boundary edits alone, masks only with masks, and releases only with releases',
     ),
 });
 export type CorrectionRequest = z.infer<typeof correctionRequest>;
@@ -180,7 +185,19 @@ const mask = z.strictObject({
 });
 export type Mask = z.infer<typeof mask>;
 
+const lineChange = anchor.pick({ page: true, box: true }).extend({
+  op: z.literal('line'),
+  before: z.string(),
+  text: z.string(),
+  masks: z
+    .array(z.strictObject({ number: z.int(), anchors: z.array(anchor) }))
+    .describe('the words of the new text that each earlier mask covers'),
+  shared: z.literal(true).optional().describe('on a cover or in a margin, which other meetings of the file may read'),
+});
+export type LineChange = z.infer<typeof lineChange>;
+
 const change = z.discriminatedUnion('op', [
+  lineChange,
   mask,
   z.strictObject({ op: z.literal('dismiss-mask'), anchors: z.array(anchor) }),
   meetingRange.extend({ op: z.literal('clear'), ...cleared }),
@@ -207,7 +224,7 @@ const change = z.discriminatedUnion('op', [
 export type Change = z.infer<typeof change>;
 
 const signed = z.strictObject({
-  formatVersion: z.enum(['1.0.0', '1.1.0', correctionVersion]),
+  formatVersion: z.enum(['1.0.0', '1.1.0', correctionVersion, lineCorrectionVersion]),
   author: z.string(),
   time: z.string().describe('ISO 8601, UTC'),
 });
@@ -251,6 +268,7 @@ const correctionEntry = z.strictObject({
       role: role.optional(),
       page: z.int().positive().optional(),
       quote: z.string().optional(),
+      line: z.literal(true).optional().describe('a `set` of the text of a transcribed line'),
       everywhere: z.boolean().optional().describe('of a mask'),
       archive: z.string().optional().describe('the id of an archive mask'),
       values: values.optional(),

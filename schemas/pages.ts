@@ -43,6 +43,8 @@ export const word = z.strictObject({
   paragraph: z.int().positive().optional().describe('in a tagged PDF, the number of its paragraph on the page'),
   region: z.int().nonnegative().optional().describe('in a transcription, the place of its region in the reading order'),
   row: z.int().nonnegative().optional().describe('if that region is a table cell, the number of its row on the page'),
+  line: z.int().nonnegative().optional().describe('in a transcription, the index of its line on the page'),
+  corrected: z.int().positive().optional().describe('the number of the correction that wrote it'),
   lineBox: boxSchema
     .optional()
     .describe('if its own box is only estimated: that of its line, on the PDF page even where the word is moved'),
@@ -144,6 +146,11 @@ export const pageModel = z.strictObject({
   unchecked: uncheckedReason.optional(),
   transcription: pageTranscription.optional().describe('the source of its hidden text layer, or of a typeset page'),
   machineTranscription: machineTranscription.optional(),
+  transcribedLines: z
+    .array(z.strictObject({ box: boxSchema, baseline: z.array(z.tuple([z.number(), z.number()])) }))
+    .optional()
+    .describe('on a scan, by the `line` of its words'),
+  hasCorrectedLines: z.literal(true).optional(),
   hadLayer: z.literal(true).optional().describe('the transcription replaces a hidden layer of the PDF'),
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),
@@ -201,6 +208,8 @@ export const documentInfo = z.strictObject({
     .positive()
     .optional()
     .describe('the number of the stored input that the pages were given'),
+  lineInput: z.int().positive().optional().describe('the number of the last correction that changed their lines'),
+  lostLines: z.array(z.int().positive()).optional().describe('numbers of the corrections whose line was not found'),
   cutBy: z
     .enum(['characters', 'budgetSeconds'])
     .optional()

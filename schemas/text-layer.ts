@@ -28,6 +28,10 @@ export type LayerWord = z.infer<typeof layerWord>;
 export const pageWords = z.strictObject({
   textSha256,
   lines: z.array(z.array(layerWord)).describe('in reading order, running headers and footers last'),
+  transcribed: z
+    .array(z.strictObject({ text: z.string(), words: z.array(evidence.pick({ start: true, end: true })) }))
+    .optional()
+    .describe('the lines of its transcription, as a `line` edit replaces them'),
 });
 export type PageWords = z.infer<typeof pageWords>;
 

@@ -22,7 +22,9 @@ export function correctionHistory(
   const ofFacts = correctionLog(inputsIn(range, inputs)).map(
     ({ number, author, time, undone, changes }): CorrectionEntry => {
       const state = unanchored.includes(number) ? 'unanchored' : 'applied';
-      return { number, author, time, state: undone ? 'undone' : state, changes: changes.map(summaryOf) };
+      // The other changes of a line's correction only keep closed what was closed.
+      const shown = changes[0]?.op === 'line' ? changes.slice(0, 1) : changes;
+      return { number, author, time, state: undone ? 'undone' : state, changes: shown.map(summaryOf) };
     },
   );
   return [...ofFacts, ...boundaryHistory(inputs, range)].sort((a, b) => a.number - b.number);
@@ -39,6 +41,8 @@ export function lastUndoable(history: readonly CorrectionEntry[]): number | null
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
   if (change.op === 'review' || change.op === 'clear') return { op: change.op };
+  if (change.op === 'line')
+    return { op: 'set', line: true, page: change.page, quote: change.before, values: { text: change.text } };
   if (change.op === 'release') return { op: 'open', page: change.page };
   if (change.op === 'mask') {
     const { lines, quote, everywhere, archive } = change;

@@ -1,5 +1,6 @@
 // Saves a correction: checks the revision, anchors the edits, appends them and rebuilds the record.
-import { isPublicationOp } from '../../extractors/sources/corrections/log.ts';
+
+import { isPublicationOp, lineCorrections } from '../../extractors/sources/corrections/log.ts';
 import { isInRange, positionAt } from '../../extractors/split/position.ts';
 import {
   boundaryCorrection,
@@ -14,10 +15,12 @@ import { MinutebookError } from '../errors.ts';
 import type { Rebuilder } from '../inputs/rebuild.ts';
 import { appendInput } from '../inputs/repository.ts';
 import { documentState, listedMeetings } from '../records/repository.ts';
+import { markFormat5 } from '../store/format.ts';
 import type { Store } from '../store/store.ts';
 import { type BoundaryEdit, boundaryChange, isBoundaryEdit, keptClosed } from './boundaries.ts';
 import { anchorEdits, positionOf } from './changes.ts';
 import { correctionHistory } from './history.ts';
+import { correctedLine, restoredLine } from './lines.ts';
 import { type CorrectedMeeting, readCorrections, withLayout } from './state.ts';
 import type { LaidOutRecord } from './targets.ts';
 
@@ -38,8 +41,8 @@ type Unsigned = NewInput & { readonly data: object };
 
 interface Plan {
   readonly inputs: readonly Unsigned[];
-  /** For a boundary edit: a place in the meeting to answer with. */
-  readonly follow?: Position;
+  /** For an edit that may change the boundaries: a place in the meeting to answer with. */
+  readonly follow?: Position | null | undefined;
 }
 
 const conflict = (): MinutebookError =>
@@ -109,8 +112,16 @@ async function laidOut({ store, rebuilder }: Archive, state: CorrectionState): P
 
 async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly Edit[]): Promise<Plan> {
   const only = edits.length === 1 ? edits[0] : undefined;
-  if (only?.op === 'undo') return planUndo(meeting, only.number ?? meeting.state.undoable);
+  if (only?.op === 'undo') {
+    const number = only.number ?? meeting.state.undoable;
+    return (await planLineUndo(archive, meeting, number)) ?? planUndo(meeting, number);
+  }
   const source = await laidOut(archive, meeting.state);
+  if (only?.op === 'line') {
+    const input = correctedLine(source, only);
+    await markFormat5(archive.store);
+    return { inputs: [input], follow: input.at };
+  }
   if (only && isBoundaryEdit(only)) return planBoundary(archive, meeting, source, only);
   return { inputs: correctionOf(source, anchorEdits(source, edits, meeting.range), meeting) };
 }
@@ -119,6 +130,21 @@ function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range
   return changes.length === 0
     ? []
     : [{ kind: 'correction', at: positionOf(source, changes, range), data: { changes } }];
+}
+
+/** Null unless the correction is one of this meeting's lines. */
+async function planLineUndo(archive: Archive, meeting: CorrectedMeeting, number: number | null): Promise<Plan | null> {
+  const { inForce, numbers } = lineCorrections(meeting.inputs);
+  const { corrections, undoable } = meeting.state;
+  const entry = corrections.find((each) => each.number === number && each.state === 'applied');
+  if (!entry || !numbers.includes(entry.number)) return null;
+  const change = inForce.find((each) => each.number === number);
+  if (!change) throw new MinutebookError('bad_args', 'This undo cannot be undone. Correct the line again.');
+  const inputs =
+    number === undoable || change.text === ''
+      ? planUndo(meeting, number).inputs
+      : [restoredLine(await laidOut(archive, meeting.state), change)];
+  return { inputs, follow: inputs[0]?.at };
 }
 
 function planUndo({ state: { corrections }, inputs, range }: CorrectedMeeting, number: number | null): Plan {

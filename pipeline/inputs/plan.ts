@@ -1,7 +1,9 @@
 // Decides the meetings of a file, their ids and which inputs each of them gets.
+
 import { hash } from 'node:crypto';
 import * as z from 'zod';
 import type { Layout } from '../../extractors/layout/model.ts';
+import { lineCorrections } from '../../extractors/sources/corrections/log.ts';
 import { meetingDates, type VolumeDate } from '../../extractors/split/dates.ts';
 import { apartFrom, comparePositions, isInRange, startOfFile } from '../../extractors/split/position.ts';
 import { type DocumentInput, type MeetingRange, type Position, position } from '../../schemas/input.ts';
@@ -42,11 +44,13 @@ export function planMeetings(
   const ranges = starts.map((from, index) => ({ from, to: starts[index + 1] ?? null }));
   const dates = layout && ranges.length > 1 ? meetingDates(layout, ranges) : [];
   const routed = routeCorrections(inputs, layout?.origins ?? []);
+  const lines = lineCorrections(inputs).inForce;
   return ranges.map(({ from, to }, index) => {
     const range = ranges.length === 1 ? null : { from, to };
     const [own, date] = [inputsIn(range, range ? routed(range) : inputs), dates[index]];
     const onPage = index - starts.findIndex(({ page }) => page === from.page);
-    const content = sortedJson([range, own, ...retries, ...(date ? [date] : [])]);
+    const read = lines.filter(({ page, shared }) => shared || page === from.page || page === to?.page);
+    const content = sortedJson([range, own, ...retries, ...read.map(({ number }) => number), ...(date ? [date] : [])]);
     return {
       // The page rather than the index, so that a boundary added elsewhere does not change the id.
       id: index === 0 ? fileId : hash('sha256', `${fileId}:${from.page}:${onPage}`),

@@ -49,6 +49,7 @@ export function routeCorrections(
 function partIn(change: Change, route: Route): Change[] {
   const { range, at, home } = route;
   if (change.op === 'undo' || change.op === 'mask') return [change];
+  if (change.op === 'line') return isInRange(at, range) ? [change] : [];
   if (change.op === 'release') return overlaps(change, range) ? [change] : [];
   if (change.op === 'clear' || change.op === 'review')
     return overlaps(change, range) ? [confirmedPart(change, route)] : [];

@@ -3,6 +3,7 @@
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import type { Minutes } from '../../extractors/record-build.ts';
+import { lineCorrections } from '../../extractors/sources/corrections/log.ts';
 import { findBoundaries } from '../../extractors/split/boundaries.ts';
 import { sliceDocument } from '../../extractors/split/slice.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
@@ -52,7 +53,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
         isSplit,
         plan,
         layoutOf: slices,
-        transcriptionInput: layout.info.transcriptionInput,
+        transcriptionInput: Math.max(layout.info.transcriptionInput ?? 0, layout.info.lineInput ?? 0),
       });
     if (isStored) await copyArchiveMasks(store, original.sha256, original.name, layout);
     const inputs = context.inputs ?? asRead(await readInputs(store, original.sha256), layout);
@@ -74,9 +75,13 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
   },
 };
 
-/** A transcription that arrived after the pages were read is left, with all later inputs, for the next run. */
+/** A transcription or corrected line that arrived after the pages were read is left, with all later inputs, for the next run. */
 function asRead(inputs: DocumentInput[], { info }: Layout): DocumentInput[] {
-  const newer = inputs.findIndex((input) => isTranscription(input) && input.number > (info.transcriptionInput ?? 0));
+  const line =
+    info.transcriptionInput && lineCorrections(inputs).numbers.find((number) => number > (info.lineInput ?? 0));
+  const newer = inputs.findIndex(
+    (input) => input.number === line || (isTranscription(input) && input.number > (info.transcriptionInput ?? 0)),
+  );
   return newer < 0 ? inputs : inputs.slice(0, newer);
 }
 

@@ -1,4 +1,5 @@
 // Maps the layout of a meeting to its displayed pages. Hidden text is in no line, so it is left out.
+
 import { hash } from 'node:crypto';
 import { displayedBox, pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import { quarterTurn, turnedBox } from '../../extractors/layout/geometry/rotation.ts';
@@ -6,6 +7,7 @@ import type { Layout, Line } from '../../extractors/layout/model.ts';
 import type { MeetingRange, Position } from '../../schemas/input.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { IndexedPage, LayerWord, PageIndex, PageWords } from '../../schemas/text-layer.ts';
+import { transcribedWords, writtenWords } from '../transcriptions/line-words.ts';
 
 export interface TextLayer {
   readonly index: PageIndex;
@@ -30,9 +32,31 @@ export function textLayerOf(layout: Layout, range: MeetingRange | null): TextLay
     index: { textSha256, text: layout.text, pages },
     wordsOn: (page) =>
       pages.some(({ number }) => number === page)
-        ? { textSha256, lines: (lines.get(page) ?? []).map((line) => displayedWords(layout, line)) }
+        ? {
+            textSha256,
+            lines: (lines.get(page) ?? []).map((line) => displayedWords(layout, line)),
+            ...transcribedOn(layout, page, lines.get(page)),
+          }
         : null,
   };
+}
+
+function transcribedOn(
+  { pdfPages }: Layout,
+  number: number,
+  lines: readonly Line[] = [],
+): Pick<PageWords, 'transcribed'> {
+  const page = pdfPages.find((each) => each.number === number);
+  if (!page?.transcription) return {};
+  const written = transcribedWords(page);
+  const placed = Map.groupBy(
+    lines.flatMap(({ words }) => words),
+    ({ word }) => written.get(word.line ?? -1),
+  );
+  const transcribed = [...placed].flatMap(([line, words]) =>
+    line ? { text: writtenWords(page, line).join(' '), words: words.map(({ start, end }) => ({ start, end })) } : [],
+  );
+  return { transcribed };
 }
 
 function displayedWords(layout: Layout, { page, words }: Line): LayerWord[] {

@@ -142,7 +142,7 @@ function transcribed(
   text: StatedPage,
   steadySize: (size: number) => number,
 ): PageModel {
-  const { words, styles } = wordsOf(lines, text.regions, page, steadySize(fontSizeOf(lines)));
+  const { words, ...layer } = wordsOf(lines, text.regions, page, steadySize(fontSizeOf(lines)));
   const stamps = own.filter(({ hidden, box }) => !hidden && !lines.some(({ area }) => centreIn(box, area)));
   const marks = [
     ...(page.redactionMarks ?? []),
@@ -153,7 +153,7 @@ function transcribed(
     textSource: 'text-layer',
     textTrust: 1,
     ...(page.words.some(({ hidden }) => hidden) && { hadLayer: true }),
-    styles,
+    ...layer,
     words: [...words.map((word) => redacted(word, marks)), ...stamps],
   };
 }

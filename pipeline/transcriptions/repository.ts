@@ -1,10 +1,12 @@
 // Stores a transcription as an input of its file. The input lists the pages; their text and their files are objects of their own.
+
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import PQueue from 'p-queue';
 import * as z from 'zod';
+import { lineCorrections } from '../../extractors/sources/corrections/log.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import { machineTranscription, pageTranscription } from '../../schemas/pages.ts';
 import { MinutebookError } from '../errors.ts';
@@ -71,10 +73,10 @@ export function entriesOf(input: DocumentInput | undefined): PageEntry[] {
   );
 }
 
-/** Identifies the transcription in force; empty if there is none. */
+/** Identifies the transcription in force, with its corrected lines; empty if there is none. */
 export function transcriptionKey(inputs: readonly DocumentInput[]): string {
   const input = inputs.findLast(isTranscription);
-  return input ? hash('sha256', JSON.stringify(input)) : '';
+  return input ? hash('sha256', JSON.stringify([input, lineCorrections(inputs).numbers])) : '';
 }
 
 /** Pages that are not among the new ones keep their earlier transcription. True if anything changed. */

@@ -13,10 +13,12 @@ export function withStatedRegions(page: PageModel, stored: TranscribedPage): Pag
   if (page.words.length === 0 || Math.abs(typed.width - page.width) + Math.abs(typed.height - page.height) > 1)
     return null;
   const { regions } = statedPage(stored);
-  const stated = new Map<TranscribedWord | undefined, { region: number; word: TranscribedWord }>(
-    regions.flatMap(({ lines, written }, region) =>
-      lines.flatMap(({ words }, at) => words.map((word, index) => [written[at]?.words[index], { region, word }])),
-    ),
+  const stated = new Map<TranscribedWord | undefined, { region: number; line: number; word: TranscribedWord }>(
+    regions
+      .flatMap(({ lines, written }, region) => lines.map(({ words }, at) => ({ region, words, written: written[at] })))
+      .flatMap(({ region, words, written }, line) =>
+        words.map((word, index) => [written?.words[index], { region, line, word }]),
+      ),
   );
   const rows = Map.groupBy(typed.lines, ({ baseline }) => Math.round(baseline));
   const found = page.words.map(({ box: [x], baseline }) => {
@@ -28,13 +30,13 @@ export function withStatedRegions(page: PageModel, stored: TranscribedPage): Pag
   const indexes = new Map<string, number>();
   const marks: Box[] = [];
   const words = page.words.map((own, index): Word => {
-    const { region = 0, word } = found[index] ?? {};
+    const { region = 0, line, word } = found[index] ?? {};
     const { furniture, row } = regions[region] ?? {};
     const [key, style] = [`${own.style} ${furniture}`, page.styles[own.style]];
     if (furniture && style && !indexes.has(key)) indexes.set(key, styles.push({ ...style, furniture }) - 1);
     if (word?.blackened) marks.push(own.box);
     const text = word?.blackened || word?.spelled ? shownText(word) : own.text;
-    return { ...own, text, style: indexes.get(key) ?? own.style, region, ...(row !== undefined && { row }) };
+    return { ...own, text, style: indexes.get(key) ?? own.style, region, line, ...(row !== undefined && { row }) };
   });
   // Sorting is stable, so the words of a region keep their order.
   words.sort((one, other) => (one.region ?? 0) - (other.region ?? 0));

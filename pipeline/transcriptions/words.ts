@@ -1,8 +1,10 @@
 // Turns the measured lines of a page into the words of a text layer, as the layout expects them: one size, level baselines.
+
 import { turnedBox } from '../../extractors/layout/geometry/rotation.ts';
 import { enclosing, round } from '../../extractors/layout/model.ts';
 import type { Box, PageModel, TextStyle, Word } from '../../schemas/pages.ts';
 import { heightAt, type MeasuredLine, median } from './measure.ts';
+import type { Point } from './model.ts';
 import { type StatedRegion, shownText } from './regions.ts';
 
 /** The font size in average character widths, and the least line spacing in font sizes. */
@@ -45,7 +47,7 @@ export function wordsOf(
   regions: readonly StatedRegion[],
   page: PageModel,
   bodySize: number,
-): Pick<PageModel, 'words' | 'styles'> {
+): Pick<PageModel, 'words' | 'styles' | 'transcribedLines'> {
   const styles = [...page.styles];
   const indexes = new Map<string, number>();
   const indexOf = (style: TextStyle): number => {
@@ -56,16 +58,16 @@ export function wordsOf(
   const long = longLines(lines);
   const [pitch, tallest] = [median(long.map(pitchOf)), median(long.map(tallestOf))];
   const baselines = levelBaselines(lines, page.width, bodySize);
-  const words = lines.flatMap((line) => {
+  const frameOf = (turned: number) => (turned % 180 ? { width: page.height, height: page.width } : page);
+  const words = lines.flatMap((line, at) => {
     const { turned, region, wordBoxes, area } = line;
     const larger = tallest > 0 ? Math.min(pitchOf(line) / pitch, tallestOf(line) / tallest) : 1;
     const size = Math.round(2 * bodySize * (larger >= largeFactor && textOf(line).length > 3 ? larger : 1)) / 2;
     const { furniture, row } = regions[region] ?? {};
-    const frame = turned % 180 ? { width: page.height, height: page.width } : page;
     const boxes = wordBoxes ?? estimatedBoxes(line, size);
     return line.words.map((word, index): Word => {
       const { bold = false, struck } = word;
-      const box = rounded(turnedBox(frame, boxes[index] ?? line.box, turned));
+      const box = rounded(turnedBox(frameOf(turned), boxes[index] ?? line.box, turned));
       const style = {
         font: '',
         size,
@@ -83,12 +85,20 @@ export function wordsOf(
         ...(turned !== 0 && { turned }),
         hidden: 'invisible',
         region,
+        line: at,
         ...(row !== undefined && { row }),
         ...(wordBoxes === null && { lineBox: rounded(area) }),
       };
     });
   });
-  return { words, styles };
+  const transcribedLines = lines.map(({ box, baseline, turned }) => {
+    const displayed = (upright: Box): Box => rounded(turnedBox(frameOf(turned), upright, turned));
+    return {
+      box: displayed(box),
+      baseline: baseline.map(([x, y]) => displayed([x, y, 0, 0])).map(([x, y]): Point => [x, y]),
+    };
+  });
+  return { words, styles, transcribedLines };
 }
 
 const rounded = ([x, y, width, height]: Box): Box => [round(x), round(y), round(width), round(height)];

@@ -56,6 +56,11 @@ const editCommands: readonly (readonly [
     ([reading, ...disputes]) => disputes.map((dispute) => ({ op: 'decide', dispute, reading })),
   ],
   [
+    'line <id> <quote> <text>',
+    'replace the whole transcribed line that has the quote',
+    ([quote, text], place) => ({ op: 'line', selection: { quote, ...place }, text }),
+  ],
+  [
     'close <id> <fact...>',
     'withhold items or attachments from the public',
     (facts) => facts.map((fact) => ({ op: 'close', fact })),

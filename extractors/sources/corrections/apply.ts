@@ -1,9 +1,11 @@
 // Turns a meeting's corrections into annotations. See docs/corrections.md.
+
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { isInRange, positionAt } from '../../split/position.ts';
+import { evidenceOf } from '../../text/span.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { withSource } from '../contribution.ts';
 import { type Batch, editAnnotations } from './edits.ts';
@@ -23,13 +25,15 @@ export function withCorrections(
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;
-  const { batches, access, dismissals, reviews, lost } = locate(layout, inForce, range);
+  const { batches, access, dismissals, reviews, outdated, lost } = locate(layout, inForce, range);
   const draft = batches.reduce(withBatch, before);
   if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
   const own = reviews.filter(({ isOwn }) => isOwn);
   const isReviewed =
     own.length > 0 &&
-    layout.blocks.every(({ start }) => own.some((review) => isInRange(positionAt(layout, start), review)));
+    layout.blocks.every(({ start }) =>
+      own.some((review) => !review.hasChanged && isInRange(positionAt(layout, start), review)),
+    );
   const issues = [...(before.issues ?? []), ...lostIssues(lost)];
   if (reviews.length > 0 && !isReviewed)
     issues.push(
@@ -38,10 +42,15 @@ export function withCorrections(
         'warning',
         '/review',
         own.length > 0
-          ? 'The meeting has gained text since its review. Review it again.'
+          ? `${own.at(-1)?.hasChanged ? 'A line has been corrected since the' : 'The meeting has gained text since its'} review. Review it again.`
           : 'The meeting was reviewed as part of an earlier one. Check its header and attendance, and review it again.',
       ),
     );
+  for (const { number, passages } of isReviewed ? [] : outdated) {
+    const message = `This text has been corrected since correction ${number} gave it a value. Check that value.`;
+    const evidence = passages.flatMap((span) => evidenceOf(layout, span, 'corrected-line'));
+    issues.push(issueOf('REVIEW_OUTDATED', 'warning', '/review/status', message, evidence));
+  }
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
   const changes = batches.flatMap((batch) => batch.changes);

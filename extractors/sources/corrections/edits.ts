@@ -21,12 +21,14 @@ export interface Batch {
   readonly changes: readonly LocatedChange[];
   /** For a review: tests for the text that it covers. Facts there are deleted unless they are kept. */
   readonly covers?: (offset: number) => boolean;
+  /** For a review: the text that has been corrected since, whose facts it leaves alone. */
+  readonly unseen?: readonly Span[];
 }
 
 /** From this similarity, of the evidence and of the name, a fact is the one that a change means. */
 const minSimilarity = 0.5;
 
-export function editAnnotations(draft: Draft, { changes, covers }: Batch, role: ListRole): Annotation[] {
+export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: Batch, role: ListRole): Annotation[] {
   let targets = targetsIn(draft, role);
   const annotations: Annotation[] = [];
   for (const change of changes.filter((each) => each.role === role)) {
@@ -44,7 +46,9 @@ export function editAnnotations(draft: Draft, { changes, covers }: Batch, role: 
     annotations.push(annotation);
     if (change.op !== 'keep') targets.push({ ...edited, annotation });
   }
-  const unconfirmed = targets.filter(({ evidence }) => covers?.(firstOffset(evidence)));
+  const unconfirmed = targets.filter(
+    ({ evidence }) => covers?.(firstOffset(evidence)) && sharedLength(evidence, unseen) === 0,
+  );
   return [...annotations, ...unconfirmed.map(({ annotation }) => reject(annotation, 'correction'))];
 }
 

@@ -1,15 +1,18 @@
 // Turns corrections of the meeting's header fields into annotations.
 import { type Annotation, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
+import { hull, sharedLength } from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
 import type { Batch } from './edits.ts';
 
-export function fieldAnnotations({ meeting, input, origins }: Draft, { changes, covers }: Batch): Annotation[] {
+export function fieldAnnotations(
+  { meeting, input, origins }: Draft,
+  { changes, covers, unseen = [] }: Batch,
+): Annotation[] {
   // The review of a meeting that was later joined to the previous one says nothing about this header.
   if (covers && !covers(0)) return [];
   return meetingFields.flatMap((role): Annotation[] => {
     const change = changes.findLast((each) => each.role === role);
-    if (!change && !covers) return [];
+    if (!change && (!covers || sharedLength(meeting.evidence[role] ?? [], unseen) > 0)) return [];
     const replaces = input.annotations.filter((each) => each.role === role);
     const value = change?.values?.value;
     if (!change || value === undefined) return [{ ...rejectOthers(role, 'correction'), replaces }];

@@ -6,11 +6,13 @@ import { resolveAnchor } from '../../annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
 import type { AccessChange, Dismissal } from '../../assemble/facts.ts';
+import { changedValues } from '../../assemble/typed-values.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
 import { isTextField } from '../../parse/meeting/field-values.ts';
 import { comparePositions, isInRange, positionAt } from '../../split/position.ts';
 import type { Span } from '../../text/span.ts';
+import { changedSince } from './changed-text.ts';
 import { resolveInMeeting } from './clipping.ts';
 import type { Batch, LocatedChange } from './edits.ts';
 import type { LoggedCorrection } from './log.ts';
@@ -21,14 +23,27 @@ export interface Located {
   readonly access: AccessChange[];
   readonly dismissals: Dismissal[];
   /** What each review covers. It is not the meeting's own if it began in an earlier one. */
-  readonly reviews: (MeetingRange & { readonly isOwn: boolean })[];
+  readonly reviews: (MeetingRange & { readonly isOwn: boolean; readonly hasChanged: boolean })[];
+  /** The values that were typed for text which has been corrected since. */
+  readonly outdated: { readonly number: number; readonly passages: readonly Span[] }[];
   /** The targets that were not found, each with the number of its correction. */
-  readonly lost: { readonly number: number; readonly target: Target }[];
+  readonly lost: { readonly number: number; readonly target: { role: string; anchors: readonly { page: number }[] } }[];
 }
 
 export function locate(layout: Layout, corrections: readonly LoggedCorrection[], range: MeetingRange | null): Located {
   let pending: LocatedChange[] = [];
-  const located: Located = { batches: [{ changes: pending }], access: [], dismissals: [], reviews: [], lost: [] };
+  const located: Located = {
+    batches: [{ changes: pending }],
+    access: [],
+    dismissals: [],
+    reviews: [],
+    outdated: [],
+    lost: [],
+  };
+  const lines = corrections.flatMap(({ number, changes: [first] }) =>
+    first?.op === 'line' ? { number, page: first.page } : [],
+  );
+  const pagesSince = (number: number): number[] => lines.flatMap((line) => (line.number > number ? line.page : []));
   const passagesOf = (target: Target, number: number): Span[] | null => {
     const passages = resolveInMeeting(layout, target.anchors, range);
     if (passages) return passages;
@@ -50,22 +65,33 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
       : [];
   };
   const addAccess = (op: AccessChange['op'], target: Target, number: number): void => {
+    // The correction of a line closes the same text again, with anchors that fit.
+    const isRenewed =
+      op === 'close' &&
+      corrections.some((later) => later.number > number && later.changes[0]?.op === 'line' && later.changes.length > 1);
+    if (isRenewed && changedSince(layout, number, pagesSince(number)).placeOf(target)) return;
     const passages = passagesOf(target, number);
     if (passages) located.access.push({ op, role: target.role, ...hull(passages) });
     else if (op === 'close') located.access.push({ op, role: 'heading', ...pagesOf(layout, target) });
   };
   const add = (change: Change, number: number): void => {
-    if (change.op === 'review') {
-      const changes = change.facts.flatMap((target) => locateFact('keep', target, number));
+    const changed = changedSince(layout, number, pagesSince(number));
+    if (change.op === 'line' && layout.info.lostLines?.includes(number))
+      located.lost.push({ number, target: { role: 'line', anchors: [change] } });
+    else if (change.op === 'review') {
+      // The facts of a changed paragraph are read again.
+      const places = change.facts.map((target) => changed.placeOf(target, changed.blocks));
+      const unseen = [...changed.blocks, ...places.flatMap((spans) => spans ?? [])];
+      const changes = change.facts.flatMap((target, i) => (places[i] ? [] : locateFact('keep', target, number)));
       // A review that began in an earlier meeting saw neither the header nor the attendance of this one.
       const isOwn = !range || comparePositions(range.from, change.from) <= 0;
       const start = isOwn ? 0 : Math.min(...changes.map(headingStart));
       pending = [];
       located.batches.push(
-        { changes, covers: (offset) => offset >= start && isInRange(positionAt(layout, offset), change) },
+        { changes, unseen, covers: (offset) => offset >= start && isInRange(positionAt(layout, offset), change) },
         { changes: pending },
       );
-      located.reviews.push({ ...change, isOwn });
+      located.reviews.push({ ...change, isOwn, hasChanged: pagesSince(number).length > 0 });
       for (const target of change.closed) addAccess('close', target, number);
     } else if (change.op === 'dismiss') {
       // If its text is gone, so is the warning, or it needs a new look. Nothing is lost.
@@ -73,7 +99,12 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
       located.dismissals.push({ ...change, passages });
     } else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
     else if (change.op === 'add' || change.op === 'set' || change.op === 'delete') {
-      const changes = locateFact(change.op, change, number);
+      const place = change.op !== 'delete' && changed.placeOf(change);
+      // Values that were only confirmed follow the corrected text.
+      const typed = place && changedValues(change.before ?? {}, change.values);
+      if (typed && Object.keys(typed).length > 0) located.outdated.push({ number, passages: place });
+      else if (typed && change.op === 'set') return;
+      const changes = locateFact(change.op, typed ? { ...change, values: typed } : change, number);
       pending.push(...changes);
       // What a reviewer has deleted is not suggested again.
       if (change.op === 'delete' && (change.role === 'decision' || change.role === 'vote'))

@@ -1,5 +1,5 @@
 // Reads the corrections among a meeting's inputs, and determines which are in force.
-import { type Correction, correction } from '../../../schemas/correction.ts';
+import { type Correction, correction, type LineChange } from '../../../schemas/correction.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
 
 export interface LoggedCorrection extends Correction {
@@ -16,6 +16,22 @@ export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrectio
   for (const { number, changes } of log.toReversed())
     for (const change of changes) if (change.op === 'undo' && !undone.has(number)) undone.add(change.number);
   return log.map((entry) => ({ ...entry, undone: undone.has(entry.number) }));
+}
+
+export interface LineCorrections {
+  readonly inForce: (LineChange & { readonly number: number })[];
+  /** Of every correction of a line, and of its undoing. */
+  readonly numbers: number[];
+}
+
+export function lineCorrections(inputs: readonly DocumentInput[]): LineCorrections {
+  const { inForce, numbers }: LineCorrections = { inForce: [], numbers: [] };
+  for (const { number, undone, changes } of correctionLog(inputs)) {
+    const [change] = changes;
+    if (change?.op === 'line' && !undone) inForce.push({ ...change, number });
+    if (change?.op === 'line' || (change?.op === 'undo' && numbers.includes(change.number))) numbers.push(number);
+  }
+  return { inForce, numbers };
 }
 
 /** These concern the public output alone, and leave the facts and the review status as they are. */

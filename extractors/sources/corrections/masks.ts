@@ -29,10 +29,12 @@ export function masksOf(segmented: Segmented, log: readonly LoggedCorrection[], 
     const anchors = change.op === 'dismiss-mask' ? change.anchors : [];
     return anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []).map((span) => ({ ...span, number }));
   });
+  const carried = changes.flatMap(({ change }) => (change.op === 'line' ? change.masks : []));
   const located = changes.flatMap(({ change, number, formatVersion }) => {
     if (change.op !== 'mask') return [];
     const later = dismissed.filter((each) => each.number > number);
-    return { ...change, ...locateMask(segmented, change, range, later, formatVersion), number };
+    const corrected = carried.flatMap((each) => (each.number === number ? each.anchors : []));
+    return { ...change, ...locateMask(segmented, { ...change, corrected }, range, later, formatVersion), number };
   });
   const settled = located.flatMap(({ certain }) => certain);
   const doubts = located
@@ -68,7 +70,7 @@ interface LocatedMask {
 /** `dismissed` are the spans that were dismissed after the mask was made, and `formatVersion` is its correction's. */
 function locateMask(
   { layout, language }: Segmented,
-  { quote, lines, everywhere }: Mask,
+  { quote, lines, everywhere, corrected }: Mask & { readonly corrected: readonly Anchor[] },
   range: MeetingRange | null,
   dismissed: readonly Span[],
   formatVersion: string,
@@ -88,7 +90,7 @@ function locateMask(
     if (!span) return [];
     return next && next.start >= span.end && next.start - span.end <= maxGap ? hull([span, next]) : span;
   });
-  const seen = everywhere?.flatMap((anchor) => locate(anchor) ?? []) ?? [];
+  const seen = [...(everywhere ?? []), ...corrected].flatMap((anchor) => locate(anchor) ?? []);
   const matches = everywhere ? matchesOnPages(layout, quote, language, selected.length + seen.length > 0) : [];
   const widened = (spans: readonly Span[]): Span[] => merged(spans.map((span) => wholeWords(layout.text, span)));
   const certain = widened([...selected, ...matches.filter(({ reason }) => !reason)]);

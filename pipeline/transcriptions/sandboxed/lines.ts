@@ -37,7 +37,7 @@ export function sizeOf(width: number | undefined, height: number | undefined): {
   return width && height && width > 0 && height > 0 ? { size: [width, height] } : {};
 }
 
-function tokensOf(text: string): string[] {
+export function tokensOf(text: string): string[] {
   return text
     .normalize('NFC')
     .replaceAll('ſ', 's')
