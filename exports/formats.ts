@@ -1,4 +1,5 @@
 // All formats of export, by name.
+
 import { akomaNtoso } from './akoma-ntoso/akoma-ntoso.ts';
 import { bagit } from './bagit/bagit.ts';
 import { csv } from './csv/csv-tables.ts';
@@ -7,6 +8,7 @@ import { meilisearch } from './meilisearch/meilisearch.ts';
 import { ndjson } from './ndjson/ndjson.ts';
 import { oparl } from './oparl/oparl.ts';
 import { opensearch } from './opensearch/opensearch.ts';
+import { page } from './page/page.ts';
 import { parquet } from './parquet/parquet.ts';
 import { pdf } from './pdf/pdf.ts';
 import { popolo } from './popolo/popolo.ts';
@@ -23,5 +25,6 @@ export const exportFormats: readonly ExportFormat[] = [
   akomaNtoso,
   oparl,
   pdf,
+  page,
   bagit,
 ];

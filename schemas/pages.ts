@@ -146,6 +146,7 @@ export const pageModel = z.strictObject({
   unchecked: uncheckedReason.optional(),
   transcription: pageTranscription.optional().describe('the source of its hidden text layer, or of a typeset page'),
   machineTranscription: machineTranscription.optional(),
+  isReimported: z.literal(true).optional().describe('the model read another image, so this one may be redacted'),
   transcribedLines: z
     .array(z.strictObject({ box: boxSchema, baseline: z.array(z.tuple([z.number(), z.number()])) }))
     .optional()

@@ -1,7 +1,9 @@
 // Builds the document, failure and issue rows.
+
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { isWithheld } from '../../pipeline/public/view.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
+import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
@@ -44,6 +46,7 @@ const unknown = {
   supplied: null,
   cleared: null,
   withheld: null,
+  transcribed_by: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -90,6 +93,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     supplied: supplied ? JSON.stringify(supplied) : null,
     cleared: isCleared(record) ? 1 : 0,
     withheld: isWithheld(record) ? 1 : 0,
+    transcribed_by: transcribedBy(record),
   };
 }
 

@@ -50,6 +50,7 @@ export const documents = table({
     supplied: optional('text', "all supplied metadata as JSON; a free column is `supplied ->> '$.extra.Box'`"),
     cleared: optional('integer', '1 if it is cleared for publication'),
     withheld: optional('integer', '1 if the public gets nothing of it, even if it is cleared, else 0'),
+    transcribed_by: optional('text', 'the language models that transcribed any of its pages, separated by commas'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

@@ -6,6 +6,7 @@
 //     debateBody      rollCall, then one debateSection for each item; sub-items inside their item
 //
 // http://docs.oasis-open.org/legaldocml/akn-core/v1.0/os/part2-specs/
+import { transcriptionNote } from '../../pipeline/transcriptions/machine-label.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { element, type Markup, xmlDocument } from '../xml/markup.ts';
 import { identification } from './identification.ts';
@@ -35,7 +36,8 @@ export function akomaNtosoDocument(record: MinutesRecord): string {
   return xmlDocument(element('akomaNtoso', { xmlns: namespace }, debate));
 }
 
-function preface({ meeting, approvalStatus }: MinutesRecord, references: References): Markup {
+function preface({ meeting, approvalStatus, extraction }: MinutesRecord, references: References): Markup {
+  const note = transcriptionNote({ extraction });
   const { organization, body, classification, number, title, location } = meeting;
   const line = (content: Markup | null): Markup | null => content && element('p', {}, content);
   return element(
@@ -59,6 +61,7 @@ function preface({ meeting, approvalStatus }: MinutesRecord, references: Referen
         ? null
         : element('location', { refersTo: references.to('Location', 'place', location) }, location),
     ),
+    note && element('p', { class: 'transcription' }, note),
   );
 }
 

@@ -1,6 +1,8 @@
 // Describes an original file in Dublin Core, from its meetings and its supplied metadata.
+
 import { closuresOf } from '../../extractors/access/closures.ts';
 import { publicView } from '../../pipeline/public/view.ts';
+import { transcriptionNote } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
@@ -18,6 +20,7 @@ export interface BaggedMeeting {
   /** What the original has that the public must not see, in words. */
   readonly restrictions: readonly string[];
   readonly hasUnreadPages: boolean;
+  readonly transcription: string | null;
 }
 
 export interface BaggedFile {
@@ -55,6 +58,7 @@ export function describeMeeting(record: MinutesRecord, text: string, mayHideText
     language,
     pages: file.part ? `pages ${file.part.firstPage}-${file.part.lastPage}` : null,
     items: items.length,
+    transcription: transcriptionNote(record),
     isWithheld: view.record === null,
     restrictions: Object.entries(found).flatMap(([name, isFound]) => (isFound ? [name] : [])),
     hasUnreadPages: issues.some(
@@ -101,6 +105,7 @@ function status({ meetings, failure, isPending }: BaggedFile): string {
   return [
     meetings.length > 1 && `A volume of ${meetings.length} meetings.`,
     'Values that were not supplied or corrected are machine-read.',
+    ...new Set(meetings.map(({ transcription }) => transcription)),
     meetings.some(({ hasUnreadPages }) => hasUnreadPages) && 'Some pages could not be read.',
     failed && `A later extraction failed ${failed}`,
     isPending && 'An update of the records was pending.',

@@ -24,6 +24,8 @@ export const trailingColumns: readonly Column[] = [
 ];
 /** Not in a public workbook, because the public view leaves out reviews. */
 export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
+/** Only in a workbook that has such a document. */
+export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
 
 const itemColumns = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
 const placeColumns = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];

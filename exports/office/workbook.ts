@@ -1,10 +1,12 @@
 // One Excel workbook in which every row names its meeting. See docs/exports.md#downloads-in-the-app.
+
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { exportedTables, type Gathering, openGathering, type TableRow } from '../tabular/gathering.ts';
 import { filterButtons } from './filters.ts';
-import { leadingColumns, reviewedColumn, sheets, trailingColumns, type Value } from './sheets.ts';
+import { leadingColumns, reviewedColumn, sheets, trailingColumns, transcribedColumn, type Value } from './sheets.ts';
 
 /** Of all sheets together, because a workbook is built in memory. */
 const maxRows = 250_000;
@@ -17,6 +19,7 @@ interface Entry {
   readonly file: string;
   /** Null in the public view. */
   readonly isReviewed: boolean | null;
+  readonly models: string | null;
   /** By sheet. */
   readonly rows: readonly Value[][][];
 }
@@ -39,7 +42,7 @@ export const workbook: ExportFormat = {
           throw new MinutebookError('bad_args', `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`);
         gathering.add(shown);
         const isReviewed = onlyPublic ? null : record.review?.status === 'reviewed';
-        entries.set(record.id, { file: record.file.name, isReviewed, rows });
+        entries.set(record.id, { file: record.file.name, isReviewed, models: transcribedBy(record), rows });
       },
       remove: async () => undefined,
       async finish(edits = []) {
@@ -52,6 +55,7 @@ export const workbook: ExportFormat = {
             ...sheet.columns,
             ...trailingColumns,
             ...(onlyPublic ? [] : [reviewedColumn]),
+            ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
           ];
           const header = columns.map((column): Cell => ({ value: column[language], fontWeight: 'bold' }));
           const rows = meetings.flatMap((meeting) => rowsOf(meeting, entries.get(String(meeting.id)), index, language));
@@ -97,6 +101,7 @@ function rowsOf(meeting: TableRow, entry: Entry | undefined, sheet: number, lang
     entry.file,
     text('id')?.toString().slice(0, 12),
     ...(entry.isReviewed === null ? [] : [answer(entry.isReviewed)]),
+    ...(entry.models ? [entry.models] : []),
   ];
   return (entry.rows[sheet] ?? []).map((row) => [...leading, ...row, ...trailing].map(cellOf));
 }

@@ -1,6 +1,7 @@
 // A record into objects of OParl 1.1: the body, its meeting with the items, people, organizations, papers.
 
 import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
+import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingEnd, meetingStart } from '../date-time.ts';
 import { decisionText } from '../decision-text.ts';
@@ -63,13 +64,14 @@ function locationOf(description: string, id: string, addresses: Addresses): OPar
 }
 
 /** The minutes themselves. */
-function protocolOf({ id, file, supplied }: MinutesRecord, addresses: Addresses): OParlObject {
+function protocolOf({ id, file, supplied, extraction }: MinutesRecord, addresses: Addresses): OParlObject {
   return {
     id: addresses.of('File', id),
     type: typeOf('File'),
     fileName: file.name,
     mimeType: file.mediaType,
     size: file.size,
+    ...known('minutebook:transcribedBy', transcribedBy({ extraction })),
     ...known('web', supplied?.sourceUrl ?? null),
     accessUrl: `${addresses.of('File', file.sha256)}.pdf`,
   };

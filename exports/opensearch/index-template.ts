@@ -15,6 +15,9 @@ const words = { type: 'text', analyzer: 'folded' } as const;
 const name = { ...words, fields: { raw: keyword } } as const;
 const number = { type: 'integer' } as const;
 
+/** Missing from the mapping of an index that a release before 0.8.0 made. */
+export const addedFields = { transcribedBy: keyword } as const;
+
 const fields = {
   id: keyword,
   document: keyword,
@@ -55,6 +58,7 @@ const fields = {
   path: keyword,
   shelfMark: keyword,
   sourceUrl: keyword,
+  ...addedFields,
 } as const;
 
 /** `stemmed.da` holds title, text and decisions of Danish items once more, with Danish endings taken off. */

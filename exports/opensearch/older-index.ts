@@ -12,6 +12,7 @@ export const newFields: ReadonlySet<string> = new Set<keyof SearchDocument>([
   'path',
   'shelfMark',
   'sourceUrl',
+  'transcribedBy',
 ]);
 
 /** Every export writes the journal, so its first record shows whether such a release can have filled an index. */

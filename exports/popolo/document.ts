@@ -2,6 +2,7 @@
 //
 // https://www.popoloproject.com/specs/ – names and meaning of all fields are theirs. Ids are those of the catalogue.
 
+import { transcriptionNote } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingStart } from '../date-time.ts';
 import { type Motion, motionsOf, type VoteEvent, voteEventsOf } from './motions.ts';
@@ -72,12 +73,15 @@ function membershipOf(entry: Attendance, record: MinutesRecord, roster: Roster):
   };
 }
 
-function meetingEvent({ id, meeting, attendance, approvalStatus }: MinutesRecord, roster: Roster): PopoloEvent {
+function meetingEvent(
+  { id, meeting, attendance, approvalStatus, extraction }: MinutesRecord,
+  roster: Roster,
+): PopoloEvent {
   const { title, classification, date, startTime, endTime, location, number } = meeting;
   return {
     id,
     name: title,
-    description: null,
+    description: transcriptionNote({ extraction }),
     classification: classification === null ? 'meeting' : `meeting: ${classification}`,
     start_date: date,
     end_date: null,

@@ -2,7 +2,7 @@
 import { Client, errors } from '@opensearch-project/opensearch';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { indexDefinition } from '../opensearch/index-template.ts';
+import { addedFields, indexDefinition } from '../opensearch/index-template.ts';
 import { deleteAction, indexAction } from '../opensearch/opensearch.ts';
 import { pushLimits } from './limits.ts';
 import { type Attempt, isTransientStatus, type RequestFailure } from './retry.ts';
@@ -125,6 +125,8 @@ async function describeOrCreate(client: Client, index: string): Promise<IndexInf
   // A rollover without an index template makes an index without a mapping.
   for (const [name, { mappings }] of owner ? targets : [])
     if (!mappings.properties) await applyDefinition(client, name);
+    else if (!Object(mappings.properties).transcribedBy)
+      await client.indices.putMapping({ index: name, body: { properties: addedFields } });
   const { settings, mappings } = description.parse((owner ?? targets[0])?.[1]);
   return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
 }

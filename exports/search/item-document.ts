@@ -1,6 +1,8 @@
 // Converts an item to the flat document that search engines index.
+
 import { keywordsOf } from '../../catalogue/facets/keywords.ts';
 import { mentionsOf } from '../../catalogue/facets/mentions.ts';
+import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 
@@ -49,6 +51,8 @@ export interface SearchDocument {
   readonly path: string;
   readonly shelfMark: string | null;
   readonly sourceUrl: string | null;
+  /** Omitted unless a language model transcribed the document, so that an older strict mapping takes all others. */
+  readonly transcribedBy?: string;
 }
 
 /** The id of an item in a search engine. */
@@ -62,6 +66,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
   // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
   const mentions = mentionsOf(item, record.language);
+  const models = transcribedBy(record);
   return {
     id: searchId(record.id, item.id),
     document: record.id,
@@ -102,6 +107,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     path: record.file.path ?? record.file.name,
     shelfMark: record.supplied?.shelfMark ?? null,
     sourceUrl: record.supplied?.sourceUrl ?? null,
+    ...(models && { transcribedBy: models }),
   };
 }
 

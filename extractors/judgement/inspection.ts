@@ -42,7 +42,7 @@ export interface JudgedPage {
 export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly PageModel[]): Inspection | null {
   if (page.images.length === 0 || page.failed !== null || judgement.regions.length > 0) return null;
   // Like OCR, a model has read only what the pixels show.
-  if (page.machineTranscription) return null;
+  if (page.machineTranscription && !page.isReimported) return null;
   if (judgement.reason === 'hidden-layer') return { layer: layerWords(page), pictures: [], known: [] };
   const words = visibleWords(page);
   const pictures = picturesToInspect(page, words, pages);

@@ -1,6 +1,8 @@
 // Turns the items of a record into the bookmarks of a PDF (ISO 32000-1, 12.3.3).
+
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { compose, type Matrix } from '../pdf/matrix.ts';
+import { transcriptionNote } from '../transcriptions/machine-label.ts';
 import { numbers, type PdfObjects, textString } from './objects.ts';
 
 export interface Bookmark {
@@ -34,6 +36,8 @@ export function titleOf({ meeting, file }: MinutesRecord): string {
   const { organization, body, title, date } = meeting;
   return oneLine([organization, body ?? title, date], ', ') || oneLine([file.name], '');
 }
+
+export const subjectOf = (record: MinutesRecord): string => oneLine([transcriptionNote(record)], '');
 
 export function bookmarksOf({ items }: MinutesRecord): Bookmark[] {
   const top: Bookmark[] = [];

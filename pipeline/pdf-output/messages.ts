@@ -26,8 +26,8 @@ export interface Scan {
   readonly lines: readonly ScanLine[];
   /** The words that were taken out of those lines as redacted. Their ink may be elsewhere in the row. */
   readonly redacted: readonly Quad[];
-  /** All ink that no open line accounts for, or only that along the sides, where the facing page may show. */
-  readonly hides: 'unread' | 'sides';
+  /** The whole image, the ink that no open line accounts for, or only the sides, where the facing page may show. */
+  readonly hides: 'all' | 'unread' | 'sides';
 }
 
 export interface ScanLine {
@@ -52,6 +52,8 @@ export interface RenderRequest {
   readonly page: PageShape;
   readonly redactions: Redactions;
   readonly label: string;
+  /** For a file of its own, which has no size budget. */
+  readonly asJpeg?: boolean;
 }
 
 export interface LayerPage extends PageShape {

@@ -9,6 +9,7 @@ import { addCompressed, numbers, type PdfObjects, startPdf, textString } from '.
 
 export interface Description {
   readonly title: string;
+  readonly subject?: string | undefined;
   /** BCP 47. */
   readonly language: string;
   readonly bookmarks: readonly Bookmark[];
@@ -46,9 +47,14 @@ export function startPdfA(descriptor: number): PdfA {
       const page = `/Type /Page /Parent ${pdf.tree} ${frame} /Contents ${contents} /Resources << ${resources} >>`;
       targets.set(number, { reference: pdf.add(page), toUser });
     },
-    finish({ title, language, bookmarks }) {
+    finish({ title, subject, language, bookmarks }) {
       font.finish();
-      const xmp = buildPDFAMetadata({ conformance: { part: 2, level: 'B' }, title, producer: 'minutebook' });
+      const xmp = buildPDFAMetadata({
+        conformance: { part: 2, level: 'B' },
+        title,
+        ...(subject && { subject }),
+        producer: 'minutebook',
+      });
       const profile = addCompressed(pdf, getDefaultSRGBProfile(), '/N 3');
       const intent = `/S /GTS_PDFA1 /OutputConditionIdentifier (sRGB IEC61966-2.1) /DestOutputProfile ${profile}`;
       const catalog = [
@@ -58,7 +64,8 @@ export function startPdfA(descriptor: number): PdfA {
         bookmarks.length > 0 ? `/Outlines ${addOutline(pdf, bookmarks, targets)}` : '',
       ];
       const pages = Array.from(targets.values(), ({ reference }) => reference);
-      pdf.finish(pages, catalog.join(' '), `/Title ${textString(title)} /Producer (minutebook)`);
+      const note = subject ? ` /Subject ${textString(subject)}` : '';
+      pdf.finish(pages, catalog.join(' '), `/Title ${textString(title)}${note} /Producer (minutebook)`);
     },
   };
 }

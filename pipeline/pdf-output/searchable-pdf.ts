@@ -9,7 +9,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { MinutebookError } from '../errors.ts';
 import { readMeeting } from '../inputs/meeting-pages.ts';
 import type { Store } from '../store/store.ts';
-import { bookmarksOf, titleOf } from './bookmarks.ts';
+import { bookmarksOf, subjectOf, titleOf } from './bookmarks.ts';
 import { type Skew, textLineOf } from './invisible-text.ts';
 import type { LayerPage } from './messages.ts';
 import { skewOf } from './skew.ts';
@@ -39,6 +39,7 @@ export async function writeSearchablePdf(
   const request = {
     kind: 'searchable',
     title: titleOf(record),
+    subject: subjectOf(record),
     language: record.language,
     bookmarks: bookmarksOf(record),
     pageCount: record.file.pageCount,

@@ -157,7 +157,7 @@ async function inspect(
 
 /** Only the text layer of a scan can hold words that the page does not show. */
 function markedUnchecked(page: PageModel, cause: PageErrorCode | 'ocr-off' | null): PageModel {
-  if (scanLayer(page).length === 0 || page.machineTranscription) return page;
+  if (scanLayer(page).length === 0 || (page.machineTranscription && !page.isReimported)) return page;
   if (cause === 'ocr-off') return { ...page, unchecked: cause };
   return { ...page, unchecked: cause === 'limit' ? 'too-large' : 'not-rendered' };
 }

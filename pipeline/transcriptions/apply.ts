@@ -47,7 +47,7 @@ export async function withTranscription(
     if (areas) stored.blackened = [...(stored.blackened ?? []), ...areas];
     const count = stored.regions.flatMap(({ lines }) => lines).reduce((sum, { words }) => sum + words.length, 0);
     const typeset = count <= maxWords && page.images.length === 0 && withStatedRegions(page, stored);
-    if (typeset) return { ...typeset, transcription: sourceOf(entry) };
+    if (typeset) return { ...typeset, transcription: sourceOf(entry), ...machineOf(entry, stored) };
     const isRead =
       count > 0 && (entry.machine !== undefined || (context.configuration.ocr !== 'force' && !isBornDigital(page)));
     if (!isRead && !hasBlackening(stored)) return page;
@@ -67,7 +67,7 @@ export async function withTranscription(
     return {
       ...(isRead ? transcribed(page, own.words, lines, text, steadySize) : own),
       ...(isRead && { transcription: sourceOf(entry) }),
-      ...(isRead && entry.machine && { machineTranscription: entry.machine }),
+      ...(isRead && machineOf(entry, stored)),
       ...(marks.length > 0 && { redactionMarks: [...(page.redactionMarks ?? []), ...marks] }),
     };
   });
@@ -80,6 +80,15 @@ const sourceOf = ({ name, sha256, format, producer }: PageEntry): NonNullable<Pa
   format,
   producer,
 });
+
+function machineOf(
+  { machine }: PageEntry,
+  { model, regions }: TranscribedPage,
+): Pick<PageModel, 'machineTranscription' | 'isReimported'> {
+  if (machine) return { machineTranscription: machine };
+  const placed = regions.every(({ lines }) => lines.every(({ box }) => box));
+  return model ? { machineTranscription: { model, placed }, isReimported: true } : {};
+}
 
 function isBornDigital(page: PageModel): boolean {
   return page.words.some(({ hidden }) => !hidden) && picturesOf(page).share < judgementThresholds.pagePicture;

@@ -48,6 +48,8 @@ export const transcribedPage = z.strictObject({
   regions: z.array(transcribedRegion),
   /** Areas that the archive has redacted. */
   blackened: z.array(boxSchema).optional(),
+  /** The language model that wrote the text, as an export of minutebook names it. */
+  model: z.string().optional(),
 });
 export type TranscribedPage = z.infer<typeof transcribedPage>;
 

@@ -10,9 +10,9 @@ import type { Store } from '../../pipeline/store/store.ts';
 
 export const selection: Selection = { filter: everything, onlyPublic: false, since: null };
 
-/** The public formats that need only records. Bags and PDFs need originals, and have tests of their own. */
+/** The public formats that need only records. Bags, PDFs and PAGE XML need originals, and have tests of their own. */
 export const publicFormats = exportFormats
-  .filter(({ name, refuses }) => !refuses?.public && name !== 'pdf')
+  .filter(({ name, refuses }) => !refuses?.public && name !== 'pdf' && name !== 'page')
   .map(({ name }) => name);
 
 export interface Exported {

@@ -1,6 +1,7 @@
 // A record into a page of readable text, as one would tell a colleague what the paper says.
 
 import pc from 'picocolors';
+import { transcriptionNote } from '../../../pipeline/transcriptions/machine-label.ts';
 import type { Issue } from '../../../schemas/codes.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { Failure } from '../../../schemas/failure.ts';
@@ -18,6 +19,7 @@ export function recordText(record: MinutesRecord): string {
   return [
     meetingText(record.meeting),
     aboutText(record),
+    oneLine(transcriptionNote(record) ?? '', 300),
     list('Supplied', suppliedLines(record.supplied ?? {})),
     attendanceText(record.attendance, record.attendanceChanges),
     ...record.items.map((item) => itemText(item, record)),

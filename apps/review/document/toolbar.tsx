@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { transcribedBy } from '../../../pipeline/transcriptions/machine-label.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
@@ -26,6 +27,7 @@ export function Toolbar(): ReactNode {
   const canReview = useCan('review');
   const title = joined(meeting.body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
   useTitle(title);
+  const models = transcribedBy(record);
   return (
     <div className="document-toolbar">
       <div className="document-title">
@@ -39,6 +41,7 @@ export function Toolbar(): ReactNode {
       {(supplied?.restricted || closures?.some(({ scope }) => scope === 'document')) && (
         <Badge tone="danger">{closed}</Badge>
       )}
+      {models && <Badge tone="warning">{t.transcribedBy(models)}</Badge>}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
       {isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
       {review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}

@@ -104,6 +104,7 @@ export const messages = defineMessages({
       ndjson: 'JSON',
       parquet: 'Parquet',
       'akoma-ntoso': 'Akoma Ntoso (XML)',
+      page: 'Page images with text (PAGE XML)',
       bagit: 'Deposit package (BagIt)',
     },
     bagit:
@@ -225,6 +226,7 @@ export const messages = defineMessages({
       ndjson: 'JSON',
       parquet: 'Parquet',
       'akoma-ntoso': 'Akoma Ntoso (XML)',
+      page: 'Sidebilleder med tekst (PAGE XML)',
       bagit: 'Afleveringspakke (BagIt)',
     },
     bagit:

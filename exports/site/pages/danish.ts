@@ -44,6 +44,9 @@ export const danish: SiteText = {
   reviewed: 'Kontrolleret',
   reviewedNote: 'En person har sammenholdt punkter, beslutninger og afstemninger med dokumentet.',
   machineRead: 'Maskinlæst',
+  transcribed: 'Maskintransskriberet',
+  transcribedNote: (models) =>
+    `En sprogmodel (${models}) har læst teksten fra billeder af siderne. Den kan have læst forkert eller opdigtet ord.`,
   machineReadNote:
     'Deltagere, punkter, udfald og afstemninger er fundet automatisk og kan indeholde fejl. Usikre udfald vises ikke.',
   checkPdf: 'Se PDF-filen, hvis du er i tvivl.',

@@ -42,6 +42,9 @@ export const english = {
   reviewed: 'Reviewed',
   reviewedNote: 'A person has checked the items, decisions and votes against the document.',
   machineRead: 'Machine-read',
+  transcribed: 'Machine-transcribed',
+  transcribedNote: (models: string) =>
+    `A language model (${models}) read the text from images of the pages. It may have misread or invented words.`,
   machineReadNote:
     'Attendance, items, outcomes and votes were identified automatically and may contain errors. Uncertain outcomes are not shown.',
   checkPdf: 'If in doubt, see the PDF.',

@@ -1,6 +1,8 @@
 // The page and the JSON file of each meeting.
+
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
+import { transcribedBy } from '../../../pipeline/transcriptions/machine-label.ts';
 import type { AttendanceStatus, Item, MinutesRecord } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
@@ -142,7 +144,9 @@ function notes({ text }: Site, { reviewed }: Meeting, content: Content, { pdfPag
     withheldAttachments > 0 && text.withheldAttachments(withheldAttachments),
     record.extraction.coverage.failedPages.length > 0 && text.unreadablePages,
   ].filter(Boolean);
-  return html`<div class="note"><p>${source}</p>${gaps.length > 0 && html`<p>${joined(gaps, ' ')}</p>`}</div>`;
+  const models = transcribedBy(record);
+  const transcribed = models && html`<p><strong>${text.transcribed}.</strong> ${text.transcribedNote(models)}</p>`;
+  return html`<div class="note">${transcribed}<p>${source}</p>${gaps.length > 0 && html`<p>${joined(gaps, ' ')}</p>`}</div>`;
 }
 
 function attendanceSection({ text }: Site, meeting: Meeting, { attendance }: MinutesRecord, links: Links): Part {

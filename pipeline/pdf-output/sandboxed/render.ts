@@ -15,6 +15,7 @@ const notes: ReadonlySet<string> = new Set(['Text', 'Popup', 'FileAttachment', '
 const maxPixels = 8e6;
 /** Points by which the page model's rounded size may differ. */
 const sizeTolerance = 1;
+const jpegQuality = 85;
 
 /** The pages of a document come one after another. */
 let last: { readonly path: string; readonly pdf: DrawablePdf } | null = null;
@@ -27,13 +28,19 @@ export async function drawableAt(path: string): Promise<DrawablePdf> {
   return last.pdf;
 }
 
-export async function renderRedacted({ path, page, redactions, label }: RenderRequest): Promise<EncodedImage> {
+export async function renderRedacted({ path, page, redactions, label, asJpeg }: RenderRequest): Promise<EncodedImage> {
   const isShown = redactions.windows?.length !== 0;
-  const canvas = isShown ? await rendered(path, page, AnnotationMode.ENABLE_STORAGE) : canvasFor(page);
+  const hasImage = isShown && redactions.scan?.hides !== 'all';
+  const canvas = hasImage ? await rendered(path, page, AnnotationMode.ENABLE_STORAGE) : canvasFor(page);
   const { scan } = redactions;
   const source =
-    scan && isShown ? (publicInk(canvas, page, scan) ?? typeset(canvasFor(page), page, scan.lines)) : canvas;
-  return compressed(redacted(source, page, redactions, label));
+    scan && isShown
+      ? (hasImage && publicInk(canvas, page, scan)) || typeset(canvasFor(page), page, scan.lines)
+      : canvas;
+  const result = redacted(source, page, redactions, label);
+  if (!asJpeg) return compressed(result);
+  const data = result.toBuffer('image/jpeg', jpegQuality).toString('base64');
+  return { width: result.width, height: result.height, palette: null, data };
 }
 
 /** The page's own content in user space. `maxBytes` is higher than for the public, since this replaces the scan. */

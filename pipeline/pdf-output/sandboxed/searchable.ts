@@ -74,7 +74,7 @@ function writeArchival(document: PDFDocument, request: SearchableRequest): void 
   }
 }
 
-function amend(document: PDFDocument, { pages, bookmarks, title, language }: SearchableRequest): void {
+function amend(document: PDFDocument, { pages, bookmarks, title, subject, language }: SearchableRequest): void {
   const { catalog } = document;
   const pdf = objectsOf(document);
   let font: GlyphlessFont | undefined;
@@ -97,6 +97,7 @@ function amend(document: PDFDocument, { pages, bookmarks, title, language }: Sea
   if (bookmarks.length > 0)
     catalog.set(PDFName.of('Outlines'), referenceOf(addOutline(pdf, bookmarks, targets, existingOutline(document))));
   if (!document.getTitle()) document.setTitle(title);
+  if (subject) document.setSubject(`${document.getSubject() ?? ''} ${subject}`.trim());
   if (!catalog.has(PDFName.of('Lang'))) document.setLanguage(language);
   dropPdfAClaim(document);
 }

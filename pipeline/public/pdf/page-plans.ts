@@ -8,13 +8,15 @@ import { type Skew, type TextLine, textLineOf } from '../../pdf-output/invisible
 import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../../pdf-output/messages.ts';
 import type { OpenLines } from './open-lines.ts';
 import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';
-import { isScan, isStated, scanLineOf } from './scan-lines.ts';
+import { isScan, isStated, scanLineOf, typesetScan } from './scan-lines.ts';
 import { runsOf, windowMargin, windowsOf } from './windows.ts';
 
 export interface PagePlan {
   readonly page: PageShape;
   readonly redactions: Redactions;
   readonly lines: readonly TextLine[];
+  /** The same lines in the layout, still with their masked words. Omitted if the page is withheld. */
+  readonly text?: { readonly lines: readonly Line[]; readonly skew: Skew };
 }
 
 export interface PublicMeeting {
@@ -75,15 +77,32 @@ export async function* pagePlans(
     const all = (name: keyof Painted): Quad[] => parts.flatMap((part) => part[name]);
     const text = parts.flatMap((part) => part.lines);
     const { erased, blackouts } = hiddenAreas(model, hiddenOn.get(number)?.map(({ word }) => word) ?? [], text);
+    const scanLines = parts.flatMap((part) => part.scanLines);
     const redactions = {
       windows: meeting.open.hasClosed || isForeign ? all('windows') : null,
       bands: all('bands'),
       erased,
       closed: all('closed'),
       masked: [...all('masked'), ...blackouts],
-      scan: scanOf(meeting, model, lines, { lines: parts.flatMap((part) => part.scanLines), redacted: blackouts }),
+      scan: scanOf(meeting, model, lines, { lines: scanLines, redacted: blackouts }),
     };
-    yield { page, redactions, lines: text };
+    const hidesAny = meeting.hasMasks || redactions.windows !== null || redactions.masked.length > 0;
+    // A model's line may lie on the ink of another. A page without a scan still shows the text before its correction.
+    const isTypeset = (model.machineTranscription && hidesAny) || (model.hasCorrectedLines && !model.transcribedLines);
+    yield {
+      page,
+      redactions: isTypeset
+        ? {
+            ...redactions,
+            erased: [],
+            closed: [],
+            masked: [],
+            scan: typesetScan(parts.flatMap((part) => part.typeset)),
+          }
+        : redactions,
+      lines: text,
+      text: { lines: parts.flatMap((part) => part.searchable), skew },
+    };
   }
 }
 
@@ -135,7 +154,7 @@ function planPart(
   { number, lines, skew }: { number: number; lines: readonly Line[]; skew: Skew },
   allBody: readonly Line[],
   kinds: ReadonlyMap<Line, FurnitureKind>,
-): Painted & { lines: TextLine[]; scanLines: ScanLine[] } {
+): Painted & { lines: TextLine[]; scanLines: ScanLine[]; typeset: ScanLine[]; searchable: Line[] } {
   const { layout, open, masked } = meeting;
   const geometry = geometryOf(layout, number, skew);
   const { quadOf, quadsAround } = geometry;
@@ -153,6 +172,7 @@ function planPart(
     .filter((line) => isOpen(line) || kinds.get(line) === 'watermark')
     .flatMap(({ words }) => runsOf(words, (one, next) => isMasked(one) === isMasked(next)))
     .filter((words) => words.some(isMasked));
+  const searchable = lines.filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)));
   return {
     windows: [
       ...windows.map((bounds) => quadOf(bounds, isOcr)),
@@ -164,16 +184,16 @@ function planPart(
     scanLines: printed.map((line) =>
       scanLineOf(line, geometry, isOpen(line), (word) => isOpen(line) && isMasked(word)),
     ),
-    lines: lines
-      .filter((line) => isOpen(line) && !unsearchable.has(kinds.get(line)))
-      .map((line) =>
-        textLineOf(
-          layout,
-          line,
-          line.words.filter((word) => !isMasked(word)),
-          skew,
-        ),
+    typeset: searchable.map((line) => scanLineOf(line, geometry, true, isMasked)),
+    searchable,
+    lines: searchable.map((line) =>
+      textLineOf(
+        layout,
+        line,
+        line.words.filter((word) => !isMasked(word)),
+        skew,
       ),
+    ),
   };
 }
 

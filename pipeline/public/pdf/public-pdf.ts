@@ -9,7 +9,7 @@ import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../inputs/meeting-pages.ts';
 import { optionsOfVersion } from '../../inputs/stored-options.ts';
 import type { Bounds } from '../../pdf/matrix.ts';
-import { bookmarksOf, titleOf } from '../../pdf-output/bookmarks.ts';
+import { bookmarksOf, subjectOf, titleOf } from '../../pdf-output/bookmarks.ts';
 import { addPageImage } from '../../pdf-output/image-object.ts';
 import { encodedImage } from '../../pdf-output/messages.ts';
 import { skewOf } from '../../pdf-output/skew.ts';
@@ -62,7 +62,12 @@ export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {
           pages.push(page.number);
         }
         if (pages.length === 0) throw new MinutebookError('malformed', 'The meeting has no page that can be shown.');
-        pdf.finish({ title: titleOf(shown), language: shown.language, bookmarks: bookmarksOf(shown) });
+        pdf.finish({
+          title: titleOf(shown),
+          subject: subjectOf(shown),
+          language: shown.language,
+          bookmarks: bookmarksOf(shown),
+        });
       } finally {
         closeSync(descriptor);
       }
@@ -77,7 +82,7 @@ export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {
   };
 }
 
-async function readPublicMeeting(
+export async function readPublicMeeting(
   store: Store,
   record: MinutesRecord,
   version: string,

@@ -3,7 +3,7 @@ import { picturesOf } from '../../../extractors/judgement/pictures.ts';
 import { judgementThresholds } from '../../../extractors/judgement/thresholds.ts';
 import type { Line, PlacedWord } from '../../../extractors/layout/model.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
-import type { Quad, ScanLine } from '../../pdf-output/messages.ts';
+import type { Quad, Scan, ScanLine } from '../../pdf-output/messages.ts';
 import type { PageGeometry } from './page-geometry.ts';
 
 /** In word heights. It takes in the punctuation and the spaces around a word. */
@@ -19,6 +19,16 @@ export function isScan(page: PageModel, lines: readonly Line[]): boolean {
   const words = lines.flatMap((line) => line.words);
   if (words.some(isStated)) return true;
   return picturesOf(page).share >= judgementThresholds.pagePicture && 2 * words.filter(isRead).length >= words.length;
+}
+
+/** Replaces the image with these lines in type. Each is set as a whole, since the boxes of its words may not fit them. */
+export function typesetScan(lines: readonly ScanLine[]): Scan {
+  const whole = lines.map((line) => {
+    const written = line.words.map(({ text, isMasked }) => (isMasked ? '█' : text)).join(' ');
+    const text = written.replaceAll(/█(?: ?█){0,1000}/gu, '[…]');
+    return { ...line, words: [{ quad: line.quad, isMasked: false, text }] };
+  });
+  return { lines: whole, redacted: [], hides: 'all' };
 }
 
 export function scanLineOf(

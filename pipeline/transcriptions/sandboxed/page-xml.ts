@@ -21,6 +21,10 @@ export function readPageXml(root: Element): Transcription {
   const creator = textOf(childrenOf(metadata, 'Creator')[0]);
   // Transkribus lists every step with its author's e-mail address there.
   const isTranskribus = /transkribus|^prov=/i.test(creator) || childrenOf(metadata, 'TranskribusMetadata').length > 0;
+  const step = childrenOf(metadata, 'MetadataItem').find(
+    ({ attributes }) => attributes.name === 'machineTranscription',
+  );
+  const model = producerOf(step?.attributes.value);
   return {
     format: 'page',
     producer: isTranskribus ? 'Transkribus' : producerOf(creator.trim().split('\n', 1)[0]),
@@ -33,6 +37,7 @@ export function readPageXml(root: Element): Transcription {
         ...(image && { image }),
         ...(size && { size }),
         unit: 'pixel',
+        ...(model && { model }),
         regions: regionsIn(page, new Map(order.map((id, rank) => [id, rank])), { count: 0 }),
         ...(blackened.length > 0 && { blackened }),
       };

@@ -25,6 +25,7 @@ export function correctionCommands(workspace: Workspace): Commands {
     ...factCommands(workspace),
     ...checkCommands(workspace),
     ...publishingCommands(workspace),
+    editLine: lineCommand(workspace),
     signers: signersCommand(workspace),
     finish: () => finishDocument(workspace, 'review'),
     undo: (state.undoable !== null || editor.isSaving) && (() => editor.save({ op: 'undo' })),
@@ -32,6 +33,13 @@ export function correctionCommands(workspace: Workspace): Commands {
     joinPrevious:
       adjacentMeeting(workspace, -1) !== null && (() => editor.save({ op: 'remove-boundary', edge: 'start' })),
   };
+}
+
+/** For the first line of the selected text or fact. */
+function lineCommand({ cursor, view }: Workspace): Commands['editLine'] {
+  const offset = (cursor.span ?? cursor.fact?.evidence[0])?.start ?? -1;
+  const line = view.text?.lines.find(({ start, end }) => start <= offset && offset < end);
+  return view.pages.some((page) => page.number === line?.page && page.transcription) && (() => view.editLine(offset));
 }
 
 /** They act on the selected text, or on a selected passage that no fact explains. */

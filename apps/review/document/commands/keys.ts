@@ -47,6 +47,7 @@ export const keyGroups = {
   disputes: { takeModel: ['1'], takeTagger: ['2'] },
   correct: {
     edit: ['E', 'Enter'],
+    editLine: ['Shift+L'],
     delete: ['X', 'Delete'],
     signers: ['I'],
     merge: ['M'],

@@ -65,7 +65,14 @@ export function useEditor(state: CorrectionState): Editor {
       successors.set(revision, saved);
       return saved;
     },
-    onSuccess(saved, { onSaved }) {
+    onSuccess(saved, { onSaved, edits, seen }) {
+      // A change of a transcriber's mark leaves the canonical text as it is.
+      const { textSha256 } = saved.record.extraction;
+      if (textSha256 === seen.record.extraction.textSha256 && edits.some(({ op }) => op === 'line' || op === 'undo'))
+        void client.invalidateQueries({
+          queryKey: ['text', id, textSha256],
+          predicate: ({ queryKey }) => String(queryKey[3]).startsWith('pages/'),
+        });
       void client.invalidateQueries({ queryKey: ['catalogue'] });
       if (saved.id === id) {
         client.setQueryData(documentKey(id), saved);

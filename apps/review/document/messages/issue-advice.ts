@@ -39,7 +39,7 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   TEXT_LOST: 'Nogle af sidens ord er ikke kommet med i teksten.',
   CORRECTION_UNANCHORED:
     'En rettelse passer ikke længere til teksten. Lav den igen, og fortryd den gamle under Historik.',
-  REVIEW_OUTDATED: 'Mødet har fået mere tekst siden gennemgangen. Gennemgå det igen.',
+  REVIEW_OUTDATED: 'Teksten er ændret, siden oplysningerne blev rettet eller gennemgået. Kontrollér dem igen.',
   EVIDENCE_MISMATCH: 'Oplysningen står ikke dér på siden, hvor den skulle stamme fra.',
   TEXT_UNASSIGNED: 'En stor del af teksten hører ikke til nogen oplysning.',
   MODEL_FAILED: 'Sprogmodellen gav ikke et brugbart svar, så oplysningerne er uændrede.',

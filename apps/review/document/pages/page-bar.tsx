@@ -14,7 +14,7 @@ export function PageBar(): ReactNode {
   const format = useFormat();
   const { record, view, cursor } = useWorkspace();
   const { pages, currentPage, index } = view;
-  const ocrConfidence = pages.find(({ number }) => number === currentPage)?.ocrConfidence ?? null;
+  const { ocrConfidence = null, machineTranscription } = pages.find(({ number }) => number === currentPage) ?? {};
   const goToPage = ({ key, currentTarget }: KeyboardEvent<HTMLInputElement>): void => {
     if (key !== 'Enter') return;
     const page = (pages.find(({ number }) => number >= Number(currentTarget.value)) ?? pages.at(-1))?.number ?? 1;
@@ -46,6 +46,7 @@ export function PageBar(): ReactNode {
         {ocrConfidence !== null && <Badge>OCR {format.percent(ocrConfidence)}</Badge>}
         <Find />
       </div>
+      {machineTranscription?.placed === false && <p className="notice warning">{t.unplaced}</p>}
       {index.data && !view.text && <p className="notice warning">{t.outdated}</p>}
       {index.error && (
         <p className="notice danger row spread" role="alert">

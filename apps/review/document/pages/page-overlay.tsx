@@ -81,6 +81,10 @@ export function PageOverlay({
   };
 
   const [width, height] = shownSize(page);
+  if (page.machineTranscription?.placed === false) {
+    const isEvidence = cursor.fact?.evidence.some((entry) => entry.page === page.number);
+    return <div className={isEvidence ? 'whole-page selected' : 'whole-page'} />;
+  }
   const turn = `translate(${width / 2} ${height / 2}) rotate(${page.turn}) translate(${-page.width / 2} ${-page.height / 2})`;
   return (
     <svg

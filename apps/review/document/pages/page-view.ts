@@ -24,6 +24,9 @@ export interface PageView {
   /** It is shown beside the pages. */
   readonly hasTranscript: boolean;
   toggleTranscript(): void;
+  /** An offset in the line whose form is open. */
+  readonly editedLine: number | null;
+  editLine(offset: number | null): void;
   setCurrentPage(page: number): void;
   setZoom(zoom: number): void;
   rotate(): void;
@@ -46,6 +49,8 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
   const [currentPage, setCurrentPage] = useState(extraction.pages[0]?.number ?? 1);
   const [choice, setChoice] = useState(() => localStorage.getItem(transcriptKey));
   const hasTranscript = choice ? choice === 'shown' : extraction.pages.some((page) => page.transcription);
+  const [edited, setEdited] = useState<{ offset: number | null; textSha256: string }>();
+  if (edited && edited.textSha256 !== extraction.textSha256) setEdited(undefined);
   const index = usePageIndex(
     record,
     useCan('read') && (isDrawn || needsText || file.pageCount <= maxPagesLoadedAtOnce),
@@ -73,6 +78,11 @@ export function usePageView(record: MinutesRecord, needsText: boolean): PageView
       const next = hasTranscript ? 'hidden' : 'shown';
       localStorage.setItem(transcriptKey, next);
       setChoice(next);
+    },
+    editedLine: edited?.offset ?? null,
+    editLine(offset) {
+      setEdited({ offset, textSha256: extraction.textSha256 });
+      setChoice('shown');
     },
     setCurrentPage,
     setZoom: (next) => setZoom(Math.min(maxZoom, Math.max(minZoom, next))),

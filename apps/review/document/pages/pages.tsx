@@ -75,7 +75,7 @@ export function Pages(): ReactNode {
             })}
           </div>
         </section>
-        {view.hasTranscript && view.text && <Transcript text={view.text} />}
+        {view.hasTranscript && <Transcript />}
       </div>
     </>
   );

@@ -1,6 +1,8 @@
 // The text of the pages in plain type, for those who cannot read the handwriting. It shares their selection.
+import { CommandContext } from '../commands/commands.ts';
+import { LineForm } from './line-form.tsx';
 import './transcript.css';
-import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { Fragment, memo, type ReactNode, use, useEffect, useMemo, useRef, useState } from 'react';
 import type { Span } from '../../../../extractors/text/span.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { passageOf } from '../facts/facts.ts';
@@ -8,11 +10,18 @@ import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';
 import { type IndexedText, unitAt } from './selection.ts';
 
-export function Transcript({ text }: { readonly text: IndexedText }): ReactNode {
+export function Transcript(): ReactNode {
   const t = useMessages(messages);
   const { view, cursor } = useWorkspace();
+  const { editLine } = use(CommandContext);
   const frame = useRef<HTMLElement>(null);
-  const pages = useMemo(() => [...Map.groupBy(text.lines, ({ page }) => page)].sort(([a], [b]) => a - b), [text]);
+  // The earlier text stays while a corrected one loads, so that the pane keeps its width and position.
+  const [text, setText] = useState(view.text);
+  if (view.text && view.text !== text) setText(view.text);
+  const pages = useMemo(
+    () => [...Map.groupBy(text?.lines ?? [], ({ page }) => page)].sort(([a], [b]) => a - b),
+    [text],
+  );
   const { start = 0, end = 0 } = cursor.span ?? (cursor.fact && passageOf(cursor.fact)) ?? {};
   useEffect(() => {
     const page = frame.current?.querySelector(`[data-transcript="${view.currentPage}"]`);
@@ -24,15 +33,18 @@ export function Transcript({ text }: { readonly text: IndexedText }): ReactNode 
   }, [start, end]);
   useEffect(() => {
     // The button may be released outside the transcript.
-    const select = (): void => {
-      const span = frame.current && takeSelection(frame.current, text);
-      if (!span) return;
+    const select = ({ target }: MouseEvent): void => {
+      if (target instanceof Element && (target.closest('form') || document.activeElement?.closest('.line-form')))
+        return;
+      const span = frame.current && view.text && takeSelection(frame.current, view.text);
+      if (!span || !text) return;
       cursor.selectText({ anchor: unitAt(text, 'word', span.start), head: unitAt(text, 'word', span.end) });
       view.scrollRef.current?.focus();
     };
     addEventListener('mouseup', select);
     return () => removeEventListener('mouseup', select);
   });
+  if (!text) return null;
   return (
     <section
       ref={frame}
@@ -40,13 +52,24 @@ export function Transcript({ text }: { readonly text: IndexedText }): ReactNode 
       aria-label={t.transcript}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
       tabIndex={0}
+      onDoubleClick={({ target }) => {
+        if (editLine && target instanceof Element && target.closest('p')) editLine();
+      }}
     >
       {pages.map(([page, lines]) => {
         const isMarked = lines.some((line) => line.start < end && start < line.end);
+        const model = view.pages.find(({ number }) => number === page)?.machineTranscription?.model;
         return (
           <div key={page} data-transcript={page}>
-            <h2>{`${t.page} ${page}`}</h2>
-            <Lines text={text.text} lines={lines} start={isMarked ? start : 0} end={isMarked ? end : 0} />
+            <h2>{`${t.page} ${page}${model ? ` · ${t.transcribedBy(model)}` : ''}`}</h2>
+            <Lines
+              page={page}
+              edited={view.editedLine ?? -1}
+              text={text.text}
+              lines={lines}
+              start={isMarked ? start : 0}
+              end={isMarked ? end : 0}
+            />
           </div>
         );
       })}
@@ -54,16 +77,26 @@ export function Transcript({ text }: { readonly text: IndexedText }): ReactNode 
   );
 }
 
+interface LinesProps extends Span {
+  readonly text: string;
+  readonly lines: readonly Span[];
+  readonly page: number;
+  readonly edited: number;
+}
+
 const Lines = memo(
-  ({ text, lines, start, end }: Span & { readonly text: string; readonly lines: readonly Span[] }): ReactNode =>
+  ({ text, lines, start, end, page, edited }: LinesProps): ReactNode =>
     lines.map((line) => {
       const [from, to] = [start, end].map((offset) => Math.min(line.end, Math.max(line.start, offset)));
       return (
-        <p key={line.start} data-start={line.start}>
-          {text.slice(line.start, from)}
-          {from !== to && <mark>{text.slice(from, to)}</mark>}
-          {text.slice(to, line.end)}
-        </p>
+        <Fragment key={line.start}>
+          <p data-start={line.start}>
+            {text.slice(line.start, from)}
+            {from !== to && <mark>{text.slice(from, to)}</mark>}
+            {text.slice(to, line.end)}
+          </p>
+          {line.start <= edited && edited < line.end && <LineForm page={page} offset={edited} />}
+        </Fragment>
       );
     }),
 );

@@ -57,13 +57,19 @@ function Change({ change }: { readonly change: CorrectionEntry['changes'][number
   const { operations } = useMessages(historyMessages);
   const { kinds } = useMessages(factMessages);
   const titles = useMessages(issueTitles);
-  const { onPage } = useMessages(messages);
+  const { onPage, line } = useMessages(messages);
   const { describe } = useValueNames();
   const { op, role, code, page, quote, values, number } = change;
   return (
     <div>
       <strong>{operations[op]}</strong>{' '}
-      {[number && `#${number}`, role && kinds[role].toLowerCase(), code && (titles[code] ?? code), page && onPage(page)]
+      {[
+        number && `#${number}`,
+        change.line && line,
+        role && kinds[role].toLowerCase(),
+        code && (titles[code] ?? code),
+        page && onPage(page),
+      ]
         .filter(Boolean)
         .join(', ')}
       {quote && <q className="fact-text muted">{quote}</q>}

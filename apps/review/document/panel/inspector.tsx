@@ -51,7 +51,7 @@ function Selected(): ReactNode {
         <p className="truncate" aria-live="polite">
           <q>{view.text.text.slice(span.start, span.end)}</q>
         </p>
-        <CommandRow names={[...commandsIn('add'), 'mask', 'maskEverywhere', 'maskArchive']} />
+        <CommandRow names={[...commandsIn('add'), 'mask', 'maskEverywhere', 'maskArchive', 'editLine']} />
         <CommandRow
           quiet
           names={[...commandsIn('fields'), 'split', 'newMeeting', 'moveStart', 'moveEnd', 'copyLink']}
@@ -80,6 +80,7 @@ function Selected(): ReactNode {
             'decision',
             'vote',
             'edit',
+            'editLine',
             'delete',
             'merge',
             'close',
@@ -105,7 +106,7 @@ function Selected(): ReactNode {
 
 function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const t = useMessages(factMessages);
-  const { onPage } = useMessages(messages);
+  const { onPage, wholePage } = useMessages(messages);
   const { sensitiveHint, suggestionHint } = useMessages(publishingMessages);
   const { hint } = useMessages(doubtMessages);
   const format = useFormat();
@@ -132,6 +133,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const entered = fieldsOf(values).flatMap((field) => (typed.includes(field) ? t.fields[field] : []));
   const origin = [
     page !== undefined && onPage(page),
+    pages.some((each) => each.number === page && each.machineTranscription?.placed === false) && wholePage,
     evidence.some((entry) => entry.source === 'ocr') && 'OCR',
     source && `${t.source}: ${t.sources[source]}`,
     confidence !== undefined && `${t.confidence}: ${format.percent(confidence)}`,

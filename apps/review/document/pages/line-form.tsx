@@ -1,0 +1,55 @@
+// The form that corrects a line in the transcript.
+import { type ReactNode, useEffect, useRef } from 'react';
+import type { Span } from '../../../../extractors/text/span.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { Button } from '../../ui/button.tsx';
+import { messages } from '../messages/page.ts';
+import { usePageWords } from '../queries.ts';
+import { useWorkspace } from '../workspace.ts';
+
+/** `offset` is in the line. The field has the transcriber's marks and broken words, which the text leaves out. */
+export function LineForm({ page, offset }: { readonly page: number; readonly offset: number }): ReactNode {
+  const t = useMessages(messages);
+  const { record, editor, view } = useWorkspace();
+  const { data, error } = usePageWords(record, page, true);
+  const holds = ({ start, end }: Span): boolean => start <= offset && offset < end;
+  const line = data?.transcribed?.find(({ words }) => words.some(holds));
+  const selection = line?.words.find(holds);
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    if (line) field.current?.focus();
+  }, [line]);
+  if (!line || !selection)
+    return <div className="notice">{error?.message ?? (data ? t.notTranscribed : t.loadingText)}</div>;
+  const close = (): void => {
+    view.editLine(null);
+    view.scrollRef.current?.focus();
+  };
+  const save = (): void => {
+    const text = field.current?.value.replaceAll(/\s+/gu, ' ').trim() ?? line.text;
+    if (text === line.text) close();
+    else if (!editor.isSaving) editor.save({ op: 'line', selection, text }, close);
+  };
+  return (
+    <form
+      className="line-form"
+      onKeyDown={(event) => {
+        if (event.key === 'Escape') close();
+        if (event.key !== 'Enter' || event.target !== field.current || event.nativeEvent.isComposing) return;
+        event.preventDefault();
+        save();
+      }}
+    >
+      <textarea key={line.text} ref={field} aria-label={t.lineText} defaultValue={line.text} spellCheck={false} />
+      <small className="muted">{t.lineHint}</small>
+      <div className="row">
+        <Button small variant="primary" onClick={save}>
+          {editor.isSaving ? t.saving : t.save}
+        </Button>
+        <Button small onClick={close}>
+          {t.cancel}
+        </Button>
+      </div>
+    </form>
+  );
+}
