@@ -70,7 +70,7 @@ describe('a corrected line', () => {
     const [record, other] = await recordsOf(store);
     expect(record?.items[0]?.decisions).toMatchObject([{ text: painted, amounts: [{ value: 50 }] }]);
     expect(other).toEqual(before[1]);
-    expect(JSON.parse((await run('search', 'painted', '--json')).stdout)).toEqual(1);
+    expect(JSON.parse((await run('search', 'painted', '--json')).stdout).hits[0].snippet.text).toBe(painted);
     const site = emptyFolder();
     await run('publish', '--unreviewed', '--out', site);
     const html = fs.globSync(path.join(site, '**', '*.html')).map((file) => fs.readFileSync(file, 'utf8'));
@@ -183,7 +183,9 @@ describe('exports', () => {
 
   it('a word that was blacked out in an exported image is not imported again', async () => {
     const { pages: redacted } = await bookOf([meetingPage(5)], { blackedOut: ['Dexter', 'Oakes'] });
-    const [record] = await recordsOf(await importedStore({ ...exportOf(redacted), 'page/1.xml': byModel(redacted[0]) }));
+    const [record] = await recordsOf(
+      await importedStore({ ...exportOf(redacted), 'page/1.xml': byModel(redacted[0]) }),
+    );
     expect(JSON.stringify(record?.items)).toContain('duckweed');
     expect(JSON.stringify(record?.items)).not.toContain('Oakes');
   });
