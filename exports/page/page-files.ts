@@ -36,7 +36,8 @@ export async function openPageFiles(
     try {
       for await (const { model, regions, redactions } of pagesOf(store, shown, (one) => skewOf(writer, path, one))) {
         const { number, width, height, rotation } = model;
-        const [page, stem] = [{ number, width, height, rotation }, String(number).padStart(4, '0')];
+        const page = { number, width, height, rotation, dpi: settings.onlyPublic ? 0 : scanDpi(model) };
+        const stem = String(number).padStart(4, '0');
         const image = await writer.send({ kind: 'render', path, page, redactions, label, asJpeg: true }, encodedImage);
         await writeFile(await folder.filePath(`${own}/${stem}.jpg`), image.data, 'base64');
         await folder.put(`${own}/page/${stem}.xml`, pageDocument(model, regions, { ...image, name: `${stem}.jpg` }));
@@ -52,6 +53,12 @@ export async function openPageFiles(
     write: (shown) => writer.withOriginal(shown.record.file.sha256, (path) => write(shown, path)),
     close: writer.close,
   });
+}
+
+/** At which the page has as many pixels as its largest image. */
+function scanDpi({ images, width, height }: PageModel): number {
+  const pixels = images.reduce((max, image) => Math.max(max, image.pixelWidth * image.pixelHeight), 0);
+  return 72 * Math.sqrt(pixels / (width * height));
 }
 
 async function* wholePages(store: Store, { record }: Shown, measure: Measure): Pages {

@@ -43,8 +43,8 @@ export interface ScanLine {
   readonly words: readonly { readonly quad: Quad; readonly isMasked: boolean; readonly text: string }[];
 }
 
-/** `rotation` includes the turn that OCR found. */
-export type PageShape = Pick<PageModel, 'number' | 'width' | 'height' | 'rotation'>;
+/** `rotation` includes the turn that OCR found. `dpi` raises the resolution at which it is rendered. */
+export type PageShape = Pick<PageModel, 'number' | 'width' | 'height' | 'rotation'> & { readonly dpi?: number };
 
 export interface RenderRequest {
   readonly kind: 'render';

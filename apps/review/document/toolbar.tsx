@@ -41,7 +41,11 @@ export function Toolbar(): ReactNode {
       {(supplied?.restricted || closures?.some(({ scope }) => scope === 'document')) && (
         <Badge tone="danger">{closed}</Badge>
       )}
-      {models && <Badge tone="warning">{t.transcribedBy(models)}</Badge>}
+      {models && (
+        <span className="badge warning truncate" title={t.transcribedBy(models)}>
+          {t.transcribedBy(models)}
+        </span>
+      )}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
       {isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
       {review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}

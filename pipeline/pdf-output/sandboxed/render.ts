@@ -48,8 +48,8 @@ export async function renderContent(path: string, page: PageShape): Promise<Enco
   return compressed(await rendered(path, page, AnnotationMode.DISABLE), 1_000_000);
 }
 
-function canvasFor({ width, height }: PageShape): Canvas {
-  const scale = Math.min(renderDpi / 72, Math.sqrt(maxPixels / (width * height)));
+function canvasFor({ width, height, dpi = 0 }: PageShape): Canvas {
+  const scale = Math.min(Math.max(dpi, renderDpi) / 72, Math.sqrt(maxPixels / (width * height)));
   return createCanvas(Math.max(1, Math.round(width * scale)), Math.max(1, Math.round(height * scale)));
 }
 

@@ -139,6 +139,12 @@ describe('a corrected line', () => {
     expect(await publicText(second)).not.toMatch(/duckweed|dredged/);
   });
 
+  it('keeps its meeting and closed text when it removes the header', async () => {
+    for (const quote of ['Hollowbrook', 'Minutes of', 'Present']) await line(quote, '', second);
+    expect(await recordsOf(store)).toHaveLength(2);
+    expect(await publicText(second)).not.toContain('duckweed');
+  });
+
   it('refuses two lines, the same text and a redaction', async () => {
     await expect(line('has been', 'x')).rejects.toThrow('one line only');
     await expect(line('Village', ' 2.\u00A0Village  pond\r\n')).rejects.toThrow('already');

@@ -53,7 +53,15 @@ export function Transcript(): ReactNode {
       // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
       tabIndex={0}
       onDoubleClick={({ target }) => {
-        if (editLine && target instanceof Element && target.closest('p')) editLine();
+        const line = target instanceof Element && target.closest('p');
+        // A selected word may begin in the line above.
+        if (editLine && line)
+          view.editLine(
+            Math.min(
+              Math.max(start, Number(line.dataset.start)),
+              Number(line.dataset.start) + line.textContent.length - 1,
+            ),
+          );
       }}
     >
       {pages.map(([page, lines]) => {

@@ -42,6 +42,8 @@ it('corrects a line with the mouse or the keyboard, and undoes it', async () => 
   await selectText(page, 'duckweed');
   await press(page, 'Shift+L');
   expect(await field.inputValue()).toMatch(/^The Clerk .* neigh¬$/);
+  await page.locator('.transcript p', { hasText: 'farmers' }).dblclick({ position: { x: 20, y: 8 } });
+  await expect.poll(() => field.inputValue()).toMatch(/^bouring/);
   await field.press('Escape');
   expect(await field.count()).toBe(0);
   await correct(page, 'u');
