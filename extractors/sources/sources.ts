@@ -7,6 +7,7 @@ import type { Annotated, Draft } from '../assemble/draft.ts';
 import { missedFacts, resolve } from '../resolve/resolve.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
+import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
@@ -32,7 +33,7 @@ export function foundFrom(rules: Annotated, plain: readonly Candidate[], adapted
 }
 
 export function annotateFound(found: Found, profile?: Profile): Annotated {
-  const annotated = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  const annotated = withoutHandwriting(profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged));
   const candidates = found.adapted ?? found.candidates;
   return found.tagged.length === 0
     ? annotated

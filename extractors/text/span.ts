@@ -33,17 +33,23 @@ export function sliceOf(text: string, span: Span): string {
   return collapseSpaces(text.slice(span.start, span.end));
 }
 
-/** Where a span is printed: one entry a line, each with the box of its words there. */
+/** Where a span is printed: one entry a line, each with the box of its words there, or of the page if that is unknown. */
 export function evidenceOf(layout: Layout, span: Span, rule: string): Evidence[] {
   return linesIn(layout, span).flatMap((line) => {
     const words = line.words.filter((placed) => placed.start < span.end && placed.end > span.start);
     const first = words[0];
     const last = words.at(-1);
     if (!first || !last) return [];
+    const page = pdfPageOf(layout, line.page);
+    const unplaced =
+      layout.pages[line.page - 1]?.machineTranscription?.placed === false &&
+      layout.pdfPages.find(({ number }) => number === page);
     return [
       {
-        page: pdfPageOf(layout, line.page),
-        box: displayedBox(layout, line.page, enclosing(words.map((placed) => placed.word.box))),
+        page,
+        box: unplaced
+          ? [0, 0, unplaced.width, unplaced.height]
+          : displayedBox(layout, line.page, enclosing(words.map((placed) => placed.word.box))),
         start: Math.max(first.start, span.start),
         end: Math.min(last.end, span.end),
         source: line.source,

@@ -69,8 +69,12 @@ function pageFinding(page: PageModel): Finding | null {
     };
   }
   if (page.handwritten) {
-    const message = `Page ${page.number} seems to be handwritten, and OCR cannot read handwriting. Transcribe it, for example with Transkribus or eScriptorium, and import the scan with its ALTO, PAGE XML or hOCR file.`;
+    const message = `Page ${page.number} seems to be handwritten, and OCR cannot read handwriting. Let a language model read it with --model NAME --transcribe unreadable, or import the scan with an ALTO, PAGE XML or hOCR file, for example from Transkribus or eScriptorium.`;
     return { code: 'PAGE_WITHOUT_TEXT', severity: 'error', message };
+  }
+  if (page.machineTranscription?.placed === false) {
+    const message = `The machine-transcribed lines of page ${page.number} could not be matched with its image, so their evidence is the whole page. Compare the text with the image.`;
+    return { code: 'TEXT_LAYER_SUSPECT', severity: 'warning', message };
   }
   if (page.transcription) return null;
   const recognised = page.textSource === 'ocr' || page.textSource === 'mixed';

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { closuresOf } from '../../extractors/access/closures.ts';
+import { pagesOf } from '../../extractors/access/unchecked.ts';
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import { wordsAt } from '../../extractors/annotations/anchor.ts';
 import { hull } from '../../extractors/annotations/spans.ts';
@@ -142,10 +143,19 @@ function withheldSpans(record: MinutesRecord, range: MeetingRange, layout: Layou
       .flatMap(({ page, box: [x, y, width, height] }) => wordsAt(layout, { page, box: [x, y + height / 2, width, 0] }))
       .map(({ start }) => start),
   );
+  // Evidence that is a whole page does not say where closed text begins or ends on it.
+  const unplaced = record.extraction.pages.flatMap((page) =>
+    page.machineTranscription?.placed === false ? page.number : [],
+  );
+  const closedPages = new Set([
+    ...items.flatMap((item) => (withheld.has(item.id) ? pagesOf(item, unplaced) : [])),
+    ...unplaced.filter((number) => closures.some(({ evidence }) => evidence.some(({ page }) => page === number))),
+  ]);
   const runs: Span[][] = [[]];
   for (const { page, baseline, words } of layout.blocks.flatMap(({ lines }) => lines)) {
     const origin = layout.origins[page - 1];
-    const isInClosed = origin && ranges.some((each) => isInRange(positionOn(origin, baseline), each));
+    const isInClosed =
+      origin && (closedPages.has(origin.page) || ranges.some((each) => isInRange(positionOn(origin, baseline), each)));
     if (isInClosed || words.some(({ start }) => quoted.has(start))) runs.at(-1)?.push(hull(words));
     else if (runs.at(-1)?.length) runs.push([]);
   }

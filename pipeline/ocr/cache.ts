@@ -4,6 +4,7 @@ import type { PageModel } from '../../schemas/pages.ts';
 import type { Context, Original } from '../stages/stage.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
+import { script } from './inspect/thresholds.ts';
 import { meanConfidence, type OcrPage, ocrPage } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 import { restoring } from './restore-thresholds.ts';
@@ -24,6 +25,26 @@ export async function cachedPage(
   if (mayBeBlank) return cachedOrNew(request, original, context, '-empty');
   const isPoor = found.failed === null && found.words.length > 0 && meanConfidence(found.words) < restoring.outdated;
   return isPoor && found.handwritten === undefined ? cachedOrNew(request, original, context, '-poor') : found;
+}
+
+/** Checks a page that OCR could hardly read for handwriting. That has its own cache entry, so OCR is not repeated. */
+export async function withScriptChecked(
+  found: OcrPage,
+  request: OcrRequest,
+  original: Original,
+  context: Context,
+): Promise<OcrPage> {
+  const { failed, blank, handwritten, words } = found;
+  if (failed !== null || blank || handwritten !== false || meanConfidence(words) >= script.confidence) return found;
+  const sureLetters = words
+    .filter(({ text, confidence }) => confidence >= script.confidence && text.length >= script.sureLength)
+    .reduce((sum, { text }) => sum + text.length, 0);
+  const checked = await cachedOrNew({ ...request, sureLetters }, original, context, '-script');
+  return {
+    ...found,
+    handwritten: checked.handwritten === true,
+    ...(!isCacheable(checked) && { failed: checked.failed }),
+  };
 }
 
 function hasOblongPixels({ images, rotation }: PageModel): boolean {

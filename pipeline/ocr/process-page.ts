@@ -5,6 +5,7 @@ import { withCache } from './engine/cached.ts';
 import type { Engine } from './engine/engine.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
 import { erasedWords } from './inspect/erased-words.ts';
+import { hasUnreadScript } from './inspect/handwriting.ts';
 import { textPictures } from './inspect/text-pictures.ts';
 import { inspecting } from './inspect/thresholds.ts';
 import type { OcrChildRequest } from './messages.ts';
@@ -22,13 +23,15 @@ const pdfCache = openPdfCache();
 
 /** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
-  { path, page, images, languages, limits: given, words, erase = [], inspection }: OcrChildRequest,
+  { path, page, images, languages, limits: given, words, erase = [], inspection, sureLetters }: OcrChildRequest,
   engine: Engine,
 ): Promise<OcrPage> {
   const limits = inspection ? { ...given, imageMegapixels: inspectionFactor * given.imageMegapixels } : given;
   const resolution = inspection ? inspecting.resolution : undefined;
   const drawn = await loadPageImage(await pdfCache.pdf(path, limits), page, images, limits, resolution);
   const placed = erased(drawn.placed, erase, rendering.eraseMargin);
+  if (sureLetters !== undefined)
+    return { ...failedPage(page, [...languages], null), handwritten: hasUnreadScript(placed.image, sureLetters) };
   if (words)
     return { ...failedPage(page, [...languages], null), ...(await readWords(placed, words, engine, languages)) };
   if (inspection) {

@@ -16,6 +16,8 @@ export interface OcrRequest {
   readonly words?: readonly Box[];
   /** Areas that are erased before the page is read: redaction marks, and the page's own words beside a picture. */
   readonly erase?: readonly Box[];
+  /** If set, the page is only checked for handwriting. The letters that OCR has read on it with confidence. */
+  readonly sureLetters?: number;
   /** If set, the pixels are only inspected, and no text is read. */
   readonly inspection?: Inspection;
 }

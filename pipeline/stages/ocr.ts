@@ -9,7 +9,7 @@ import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
-import { cachedOrNew, cachedPage, isCacheable } from '../ocr/cache.ts';
+import { cachedOrNew, cachedPage, isCacheable, withScriptChecked } from '../ocr/cache.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import type { OcrLanguage } from '../ocr/languages.ts';
@@ -121,7 +121,18 @@ async function processPages(
     judgements: pages.map(({ judgement }) => judgement),
   };
   const toRead = pagesToRead(judged, configuration).filter((page) => wanted.has(page));
-  return { judged, found: await ocrPages(original, before, inspections, toRead, context) };
+  const scans = new Map(
+    pages.flatMap(({ page, judgement }) =>
+      judgement.layer === 'true' || judgement.reason === 'text-picture' ? [] : [[page.number, page]],
+    ),
+  );
+  const found = (await ocrPages(original, before, inspections, toRead, context)).map((one) => {
+    const page = scans.get(one.page);
+    return page
+      ? withScriptChecked(one, { ...requestFor(page, original), languages: one.languages }, original, context)
+      : one;
+  });
+  return { judged, found: await Promise.all(found) };
 }
 
 /** A page that cannot be rendered is read from its text alone. One whose inspection may succeed later is marked as failed. */

@@ -58,7 +58,7 @@ export function unmatchedNotice(documents: number): string {
 }
 
 export function handwrittenText({ handwrittenPages: pages = 0 }: Quality): string {
-  const remark = `${pages === 1 ? 'page' : 'pages'} that OCR cannot read; import a transcription (ALTO, PAGE XML or hOCR)`;
+  const remark = `${pages === 1 ? 'page' : 'pages'} that OCR cannot read; use --model NAME --transcribe unreadable, or import a transcription (ALTO, PAGE XML or hOCR)`;
   return row('handwritten', pages, pc.yellow, remark);
 }
 

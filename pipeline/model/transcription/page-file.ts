@@ -7,7 +7,7 @@ const regionTypes = { margin: 'marginalia', 'running-line': 'header', 'page-numb
 /** The schema requires a time, and the same answer must give the same bytes. */
 const time = '1970-01-01T00:00:00Z';
 
-const escaped = (text: string): string => text.replace(/[<>&]/gu, (character) => `&#${character.charCodeAt(0)};`);
+const escaped = (text: string): string => text.replace(/[<>&"]/gu, (character) => `&#${character.charCodeAt(0)};`);
 const coords = ([x, y, width, height]: Box): string =>
   `<Coords points="${x},${y} ${x + width},${y} ${x + width},${y + height} ${x},${y + height}"/>`;
 
@@ -21,7 +21,7 @@ export function pageFile({ size: [width, height] = [0, 0], regions }: Transcribe
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<PcGts xmlns="http://schema.primaresearch.org/PAGE/gts/pagecontent/2019-07-15">',
-    `<Metadata><Creator>${escaped(model)}</Creator><Created>${time}</Created><LastChange>${time}</LastChange><Comments>Machine-transcribed</Comments></Metadata>`,
+    `<Metadata><Creator>${escaped(model)}</Creator><Created>${time}</Created><LastChange>${time}</LastChange><MetadataItem type="processingStep" name="machineTranscription" value="${escaped(model)}"/></Metadata>`,
     `<Page imageFilename="" imageWidth="${width}" imageHeight="${height}">`,
     ...regions.flatMap(({ furniture, lines }, region) => [
       `<TextRegion id="r${region}" type="${furniture ? regionTypes[furniture] : 'paragraph'}">${coords(enclosing(lines.map(boxOf)))}`,

@@ -19,20 +19,57 @@ const maxDensity = 10;
 /** Minutes repeat short lines such as "Approved", and formulas, but not passages of this length back to back. */
 const loop = { characters: 120, times: 3, words: 8 } as const;
 
+/** Shares of the image. Short marks so near its edge are clips, the facing page, or a page number of a few digits. */
+const edge = { width: 0.06, length: 0.15, digits: 5 } as const;
+
+type Extent = Readonly<Record<'left' | 'right' | 'y', number>>;
+
+const isInside = (share: number): boolean => Math.min(share, 1 - share) > edge.width;
+const extentOf = (points: PageInk['lines'][number]): Extent => ({
+  left: points[0]?.[0] ?? 0,
+  right: points.at(-1)?.[0] ?? 0,
+  y: points[0]?.[1] ?? 0,
+});
+
 /** Why the answer cannot be trusted, or null. */
 export function refusalOf({ regions }: PageAnswer, ink: PageInk): string | null {
   const texts = regions.flatMap(({ lines }) => lines.map(({ text }) => text));
-  if (texts.length > 0 && ink.lines.length === 0) return 'the answer has text, but the page seems blank';
+  const written = ink.lines
+    .map(extentOf)
+    .filter(
+      ({ left, right, y }) =>
+        (isInside((left + right) / 2 / ink.width) && isInside(y / ink.height)) ||
+        right - left > edge.length * ink.width,
+    );
+  const lengths = written.map(({ left, right }) => (right - left) / ink.spacing);
+  if (
+    written.length === 0 &&
+    regions.every(({ kind }) => kind === 'page-number') &&
+    texts.join('').length <= edge.digits
+  )
+    return null;
+  if (written.length === 0) return 'the answer has text, but the page seems blank';
   if (texts.length > limits.lines || texts.some(({ length }) => length > limits.lineLength))
     return 'the answer has more text than a page or line can hold';
-  const lengths = ink.lines.map((points) => ((points.at(-1)?.[0] ?? 0) - (points[0]?.[0] ?? 0)) / ink.spacing);
   const sure = lengths.filter((length) => length >= sureLength).length;
   if (repeatsItself(texts)) return 'the answer repeats itself';
   const exceeds = (one: number, other: number): boolean => one > tolerance.factor * other + tolerance.lines;
-  const found = exceeds(texts.length, lengths.length) ? lengths.length : exceeds(sure, texts.length) ? sure : null;
+  const most = written.reduce((sum, line) => sum + columnsOn(line, regions, ink), 0);
+  const found = exceeds(texts.length, most) ? most : exceeds(sure, texts.length) ? sure : null;
   if (found !== null) return `the answer has ${texts.length} lines, but the page has about ${found}`;
   const room = maxDensity * lengths.reduce((sum, length) => sum + length, 0);
   return texts.join('').length > room ? 'the answer has far more text than the page has ink' : null;
+}
+
+/** Columns with a narrow gap between them give one line of ink. */
+function columnsOn({ left, right, y }: Extent, regions: PageAnswer['regions'], ink: PageInk): number {
+  let [count, end] = [0, left];
+  for (const region of regions.toSorted((one, other) => one.right - other.right)) {
+    const middle = ((region.left + region.right) * ink.width) / 2000;
+    const isLevel = region.lines.some((line) => Math.abs((line.y * ink.height) / 1000 - y) < ink.spacing);
+    if (isLevel && end < middle && middle < right) [count, end] = [count + 1, (region.right * ink.width) / 1000];
+  }
+  return Math.max(1, count);
 }
 
 function repeatsItself(texts: readonly string[]): boolean {

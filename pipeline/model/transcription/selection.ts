@@ -58,7 +58,7 @@ async function failedInOcr(store: Store, { failure }: DocumentState): Promise<bo
   return (await readFailure(store, failure))?.stage === 'recognise';
 }
 
-/** A review outranks any answer, unless it had no text to go by. */
+/** Reviewed text is not replaced. A page without OCR is a candidate only if the record complains about it. */
 function candidatesIn(
   { extraction: { pages, coverage }, issues, review }: MinutesRecord,
   choice: PageChoice,

@@ -1,6 +1,9 @@
 // Detects a page of handwriting, which OCR cannot read.
-import type { Blob } from '../preprocess/blobs.ts';
-import { handwriting as t } from './thresholds.ts';
+import { type Blob, blobsOf } from '../preprocess/blobs.ts';
+import { type GreyImage, turned } from '../preprocess/grey-image.ts';
+import { scaled } from '../preprocess/resize.ts';
+import { inkLines, strokesOf, workingSide } from './ink-lines.ts';
+import { script, handwriting as t } from './thresholds.ts';
 
 /**
  * Cursive words are long, thin strokes that all run one way. Printed letters are shorter, smeared words and the shapes
@@ -25,4 +28,31 @@ export function isHandwriting(blobs: readonly Blob[], resolution: number, confid
     inkIn(strokes) >= t.inkShare * inkIn(shapes) &&
     Math.max(across, down) >= Math.max(t.minWords, t.oneWay * Math.min(across, down))
   );
+}
+
+/**
+ * Finds the hands that `isHandwriting` misses: steep or faint ones, and photographs with a wrong resolution. The page has
+ * lines of long, thin strokes, of which OCR has read next to nothing. `sureLetters` counts what it has read.
+ */
+export function hasUnreadScript(page: GreyImage, sureLetters: number): boolean {
+  const image = scaled(page, workingSide / Math.max(page.width, page.height));
+  let [all, inStrokes] = [0, 0];
+  for (const { left, top, right, bottom, ink } of blobsOf(strokesOf(image))) {
+    const [short, long] = [Math.min(right - left, bottom - top), Math.max(right - left, bottom - top)];
+    if (short >= script.speck) all += ink;
+    if (short >= script.speck && long > script.stroke.min && long < script.stroke.max && ink < t.fill * short * long)
+      inStrokes += ink;
+  }
+  if (inStrokes <= script.inkShare * all) return false;
+  return ([0, 90] as const).some((turn) => {
+    const { lines, spacing } = inkLines(turned(image, turn));
+    const lengths = lines.map((line) => ((line.at(-1)?.[0] ?? 0) - (line[0]?.[0] ?? 0)) / spacing);
+    const long = lengths.filter((length) => length >= script.lineLength);
+    const total = (some: readonly number[]): number => some.reduce((sum, length) => sum + length, 0);
+    return (
+      long.length >= script.minLines &&
+      total(long) >= script.lineShare * total(lengths) &&
+      sureLetters < script.readLetters * total(long)
+    );
+  });
 }

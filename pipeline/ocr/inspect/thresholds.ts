@@ -83,3 +83,21 @@ export const handwriting = {
   minWords: 8,
   oneWay: 4,
 } as const;
+
+/** Lines of handwriting that OCR has not read. */
+export const script = {
+  /** OCR gives a few scraps of such a page a mean confidence of up to 0.75. Words of `sureLength` above it count as read. */
+  confidence: 0.8,
+  sureLength: 4,
+  /** Pixels at `workingSide`. */
+  speck: 4,
+  stroke: { min: 30, max: 300 },
+  /** Share of the ink in such strokes: 0.25 to 0.65 in Kurrent, and 0.01 in a typescript. */
+  inkShare: 0.15,
+  /** `minLines` lines are `lineLength` line spacings long, and make up `lineShare` of all. A drawing has short ones. */
+  lineLength: 6,
+  minLines: 5,
+  lineShare: 0.4,
+  /** Letters that were read per line spacing, of the two or more that are written. */
+  readLetters: 0.2,
+} as const;

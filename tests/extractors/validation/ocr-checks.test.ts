@@ -60,10 +60,24 @@ describe('a page of handwriting', () => {
 
   it('gets an error with the remedy, and is not judged by its noise', async () => {
     const { issues } = await recordOf(withHandwriting());
-    const message = expect.stringMatching(/handwritten.+ALTO, PAGE XML or hOCR/u);
+    const message = expect.stringMatching(/handwritten.+--transcribe.+ALTO, PAGE XML or hOCR/u);
     expect(issues[0]).toMatchObject({ code: 'PAGE_WITHOUT_TEXT', severity: 'error', message });
     for (const code of ['NOT_MINUTES', 'LANGUAGE_UNSUPPORTED', 'OCR_LOW_CONFIDENCE'])
       expect(issues.map((issue) => issue.code)).not.toContain(code);
+  });
+
+  it('gives no facts, whatever its noise looks like', async () => {
+    const document = recognised(documentOf(lines));
+    const record = await recordOf({
+      ...document,
+      pages: document.pages.map((page) => ({ ...page, handwritten: true })),
+    });
+    expect(sure.items).not.toEqual([]);
+    expect(record).toMatchObject({
+      items: [],
+      attendance: [],
+      meeting: { date: null, organization: null, title: null },
+    });
   });
 
   it('is grey in the public PDF, as no mask or closure can be found on it', async () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { chanceOf } from '../../../fixtures/chance.ts';
 import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { isHandwriting } from '../../../pipeline/ocr/inspect/handwriting.ts';
+import { hasUnreadScript, isHandwriting } from '../../../pipeline/ocr/inspect/handwriting.ts';
 import { voted } from '../../../pipeline/ocr/postprocess/voting.ts';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import { cropped, type GreyImage, turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
@@ -24,6 +24,15 @@ describe('handwriting', () => {
     expect(isHandwriting(blobsIn(script), 200, 0.8)).toBe(false);
   });
 
+  it('is detected at any resolution by its lines, unless OCR has read them', async () => {
+    const page = await rendered(cursive(), 120);
+    expect([hasUnreadScript(page, 0), hasUnreadScript(turned(page, 90), 0), hasUnreadScript(page, 200)]).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+
   const chance = chanceOf(1);
   const grain = { width: 100, height: 100, pixels: Uint8Array.from({ length: 10_000 }, () => chance.int(0, 255)) };
   it.each<[string, () => GreyImage | Promise<GreyImage>]>([
@@ -34,6 +43,7 @@ describe('handwriting', () => {
     ['a line drawing', () => rendered(cursive(true))],
   ])('is not seen in %s', async (_, image) => {
     expect(isHandwriting(blobsIn(await image()), 200, 0)).toBe(false);
+    expect(hasUnreadScript(await image(), 0)).toBe(false);
   });
 });
 

@@ -169,7 +169,7 @@ describe('recognition', () => {
       await store.putIfAbsent(key, gzipped({ ...page, words, handwritten }));
       requests = [];
       for (const _ of [1, 2]) await run(judgedDocument(1, [1]), context);
-      expect(requests).toHaveLength(times);
+      expect(requests.filter(({ sureLetters }) => sureLetters === undefined)).toHaveLength(times);
     },
   );
 
