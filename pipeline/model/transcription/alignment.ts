@@ -1,6 +1,6 @@
 // Matches the lines of an answer with the lines of ink, by their order, their lengths and the model's rough positions.
 import type { PageInk } from '../../pdf-output/messages.ts';
-import { median } from '../../transcriptions/measure.ts';
+import { heightAt, median } from '../../transcriptions/measure.ts';
 import type { Point } from '../../transcriptions/model.ts';
 import type { PageAnswer } from './prompt.ts';
 
@@ -98,8 +98,8 @@ function rowsNear({ y, left, right }: Hint, { lines, spacing }: PageInk): Path[]
     .sort((one, other) => leftOf(one) - leftOf(other));
   const rows: Point[][] = [];
   for (const piece of pieces) {
-    const start = heightOf(piece.slice(0, 5));
-    const row = rows.find((each) => Math.abs(heightOf(each.slice(-5)) - start) < reach.row * spacing);
+    const [from = 0, start = 0] = piece[0] ?? [];
+    const row = rows.find((each) => Math.abs(heightAt(each, from) - start) < reach.row * spacing);
     if (row) row.push(...piece.filter(([x]) => x > rightOf(row)));
     else rows.push([...piece]);
   }

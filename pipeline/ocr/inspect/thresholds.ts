@@ -96,7 +96,7 @@ export const script = {
   inkShare: 0.15,
   /** `minLines` lines are `lineLength` line spacings long, and make up `lineShare` of all. A drawing has short ones. */
   lineLength: 6,
-  minLines: 5,
+  minLines: 6,
   lineShare: 0.4,
   /** Letters that were read per line spacing, of the two or more that are written. */
   readLetters: 0.2,

@@ -55,6 +55,11 @@ it.each([-40, 0, 30])('places lines whose stated heights are off by %d, around o
   expect(lines.map((line) => placed?.get(line))).toEqual(ink.lines.toSpliced(5, 1));
 });
 
+it('keeps sloping lines apart, where one ends level with the start of the next', () => {
+  const lines = ink.lines.map((line) => line.map(([x, y]): [number, number] => [x, y + (x - 350) / 17]));
+  expect([...(placeLines(answer(region(texts(16))), { ...ink, lines })?.values() ?? [])]).toEqual(lines);
+});
+
 it('stores margins, struck words and illegible numbers as such', () => {
   const tidy = withoutEmptyLines(answer({ ...region(['⟦not ever⟧ paid\u0000 1[?]0', ' ', '⟦⟧']), kind: 'margin' }));
   const { regions } = JSON.parse(gunzipSync(storedPage(1, 'm', tidy, ink, null).bytes).toString());
