@@ -1,38 +1,67 @@
-// From an upload to decided disputes, with the tagger and a scripted endpoint.
-import { mkdtempDisposable } from 'node:fs/promises';
+// From an empty archive to decided disputes, with the tagger and a scripted endpoint.
+import { hash } from 'node:crypto';
+import { mkdtempDisposable, readdir, readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { serveReview } from '../../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
 import { disputedMinutes, disputing } from '../../../pipeline/model/disputed.ts';
-import { settings } from '../../../pipeline/model/samples.ts';
+import { minutes } from '../../../pipeline/model/samples.ts';
 import { completion, startScriptedModel } from '../../../servers/model.ts';
-import { axeFindings, launchBrowser, openTab } from '../browser.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from '../browser.ts';
 import { correct, highlightedText, pagesShown, recordOf, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';
 
-it('queues the disputes, and decides each with one key', async () => {
-  using endpoint = await startScriptedModel((text) => completion(disputing(text)));
+const key = 'test-key-5f2a';
+
+it('connects a model after the first upload, queues the disputes, and decides each with one key', async () => {
+  using endpoint = await startScriptedModel((text, _earlier, { req }) =>
+    req.headers.authorization === `Bearer ${key}`
+      ? completion(disputing(text))
+      : { status: 401, body: { error: `Unknown key: ${req.headers.authorization}` } },
+  );
   await using store = await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-'));
-  const model = { request: settings, endpoint: { url: endpoint.url, timeoutSeconds: 60 } };
-  const server = await serveReview({
-    store: store.path,
-    configuration: defaultConfiguration,
-    model,
-    jobs: 1,
-    port: 0,
-    author: 'Edith',
-  });
+  const server = await startReview(store.path);
   await using _running = { [Symbol.asyncDispose]: server.close };
   await using browser = await launchBrowser();
-  const id = await upload(server, await textPdf([disputedMinutes.flatMap((line) => [line, ''])]));
-  await fetch(`${server.address}/v1/documents/${id}/assist`, {
-    method: 'POST',
-    headers: { authorization: `Bearer ${server.key}` },
-  });
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const shows = async (text: string, view: string) => {
+    await page.getByText(text).first().waitFor();
+    expect(await axeFindings(page, view)).toEqual([]);
+  };
+  const api = async (route: string, init = {}) => {
+    const headers = { authorization: `Bearer ${server.key}`, 'content-type': 'application/json' };
+    return (await fetch(`${server.address}/v1/${route}`, { headers, ...init })).text();
+  };
+  const buffer = Buffer.from(await textPdf([disputedMinutes.flatMap((line) => [line, ''])]));
+  const id = hash('sha256', buffer);
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles({ name: 'marsh.pdf', mimeType: 'application/pdf', buffer });
+  await shows('were read offline', 'model-offer');
+  const body = JSON.stringify({ model: 'm', modelUrl: endpoint.url, modelKey: 'mistyped' });
+  expect(await api('model/setup', { method: 'PUT', body })).toContain('Unknown key: Bearer [key]');
+  await click('Connect a model');
+  await page.getByLabel('Endpoint').fill(endpoint.url);
+  await page.getByLabel('Name of the model').fill('m');
+  await page.getByLabel('API key').fill(key);
+  await shows('three invented lines', 'model-connect');
+  await click('Test and connect');
+  await page.getByLabel('Input price').fill('3');
+  await page.getByLabel('Output price').fill('15');
+  await page.getByLabel('later uploads').check();
+  await shows('Connected to m', 'model-choice');
+  await click('Estimate');
+  await page.getByLabel('Read what will leave').selectOption(id);
+  const preview = await page.getByLabel('Text to send').inputValue();
+  await shows('Cost, about', 'model-estimate');
+  expect(endpoint.received.filter(({ text }) => !text.includes('Garden Club'))).toEqual([]);
+  await click('Send 1 meeting');
+  await shows('Disputed facts to review', 'model-result');
+  expect(endpoint.received.at(-1)?.text).toBe(preview);
+  await page.keyboard.press('Escape');
 
   await page.getByRole('combobox').filter({ hasText: 'With disputes' }).selectOption('disputed');
   await page.getByRole('row', { name: '3 disputed' }).getByRole('link').first().click();
@@ -61,4 +90,10 @@ it('queues the disputes, and decides each with one key', async () => {
   ]);
   await page.goBack();
   await page.getByRole('link', { name: 'Clear filters' }).waitFor();
+
+  for (const route of ['model', 'model/setup', 'model/runs']) expect(await api(route)).not.toContain(key);
+  for (const entry of await readdir(store.path, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) expect(await readFile(path.join(entry.parentPath, entry.name), 'latin1')).not.toContain(key);
+  await upload(server, await textPdf([minutes(2040)]));
+  await expect.poll(() => endpoint.received.at(-1)?.text, { timeout: 120_000 }).toContain('2040');
 });
