@@ -3,6 +3,7 @@
 import pc from 'picocolors';
 import { errorTable } from '../../pipeline/errors.ts';
 import type { FindingAid } from '../../pipeline/metadata/finding-aid.ts';
+import { currentOutcomes } from '../../pipeline/run/current-outcomes.ts';
 import { profileOfOutcome, profileUsage, type Report, reportOn } from '../../pipeline/run/report.ts';
 import { type RunOptions, type RunResult, runDocuments } from '../../pipeline/run/run.ts';
 import type { Skipped, Source } from '../../pipeline/run/sources.ts';
@@ -50,7 +51,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   await checkReportFile(run.report?.file);
   const interruption = run.interruption ?? listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
-  const end = await runDocuments({
+  let end = await runDocuments({
     ...run,
     jobs: settings.jobs,
     signal: interruption.signal,
@@ -59,8 +60,10 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
       progress.add(outcome);
     },
   }).finally(progress.end);
-  const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
   const assist = end.stop === null ? await run.assist?.(end.outcomes, interruption.signal) : undefined;
+  if (assist && run.store !== null)
+    end = { ...end, outcomes: await currentOutcomes(await openStore(run.store, { create: false }), end.outcomes) };
+  const profiles = end.hadProfiles && { profiles: profileUsage(end.outcomes.map(profileOfOutcome)) };
   const folders = new Set(end.outcomes.flatMap(({ source }) => source.folder?.path ?? []));
   const { apart = [], joined = [] } = Object.groupBy(run.joined ?? [], ({ path }) =>
     folders.has(path) ? 'apart' : 'joined',

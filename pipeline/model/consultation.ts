@@ -40,7 +40,9 @@ export async function consult(
 ): Promise<Consultation | 'withheld' | 'waiting'> {
   const { layout, items } = segmented;
   const blocks = promptBlocks(layout, disclosureOf(record, segmented, settings));
-  if (blocks.length === 0) return 'withheld';
+  const { pages, handwrittenPages = [] } = record.extraction.coverage;
+  // What OCR makes of handwriting is not text.
+  if (blocks.length === 0 || handwrittenPages.length >= pages) return 'withheld';
   const { textSha256: text } = record.extraction;
   let version = promptVersion;
   const asked = () =>

@@ -128,7 +128,7 @@ it.each([
   ['enqueue pdfs --model-reads all --send-confidential', 'minutebook work'],
 ])('refuses %s', async (line, advice) => {
   const { launch } = await setUp();
-  expect(await launch(line).ended).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) });
+  expect(await launch(line).ended).toMatchObject({ code: 1, stderr: expect.stringContaining(advice) });
   expect(fs.existsSync(at('minutes-store'))).toBe(false);
 });
 

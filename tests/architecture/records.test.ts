@@ -32,6 +32,7 @@ describe('outside pipeline/records', () => {
       'pipeline/inputs/repository.ts',
       'pipeline/inputs/stored-options.ts',
       'pipeline/masks/repository.ts',
+      'pipeline/model/jobs.ts',
       'pipeline/model/repository.ts',
       'pipeline/pdf-output/writer.ts',
       'pipeline/profiles/repository.ts',
@@ -45,6 +46,8 @@ describe('outside pipeline/records', () => {
       'pipeline/transcriptions/missed-redactions.ts',
       'pipeline/transcriptions/repository.ts',
       'pipeline/workers/fetched-original.ts',
+      'teaching/reading/temporary-store.ts',
+      'teaching/store/trials.ts',
     ]);
   });
 

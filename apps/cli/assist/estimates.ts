@@ -1,4 +1,5 @@
 // `--dry-run` of the commands that leave the model's work to a server or to workers.
+import { existsSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
@@ -47,6 +48,7 @@ export async function estimateFiles(files: Files, options: ModelOptions, setting
       batch,
       signal,
       priority: 'bulk',
+      place: existsSync(files.place) ? files.place : store.place,
       onResult: (result) => 'fault' in result && notice(oneLine(`${result.file.path}: ${result.fault.message}`, 600)),
       onSkipped: () => undefined,
     });

@@ -55,7 +55,7 @@ function summaryText(report: AssistReport, choice: ModelChoice): string {
     row(pages?.refused, 'without a usable answer'),
     row(pages?.withheld, 'not sent: closed, restricted or masked; --send-confidential sends them'),
     row(pages?.waiting, labels.waiting),
-    `Model assistance: ${counted(selected, 'document')}`,
+    (!pages || Object.keys(documents).length > 0) && `Model assistance: ${counted(selected, 'document')}`,
     ...assistStatus.options.map((status) => row(documents[status], labels[status])),
     notSent &&
       `${counted(notSent, 'other document')} not sent. --model-reads all sends every one${

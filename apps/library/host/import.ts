@@ -6,12 +6,14 @@ import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { openFindingAid } from '../../../pipeline/metadata/open.ts';
 import { wantsModel } from '../../../pipeline/model/settings.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
-import { eachNewContent } from '../../../pipeline/run/entries.ts';
+import { currentOutcomes } from '../../../pipeline/run/current-outcomes.ts';
+import { eachNewContent, type Outcome } from '../../../pipeline/run/entries.ts';
 import { profileOfOutcome, profileUsage } from '../../../pipeline/run/report.ts';
 import { runDocuments } from '../../../pipeline/run/run.ts';
 import { listSources } from '../../../pipeline/run/sources.ts';
 import { joinedFolders } from '../../../pipeline/sources/page-folders.ts';
 import { asImported } from '../../../pipeline/sources/source.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
 import { inputs, parseInput, resolveOffer } from './inputs.ts';
@@ -26,7 +28,7 @@ export async function importPaths(
   const plan = wantsModel(options) && modelPlan(options);
   const aid = await openFindingAid(options);
   const { sources, skipped } = await listSources(paths, isS3Address(archive.store) ? null : archive.store, options);
-  const documents: ImportedDocument[] = [];
+  let documents: ImportedDocument[] = [];
   let imported = sources;
   const { stop, outcomes, hadProfiles } = await runDocuments({
     command: 'import',
@@ -38,19 +40,10 @@ export async function importPaths(
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake, { aid, skipped }),
     onOutcome(outcome) {
-      const { source, id, status, summary, fault } = outcome;
+      const { source, status } = outcome;
       if (source.folder && !imported.includes(source)) imported = asImported(imported, (single) => single === source);
       if (status === 'stopped') return;
-      const error = fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice };
-      const profile = profileOfOutcome(outcome);
-      const document = {
-        path: source.path,
-        id,
-        status,
-        grade: summary?.grade ?? null,
-        ...(profile && { profile }),
-        error,
-      };
+      const document = documentOf(outcome, status);
       documents.push(document);
       emit({ done: documents.length, total: imported.length, document });
     },
@@ -58,6 +51,10 @@ export async function importPaths(
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
   const files = new Set(outcomes.map(({ id }) => id));
   const assist = plan && (await runModel({ files }, plan, { address: archive.store, jobs: options.jobs, signal }));
+  if (assist)
+    documents = (await currentOutcomes(await openStore(archive.store, { create: false }), outcomes)).flatMap((one) =>
+      one.status === 'stopped' ? [] : documentOf(one, one.status),
+    );
   const count = (status: ImportedDocument['status']): number => documents.filter((one) => one.status === status).length;
   return {
     read: count('read'),
@@ -71,5 +68,19 @@ export async function importPaths(
     skipped,
     ...((options.joinPages || imported.some(({ pages }) => pages)) && { joined: joinedFolders(imported) }),
     ...(aid && { metadata: aid.report() }),
+  };
+}
+
+function documentOf(outcome: Outcome, status: ImportedDocument['status']): ImportedDocument {
+  const { source, id, summary, fault } = outcome;
+  const error = fault && { code: fault.code, message: fault.message, advice: errorTable[fault.code].advice };
+  const profile = profileOfOutcome(outcome);
+  return {
+    path: source.path,
+    id,
+    status,
+    grade: summary?.grade ?? null,
+    ...(profile && { profile }),
+    error,
   };
 }
