@@ -23,15 +23,17 @@ export interface Resolved<A extends FactAnnotation> {
   readonly dropped: readonly Annotation[];
 }
 
-/** A later constraint overrules an earlier one. `--explain` shows their keys. */
+/** A later constraint overrules an earlier one. `--explain` shows their keys, and stored profiles waive them by key. */
 export function constrained<A extends FactAnnotation, Context>(
   proposed: readonly Reading<A>[],
   constraints: Readonly<Record<string, Constraint<A, Context>>>,
   context: Context,
+  waived: readonly string[] = [],
 ): Resolved<A> {
   const dropped: Annotation[] = [];
   let readings = proposed;
   for (const [name, constraint] of Object.entries(constraints)) {
+    if (waived.includes(name)) continue;
     const [before, after] = [new Set(readings), constraint(readings, context).toSorted(byStart)];
     const afterAt = overlapIndex(after);
     const lost = [...readings.filter((each) => afterAt(each).length === 0), ...after.filter((each) => each.isDropped)];

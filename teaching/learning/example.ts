@@ -9,6 +9,7 @@ import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
+import { rescored } from '../../extractors/sources/tagger/rescore/rescore.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
@@ -23,12 +24,14 @@ export interface Example {
   readonly gold: GoldRecord;
   /** What the rules find. */
   readonly rules: Annotated;
+  /** What the tagger finds without a profile. */
+  readonly plain: Found;
   readonly alignment: Alignment;
   readonly labels: Labels;
   /** Text that neither teaches nor is scored, in printed order. */
   readonly unlabelled?: readonly Span[];
-  /** False for a model's answer that no person has checked. */
-  readonly isReviewed?: boolean;
+  /** How many times it counts in fitting and scoring. Default: 1. */
+  readonly weight?: number;
   readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
@@ -40,13 +43,21 @@ export async function exampleOf(gold: GoldRecord, rules: Annotated, network?: Ne
     const scored = await (network ?? (await installedNetwork())).run(window);
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
-  return { gold, rules, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
+  const plain = foundFrom(
+    rules,
+    windows.flatMap(({ candidates }) => candidates),
+  );
+  return { gold, rules, plain, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
 }
+
+export const weighted = <Value>({ weight = 1 }: Example, value: Value): Value[] => Array(weight).fill(value);
+
+export const isOutside = (spans: readonly Span[], fact: Span): boolean => spansIn(spans, fact).length === 0;
 
 /** Leaves out the facts that start in one of the spans. */
 export function factsOutside<Facts extends Compared>(spans: readonly Span[], facts: Facts): Facts {
   const outside = <Fact extends { readonly evidence: readonly Span[] }>(list: readonly Fact[]): Fact[] =>
-    list.filter(({ evidence: [first] }) => !first || spansIn(spans, first).length === 0);
+    list.filter(({ evidence: [first] }) => !first || isOutside(spans, first));
   const items = outside(facts.items).map((item) => ({
     ...item,
     decisions: outside(item.decisions),
@@ -57,11 +68,11 @@ export function factsOutside<Facts extends Compared>(spans: readonly Span[], fac
 }
 
 /** What the `tag` stage gives for the example, without running the network again. */
-export function foundIn({ rules, windows }: Example, profile?: Profile): Found {
-  const candidates = windows.flatMap((window) => window.candidates);
+export function foundIn({ rules, windows, plain }: Example, profile?: Profile): Found {
   const adapt = profile && adapterFor(rules, profile);
-  const adapted = adapt ? windows.flatMap((window) => adapt(window, window.candidates)) : undefined;
-  return foundFrom(rules, candidates, adapted);
+  if (!adapt) return plain;
+  const candidates = windows.flatMap((window) => adapt(window, window.candidates));
+  return { ...plain, adapted: rescored({ rules, candidates }) };
 }
 
 /** How many people, items, decisions and attachments are labelled, and how many of them were found in the document. */

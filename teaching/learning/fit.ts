@@ -7,10 +7,17 @@ import { networkScore, type Target } from '../../extractors/sources/profile/resi
 import type { LinearModel } from '../../schemas/profile.ts';
 import type { Passage } from './passages.ts';
 
-/** The standard deviation of each weight: how far the examples can move it. The parts of a vote have few examples. */
-const deviations = { usual: 1.5, votePart: 4 } as const;
-/** The factor on the network's scores for spans, which are overconfident on a new template. */
-const spanTrust = 0.6;
+/**
+ * `deviation` is the standard deviation of each weight: how far the examples can move it. `spanTrust` is the factor on
+ * the network's scores for spans, which are overconfident on a new template.
+ */
+const priors = {
+  usual: { deviation: 1.5, spanTrust: 0.6 },
+  /** Templates differ most in these. */
+  itemOrDecision: { deviation: 3, spanTrust: 0.45 },
+  /** These have few examples. */
+  votePart: { deviation: 4, spanTrust: 0.6 },
+} as const;
 /** A feature is used if the network's errors on it add up to this many facts. The others would get almost no weight. */
 const minError = 0.2;
 /** Features whose weights all stay below this are left out of the profile. */
@@ -22,7 +29,7 @@ const maxWeight = 100;
 
 /** `features` names the ids of the passages. */
 export function fitResidual(passages: readonly Passage[], target: Target, features: readonly string[]): LinearModel {
-  const deviation = voteParts.some((part) => part === target.role) ? deviations.votePart : deviations.usual;
+  const { deviation, spanTrust } = priors[priorOf(target)];
   const trust = target.attribute ? 1 : spanTrust;
   const width = target.names.length;
   const errors = new Float64Array(features.length * width);
@@ -61,6 +68,11 @@ export function fitResidual(passages: readonly Passage[], target: Target, featur
     outputs: [...target.names],
     weights: Object.fromEntries(rows.filter(([, row]) => row.some((weight) => Math.abs(weight) > minWeight))),
   };
+}
+
+function priorOf({ role, group }: Target): keyof typeof priors {
+  if (voteParts.some((part) => part === role)) return 'votePart';
+  return group === 'items' || group === 'decisions' ? 'itemOrDecision' : 'usual';
 }
 
 function rounded(weight = 0): number {

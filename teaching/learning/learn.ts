@@ -1,14 +1,14 @@
 // Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes clearly worse.
 
 import { compareRecord } from '../../evaluation/comparison.ts';
-import { f1, type Group, mean, overall, sum, type Tallies } from '../../evaluation/tally.ts';
+import { f1, type Group, mean, overall, overallGroups, sum, type Tallies, type Tally } from '../../evaluation/tally.ts';
 import { assemble } from '../../extractors/assemble/assemble.ts';
 import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
 import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { annotateFound } from '../../extractors/sources/sources.ts';
 import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/profile.ts';
-import { type Example, factsOutside, foundIn } from './example.ts';
-import { type Trained, train } from './train.ts';
+import { type Example, factsOutside, foundIn, weighted } from './example.ts';
+import { train } from './train.ts';
 
 /** F1 without and with the profile, 0..1; null where there are no facts. */
 export interface ScorePair {
@@ -21,6 +21,8 @@ export interface Learned {
   readonly profile: Profile;
   /** Null with one example. The groups are scored before the fallback to the tagger, the overall figure after it. */
   readonly leaveOneOut: (Record<string, ScorePair> & { overall: ScorePair }) | null;
+  /** Held-out F1 over all facts. In a mean of groups, the only vote of a template would count as much as all its items. */
+  readonly agreement: ScorePair;
 }
 
 /** With more examples than this, several are left out at a time. */
@@ -40,9 +42,11 @@ const scoredAs: Record<ProfileGroup, readonly Group[]> = {
 /** Needs at least one example. `start` gives the name, and editable lists to keep. */
 export function learnProfile(examples: readonly Example[], start: Profile): Learned {
   const { learned: _learned, template: previous, useRules: _useRules, ...base } = start;
-  const plain = sum(examples.map((example) => talliesOf(example)));
+  const plain = talliesOf(examples);
   const trained = train(examples);
-  const crossValidate = crossValidation(examples, trained);
+  // A single example can only be tested on itself, which still shows a group that fails outright.
+  const crossValidate =
+    examples.length > 1 ? crossValidation(examples, maxFolds) : (own: Profile) => talliesOf(examples, trained(own));
   const trial = crossValidate(base);
   const isWorse = (tallies: Tallies, group: ProfileGroup): boolean =>
     (scoreOf(tallies, group) ?? 1) + tolerance < (scoreOf(plain, group) ?? 1);
@@ -65,6 +69,7 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
       template: { ...template, minSimilarity: (previous ?? template).minSimilarity },
       learned: learned && { ...learned, score: score && Number(score.toFixed(3)) },
     },
+    agreement: { rules: pooled(plain), profile: examples.length > 1 ? pooled(final) : null },
     leaveOneOut:
       examples.length > 1
         ? { ...Object.fromEntries(groups), overall: { rules: overall(plain), profile: score } }
@@ -72,28 +77,36 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
   };
 }
 
-export function isStillRising(_examples: readonly Example[], profile: Profile): boolean {
-  return (profile.learned?.score ?? 0) < 0.97;
+/** Whether the held-out agreement is higher than that of profiles learned from half of the examples. */
+export function gainsFromExamples(
+  examples: readonly Example[],
+  start: Profile,
+  { profile, agreement }: Learned,
+): boolean {
+  const halved = crossValidation(examples, 2)({ ...start, useRules: profile.useRules ?? [] });
+  return (agreement.profile ?? 0) > (pooled(halved) ?? 0);
 }
 
-/** A single example can only be tested on itself, which still shows a group that fails outright. */
-function crossValidation(examples: readonly Example[], whole: Trained): (base: Profile) => Tallies {
-  const folds = [...Map.groupBy(examples, (_, i) => i % maxFolds).values()].map((heldOut) => ({
+function crossValidation(examples: readonly Example[], count: number): (base: Profile) => Tallies {
+  const folds = [...Map.groupBy(examples, (_, i) => i % count).values()].map((heldOut) => ({
     heldOut,
-    trained: examples.length > 1 ? train(examples.filter((each) => !heldOut.includes(each))) : whole,
+    trained: train(examples.filter((each) => !heldOut.includes(each))),
   }));
-  return (base) =>
-    sum(
-      folds.flatMap(({ heldOut, trained }) => {
-        const profile = trained(base);
-        return heldOut.map((example) => talliesOf(example, profile));
-      }),
-    );
+  return (base) => sum(folds.map(({ heldOut, trained }) => talliesOf(heldOut, trained(base))));
 }
 
-function talliesOf(example: Example, profile?: Profile): Tallies {
-  const facts = assemble(annotateFound(foundIn(example, profile), profile));
-  return compareRecord(example.gold, factsOutside(example.unlabelled ?? [], facts)).tallies;
+function talliesOf(examples: readonly Example[], profile?: Profile): Tallies {
+  return sum(
+    examples.flatMap((example) => {
+      const facts = assemble(annotateFound(foundIn(example, profile), profile));
+      return weighted(example, compareRecord(example.gold, factsOutside(example.unlabelled ?? [], facts)).tallies);
+    }),
+  );
+}
+
+function pooled(tallies: Tallies): number | null {
+  const total = (kind: keyof Tally): number => overallGroups.reduce((all, group) => all + tallies[group][kind], 0);
+  return f1({ right: total('right'), wrong: total('wrong'), missed: total('missed') });
 }
 
 function scoreOf(tallies: Tallies, group: ProfileGroup): number | null {

@@ -1,6 +1,7 @@
 // Chooses the minutes that a model should read for each template, and learns profiles from its answers.
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { hasCurrentProfile } from '../../pipeline/profiles/assignment.ts';
+import { checkProfile } from '../../pipeline/profiles/file.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
 import { currentProfiles, exchangeProfiles, listProfiles } from '../../pipeline/profiles/repository.ts';
 import type { Member } from '../../pipeline/profiles/templates.ts';
@@ -8,7 +9,7 @@ import { documentState } from '../../pipeline/records/repository.ts';
 import { isTransient } from '../../pipeline/run/result.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { Profile } from '../../schemas/profile.ts';
-import { isStillRising, learnProfile } from '../learning/learn.ts';
+import { gainsFromExamples, learnProfile } from '../learning/learn.ts';
 import { isAffected } from './learner.ts';
 import { templateName } from './queue.ts';
 import { newProfileFor, readExamples, unusedName } from './stored-examples.ts';
@@ -51,6 +52,8 @@ export interface ModelTeaching {
 const rounds = [3, 6, sampleSize] as const;
 /** With two examples, a profile can be checked by leaving one out. */
 const minExamples = 2;
+/** More examples cannot be expected to raise it. */
+const fullAgreement = 0.98;
 
 /** `ids` limits what is sent, and to their templates what is learned; null for all. Rejects when the signal aborts. */
 export function openModelTeaching(store: Store, ids: ReadonlySet<string> | null, signal: AbortSignal): ModelTeaching {
@@ -114,12 +117,14 @@ function openTrials(store: Store, signal: AbortSignal): RunTrial {
     const known = results.get(JSON.stringify(inputs));
     if (known) return known;
     const examples = await readExamples(store, Object.keys(inputs), signal);
-    const { profile, leaveOneOut } = learnProfile(
-      examples,
-      newProfileFor(examples, (await currentProfiles(store)).profiles),
-    );
-    const { rules = null, profile: agreement = null } = leaveOneOut?.overall ?? {};
-    const isRising = examples.length < rounds[0] || (examples.length < sampleSize && isStillRising(examples, profile));
+    const start = newProfileFor(examples, (await currentProfiles(store)).profiles);
+    const learned = learnProfile(examples, start);
+    const profile = checkProfile(learned.profile, 'The result');
+    const { rules, profile: agreement } = learned.agreement;
+    const { length } = examples;
+    const canRise = length < rounds[0] || (length < sampleSize && (agreement ?? 0) < fullAgreement);
+    // The first round is too small to show a trend.
+    const isRising = canRise && (length < rounds[1] || gainsFromExamples(examples, start, learned));
     const trial = { examples: inputs, agreementBefore: rules, agreement, isRising, profile: null };
     await storeTrial(store, trial);
     results.set(JSON.stringify(inputs), { trial, profile });

@@ -20,6 +20,9 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { type Example, exampleOf, factsOutside, maxExamples } from '../learning/example.ts';
 import { type Learned, learnProfile } from '../learning/learn.ts';
 
+/** A reviewed document counts as so many answers. */
+const reviewWeight = 3;
+
 /**
  * Uses the first `maxExamples` ids, and stores nothing. If a profile of the store matches them, the result has its name
  * and lists. Takes seconds of CPU time without yielding.
@@ -50,14 +53,14 @@ export async function readExamples(store: Store, ids: readonly string[], signal?
     const isStale = unlabelled.length > 0 && stored.extraction.textSha256 !== hash('sha256', layout.text);
     const record = isStale ? (await extractPages(pages, undefined, undefined, undefined, inputs)).record : stored;
     const example = await exampleOf(goldOf(factsOutside(unlabelled, record)), rules);
-    examples.push({ ...example, unlabelled, isReviewed });
+    examples.push({ ...example, unlabelled, weight: isReviewed ? reviewWeight : 1 });
   }
   if (examples.length === 0)
     throw new MinutebookError(
       'bad_args',
       'No document of this template is reviewed yet. Correct one and mark it as reviewed.',
     );
-  return examples;
+  return examples.some(({ weight }) => weight === 1) ? examples : examples.map((each) => ({ ...each, weight: 1 }));
 }
 
 /** The runs of blocks that were withheld from the model whose answer the record has. */

@@ -36,7 +36,7 @@ import {
   speechIsNotDecided,
 } from './undecided.ts';
 
-const constraints = {
+const onText = {
   // Which text decides
   lostMotionCounts,
   earlierMeetingIsNotThis,
@@ -57,7 +57,9 @@ const constraints = {
   clausesJoin,
   labelJoins,
   resultHasSubject,
-  // What its outcome is
+};
+
+const onOutcome = {
   rulesFollowMotion,
   lostRivalIsNotOutcome,
   rareOutcomeHasGrounds,
@@ -70,9 +72,15 @@ const constraints = {
   dittoRepeats,
 };
 
+/** Those that a profile may waive. The others keep closed text out of a decision, and a lost motion from passing. */
+export const decisionConventions: readonly string[] = [...Object.keys(onText), 'resultIsStatedOnce'].filter(
+  (name) => name !== 'endsWithItem' && name !== 'lostMotionCounts',
+);
+
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
-  const { facts, dropped } = constrained(proposed, constraints, context);
+  const waived = decisionConventions.filter((name) => given.waived?.includes(name));
+  const { facts, dropped } = constrained(proposed, { ...onText, ...onOutcome }, context, waived);
   return { facts: withOperative(facts, context.headings, context), dropped };
 }

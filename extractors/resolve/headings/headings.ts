@@ -43,7 +43,10 @@ const constraints = {
   oneMatter,
 };
 
+/** Those that a profile may waive. */
+export const headingConventions: readonly string[] = Object.keys(constraints);
+
 export function resolveHeadings(tagging: Tagging): Resolved<HeadingAnnotation> {
   const outline = outlineOf(tagging);
-  return constrained(proposedHeadings(outline), constraints, outline);
+  return constrained(proposedHeadings(outline), constraints, outline, tagging.waived);
 }

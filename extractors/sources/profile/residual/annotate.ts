@@ -5,7 +5,7 @@ import type { Annotation, AnnotationOf, Role } from '../../../annotations/annota
 import type { Annotated } from '../../../assemble/draft.ts';
 import { resolve } from '../../../resolve/resolve.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { targetsOf } from './targets.ts';
+import { targetsOf, waivedIn } from './targets.ts';
 
 /** All annotations of a role; undefined if the profile does not adapt it. */
 export type Adapted = <R extends Role>(role: R) => AnnotationOf<R>[] | undefined;
@@ -17,7 +17,7 @@ export function adaptedAnnotations(
 ): Adapted {
   if (!candidates) return () => undefined;
   const roles = new Set(targetsOf(profile).map(({ role }) => role));
-  const annotations = resolve({ rules, candidates, isAdapted: true }).map(
+  const annotations = resolve({ rules, candidates, isAdapted: true, waived: waivedIn(profile) }).map(
     (each): Annotation => ({ ...each, source: 'profile' }),
   );
   return <R extends Role>(role: R) =>

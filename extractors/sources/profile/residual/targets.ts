@@ -62,3 +62,8 @@ export function targetsOf({ learned, useRules }: Profile): Target[] {
 
 /** The feature whose value is the network's own score. A negative weight damps it. */
 export const networkScore = 'network score';
+
+/** The names of the constraints that the profile waives. They are stored as a model, which earlier releases ignore. */
+export function waivedIn({ learned }: Profile): string[] {
+  return Object.keys(learned?.models.constraints?.weights ?? {});
+}

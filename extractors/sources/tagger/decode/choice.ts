@@ -17,6 +17,8 @@ export interface Tagging {
   readonly candidates: readonly Candidate[];
   /** A profile has weighted the candidates. It has learned when the rules are right, so none of their verdicts is certain. */
   readonly isAdapted?: boolean;
+  /** The constraints on headings and decisions that the profile's examples contradict. */
+  readonly waived?: readonly string[];
 }
 
 export interface Outlined extends Tagging {

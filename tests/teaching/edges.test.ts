@@ -1,0 +1,47 @@
+// A profile moves the edges of decisions to where its examples have them.
+import { expect, it } from 'vitest';
+import { textKey } from '../../extractors/annotations/quotes.ts';
+import { waivedIn } from '../../extractors/sources/profile/residual/targets.ts';
+import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
+import type { GoldRecord } from '../../schemas/gold.ts';
+import type { Profile } from '../../schemas/profile.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { exampleOf } from '../../teaching/learning/example.ts';
+import { train } from '../../teaching/learning/train.ts';
+import { documentOf } from '../extractors/typeset.ts';
+import { conventions, minutesWith } from './conventions.ts';
+
+async function learn(convention: string[]) {
+  const examples = await Array.fromAsync([0, 1], async (meeting) => {
+    const { gold, pages } = minutesWith(convention, meeting);
+    return exampleOf(gold, await extractRuleFacts(documentOf(...pages)));
+  });
+  return train(examples)({ formatVersion: '1.0.0', name: 'marsh' });
+}
+
+const read = async (convention: string[], ...profiles: Profile[]) =>
+  (await extractPages(documentOf(...minutesWith(convention, 2).pages), undefined, undefined, { profiles })).record;
+const textsOf = ({ items = [] }: GoldRecord | MinutesRecord) =>
+  items.map(({ decisions = [] }) => decisions.map(({ text }) => textKey(text)));
+
+it.each(Object.entries(conventions))('learns %s', async (_, convention) => {
+  expect(textsOf(await read(convention, await learn(convention)))).toEqual(textsOf(minutesWith(convention, 2).gold));
+});
+
+it('keeps the constraints that the examples agree with', async () => {
+  expect(waivedIn(await learn(['!Decision', '[The council approved the WORK.', 'It is done in MONTH.]']))).toEqual([]);
+});
+
+it('keeps all constraints for a profile that names none', async () => {
+  const convention = conventions['a notice under the label'];
+  const profile = await learn(convention);
+  expect(waivedIn(profile)).toEqual(['rulesGiveEdges']);
+  delete profile.learned?.models.constraints;
+  expect(textsOf(await read(convention, profile))).toEqual(textsOf(await read(convention)));
+});
+
+it('still reads a lost motion as rejected', async () => {
+  const convention = conventions['a motion with its movers'];
+  const { items } = await read(convention.with(-1, 'The motion was lost.]'), await learn(convention));
+  expect(items.flatMap(({ decisions }) => decisions.map(({ outcome }) => outcome))).toEqual(Array(3).fill('rejected'));
+});
