@@ -5,6 +5,7 @@ import { assemble } from '../../extractors/assemble/assemble.ts';
 import type { Annotated, Draft } from '../../extractors/assemble/draft.ts';
 import { withSource } from '../../extractors/sources/contribution.ts';
 import { reread } from '../../extractors/sources/rules/reread.ts';
+import type { Span } from '../../extractors/text/span.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import { alignAttendees, alignFields } from './header.ts';
 import { alignHeadings } from './headings.ts';
@@ -18,7 +19,8 @@ export interface Alignment {
   readonly facts: Draft;
 }
 
-export function alignGold(gold: GoldRecord, rules: Annotated): Alignment {
+/** `evidence` is that of each decision, if the gold comes from a record. */
+export function alignGold(gold: GoldRecord, rules: Annotated, evidence: readonly (readonly Span[])[] = []): Alignment {
   const { segmented } = rules;
   const items = alignHeadings(gold.items ?? [], segmented);
   const headings = gold.items ? [rejectOthers('heading', 'correction'), ...items.map(({ heading }) => heading)] : [];
@@ -36,7 +38,7 @@ export function alignGold(gold: GoldRecord, rules: Annotated): Alignment {
     ...alignFields(gold.meeting ?? {}, facts),
     ...alignAttendees(gold.attendance ?? [], facts),
     ...items.flatMap((item) => {
-      const decisions = alignDecisions(item, facts);
+      const decisions = alignDecisions(item, facts, evidence);
       const attachments = alignAttachments(item.gold.attachments ?? [], item, facts);
       return [...decisions, ...alignVotes(item, decisions, facts), ...attachments];
     }),

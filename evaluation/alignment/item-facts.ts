@@ -1,21 +1,26 @@
 // Finds labelled decisions and attachments by their text.
 import type { AttachmentAnnotation, DecisionAnnotation } from '../../extractors/annotations/annotation.ts';
-import { findQuote, type Token, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
+import { findQuote, textKey, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
 import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
 import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { GoldAttachment } from '../../schemas/gold.ts';
 import { minSimilarity, tokenF1 } from '../wording.ts';
 import { bestOf, cleanEnds, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 import type { AlignedItem } from './headings.ts';
 
 /** Tie-breakers, against a text similarity of 0..1. A decision often repeats the recommendation above it. */
-const weights = { rules: 1.2, cleanEnd: 0.05, ownText: 0.3, inHeading: -0.15, late: 0.01 } as const;
+const weights = { evidence: 2, rules: 1.2, cleanEnd: 0.05, ownText: 0.3, inHeading: -0.15, late: 0.01 } as const;
 
 /** Characters of unlabelled text, such as a tally, from which a decision is split into passages. */
 const minGap = 40;
 
-export function alignDecisions(item: AlignedItem, facts: MinutesFacts): DecisionAnnotation[] {
+/** A search can miss a short passage far from the rest, or take a repetition, so matching `evidence` comes first. */
+export function alignDecisions(
+  item: AlignedItem,
+  facts: MinutesFacts,
+  evidence: readonly (readonly Span[])[],
+): DecisionAnnotation[] {
   const { layout } = facts.segmented;
   const tokens = spansIn(tokensOf(layout), item.whole);
   const ruled = facts.items.flatMap(({ decisions }) => decisions).filter((d) => overlap(factSpan(d), item.whole) > 0);
@@ -28,7 +33,11 @@ export function alignDecisions(item: AlignedItem, facts: MinutesFacts): Decision
       const passages = passagesOf(match.tokens).map((span) => withPunctuation(layout.text, span));
       return { ...hull(passages), passages, score: match.similarity };
     });
-    const candidates: (Scored & { passages?: Span[] })[] = [...confirmed, ...quoted];
+    const known = evidence
+      .filter((spans) => spans.some((span) => overlap(span, item.whole) > 0))
+      .filter((spans) => textKey(spans.map((span) => sliceOf(layout.text, span)).join(' ')) === textKey(text))
+      .map((spans) => ({ ...hull(spans), passages: passagesOf(spans), score: weights.evidence }));
+    const candidates: (Scored & { passages?: Span[] })[] = [...known, ...confirmed, ...quoted];
     const best = bestOf(ranked(candidates, item, layout.text), found);
     if (!best) continue;
     const passages = best.passages && { passages: best.passages };
@@ -69,7 +78,7 @@ function ranked<T extends Scored>(candidates: readonly T[], item: AlignedItem | 
   }));
 }
 
-function passagesOf(tokens: readonly Token[]): Span[] {
+function passagesOf(tokens: readonly Span[]): Span[] {
   const passages: { start: number; end: number }[] = [];
   for (const { start, end } of tokens) {
     const last = passages.at(-1);

@@ -44,12 +44,16 @@ export function annotateFound(found: Found, profile?: Profile): Annotated {
 type InputSource = (draft: Draft, inputs: readonly DocumentInput[], range: MeetingRange | null) => Annotated;
 
 /** Each picks the inputs of its kind. */
-const inputSources: readonly InputSource[] = [withModel, withMetadata, withCorrections, withPublication];
+const inputSources: readonly InputSource[] = [withMetadata, withCorrections, withPublication];
 
+/** A model's answer is checked against `checker`, by default `found`. */
 export function annotateInputs(
   found: Annotated,
   inputs: readonly DocumentInput[],
   range: MeetingRange | null,
+  checker?: Annotated,
 ): Annotated {
-  return inputs.length === 0 ? found : inputSources.reduce((lower, add) => add(assemble(lower), inputs, range), found);
+  if (inputs.length === 0) return found;
+  const answered = withModel(assemble(found), inputs, checker && assemble(checker));
+  return inputSources.reduce((lower, add) => add(assemble(lower), inputs, range), answered);
 }

@@ -1,6 +1,8 @@
 // Stage: adds the annotations of the tagger, the template's profile and the stored inputs to those of the rules.
 
 import type { Annotated } from '../../extractors/assemble/draft.ts';
+import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
+import { isExampleOf } from '../../extractors/sources/profile/template/template.ts';
 import { annotateFound, annotateInputs } from '../../extractors/sources/sources.ts';
 import { withVolumeDate } from '../../extractors/sources/volume-date.ts';
 import type { AppliedProfile } from '../../schemas/record.ts';
@@ -22,7 +24,12 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
     const profiled = withVolumeDate(annotateFound(found, selection?.profile), meeting?.date);
     // Pages that were cut from a volume beforehand bring their range along. Masks in its other meetings are not lost.
     const range = meeting?.range ?? segmented.layout.info.slice ?? null;
-    const annotated = annotateInputs(profiled, inputs, range);
+    // A profile repeats the answers that it was learned from, so it cannot check them.
+    const { template, learned } = selection?.profile ?? {};
+    const isAnswered = inputs.some(({ kind }) => kind === 'model');
+    const isExample = isAnswered && learned && template && isExampleOf(fingerprintOf(segmented.layout), template);
+    const checker = isExample ? withVolumeDate(annotateFound(found), meeting?.date) : undefined;
+    const annotated = annotateInputs(profiled, inputs, range, checker);
     onAnnotated?.(found, annotated);
     if (selection === null) return { original, content: { annotated } };
     const { profile, similarity } = selection;

@@ -13,7 +13,7 @@ import { rescored } from '../../extractors/sources/tagger/rescore/rescore.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
-import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
+import { installedNetwork } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { Profile } from '../../schemas/profile.ts';
 
@@ -35,12 +35,16 @@ export interface Example {
   readonly windows: readonly (ScoredWindow & { readonly candidates: readonly Candidate[] })[];
 }
 
-/** With `network`, that replaces the package's tagger. */
-export async function exampleOf(gold: GoldRecord, rules: Annotated, network?: Network): Promise<Example> {
+/** `evidence` is that of each decision, if the gold comes from a record. */
+export async function exampleOf(
+  gold: GoldRecord,
+  rules: Annotated,
+  evidence?: readonly (readonly Span[])[],
+): Promise<Example> {
   const { layout } = rules.segmented;
-  const [alignment, verdicts] = [alignGold(gold, rules), verdictsOf(rules)];
+  const [alignment, verdicts] = [alignGold(gold, rules, evidence), verdictsOf(rules)];
   const windows = await Array.fromAsync(windowsOf(rules), async (window) => {
-    const scored = await (network ?? (await installedNetwork())).run(window);
+    const scored = await (await installedNetwork()).run(window);
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
   const plain = foundFrom(

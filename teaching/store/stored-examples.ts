@@ -52,7 +52,8 @@ export async function readExamples(store: Store, ids: readonly string[], signal?
     // A record of an earlier version may have other offsets.
     const isStale = unlabelled.length > 0 && stored.extraction.textSha256 !== hash('sha256', layout.text);
     const record = isStale ? (await extractPages(pages, undefined, undefined, undefined, inputs)).record : stored;
-    const example = await exampleOf(goldOf(factsOutside(unlabelled, record)), rules);
+    const evidence = record.items.flatMap(({ decisions }) => decisions.map((decision) => decision.evidence));
+    const example = await exampleOf(goldOf(factsOutside(unlabelled, record)), rules, evidence);
     examples.push({ ...example, unlabelled, weight: isReviewed ? reviewWeight : 1 });
   }
   if (examples.length === 0)

@@ -71,7 +71,9 @@ it('teaches a profile through batch files', async () => {
     JSON.stringify({ custom_id: request.custom_id, response: completion(answerTo(textOf(request))) }),
   );
   fs.writeFileSync(at('out.jsonl'), results.join('\n'));
-  expect(await json('assist --teach --responses out.jsonl')).toMatchObject({ taught: { profiles: [{ examples: 3 }] } });
+  expect(await json('assist --teach --responses out.jsonl')).toMatchObject({ taught: { profiles: [{ examples: 4 }] } });
+  await writePdf('later.pdf', minutes(2035));
+  await json('import later.pdf');
   expect((await improved()).filter(({ extraction }) => !extraction.model)).toHaveLength(1);
   expect(await json('assist --model m --teach')).toMatchObject({ selected: 0, taught: { profiles: [], rebuilt: 0 } });
   expect(model.received).toEqual([]);

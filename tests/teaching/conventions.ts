@@ -1,7 +1,7 @@
 // Synthetic minutes whose labels put the edges of a decision elsewhere than the tagger does.
 import type { GoldItem, GoldRecord } from '../../schemas/gold.ts';
 
-/** The text of an item. `[…]` is a decision, and `{…}` a further passage of it. */
+/** The text of an item. `[…]` is a decision. */
 export const conventions = {
   'a notice under the label': [
     '!Decision',
@@ -18,10 +18,6 @@ export const conventions = {
     '[(a) that the WORK of the THING be approved;]',
     '[(b) that the clerk order it in MONTH.]',
   ],
-  'a motion without its result': [
-    'NAME moved [that the WORK be approved.]',
-    'The motion was put to the meeting and was carried.',
-  ],
   'a result without its motion': ['NAME moved that the WORK of the THING be approved.', '[The motion was carried.]'],
   'a motion with its movers': [
     '[Moved by Councillor NAME',
@@ -34,14 +30,6 @@ export const conventions = {
     '[The WORK of the THING is carried out in MONTH.]',
     '!Finance',
     'The cost is within the budget.',
-  ],
-  'a recommendation and its approval': [
-    '!Recommendation',
-    '[That the WORK of the THING be carried out in MONTH.]',
-    '!Finance',
-    'The cost is within the budget for the current year.',
-    '!Decision',
-    '{Approved.}',
   ],
   'a resolution with its recitals': [
     '[WHEREAS the THING has been in use for many years; and',
@@ -82,13 +70,10 @@ export function minutesWith(convention: readonly string[], meeting: number): { p
         text,
       );
     const [title, lines] = [filled('The THING'), ['The THING is in a poor state.', ...convention].map(filled)];
-    const marked = lines
-      .join(' ')
-      .replace(/\][^[]*\{(.*)\}/, ' $1]')
-      .matchAll(/\[(.*?)\]/g);
+    const marked = lines.join(' ').matchAll(/\[(.*?)\]/g);
     const decisions = Array.from(marked, ([, text = '']) => ({ text, outcome: 'adopted' as const }));
     const gold: GoldItem = { number: `${number}`, title, level: 1, decisions };
-    return { lines: [`!${number}. ${title}`, ...lines.map((line) => line.replace(/[[\]{}]/g, ''))], gold };
+    return { lines: [`!${number}. ${title}`, ...lines.map((line) => line.replace(/[[\]]/g, ''))], gold };
   });
   const header = [
     '!Little Marsh Town Council',

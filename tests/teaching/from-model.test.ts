@@ -1,12 +1,14 @@
 // Sampling and learning from scripted answers, in a store in memory.
 import { beforeAll, expect, it } from 'vitest';
+import { saveCorrection } from '../../pipeline/corrections/save.ts';
 import { assistDocument } from '../../pipeline/model/assist.ts';
 import { addProfiles, currentProfiles, findProfile, removeProfile } from '../../pipeline/profiles/repository.ts';
 import { documentState } from '../../pipeline/records/repository.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { openModelTeaching } from '../../teaching/store/from-model.ts';
-import { answerTo, decisionsOf, minutes, missed, settings, textOf } from '../pipeline/model/samples.ts';
+import { agreeing, disputedMinutes, disputing } from '../pipeline/model/disputed.ts';
+import { answerTo, decisionsOf, minutes, missed, pointerTo, settings, textOf } from '../pipeline/model/samples.ts';
 import { club, trust } from '../pipeline/profiles/samples.ts';
 import { fileOf, importFile, keysIn, meetingsIn, runFile } from '../pipeline/volumes/samples.ts';
 
@@ -41,13 +43,13 @@ async function rebuild(store: Store, id: string) {
   if (!(await importFile(store, file))) await runFile(store, file, { changedOnly: true });
 }
 
-async function send(store: Store, ids: readonly string[], answer = answerTo) {
+async function send(store: Store, ids: readonly string[], answer = answerTo, model = settings.model) {
   const rebuilder = { rebuild: (id: string) => rebuild(store, id) };
   for (const id of ids)
     await assistDocument(id, {
       store,
       rebuilder,
-      settings,
+      settings: { ...settings, model },
       send: async (request) => ({ answer: answer(textOf(request)) }),
     });
 }
@@ -167,4 +169,80 @@ it('learns nothing from withheld text, and reads it with the profile', async () 
   expect(JSON.stringify(await profilesOf(store))).not.toMatch(/zebul|evict/i);
   for (const record of await meetingsIn(store))
     expect(decisionsOf(record).filter((text) => text.includes(missed))).toHaveLength(2);
+});
+
+const plainYears = (count: number) =>
+  Array.from({ length: count }, (_, i) => disputedMinutes.map((line) => line.replace('2031', `${2001 + i}`)));
+const idsIn = async (store: Store) => (await meetingsIn(store)).map(({ id }) => id);
+
+/** Agrees with the tagger, but for the meeting place. */
+const placing = (place: string) => (text: string) => {
+  const answer = agreeing(text);
+  return {
+    ...answer,
+    meeting: { ...answer.meeting, body: pointerTo(text, 'Parish Council'), location: pointerTo(text, place) },
+  };
+};
+
+it('keeps the disputes of the answers that it learns from', async () => {
+  const store = await storeOf(plainYears(2));
+  await send(store, await idsIn(store), disputing);
+  const before = (await meetingsIn(store)).map(({ disputes }) => disputes);
+  expect(before[0]?.length).toBeGreaterThan(1);
+  expect((await sample(store)).outdated).toHaveLength(2);
+  expect((await meetingsIn(store)).map(({ disputes }) => disputes)).toEqual(before);
+});
+
+it('withdraws its profile when new answers make it harmful', async () => {
+  const store = await storeOf(plainYears(2));
+  const ids = await idsIn(store);
+  await send(store, ids, placing('Village Hall'));
+  expect((await sample(store)).templates).toMatchObject([{ applied: true }]);
+  await send(store, ids.slice(1), placing('nowhere'), 'other');
+  expect(await sample(store)).toMatchObject({
+    outdated: ids,
+    templates: [{ applied: false, reason: 'the profile lowers the agreement' }],
+  });
+  expect((await meetingsIn(store)).map(({ extraction }) => extraction.profile)).toEqual([undefined, undefined]);
+});
+
+it('stops after the second round if more examples do not help', async () => {
+  const store = await storeOf(plainYears(7));
+  const places = ['Duck pond', 'Footpaths', 'quotation', 'matter', 'motion', 'Previous'];
+  const { rounds, templates } = await sample(store, (ids) =>
+    send(store, ids, (text) => placing(places.pop() ?? '')(text)),
+  );
+  expect(rounds.map(({ length }) => length)).toEqual([3, 3]);
+  expect(templates[0]?.agreement).toBeLessThan(0.98);
+  expect(await teaching(await copyOf(store)).plannedExamples()).toEqual([]);
+});
+
+it('follows one review against two answers', async () => {
+  const store = await storeOf(years(4));
+  const [reviewed = '', ...others] = await idsIn(store);
+  await send(store, [reviewed]);
+  await send(store, others.slice(1), (text) => ({
+    ...answerTo(text),
+    meeting: { ...answerTo(text).meeting, location: null },
+  }));
+  const rebuilder = { rebuild: (id: string) => rebuild(store, id) };
+  await saveCorrection({ store, rebuilder }, reviewed, { author: 'Ada', edits: [{ op: 'review' }] });
+  await sample(store, async () => undefined);
+  expect(await unread(store)).toMatchObject([{ meeting: { location: 'Village Hall' }, extraction: { profile: {} } }]);
+});
+
+it('learns a decision of two passages that are far apart', async () => {
+  const passages = ['That the gate be painted in May.', 'Approved.'];
+  const between = ['!Finance', 'The cost is within the budget for the current year.', '!Decision'];
+  const store = await storeOf(years(3, '!Recommendation', ...passages.toSpliced(1, 0, ...between)));
+  await send(store, (await idsIn(store)).slice(1), (text) => {
+    const answer = answerTo(text);
+    answer.items[2]?.decisions.push({
+      text: passages.flatMap((each) => pointerTo(text, each) ?? []),
+      outcome: 'adopted',
+    });
+    return answer;
+  });
+  await sample(store, async () => undefined);
+  expect((await unread(store)).flatMap(decisionsOf)).toContain(passages.join(' '));
 });

@@ -2,6 +2,7 @@
 import type { Issue, IssueCode } from '../../../schemas/codes.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
 import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/model.ts';
+import { sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { draftRecord, objectionTo } from './acceptance.ts';
@@ -31,28 +32,29 @@ export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
     .reverse();
 }
 
-export function withModel(base: Draft, inputs: readonly DocumentInput[]): Annotated {
+/** The answer is checked against `checker`, which must not have learned from it. */
+export function withModel(base: Draft, inputs: readonly DocumentInput[], checker: Draft = base): Annotated {
   const attempts = attemptsIn(inputs);
   // A later request lacks what an earlier answer closed, so the closures of every answer hold.
   const parts = attempts.flatMap((attempt) => (attempt.type === 'answer' ? attempt.parts : []));
-  return withAnsweredClosures(withNewestUsable(base, attempts), parts);
+  return withAnsweredClosures(withNewestUsable(base, attempts, checker), parts);
 }
 
-function withNewestUsable(base: Draft, attempts: readonly Attempt[]): Annotated {
+function withNewestUsable(base: Draft, attempts: readonly Attempt[], checker: Draft): Annotated {
   const problems: Issue[] = [];
   const reported = (input: Annotated): Annotated => {
     const issues = [...(base.issues ?? []), ...problems.slice(0, 1)];
     return problems.length === 0 ? input : { ...input, notes: { ...input.notes, issues } };
   };
   for (const attempt of attempts) {
-    const result = applyAttempt(base, attempt);
+    const result = applyAttempt(base, attempt, checker);
     if ('annotations' in result) return reported(result);
     problems.push(result);
   }
   return reported(base.input);
 }
 
-function applyAttempt(base: Draft, attempt: Attempt): Annotated | Issue {
+function applyAttempt(base: Draft, attempt: Attempt, checker: Draft): Annotated | Issue {
   // A warning would lower the grade of a record whose facts have not changed.
   const issue = (code: IssueCode, message: string): Issue => issueOf(code, 'info', '', message);
   if (attempt.type === 'failure') return issue('MODEL_FAILED', failureMessages[attempt.reason]);
@@ -61,7 +63,7 @@ function applyAttempt(base: Draft, attempt: Attempt): Annotated | Issue {
   if (!reading)
     return issue('MODEL_STALE', `The text has changed since ${name} answered. Run minutebook assist again.`);
   const { facts, anchored, dropped, openings, privatePersons } = reading;
-  const [before, after] = [draftRecord(base), draftRecord(facts)];
+  const [before, after] = [draftRecord(checker), draftRecord(facts)];
   const objection = objectionTo(reading, before, after);
   if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
   const model = {
@@ -72,7 +74,10 @@ function applyAttempt(base: Draft, attempt: Attempt): Annotated | Issue {
     dropped,
     ...(privatePersons.length > 0 && { privatePersons }),
   };
-  const compared = compareReadings(before, after, base.segmented.layout.text);
+  // In withheld text, only the profile differs from the checker.
+  const compared = compareReadings(before, after, base.segmented.layout.text).filter(
+    ({ fact }) => checker === base || sharedLength(fact.evidence, reading.ranges) > 0,
+  );
   // The facts that the tagger may have missed say nothing about the model's reading.
   return { ...facts.input, notes: { ...facts.input.notes, model, compared, openings, missed: {} } };
 }

@@ -16,6 +16,8 @@ import { fromModel } from './source.ts';
 export interface Reading extends Readonly<PointerCounts> {
   /** The draft with the answer. */
   readonly facts: Draft;
+  /** The text that the model saw. */
+  readonly ranges: readonly Span[];
   readonly openings: Span[];
   readonly privatePersons: Span[];
 }
@@ -67,7 +69,13 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
   const firstItem = ruled.segmented.items[0]?.heading.start ?? 0;
   const openings = pointed('otherMeetings').filter(({ start }) => start > firstItem && start < layout.bodyEnd);
   const privatePersons = pointed('privatePersons');
-  return { ...counts, openings, privatePersons, facts: assemble(withSource(ruled.input, 'model', annotations)) };
+  return {
+    ...counts,
+    ranges,
+    openings,
+    privatePersons,
+    facts: assemble(withSource(ruled.input, 'model', annotations)),
+  };
 }
 
 /** Joins neighbouring blocks, as the assembler compares each fact with each rejection. */

@@ -31,6 +31,11 @@ export function templateSimilarity(fingerprint: Fingerprint, template: Template)
   return nearest(fingerprint, examples);
 }
 
+export function isExampleOf({ wording, names }: Fingerprint, { examples }: Template): boolean {
+  const own = { wording: encode(wording), names: encode(names) };
+  return examples.some((example) => example.wording === own.wording && example.names === own.names);
+}
+
 function nearest(fingerprint: Fingerprint, examples: readonly Fingerprint[]): number {
   return Math.max(0, ...examples.map((example) => fingerprintSimilarity(fingerprint, example)));
 }
