@@ -80,7 +80,8 @@ export const decisionConventions: readonly string[] = [...Object.keys(onText), '
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
-  const waived = decisionConventions.filter((name) => given.waived?.includes(name));
+  // Even if it is waived, `labelJoins` joins the passages that the profile itself marks as one decision.
+  const waived = decisionConventions.filter((name) => name !== 'labelJoins' && given.waived?.includes(name));
   const { facts, dropped } = constrained(proposed, { ...onText, ...onOutcome }, context, waived);
   return { facts: withOperative(facts, context.headings, context), dropped };
 }

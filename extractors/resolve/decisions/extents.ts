@@ -115,7 +115,10 @@ export function clausesJoin(decisions: readonly Decision[], context: DecisionCon
 /** The text under one label is one decision, as are "(a) that …" and, after the vote, "(b) that …". */
 export function labelJoins(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return joined(decisions, context, (first, second) => {
-    const sharesLabel = isFormal(first) && first.candidate?.verdict === second.candidate?.verdict;
+    const sharesLabel =
+      !context.waived?.includes('labelJoins') &&
+      isFormal(first) &&
+      first.candidate?.verdict === second.candidate?.verdict;
     const continues = (second.candidate?.values.passage?.[1] ?? 0) > minFurther;
     if (!first.candidate || !(sharesLabel || continues)) return null;
     const whole = withPassage(first, second);
