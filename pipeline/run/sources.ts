@@ -114,8 +114,17 @@ async function* inNamed(
     ...sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf')),
   };
   if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : '', options), options);
+  else if (source.kind === 'text' && text === null) yield { source: await withOwnPages(source) };
   else if (options.transcriptions === false || isText || markupExtension.test(name)) yield { source };
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
+}
+
+/** A transcription without an image is linked to itself, because its typeset PDF holds no regions or redactions. */
+async function withOwnPages(markup: Source): Promise<Source> {
+  const [find] = await withTranscriptions([
+    { skipped: { path: markup.path, reason: 'not a PDF by its name' }, markup },
+  ]);
+  return find?.text ?? markup;
 }
 
 export async function pair(finds: Find[], options: ListingOptions): Promise<Find[]> {

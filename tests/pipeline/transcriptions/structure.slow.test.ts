@@ -56,6 +56,12 @@ it('keeps margins and redactions without images, and finds a note', async () => 
   expect(published).not.toContain('Zandvoort');
 });
 
+it('keeps the redactions of a transcription that is named directly', async () => {
+  const { stdout } = await minutebook(['extract', path.join(writeFiles(newFolder(), files), '2.xml')]);
+  expect(stdout).toContain('to pay █████');
+  expect(stdout).not.toContain('Zandvoort');
+});
+
 it('chooses the scale that puts the lines on ink', async () => {
   const [page] = (await bookOf([meetingPage(5)])).pages;
   if (!page) throw new Error('No page.');
