@@ -13,7 +13,7 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
   damaged: 'The stored record is damaged. Run `minutebook verify`.',
   outdated:
-    'The record is outdated, and is not published until it is re-extracted. Run `minutebook reextract --apply`; if that fails, import the file again.',
+    'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook reextract --apply`; if that fails, import the file again.',
 };
 
 export function reportOn(

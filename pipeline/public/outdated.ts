@@ -8,8 +8,8 @@ import type { Store } from '../store/store.ts';
 import { missedRedactions } from '../transcriptions/missed-redactions.ts';
 import { entriesOf, isTranscription } from '../transcriptions/repository.ts';
 
-/** The first releases that read formatted text, and that check what it and a transcription hide. */
-const releases = { formatted: '0.7.0', checked: '0.8.0' };
+/** The first releases that typeset texts, and that check what texts and transcriptions hide. */
+const releases = { typeset: '0.6.0', checked: '0.8.0' };
 
 /** By file, because every meeting of a volume asks. */
 const verdicts = new WeakMap<Store, Map<string, Promise<boolean>>>();
@@ -18,8 +18,10 @@ const verdicts = new WeakMap<Store, Map<string, Promise<boolean>>>();
 export async function needsReextraction(store: Store, { file, extraction }: MinutesRecord): Promise<boolean> {
   const { pipelineVersion, pages } = extraction;
   if (!isNewer(releases.checked, pipelineVersion)) return false;
-  const isTranscribed = pages.some(({ transcription }) => transcription) || extraction.coverage.ocrPages > 0;
-  const mayBeText = file.producer === null && !isNewer(releases.formatted, pipelineVersion);
+  const isTranscribed = pages.some(({ transcription }) => transcription);
+  // Forced OCR replaces a transcription, but not its redactions.
+  const mayBeRedacted = isTranscribed || extraction.coverage.ocrPages > 0;
+  const mayBeText = file.producer === null && !isTranscribed && !isNewer(releases.typeset, pipelineVersion);
   const known = verdicts.get(store) ?? new Map<string, Promise<boolean>>();
   verdicts.set(store, known);
   const cached = (check: typeof missesRedactions): Promise<boolean> => {
@@ -32,7 +34,7 @@ export async function needsReextraction(store: Store, { file, extraction }: Minu
       throw error;
     });
   };
-  return (isTranscribed && (await cached(missesRedactions))) || (mayBeText && cached(revisionWithholdsMore));
+  return (mayBeRedacted && (await cached(missesRedactions))) || (mayBeText && cached(revisionWithholdsMore));
 }
 
 async function missesRedactions(store: Store, fileId: string): Promise<boolean> {

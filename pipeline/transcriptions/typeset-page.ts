@@ -7,8 +7,8 @@ import { shownText, statedPage } from './regions.ts';
 /** Points by which the PDF's coordinates may be rounded. */
 const tolerance = 0.1;
 
-/** Null if the page was not typeset from this transcription. */
-export function withStatedRegions(page: PageModel, stored: TranscribedPage): PageModel | null {
+/** Null if the page was not typeset from this transcription. Otherwise its redactions are no longer in doubt. */
+export function withStatedRegions({ unchecked: _, ...page }: PageModel, stored: TranscribedPage): PageModel | null {
   const typed = typedWords(stored);
   if (page.words.length === 0 || Math.abs(typed.width - page.width) + Math.abs(typed.height - page.height) > 1)
     return null;

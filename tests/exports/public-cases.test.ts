@@ -84,7 +84,7 @@ describe.each([
       expect(response.body).not.toMatch(secrets);
       // Redacted text is in no record, public or not.
       expect(secrets.test((await get(`/v1/documents/${id}/record`, clerk)).body)).toBe(!file.name.startsWith('redact'));
-      for (const route of ['', '/text', '/original'])
+      for (const route of ['', '/text', '/original', '/revised'])
         expect((await get(`/v1/documents/${id}${route}`)).statusCode).toBe(403);
     }
     const { changes } = (await get('/v1/changes')).json();

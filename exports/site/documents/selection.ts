@@ -51,12 +51,7 @@ export async function judge(store: Store, ref: RecordRef, { filter, unreviewed }
   if (!matches(filter, record)) return { ...named, reason: 'filtered' };
   const view = await readPublicView(store, record, version);
   const { uncheckedPages, outdated } = view.withheld[0] ?? {};
-  if (outdated)
-    return {
-      ...named,
-      reason: 'outdated',
-      message: 'It may hold text that the original hides or marks as confidential.',
-    };
+  if (outdated) return { ...named, reason: 'outdated' };
   if (view.record === null && uncheckedPages) return { ...named, reason: 'unchecked' };
   if (view.record === null)
     return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };

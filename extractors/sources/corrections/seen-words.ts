@@ -3,6 +3,7 @@ import type { SeenPage } from '../../../schemas/clearance.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../../access/closed-text.ts';
+import { signalOf } from '../../access/signals.ts';
 import { isUncheckedDocument, uncheckedPages, unpublishedItems } from '../../access/unchecked.ts';
 import { hull, indexAfter, overlapIndex } from '../../annotations/spans.ts';
 import { isCorrected } from '../../assemble/typed-values.ts';
@@ -48,7 +49,7 @@ export function newlyPublic(
   const shown = all
     .filter((word) => word.exposure < exposure.closed)
     .map((word) => (openedAt(word).length > 0 ? { ...word, exposure: exposure.closed } : word));
-  const isPaged = seen.every(({ page }) => page !== null);
+  const isPaged = layout.info.typeset?.revised !== 'reflowed' && seen.every(({ page }) => page !== null);
   const seenOn = Map.groupBy(seen, ({ page }) => (isPaged ? page : null));
   const added = new Set<number>();
   for (const [page, words] of Map.groupBy(shown, (word) => (isPaged ? word.page : null))) {
@@ -87,9 +88,11 @@ function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][
   const body = items.flatMap((item) => [item, ...item.sections].flatMap(({ evidence }) => evidence));
   const factsAt = overlapIndex([hull(body.filter(({ end }) => end <= layout.bodyEnd)), ...header.flat()]);
   const numbers = [...personalNumbersIn(layout.text, record.language), ...labelledNumbersIn(layout.text)];
-  // "DRAFT" discloses nothing, and a text may have been cleared before its watermark was drawn.
+  // "DRAFT" and "CONFIDENTIAL" disclose nothing, and a text may have been cleared before its markings were drawn.
   const stamps = layout.furniture.filter(
-    ({ kind, line }) => layout.info.typeset && kind === 'watermark' && watermarkStatus(line.text, 'whole'),
+    ({ line: { text } }) =>
+      layout.info.typeset?.revised &&
+      (watermarkStatus(text, 'whole') || signalOf(text, record.language, 'title')?.bare),
   );
   const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers, ...stamps.map(({ line }) => hull(line.words))]);
   const lines = layout.lines.map(({ words }) => hull(words));

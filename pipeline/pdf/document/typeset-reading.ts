@@ -21,7 +21,7 @@ export async function readTypesetPdf(
     hasImages ||= page.images.length > 0;
     emit({
       ...(typeset.revised ? withMarkingsStated(page) : page),
-      ...(typeset.doubt && { unchecked: 'not-rendered' }),
+      ...(typeset.doubt && page.words.length > 0 && { unchecked: 'not-rendered' }),
     });
   });
   // A PDF editor may have added scans, which need OCR.

@@ -57,6 +57,7 @@ describe('the OpenAPI document', () => {
       '/v1/documents/{id}/public-view',
       '/v1/documents/{id}/record',
       '/v1/documents/{id}/retry',
+      '/v1/documents/{id}/revised',
       '/v1/documents/{id}/suggestions',
       '/v1/documents/{id}/text',
       '/v1/events/s3',

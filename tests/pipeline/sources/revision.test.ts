@@ -1,4 +1,5 @@
 // Revising the stored PDF of a text from the file that is attached to it.
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { judgePages } from '../../../extractors/judgement/judgement.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
@@ -62,6 +63,15 @@ it.each([
       .map((word) => word.split(' ')[0])
       .join(' '),
   ).toBe(words);
+});
+
+it('is in doubt about a transcription with redactions, which its PDF does not apply', async () => {
+  const bytes = readFileSync(new URL('../../../fixtures/stores/0.7.0/minutes/page.xml', import.meta.url));
+  const pages = storedPages(streamsOf(await stored('Quillfeather')));
+  expect(await revise(textPdf(pages, [{ bytes, extension: 'xml', pages }]), () => {})).toMatchObject({
+    typeset: { doubt: expect.stringContaining('imported again') },
+    withholdsMore: true,
+  });
 });
 
 it('sends no text to OCR, however odd it looks', async () => {

@@ -3,6 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { wordsIn } from '../../../../extractors/text/word-changes.ts';
 import { omissionReason, type Typeset } from '../../../../schemas/pages.ts';
+import { hasBlackening } from '../../../transcriptions/regions.ts';
+import { decodeMarkup } from '../../../transcriptions/sandboxed/markup.ts';
+import { parseTranscription } from '../../../transcriptions/sandboxed/parse.ts';
 import { textFormatOf } from '../../formats.ts';
 import type { FormattedText, Omitted } from '../formatted/model.ts';
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
@@ -25,7 +28,14 @@ export async function revise(pdf: Buffer, progress: () => void): Promise<Revisio
   const notes: Pick<FormattedText, 'omitted' | 'doubt'>[] = [];
   for (const { name, bytes } of attachedFiles(streams)) {
     const format = textFormatOf(name, bytes);
-    if (format === null) break;
+    // Applying the stored transcription settles this doubt. Release 0.6.0 stored none for a text.
+    if (format === null && name.endsWith('.xml') && isRedacted(bytes))
+      return {
+        pdf,
+        typeset: { doubt: 'its redactions apply only once its file is imported again' },
+        withholdsMore: true,
+      };
+    if (format === null) continue;
     const { extension, text } = await parseFormatted(bytes, format);
     progress();
     const sections = text.sections?.map(({ start, markings }) => ({ start, markings: relevantMarkings(markings) }));
@@ -58,6 +68,11 @@ export async function reviseFile(file: Buffer, output: string | undefined, progr
   const { pdf, withholdsMore } = await revise(readFileSync(file), progress);
   if (output !== undefined) writeFileSync(output, pdf);
   return withholdsMore;
+}
+
+function isRedacted(bytes: Buffer): boolean {
+  const parsed = /blackening/i.test(decodeMarkup(bytes)) ? parseTranscription(bytes) : null;
+  return parsed !== null && parsed.format !== 'mets' && parsed.pages.some(hasBlackening);
 }
 
 function summed(notes: readonly Pick<FormattedText, 'omitted' | 'doubt'>[]): Typeset {

@@ -23,6 +23,9 @@ const minCover = { width: 15, height: 6 };
 /** In points: the longer side of A3, and the widest usual margin. */
 const page = { side: 1191, margin: 150 };
 
+/** Characters on a black box, such as "Redacted". With more, it is a banner. */
+const maxLabel = 15;
+
 const vmlShape = /^(?:shape|rect|roundrect|oval|image)$/;
 
 /** `drawing` is a `drawing`, `pict` or `object`. */
@@ -101,9 +104,8 @@ function isOffPage(offset: number, size: number, origin: string | undefined): bo
 /** A black or an empty white box in front of the text. Which words it covers depends on Word's own layout. */
 export function mayCoverText({ element, layer, background, hidden, width, height }: Shape): boolean {
   if (layer !== 'over' || hidden || !background || width < minCover.width || height < minCover.height) return false;
-  return (
-    isDark(background) || (looksSame(background, white) && !findAll(element, 't').some((text) => textOf(text).trim()))
-  );
+  const label = findAll(element, 't').map(textOf).join('').trim();
+  return isDark(background) ? label.length <= maxLabel : looksSame(background, white) && label === '';
 }
 
 /** Light text may be legible on it. */
