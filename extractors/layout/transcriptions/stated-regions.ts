@@ -24,14 +24,16 @@ const topOf = (words: readonly Word[]): number => words.reduce((top, word) => Ma
 
 /** Empty unless the page has text in its margin, a table of running text or lists side by side. */
 export function statedParts(
-  { transcription }: PageModel,
+  { transcription, machineTranscription }: PageModel,
   words: readonly Word[],
   margin: readonly Inset[],
 ): PrintPart[] {
   if (!transcription) return [];
   const free = new Set(words);
-  const insets = [...margin, ...cellsOf(words), ...listsOf(words.filter(({ row }) => row === undefined))]
+  const names = machineTranscription ? nameColumnsOf(words) : [];
+  const insets = [...names, ...margin, ...cellsOf(words), ...listsOf(words.filter(({ row }) => row === undefined))]
     .map((inset) => ({ ...inset, parts: inset.parts.map((part) => part.filter((word) => free.delete(word))) }))
+    .filter(({ parts }) => names.length === 0 || parts.flat().length > 0)
     .sort((a, b) => a.top - b.top);
   if (insets.length === 0) return [];
   const text = (from = -Infinity, to = Infinity): PrintPart => ({
@@ -56,15 +58,26 @@ function cellsOf(words: readonly Word[]): Inset[] {
   return wrapped.length >= t.wrappedShare * rows.length ? rows : [];
 }
 
+function hasLabel(region: readonly Word[]): boolean {
+  const first = region.filter(({ baseline }) => baseline === region[0]?.baseline).map(({ text }) => text);
+  return lexicons.some((lexicon) => startsWithPhrase(labelsOf(lexicon), fold(first.join(' '))));
+}
+
+/** A model gives a column of names as one region, in reading order. Its lines stay apart, and out of the text beside it. */
+function nameColumnsOf(words: readonly Word[]): Inset[] {
+  const regions = regionsOf(words).sort(([one], [other]) => (one?.region ?? 0) - (other?.region ?? 0));
+  const lists = regions.filter((own) => lineCount(own) >= minLines && !isRunningText(own) && hasLabel(own));
+  return lists.map((own) => {
+    const next = regions.slice(regions.indexOf(own)).find((other) => !lists.includes(other));
+    return { top: topOf(next ?? own), parts: [...Map.groupBy(own, ({ baseline }) => baseline).values()] };
+  });
+}
+
 /** Regions that begin level with each other, each with a label such as `Present` above its names. */
 function listsOf(words: readonly Word[]): Inset[] {
   const regions = regionsOf(words).filter((own) => lineCount(own) > 1);
   const isLevel = ([one]: readonly Word[], [other]: readonly Word[]): boolean =>
     one !== other && Math.abs((one?.baseline ?? 0) - (other?.baseline ?? 0)) < t.pitchEm * (one?.box[3] ?? 0);
-  const hasLabel = (own: readonly Word[]): boolean => {
-    const first = own.filter(({ baseline }) => baseline === own[0]?.baseline).map(({ text }) => text);
-    return lexicons.some((lexicon) => startsWithPhrase(labelsOf(lexicon), fold(first.join(' '))));
-  };
   const lists = regions.filter((own) => regions.some((other) => isLevel(own, other)) && hasLabel(own));
   return lists.flatMap((own) => {
     const level = lists.filter((other) => other === own || isLevel(own, other));

@@ -83,8 +83,8 @@ function outlineOf(
 
 /** The layout reads `1[?]` as 1, so a number with an illegible digit becomes illegible as a whole. */
 function wordsIn(line: string): TranscribedWord[] {
-  return line.split(/⟦([^⟧]*)⟧?/u).flatMap((part, index) =>
-    (part.match(/[^\s⟦⟧]+/gu) ?? []).map((word) => ({
+  return line.split(/⟦([^⟧]{0,500})⟧?/u).flatMap((part, index) =>
+    (part.match(/[^\s⟦⟧]{1,500}/gu) ?? []).map((word) => ({
       text: /\d/u.test(word) && word.includes('[?]') ? '[?]' : word,
       ...(index % 2 === 1 && { struck: true as const }),
     })),

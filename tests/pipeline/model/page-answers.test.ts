@@ -1,11 +1,13 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { placeLines } from '../../../pipeline/model/transcription/alignment.ts';
 import type { PageAnswer } from '../../../pipeline/model/transcription/prompt.ts';
 import { refusalOf } from '../../../pipeline/model/transcription/refusals.ts';
 import { viewsOf } from '../../../pipeline/model/transcription/request.ts';
 import { storedPage, withoutEmptyLines } from '../../../pipeline/model/transcription/stored-page.ts';
 import type { PageInk } from '../../../pipeline/pdf-output/messages.ts';
+import { onScan, pageFile, region as written } from '../transcriptions/page-files.ts';
 
 const texts = (count: number) =>
   Array.from(
@@ -81,4 +83,19 @@ it.each([
   ).toEqual([]);
   const [x = 0, y = 0, wide = 0, high = 0] = views.at(-1)?.box ?? [];
   expect([x + wide, y + high]).toEqual([expect.closeTo(width), expect.closeTo(height)]);
+});
+
+it('reads columns of names before the text beside them, one name a line', async () => {
+  const [present, absent] = [
+    ['Present', 'Finch', 'Plum', 'Reed'],
+    ['Absent', 'Oakes', 'Quill', 'Marlow'],
+  ];
+  const { info, pages } = await onScan(
+    pageFile(written(30, 0, present), written(30, 6, absent), written(400, 1, texts(12))),
+  );
+  const { text } = layOut({
+    info,
+    pages: pages.map((page) => ({ ...page, machineTranscription: { model: 'm', placed: true } })),
+  });
+  expect(text.split('\n').slice(0, 8)).toEqual([...present, ...absent]);
 });

@@ -25,10 +25,11 @@ import { openMemoryStore } from '../../../pipeline/store/memory.ts';
 import { packed, supplyTranscription } from '../../../pipeline/transcriptions/repository.ts';
 import { parseTranscription } from '../../../pipeline/transcriptions/sandboxed/parse.ts';
 import { processTask } from '../../../pipeline/workers/parts.ts';
+import { minutebook } from '../../apps/command.ts';
 import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
 import { linesAt, rendered, wholePage, withImage } from '../ocr/pictured.ts';
 import { sampleContext } from '../samples.ts';
-import { decisionsOf, settings } from './samples.ts';
+import { answerTo, decisionsOf, settings } from './samples.ts';
 
 const decision = 'RESOLVED that the railing be painted.';
 const lines = [
@@ -227,4 +228,21 @@ it('goes through batch files', async () => {
   const responses = await readResponses([name], store, noUsage(), expect.unreachable);
   expect((await responses.assist(id, rebuilder)).status).toBe('applied');
   expect(decisionsOf(await record())).toEqual([decision]);
+});
+
+it('sends an image from the command line only with --transcribe', async () => {
+  using model = await startScriptedModel((text) => completion(Array.isArray(text) ? answerOf() : answerTo(text)));
+  fs.writeFileSync(path.join(folder, 'scan.pdf'), scan);
+  const args =
+    `extract scan.pdf --ocr never --model scripted --model-url ${model.url} --model-reads all --send-confidential`.split(
+      ' ',
+    );
+  const before = await minutebook(args, folder);
+  expect(JSON.parse(before.stdout).items).toEqual([]);
+  expect(JSON.stringify(model.received)).not.toContain('image_url');
+  const after = await minutebook([...args, '--transcribe', 'unreadable'], folder);
+  const { meeting, extraction } = JSON.parse(after.stdout);
+  expect(meeting.date).toBe('1921-03-04');
+  expect(extraction.pages[0]).not.toHaveProperty('unchecked');
+  expect(model.received.map(({ text }) => Array.isArray(text))).toEqual([true, false]);
 });
