@@ -26,6 +26,7 @@ describe('a word in a web page', () => {
       'color:#333;background:#000',
       'filter:blur(5px)',
       'mso-hide:all',
+      'font-size:5%',
       'mso-highlight:black',
       'background:linear-gradient(#000,#111)',
       'box-shadow:inset 0 0 0 99px #000',
@@ -128,7 +129,7 @@ describe('Markdown', () => {
     ['A <title> here\n\nMore', 'A <title> here|More'],
     ['<script> is banned\n\n# More', '<script> is banned|More'],
     ['A <style> tag\n\n<style>i{display:none}</style>\n\nMore <i>no</i>', 'A <style> tag|More'],
-    ['- [x] Ann\n- [ ] Bo', '• ☒ Ann|• ☐ Bo'],
+    ['- [x] Ann\n- [ ] Bo', '☒ Ann|☐ Bo'],
   ])('reads %j', (text, expected) => {
     expect(textOf(readMarkdown(text))).toBe(expected);
   });

@@ -19,6 +19,13 @@ export function shownValue(element: Element): string | undefined {
     : (attributes.value ?? '');
 }
 
+/** In a task list, the check box takes the place of the bullet. */
+export function startsWithBox({ children }: Element): boolean {
+  const first = children.find((child) => typeof child !== 'string' || child.trim() !== '') ?? '';
+  if (typeof first === 'string') return /^[☐-☒]/.test(first.trimStart());
+  return /^[☐☒]/.test(shownValue(first) ?? '') || startsWithBox(first);
+}
+
 function chosenIn(select: Element): Element[] {
   const options = findAll(select, 'option');
   const selected = options.filter(({ attributes }) => 'selected' in attributes);

@@ -5,7 +5,7 @@ import { blocksOf, type Meaning } from '../blocks.ts';
 import { openBudget } from '../budget.ts';
 import { Cascade } from '../css/cascade.ts';
 import type { FormattedText, Omitted } from '../model.ts';
-import { buttonKind, shownValue } from './controls.ts';
+import { buttonKind, shownValue, startsWithBox } from './controls.ts';
 import { doubtAbout, missingSheet } from './doubts.ts';
 import { markingsOf } from './markings.ts';
 import { isCookieNotice, isNavigation, outsideMain } from './parts.ts';
@@ -122,5 +122,5 @@ function contentOf(element: HtmlElement, { before = '', after = '', paint }: Box
     ...(element.name === 'select' ? [] : children),
     after && ` ${after}`,
   ];
-  return { label, content };
+  return { label: label === '•' && startsWithBox(element) ? undefined : label, content };
 }
