@@ -15,7 +15,7 @@ const corpus = [
 /** Integration tests that run the CLI or start servers, but depend on no lease or timeout. */
 const endToEnd = [
   'tests/{upgrade,apps/review,exports/pdf,exports/push,exports/site,pipeline/transcriptions}/**/*.integration.test.ts',
-  'tests/**/{archives,assist,llama,model-reads,native,profiles,s3,s3-access,transcriptions}.integration.test.ts',
+  'tests/**/{archives,assist,differential,llama,model-reads,native,profiles,s3,s3-access,transcriptions}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
