@@ -1,20 +1,25 @@
 // Counts how often a language model's facts are right, by their agreement with the tagger. It prints only totals.
-//   npx node training/agreement.ts STORE GOLD_FOLDER... [--write]
+//   npx node training/agreement.ts STORE GOLD_FOLDER... [--rules] [--write]
+// The tagger knows the gold of its training minutes. For those, --rules compares with the rules alone.
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import type { Sample } from '../evaluation/calibration/fit.ts';
+import { maxFactsPerDocument, type Sample } from '../evaluation/calibration/fit.ts';
 import { calibrationReport } from '../evaluation/calibration/report.ts';
 import { compareRecord } from '../evaluation/comparison.ts';
 import { readGold } from '../evaluation/gold-set.ts';
 import { minSimilarity, tokenF1 } from '../evaluation/wording.ts';
 import { type AgreementCounts, agreements } from '../extractors/confidence/agreement.ts';
+import { meanOf } from '../extractors/confidence/features.ts';
 import { factGroups } from '../extractors/confidence.ts';
 import { disputesOf } from '../extractors/sources/model/disputes.ts';
 import { openStore } from '../pipeline/store/address.ts';
 import { extractAnswered } from './data/answered.ts';
 import { markdownTable } from './score-table.ts';
 
-const { positionals, values } = parseArgs({ allowPositionals: true, options: { write: { type: 'boolean' } } });
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { rules: { type: 'boolean' }, write: { type: 'boolean' } },
+});
 const [address, ...folders] = positionals;
 if (address === undefined || folders.length === 0)
   throw new Error('Give a store with answers, and folders of gold records.');
@@ -22,7 +27,7 @@ const store = await openStore(address, { create: false });
 const counts: AgreementCounts = {};
 const samples: Sample[] = [];
 for (const document of (await Promise.all(folders.map((folder) => readGold(folder)))).flat()) {
-  const answered = await extractAnswered(store, document);
+  const answered = await extractAnswered(store, document, values.rules);
   if (!answered) continue;
   const [{ record, facts }, { gold }] = [answered, document];
   samples.push({ set: 'answered', organisation: document.folder, weight: 0, gold, record });
@@ -36,16 +41,18 @@ for (const document of (await Promise.all(folders.map((folder) => readGold(folde
     )
     .map(({ id }) => id);
   const levels = disputesOf(facts).agreements;
-  for (const { group, fact, right: isRight } of compareRecord(gold, record).judged) {
-    const id = typeof fact === 'object' && 'id' in fact ? String(fact.id) : String(fact);
-    const level = levels.get(id);
-    if (!level) continue;
-    const { right = 0, all = 0 } = counts[group]?.[level] ?? {};
-    counts[group] = {
-      ...counts[group],
-      [level]: { right: right + Number(isRight && !wrongOutcomes.includes(id)), all: all + 1 },
-    };
-  }
+  const judged = compareRecord(gold, record).judged.map(({ group, fact, right }) => {
+    const id = String(typeof fact === 'object' && 'id' in fact ? fact.id : fact);
+    return { group, level: levels.get(id), isRight: right && !wrongOutcomes.includes(id) };
+  });
+  for (const [group, own] of Map.groupBy(judged, (each) => each.group))
+    for (const [level, cell] of Map.groupBy(own, (each) => each.level)) {
+      if (!level) continue;
+      const { right = 0, all = 0 } = counts[group]?.[level] ?? {};
+      const weight = Math.min(cell.length, maxFactsPerDocument);
+      const sum = right + weight * meanOf(cell.map(({ isRight }) => isRight));
+      counts[group] = { ...counts[group], [level]: { right: Number(sum.toFixed(1)), all: all + weight } };
+    }
 }
 if (samples.length === 0) throw new Error('The store has no answer for any of the labelled PDFs.');
 

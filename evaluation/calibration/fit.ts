@@ -37,7 +37,7 @@ export interface Observation {
 /** L2 penalties on standardised weights. */
 const ridge = { facts: 10, quality: 0.5 } as const;
 /** The facts of one group in one document are correlated, so together they count as at most this many. */
-const maxFactsPerDocument = 8;
+export const maxFactsPerDocument = 8;
 
 /** Drops features until no weight is negative: with few organisations, a warning sign could pass for a good one. */
 export function fitNonNegative(observations: readonly Observation[], penalty: number): LogisticModel {

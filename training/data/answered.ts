@@ -8,7 +8,7 @@ import { draftRecord } from '../../extractors/sources/model/acceptance.ts';
 import { annotateFound, annotateInputs, type Found } from '../../extractors/sources/sources.ts';
 import { readMeeting } from '../../pipeline/inputs/meeting-pages.ts';
 import { documentState } from '../../pipeline/records/repository.ts';
-import { extractWithCandidates } from '../../pipeline/run/extract-pages.ts';
+import { extractRuleFacts, extractWithCandidates } from '../../pipeline/run/extract-pages.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
@@ -16,13 +16,16 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 export async function extractAnswered(
   store: Store,
   { pdf }: GoldDocument,
+  rulesOnly = false,
 ): Promise<{ record: MinutesRecord; facts: Draft; found: Found } | null> {
   const id = hash('sha256', await readFile(pdf));
   if ((await documentState(store, id)).record === null) return null;
   const { pages, range, inputs } = await readMeeting(store, id);
   const answers = inputs.filter(({ kind }) => kind === 'model');
   if (range !== null || answers.length === 0) return null;
-  const { found } = await extractWithCandidates(pages);
+  const found = rulesOnly
+    ? { rules: await extractRuleFacts(pages), tagged: [], candidates: [] }
+    : (await extractWithCandidates(pages)).found;
   const facts = assemble(annotateInputs(annotateFound(found), answers, null));
   return { record: draftRecord(facts), facts, found };
 }

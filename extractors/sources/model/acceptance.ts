@@ -45,7 +45,9 @@ export function objectionTo(
   const allowed = thresholds.contradictionsPerVote * after.items.flatMap(({ votes }) => votes).length;
   if (increase(({ issues }) => issues.filter(({ code }) => contradictions.includes(code)).length) > allowed)
     return 'it adds contradictions';
-  const lost = Object.entries(groups).find(([, factsOf]) => losesMost(factsOf(before), factsOf(after)));
+  const lost = Object.entries(groups).find(([name, factsOf]) =>
+    losesMost(factsOf(before), name === 'items' ? after.items : factsOf(after)),
+  );
   return lost ? `it leaves out most of the ${lost[0]} that were found with high confidence` : null;
 }
 
@@ -60,7 +62,8 @@ const attachmentsOf = (record: MinutesRecord): MinutesRecord['attachments'] =>
   [record, ...record.items].flatMap(({ attachments }) => attachments);
 
 const groups: Readonly<Record<string, (record: MinutesRecord) => Facts>> = {
-  items: ({ items }) => items,
+  // Sound readers differ on subheadings, and those that are omitted become disputes.
+  items: ({ items }) => items.filter(({ level, number }) => level === 1 && number !== null),
   people: ({ attendance }) => attendance,
   decisions: ({ items }) => items.flatMap(({ decisions }) => decisions),
   votes: ({ items }) => items.flatMap(({ votes }) => votes),

@@ -20,6 +20,7 @@ export const isFromModel = ({ evidence }: RecordFact): boolean =>
 export const statedFacts = (record: Parameters<typeof recordFacts>[0]): RecordFact[] =>
   recordFacts(record).filter(({ values }) => Object.keys(values).length > 0);
 
+const wordsOf = (name: string): Set<string> => new Set(textKey(name).split(' '));
 const wordingOf = ({ text, title, name, value }: FactValues): string => text ?? title ?? name ?? value ?? '';
 
 /** One entry for each fact of the model and each confident one that it omits, in printed order. */
@@ -41,7 +42,13 @@ export function compareReadings(tagged: MinutesRecord, answered: MinutesRecord, 
     );
     return { fact, agreement: 'disputed', dispute: { fields, readings: { text: printed(fact), model, tagger } } };
   });
+  const people = answered.attendance.map(({ name }) => wordsOf(name));
   const omitted = before
+    // A first name or a surname alone is no further person.
+    .filter(
+      ({ role, values: { name = '' } }) =>
+        role !== 'attendee' || !people.some((each) => wordsOf(name).isSubsetOf(each)),
+    )
     .filter((fact) => fact.confidence >= lowConfidence && fact.evidence.length > 0 && inAfter(fact).length === 0)
     .map((fact): Compared => {
       const readings = { text: printed(fact), model: null, tagger: disputedValues.parse(fact.values) };
@@ -68,7 +75,7 @@ export function counterpartsIn(facts: readonly RecordFact[]): (fact: RecordFact)
 /** Two people can share their evidence. */
 export function isOtherPerson(role: FactRole, one: FactValues, other: FactValues = {}): boolean {
   if (role !== 'attendee' || !one.name || !other.name) return false;
-  return new Set(textKey(one.name).split(' ')).isDisjointFrom(new Set(textKey(other.name).split(' ')));
+  return wordsOf(one.name).isDisjointFrom(wordsOf(other.name));
 }
 
 const presence: Readonly<Record<AttendanceStatus, boolean | null>> = {
@@ -102,7 +109,7 @@ function differingFields({ role, values: model }: RecordFact, { values: tagger }
 function isSame(one: FactValues, other: FactValues): boolean {
   const [text, otherText] = [textKey(wordingOf(one)), textKey(wordingOf(other))];
   return (
-    (['outcome', 'status', 'result', ...countedOptions] as const).every((field) => one[field] === other[field]) &&
+    (['outcome', 'result', ...countedOptions] as const).every((field) => one[field] === other[field]) &&
     (text === otherText || bigramDice(text, otherText) >= sameText)
   );
 }

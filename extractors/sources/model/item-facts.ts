@@ -75,12 +75,15 @@ export function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): Vo
       ({ counts, ballots: named }) =>
         named.length === ballots.length && stated.every((option) => counts[option] === vote.counts?.[option]),
     );
-  const annotation: VoteAnnotation = {
+  const located: VoteAnnotation = {
     ...fromModel(ruled ? factSpan(ruled) : span),
     role: 'vote',
     result: vote.result,
     ...(ballots.length > 0 && { ballots }),
   };
+  // Where the model reads no voter, parsed names count only if one of them attended.
+  const hasVoters = vote.voters.length > 0 || parseVote(located, facts).ballots.some(({ person }) => person);
+  const annotation = hasVoters ? located : { ...located, ballots: [] };
   const parsed = ruled ?? parseVote(annotation, facts);
   const parts: Partial<Record<VotePart, Span>> = {};
   for (const option of stated.filter((each) => parsed.counts[each] !== vote.counts?.[each])) {

@@ -80,6 +80,21 @@ describe('an answer', () => {
     });
   });
 
+  it('may leave out every sub-item', async () => {
+    const paths = ['Mill Lane', 'Church Walk', 'Heron Way', 'Long Drove', 'Fen Road'];
+    const archive = await archiveOf(
+      minutes(2031, ...paths.flatMap((name, i) => [`!3.${i + 1} ${name}`, 'The clerk reported on its state.'])),
+    );
+    expect((await archive.assist()).status).toBe('applied');
+    expect((await archive.record()).disputes?.map(({ readings }) => readings?.text)).toEqual(paths);
+  });
+
+  it('without voters gets none from a misread tally', async () => {
+    const archive = await archiveOf(minutes().with(7, 'Hands went up. For: 2, Against: Oo, Abstained: 1'));
+    await archive.assist(replacing('{"option":"no","names":["Reed"]}', ''));
+    expect((await archive.record()).items[1]?.votes).toMatchObject([{ ballots: [] }]);
+  });
+
   it('stays when a later model does worse', async () => {
     const archive = await archiveOf(minutes());
     await archive.assist();

@@ -206,11 +206,15 @@ export function isUncertain({ confidence = 1 }: Entry): boolean {
   return confidence < lowConfidence;
 }
 
+/** What neither reader found in such an item is not worth a look. */
+export const isReadByModel = ({ evidence }: Item): boolean => evidence[0]?.rule === 'model-heading';
+
 export function needsCheck(fact: Entry): boolean {
   const { issue, suggestion, isMissing = false, values } = fact;
   if (fact.kind === 'mask') return fact.mask?.isLost ?? true;
   if (fact.dispute) return true;
   if (!issue) return suggestion !== undefined || isMissing || (isUncertain(fact) && values !== undefined);
+  if (issue.code === 'DECISION_MISSING' && fact.item && isReadByModel(fact.item)) return false;
   return !issue.dismissed && (issue.severity !== 'info' || isPassage(fact) || missingCodes.includes(issue.code));
 }
 

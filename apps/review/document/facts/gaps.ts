@@ -6,7 +6,7 @@ import type { CorrectionState, Suggestion } from '../../../../schemas/correction
 import { type Dispute, undecidedDisputes } from '../../../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
 import { overlaps } from '../pages/geometry.ts';
-import { type Fact, type FactKind, type Group, isPassage, isUncertain, startOf } from './facts.ts';
+import { type Fact, type FactKind, type Group, isPassage, isReadByModel, isUncertain, startOf } from './facts.ts';
 
 /** A missing date is already an issue. */
 const expectedFields: readonly FactKind[] = ['organization', 'body'];
@@ -27,10 +27,15 @@ export function withGaps(
   const dismissed = record.review?.dismissedSuggestions ?? [];
   const known = withDisputes(facts, record);
   const byKind = Map.groupBy(known, ({ kind }) => kind);
+  const isAnswered = ({ selection }: Suggestion): boolean => {
+    const item = record.items.findLast((each) => startOf(each) <= selection.start);
+    return item ? isReadByModel(item) : record.extraction.model !== undefined;
+  };
   const open = suggestions.filter(
     (suggestion) =>
       !dismissed.some((each) => each.role === suggestion.role && overlaps(each, suggestion.selection)) &&
       !(suggestion.values.value !== undefined && corrected.has(suggestion.role)) &&
+      !isAnswered(suggestion) &&
       isNew(suggestion, byKind),
   );
   const listed = known.map((fact) =>
