@@ -7,7 +7,7 @@ import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import { pagesPerTimeLimit, type ReadLimits, readLimits } from '../limits.ts';
 import { openSandboxPool } from '../sandbox/sandbox-pool.ts';
-import { notPdfError } from '../sources/formats.ts';
+import { notPdfError, typesetStart } from '../sources/formats.ts';
 import { documentFaults } from './messages.ts';
 import { readCall } from './read-call.ts';
 
@@ -54,8 +54,10 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     async read(source, signal) {
       const file = path.resolve(source);
       signal?.throwIfAborted();
-      await checkFile(file, limits);
-      return pool.call(() => readCall(file, limits), signal);
+      const start = await checkFile(file, limits);
+      // A text's attached file is parsed before its first page, in one step.
+      const stallSeconds = start.startsWith(typesetStart) ? limits.totalSeconds : limits.stallSeconds;
+      return pool.call(() => readCall(file, { ...limits, stallSeconds }), signal);
     },
     close: pool.close,
   };
@@ -64,13 +66,14 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
 const headerBytes = 1_024;
 const header = '%PDF';
 
-/** Checks that need no parser. */
-async function checkFile(file: string, { fileBytes }: ReadLimits): Promise<void> {
+/** Checks that need no parser. Returns the start of the file. */
+async function checkFile(file: string, { fileBytes }: ReadLimits): Promise<string> {
   const { size, start } = await beginningOf(file);
   if (size > fileBytes) {
     throw new MinutebookError('limit', `The file has ${size} bytes, more than the limit \`fileBytes\` (${fileBytes}).`);
   }
   if (!start.includes(header)) throw notPdfError(start);
+  return start;
 }
 
 async function beginningOf(file: string): Promise<{ size: number; start: string }> {
