@@ -28,6 +28,8 @@ export interface Scan {
   readonly redacted: readonly Quad[];
   /** The whole image, the ink that no open line accounts for, or only the sides, where the facing page may show. */
   readonly hides: 'all' | 'unread' | 'sides';
+  /** Points: the largest font size of lines that are set in type. */
+  readonly fontSize?: number;
 }
 
 export interface ScanLine {

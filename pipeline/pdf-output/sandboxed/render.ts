@@ -34,9 +34,7 @@ export async function renderRedacted({ path, page, redactions, label, asJpeg }: 
   const canvas = hasImage ? await rendered(path, page, AnnotationMode.ENABLE_STORAGE) : canvasFor(page);
   const { scan } = redactions;
   const source =
-    scan && isShown
-      ? (hasImage && publicInk(canvas, page, scan)) || typeset(canvasFor(page), page, scan.lines)
-      : canvas;
+    scan && isShown ? (hasImage && publicInk(canvas, page, scan)) || typeset(canvasFor(page), page, scan) : canvas;
   const result = redacted(source, page, redactions, label);
   if (!asJpeg) return compressed(result);
   const data = result.toBuffer('image/jpeg', jpegQuality).toString('base64');

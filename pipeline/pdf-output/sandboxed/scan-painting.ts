@@ -80,19 +80,19 @@ function hiddenSquares({ width, height, pixels }: Ink, page: PageShape, known: r
 }
 
 /** Sets the public lines in type on an empty canvas, in place of the image. */
-export function typeset(canvas: Canvas, page: PageShape, lines: readonly ScanLine[]): Canvas {
+export function typeset(canvas: Canvas, page: PageShape, { lines, fontSize = Infinity }: Scan): Canvas {
   const context = inPoints(canvas, page);
   fill(context, rectangle(-1, -1, page.width + 1, page.height + 1), colours.paper);
-  for (const line of lines) if (line.isOpen) for (const word of line.words) setWord(context, word);
+  for (const line of lines) if (line.isOpen) for (const word of line.words) setWord(context, word, fontSize);
   return canvas;
 }
 
-function setWord(context: SKRSContext2D, { quad, text }: ScanLine['words'][number]): void {
+function setWord(context: SKRSContext2D, { quad, text }: ScanLine['words'][number], maxSize: number): void {
   const [[x0, y0] = [0, 0], [x1, y1] = [0, 0], , [x3, y3] = [0, 0]] = quad;
   context.save();
   context.translate((x0 + x3) / 2, (y0 + y3) / 2);
   context.rotate(Math.atan2(y1 - y0, x1 - x0));
-  const font = `${(typeSize * Math.hypot(x3 - x0, y3 - y0)).toFixed(1)}px Label`;
+  const font = `${Math.min(maxSize, typeSize * Math.hypot(x3 - x0, y3 - y0)).toFixed(1)}px Label`;
   Object.assign(context, { font, fillStyle: colours.masked, textBaseline: 'middle' });
   context.fillText(text, 0, 0, Math.max(1, Math.hypot(x1 - x0, y1 - y0)));
   context.restore();

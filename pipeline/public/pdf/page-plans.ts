@@ -1,4 +1,5 @@
 // Plans the pages of a public PDF: what is shown, what is painted out, and which words form the text layer.
+
 import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
 import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.ts';
@@ -6,6 +7,7 @@ import { ocrLimits } from '../../limits.ts';
 import { type Bounds, intersection } from '../../pdf/matrix.ts';
 import { type Skew, type TextLine, textLineOf } from '../../pdf-output/invisible-text.ts';
 import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../../pdf-output/messages.ts';
+import { median } from '../../transcriptions/measure.ts';
 import type { OpenLines } from './open-lines.ts';
 import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';
 import { isScan, isStated, scanLineOf, typesetScan } from './scan-lines.ts';
@@ -97,7 +99,10 @@ export async function* pagePlans(
             erased: [],
             closed: [],
             masked: [],
-            scan: typesetScan(parts.flatMap((part) => part.typeset)),
+            scan: typesetScan(
+              parts.flatMap((part) => part.typeset),
+              median(model.words.map(({ style }) => model.styles[style]?.size ?? 0)),
+            ),
           }
         : redactions,
       lines: text,
@@ -184,7 +189,11 @@ function planPart(
     scanLines: printed.map((line) =>
       scanLineOf(line, geometry, isOpen(line), (word) => isOpen(line) && isMasked(word)),
     ),
-    typeset: searchable.map((line) => scanLineOf(line, geometry, true, isMasked)),
+    typeset: searchable.flatMap((line) =>
+      runsOf(line.words, (one, next) => one.word.line === next.word.line).map((words) =>
+        scanLineOf({ ...line, words }, geometry, true, isMasked),
+      ),
+    ),
     searchable,
     lines: searchable.map((line) =>
       textLineOf(

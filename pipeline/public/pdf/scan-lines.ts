@@ -22,13 +22,13 @@ export function isScan(page: PageModel, lines: readonly Line[]): boolean {
 }
 
 /** Replaces the image with these lines in type. Each is set as a whole, since the boxes of its words may not fit them. */
-export function typesetScan(lines: readonly ScanLine[]): Scan {
+export function typesetScan(lines: readonly ScanLine[], fontSize: number): Scan {
   const whole = lines.map((line) => {
     const written = line.words.map(({ text, isMasked }) => (isMasked ? '█' : text)).join(' ');
     const text = written.replaceAll(/█(?: ?█){0,1000}/gu, '[…]');
     return { ...line, words: [{ quad: line.quad, isMasked: false, text }] };
   });
-  return { lines: whole, redacted: [], hides: 'all' };
+  return { lines: whole, redacted: [], hides: 'all', fontSize };
 }
 
 export function scanLineOf(
