@@ -1,10 +1,12 @@
 // Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/corrections.md.
+
 import * as z from 'zod';
 import { anchor } from './anchor.ts';
 import { cleared } from './clearance.ts';
 import { issueCode } from './codes.ts';
 import { evidenceList } from './evidence.ts';
 import { meetingRange, position } from './input.ts';
+import { lineChange } from './line-change.ts';
 import {
   amountKind,
   attendanceRole,
@@ -184,17 +186,6 @@ const mask = z.strictObject({
   archive: z.string().optional().describe('the id of the archive mask that this is a copy of'),
 });
 export type Mask = z.infer<typeof mask>;
-
-const lineChange = anchor.pick({ page: true, box: true }).extend({
-  op: z.literal('line'),
-  before: z.string(),
-  text: z.string(),
-  masks: z
-    .array(z.strictObject({ number: z.int(), anchors: z.array(anchor) }))
-    .describe('the words of the new text that each earlier mask covers'),
-  shared: z.literal(true).optional().describe('on a cover or in a margin, which other meetings of the file may read'),
-});
-export type LineChange = z.infer<typeof lineChange>;
 
 const change = z.discriminatedUnion('op', [
   lineChange,

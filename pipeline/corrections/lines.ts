@@ -1,4 +1,5 @@
 // Turns the edit of a transcribed line into changes, which also keep masked and closed text from the public.
+
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import { hull, overlap } from '../../extractors/annotations/spans.ts';
@@ -6,8 +7,9 @@ import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { enclosing, type Layout, type PlacedWord } from '../../extractors/layout/model.ts';
 import { positionAt } from '../../extractors/split/position.ts';
-import { type Change, type Edit, type LineChange, lineCorrectionVersion } from '../../schemas/correction.ts';
+import { type Change, type Edit, lineCorrectionVersion } from '../../schemas/correction.ts';
 import type { NewInput } from '../../schemas/input.ts';
+import type { LineChange } from '../../schemas/line-change.ts';
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { redactedText } from '../../schemas/redacted-text.ts';
 import { MinutebookError } from '../errors.ts';

@@ -1,7 +1,7 @@
 // Applies a reviewer's corrections of lines to the transcribed pages. See docs/transcriptions.md#correcting-a-line.
 import { enclosing } from '../../extractors/layout/model.ts';
 import { lineCorrections } from '../../extractors/sources/corrections/log.ts';
-import type { LineChange } from '../../schemas/correction.ts';
+import type { LineChange } from '../../schemas/line-change.ts';
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { readInputs } from '../inputs/repository.ts';
 import type { Carried, Stage } from '../stages/stage.ts';
