@@ -19,7 +19,7 @@ export const sourceLimits = {
   docxBytes: 128 * mebibyte,
   /** Open elements of an HTML file. Browsers stop at the same depth. */
   htmlDepth: 512,
-  /** Steps of parsing HTML and of applying its styles: about ten seconds. */
+  /** Steps of parsing HTML and of applying its styles: 10 to 30 seconds. */
   markupSteps: 100_000_000,
   /** Line breaks and the characters that start Markdown's markup, each of which can become an element. */
   markdownMarks: 300_000,

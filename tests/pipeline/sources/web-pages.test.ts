@@ -48,6 +48,7 @@ describe('a word in a web page', () => {
     ...showing,
     ruled('@media print{.own{display:none}}'),
     block('background:url(paper.png)'),
+    block('color:#fff;background:#222;box-shadow:inset 0 0 0 9999px transparent'),
     '<details>WORD</details>',
     '<p hidden=until-found>WORD',
     '<textarea>WORD</textarea>',

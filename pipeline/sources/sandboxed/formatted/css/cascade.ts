@@ -44,7 +44,7 @@ export class Cascade {
     this.sheets = new StyleSheets(elements, spend);
     this.sheets.add(otherRules, { selector: '', layers: [], applies: 'always' });
     if (this.sheets.isIncomplete) this.sheets.add(utilityClasses, { selector: '', layers: [''], applies: 'always' });
-    this.#match = matcherOf(this.sheets.rules, quirks, spend);
+    this.#match = matcherOf(this.sheets.rules, { elements, quirks }, spend);
     this.#quirks = quirks;
     this.#spend = spend;
   }

@@ -109,7 +109,9 @@ function backgroundsOf(values: Style['values'], current: Colour): Colour[] {
     partsOf(values['background-color'] ?? values['mso-highlight']),
   ].map((parts) => parts.map((part) => colourOf(part, current)).filter((colour) => colour !== undefined));
   const top = inset.length > 0 ? inset : stops;
-  return top.length > 0 && top.every((colour) => colour[3] >= sight.opaque) ? top : [...top, ...plain];
+  const [base] = plain;
+  if (top.length === 0 || !base?.[3]) return top.length > 0 ? top : plain;
+  return base[3] >= sight.opaque ? top.map((colour) => over(colour, base)) : [...top, base];
 }
 
 function boxOmission(values: Style['values'], { opacity, capacity, font }: Paint): OmissionReason | null {

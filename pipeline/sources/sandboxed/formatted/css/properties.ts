@@ -5,7 +5,7 @@ export const sides = ['top', 'right', 'bottom', 'left'] as const;
 const eachSide = (name: string): string[] => sides.map((side) => `${name}-${side}`);
 
 export const cssWideKeyword = /^(?:inherit|initial|unset|revert(?:-layer)?)$/;
-export const imageFunction = /^[a-z-]{0,30}(?:url|gradient|image-set)\(/;
+const imageFunction = /^[a-z-]{0,30}(?:url|gradient|image-set)\(/;
 const sizeKeyword = /^(?:(?:x{1,3}-)?(?:small|large)r?|smaller|medium)$/;
 
 const keywords = new Map(

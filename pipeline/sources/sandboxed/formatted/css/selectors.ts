@@ -3,7 +3,7 @@ import { compile, type Options } from 'css-select';
 import { isTraversal, parse, type Selector } from 'css-what';
 import { list } from 'postcss';
 import type { Spend } from '../budget.ts';
-import { type HtmlElement, wordsOf } from '../html/tree.ts';
+import { type HtmlDocument, type HtmlElement, wordsOf } from '../html/tree.ts';
 import type { Rule } from './sheets.ts';
 
 type Node = HtmlElement | string;
@@ -33,9 +33,10 @@ const pseudos = {
   open: '[open]',
 };
 
+/** Given no elements, it keeps all rules and can match any element. */
 export function matcherOf(
   rules: readonly Rule[],
-  quirksMode: boolean,
+  { elements, quirks: quirksMode }: HtmlDocument,
   spend: Spend,
 ): (element: HtmlElement) => Match[] {
   const options = { adapter: adapterOf(spend), pseudos, quirksMode, relativeSelector: false };
@@ -51,18 +52,22 @@ export function matcherOf(
       return [{ ...entry, pseudo: isWhole ? pseudo : '', applies: isWhole ? rule.applies : 'maybe' }];
     }),
   );
-  const index = Map.groupBy(entries, ({ tokens }) => keyOf(tokens).toLowerCase());
+  // Most rules of a site are for its other pages.
+  const present = new Set<string>();
+  for (const element of elements) for (const key of keysOf(element)) present.add(key);
+  const possible = entries.filter(
+    ({ tokens }) => present.size === 0 || tokens.every((token) => present.has(keyOf([token]).toLowerCase())),
+  );
+  const index = Map.groupBy(possible, ({ tokens }) => keyOf(tokens).toLowerCase());
   return (element) => {
-    const { id = '', class: classes } = element.attributes;
-    const attributes = Object.keys(element.attributes).map((name) => `[${name}`);
-    const keys = ['', element.name, `#${id}`, ...attributes, ...wordsOf(classes).map((name) => `.${name}`)];
-    return keys.flatMap((key) =>
-      (index.get(key.toLowerCase()) ?? []).filter((entry) => {
+    const matches: Match[] = [];
+    for (const key of keysOf(element))
+      for (const entry of index.get(key) ?? []) {
         spend(1);
         entry.test ??= compiled(entry, options);
-        return entry.test(element);
-      }),
-    );
+        if (entry.test(element)) matches.push(entry);
+      }
+    return matches;
   };
 }
 
@@ -80,14 +85,24 @@ function selectorsOf(text: string): Selector[][] {
 
 /** A selector with an unknown pseudo-class may match whatever the rest of it matches. */
 function compiled(entry: Entry, options: Options<Node, HtmlElement>): (element: HtmlElement) => boolean {
-  for (const tokens of [entry.tokens, entry.tokens.map((token) => (token.type === 'pseudo' ? universal : token))]) {
-    try {
-      return compile([tokens], options);
-    } catch {
-      if (entry.applies === 'always') entry.applies = 'maybe';
-    }
-  }
-  return () => false;
+  const [rough, exact] = [entry.tokens.map((token) => (token.type === 'pseudo' ? universal : token)), entry.tokens].map(
+    (tokens) => {
+      try {
+        return compile([tokens], options);
+      } catch {
+        return null;
+      }
+    },
+  );
+  if (!exact && entry.applies === 'always') entry.applies = 'maybe';
+  // Pseudo-classes are tested last, because `:nth-child` counts all earlier siblings.
+  return (element) => Boolean(rough?.(element)) && (exact?.(element) ?? true);
+}
+
+function keysOf({ name, attributes }: HtmlElement): string[] {
+  const classes = wordsOf(attributes.class).map((each) => `.${each}`);
+  const others = Object.keys(attributes).map((each) => `[${each}`);
+  return ['', name, `#${attributes.id ?? ''}`, ...classes, ...others].map((key) => key.toLowerCase());
 }
 
 /** The parser marks `#a` and `.a` in this way, but not `[id=a]`. */
