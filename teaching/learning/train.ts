@@ -9,7 +9,7 @@ import { namesOf, phrasesOf } from './phrases.ts';
 import { waivedBy } from './waivers.ts';
 
 /** Completes a profile, whose editable lists are kept and extended. */
-export type Trained = (base: Profile) => Profile;
+type Trained = (base: Profile) => Profile;
 
 /** The models do not depend on the groups that are turned off, so they are fitted once for every choice of those. */
 export function train(examples: readonly Example[]): Trained {

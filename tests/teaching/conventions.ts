@@ -72,7 +72,7 @@ export function minutesWith(convention: readonly string[], meeting: number): { p
     const [title, lines] = [filled('The THING'), ['The THING is in a poor state.', ...convention].map(filled)];
     const marked = lines.join(' ').matchAll(/\[(.*?)\]/g);
     const decisions = Array.from(marked, ([, text = '']) => ({ text, outcome: 'adopted' as const }));
-    const gold: GoldItem = { number: `${number}`, title, level: 1, decisions };
+    const gold: GoldItem = { number: `${number}`, title, level: 1, page: 1, public: null, caseNumber: null, decisions };
     return { lines: [`!${number}. ${title}`, ...lines.map((line) => line.replace(/[[\]]/g, ''))], gold };
   });
   const header = [
