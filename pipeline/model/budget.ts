@@ -1,5 +1,7 @@
 // Counts the requests and tokens of a run, and holds back requests once its budget is used.
+
 import type { ModelChoice, Price } from '../../schemas/model-choice.ts';
+import { MinutebookError } from '../errors.ts';
 import type { Send } from './assist.ts';
 import type { Reply } from './reply.ts';
 import type { ModelRequest, Tokens } from './request.ts';
@@ -23,6 +25,9 @@ export function costOf({ inputTokens, outputTokens }: Usage, price: Price | unde
   return price && Math.round(inputTokens * price.input + outputTokens * price.output) / 1e6;
 }
 
+/** Thrown by a `Send` whose own, wider budget is used up. */
+export class BudgetSpent extends MinutebookError {}
+
 /** A request counts with its estimate until the server reports its tokens, so concurrent requests share the budget. */
 export function withinBudget(send: Send, usage: Usage, limits: ModelChoice = {}): Send {
   const { maxTokens = Infinity, maxCost = Infinity, price } = limits;
@@ -33,7 +38,13 @@ export function withinBudget(send: Send, usage: Usage, limits: ModelChoice = {})
     if (usage.budgetReached) return null;
     usage.requests += 1;
     addTokens(usage, request.estimate);
-    const reply = await send(request, document);
+    const reply = await send(request, document).catch((error: unknown) => {
+      if (!(error instanceof BudgetSpent)) throw error;
+      usage.requests -= 1;
+      addTokens(usage, request.estimate, -1);
+      usage.budgetReached = true;
+      return null;
+    });
     if (reply) {
       addTokens(usage, request.estimate, -1);
       addTokens(usage, billedTokens(request, reply));

@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { prefixOf } from '../queue/jobs.ts';
-import { queueLimits } from '../queue/limits.ts';
 import { connectRedis, queueAnswer } from '../queue/redis.ts';
 import type { Store } from '../store/store.ts';
 
@@ -17,15 +16,16 @@ export interface Coordination {
 const expireIfOwn = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2])";
 /** Milliseconds between two attempts to get a turn. */
 const turnInterval = 50;
+/** Losing the lock cancels paid requests, so it outlasts a busy event loop and a failover. */
+const lockMilliseconds = 60_000;
 
 export function openCoordination(url: URL, { place }: Store): Coordination {
   const redis = connectRedis(url, { patient: false });
   const [prefix, token] = [prefixOf(place, 'assist-1'), randomUUID()];
-  const { lockMilliseconds } = queueLimits;
   const take = (name: string, milliseconds: number): Promise<string | null> =>
     queueAnswer(redis, 'Taking turns', () => redis.set(`${prefix}:${name}`, token, 'PX', milliseconds, 'NX'));
   const expire = (milliseconds: number): Promise<unknown> =>
-    redis.eval(expireIfOwn, 1, `${prefix}:lock`, token, milliseconds).catch(() => null);
+    redis.eval(expireIfOwn, 1, `${prefix}:lock`, token, milliseconds).catch(() => 'unknown');
   return {
     async exclusively(work) {
       if (!(await take('lock', lockMilliseconds))) return;

@@ -17,6 +17,8 @@ export interface ModelJob {
   readonly key: string;
   readonly fileId: string;
   readonly group: string;
+  /** The keys of the file's earlier jobs, which this one replaces. */
+  readonly replaced: readonly string[];
 }
 
 export interface JobCounts {
@@ -28,24 +30,36 @@ export interface JobCounts {
 const storedJob = z.object({ formatVersion: z.literal(1), choice: modelChoice });
 const empty = new Uint8Array();
 
-export const newGroup = (origin: 'batch' | 'uploads', choice: ModelChoice): JobGroup => ({
-  id: `${origin}-${randomUUID()}`,
+/** Who sends it: workers a `batch`, a server its `uploads`, and the `app` those for an endpoint that was set in it. */
+type Origin = 'batch' | 'uploads' | 'app';
+
+export const newGroup = (origin: Origin, choice: ModelChoice): JobGroup => ({
+  id: `${origin}-${Date.now()}-${randomUUID()}`,
   choice,
 });
 
-/** Replaces an earlier job for the file. */
+export const isFrom = (origin: Origin, group: string): boolean => group.startsWith(`${origin}-`);
+
 export async function addJob(store: Store, fileId: string, { id, choice }: JobGroup): Promise<void> {
-  const key = `model-jobs/${fileId}.${id}.json`;
-  const earlier = await listJobs(store, fileId);
-  await store.putIfAbsent(key, Buffer.from(`${JSON.stringify({ formatVersion: 1, choice })}\n`));
-  for (const job of earlier) if (job.key !== key) await store.delete(job.key);
+  const bytes = Buffer.from(`${JSON.stringify({ formatVersion: 1, choice })}\n`);
+  await store.putIfAbsent(`model-jobs/${fileId}.${id}.json`, bytes);
 }
 
-export async function listJobs(store: Store, fileId = ''): Promise<ModelJob[]> {
-  return (await Array.fromAsync(store.list(`model-jobs/${fileId}`))).flatMap(({ key }) => {
-    const [, id, group] = /\/([0-9a-f]{64})\.([\w-]{1,60})\.json$/.exec(key) ?? [];
-    return id && group ? [{ key, fileId: id, group }] : [];
+/** For each file, the job of the newest group. */
+export async function listJobs(store: Store): Promise<ModelJob[]> {
+  const all = (await Array.fromAsync(store.list('model-jobs/'))).flatMap(({ key }) => {
+    const [, fileId, group] = /\/([0-9a-f]{64})\.([\w-]{1,60})\.json$/.exec(key) ?? [];
+    return fileId && group ? [{ key, fileId, group }] : [];
   });
+  const timeOf = ({ group }: { group: string }): number => Number(group.split('-')[1]) || 0;
+  return [...Map.groupBy(all, ({ fileId }) => fileId).values()].flatMap((jobs) => {
+    const [newest, ...earlier] = jobs.sort((a, b) => timeOf(b) - timeOf(a));
+    return newest ? [{ ...newest, replaced: earlier.map(({ key }) => key) }] : [];
+  });
+}
+
+export async function removeJob(store: Store, { key, replaced }: ModelJob): Promise<void> {
+  for (const each of [...replaced, key]) await store.delete(each);
 }
 
 /** Null if the job is gone. */
@@ -58,7 +72,8 @@ export async function groupOf(store: Store, { key, group }: ModelJob): Promise<J
 export async function countJobs(store: Store, only?: string): Promise<JobCounts> {
   const counts = { waiting: 0, stopped: 0 };
   for (const [group, { length }] of Map.groupBy(await listJobs(store), (job) => job.group))
-    if (only === undefined || group === only) counts[(await isSpent(store, group)) ? 'stopped' : 'waiting'] += length;
+    if (only === undefined || group === only)
+      counts[(await isMarked(store, group, 'spent')) ? 'stopped' : 'waiting'] += length;
   return counts;
 }
 
@@ -77,10 +92,13 @@ export async function usageOf(store: Store, group: string): Promise<Usage> {
   return usage;
 }
 
-export async function markSpent(store: Store, group: string): Promise<void> {
-  await store.putIfAbsent(`model-usage/${group}.spent`, empty);
+/** `spent`: its budget is used up. `failed`: a document got no usable answer. */
+type Mark = 'spent' | 'failed';
+
+export async function markGroup(store: Store, group: string, mark: Mark): Promise<void> {
+  await store.putIfAbsent(`model-usage/${group}.${mark}`, empty);
 }
 
-export async function isSpent(store: Store, group: string): Promise<boolean> {
-  return (await store.stat(`model-usage/${group}.spent`)) !== null;
+export async function isMarked(store: Store, group: string, mark: Mark): Promise<boolean> {
+  return (await store.stat(`model-usage/${group}.${mark}`)) !== null;
 }

@@ -9,6 +9,8 @@ export interface FailedReply {
   readonly failure: ModelFailure;
   /** The server's own message. It is shown but never stored. */
   readonly detail?: string | undefined;
+  /** Of an `http-error`. */
+  readonly status?: number | undefined;
 }
 
 /** `tokens` is what the server counted, if it says. */
@@ -68,7 +70,7 @@ export function errorReply(status: number | undefined, error: unknown): FailedRe
   if (status === 413 || overflow.test(text)) return { failure: 'context-overflow', detail };
   if (text.includes('content_filter')) return { failure: 'refused', detail };
   const advice = text.includes('temperature') ? ` Leave it out with --model-parameters '{"temperature": null}'.` : '';
-  return { failure: 'http-error', detail: detail + advice };
+  return { failure: 'http-error', detail: detail + advice, status };
 }
 
 /** Undefined if the text is not JSON. */

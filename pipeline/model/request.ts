@@ -77,7 +77,7 @@ const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 
 /** See docs/accuracy.md#language-models for how these were measured. */
 const bytesPerToken = { instructions: 4, document: 3.4 } as const;
-const outputPerDocumentToken = 0.33;
+const outputTokens = { fixed: 450, perDocumentToken: 0.2 } as const;
 
 export const digest = (value: object): string => hash('sha256', sortedJson(value)).slice(0, 32);
 
@@ -115,7 +115,7 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
   const document = Buffer.byteLength(content) / bytesPerToken.document;
   const estimate = {
     input: Math.ceil(instructionTokens(current) + document),
-    output: Math.ceil(document * outputPerDocumentToken),
+    output: Math.ceil(outputTokens.fixed + document * outputTokens.perDocumentToken),
   };
   return {
     hash: digest(body),

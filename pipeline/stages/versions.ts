@@ -10,7 +10,7 @@ const versions = {
   read: `8 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
-  'lay out': '15',
+  'lay out': '16',
   split: '5',
   segment: '17',
   extract: '16',

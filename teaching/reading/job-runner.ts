@@ -5,19 +5,32 @@ import { currentRecord } from '../../pipeline/model/assist.ts';
 import { billedTokens } from '../../pipeline/model/budget.ts';
 import type { ModelClient } from '../../pipeline/model/client.ts';
 import type { Coordination } from '../../pipeline/model/coordination.ts';
-import { groupOf, isSpent, listJobs, type ModelJob, markSpent, noteUsage, usageOf } from '../../pipeline/model/jobs.ts';
-import { isEndpointFailure } from '../../pipeline/model/reply.ts';
+import {
+  groupOf,
+  isFrom,
+  isMarked,
+  listJobs,
+  type ModelJob,
+  markGroup,
+  noteUsage,
+  removeJob,
+  usageOf,
+} from '../../pipeline/model/jobs.ts';
+import { type FailedReply, isEndpointFailure } from '../../pipeline/model/reply.ts';
 import { documentState, listedMeetings } from '../../pipeline/records/repository.ts';
+import { baseVersion } from '../../pipeline/records/versions.ts';
 import { faultOf } from '../../pipeline/run/result.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { AssistReport } from './report.ts';
 import { type Reading, readWithModel } from './run.ts';
 
-export interface JobRunner extends Omit<Reading, 'choice' | 'mode' | 'send' | 'usage'> {
+export interface JobRunner extends Omit<Reading, 'choice' | 'mode' | 'send'> {
   readonly client: ModelClient;
-  /** Takes only the jobs of this group. */
+  /** Takes the jobs of this group. Default: those for workers. */
   readonly group?: string;
   readonly exclusively?: Coordination['exclusively'] | undefined;
+  /** Milliseconds to wait after a failure, if not the default. */
+  readonly retryPause?: number;
   onReport(report: AssistReport): void;
   onError(message: string): void;
 }
@@ -26,27 +39,38 @@ export interface JobRunner extends Omit<Reading, 'choice' | 'mode' | 'send' | 'u
 const pauses = { idle: 2_000, gather: 60_000, afterFailure: 30_000 } as const;
 /** A document can cause a time-out or an HTTP error, and must not hold up the others for ever. */
 const maxAttempts = 3;
+/** A wrong key or address, an empty account or an outage: no document causes these. */
+const endpointStatuses: ReadonlySet<number | undefined> = new Set([401, 402, 403, 404, 502, 503, 529]);
+
+/** Of the jobs that are tried again. */
+interface Failures {
+  readonly attempts: Map<string, number>;
+  /** By group and request: answers that were paid for, but are of no use and so not stored. */
+  readonly unusable: Map<string, FailedReply>;
+}
 
 /** Resolves after the signal aborts. */
 export async function runJobs(runner: JobRunner): Promise<void> {
-  const { store, signal, exclusively = (work) => work(signal) } = runner;
-  const [readySince, attempts] = [new Map<string, number>(), new Map<string, number>()];
+  const { store, signal, retryPause = pauses.afterFailure, exclusively = (work) => work(signal) } = runner;
+  const readySince = new Map<string, number>();
+  const failures: Failures = { attempts: new Map(), unusable: new Map() };
   let pause: number = pauses.idle;
   const onFailure = (error: unknown): void => {
     if (!signal.aborted) runner.onError(faultOf(error, 'model').message);
-    pause = pauses.afterFailure;
+    pause = retryPause;
   };
   const pass = async (lost: AbortSignal): Promise<void> => {
     const run = { ...runner, signal: AbortSignal.any([signal, lost]) };
     for (const [group, jobs] of Map.groupBy(await listJobs(store), (job) => job.group)) {
-      if (run.signal.aborted || (runner.group ?? group) !== group || (await isSpent(store, group))) continue;
+      const isOwn = runner.group ? runner.group === group : isFrom('batch', group);
+      if (run.signal.aborted || !isOwn || (await isMarked(store, group, 'spent'))) continue;
       const ready = await imported(store, jobs, run.signal);
       if (ready.length === 0) continue;
       const since = readySince.get(group) ?? performance.now();
       readySince.set(group, since);
       if (ready.length < jobs.length && performance.now() - since < pauses.gather) continue;
       readySince.delete(group);
-      if (await runGroup(ready, run, attempts).catch(onFailure)) pause = pauses.afterFailure;
+      if (await runGroup(ready, run, failures).catch(onFailure)) pause = retryPause;
     }
     // Within the lock, so that the other nodes pause too.
     if (pause > pauses.idle) await sleep(pause, null, { signal });
@@ -65,35 +89,44 @@ async function imported(store: Store, jobs: readonly ModelJob[], signal: AbortSi
     signal.throwIfAborted();
     const { record, failure, pending } = await documentState(store, job.fileId);
     // An answer that was stored just before a crash leaves its file pending, and the run rebuilds it.
-    if (record || (failure && pending === null)) ready.push(job);
+    if (pending === null ? (record ?? failure) : record && baseVersion(record.version) === baseVersion(pending))
+      ready.push(job);
   }
   return ready;
 }
 
 /** True if the endpoint failed. Those files keep their jobs. */
-async function runGroup(jobs: readonly ModelJob[], run: JobRunner, attempts: Map<string, number>): Promise<boolean> {
+async function runGroup(jobs: readonly ModelJob[], run: JobRunner, { attempts, unusable }: Failures): Promise<boolean> {
   const { store, client, signal } = run;
   const group = jobs[0] && (await groupOf(store, jobs[0]));
   if (!group) return false;
   const [failed, suspected] = [new Set<string>(), new Set<string>()];
   const send: Reading['send'] = async (request, { fileId }) => {
+    const known = unusable.get(`${group.id} ${request.hash}`);
+    if (known) return { ...known, tokens: { input: 0, output: 0 } };
     const reply = await client(request, signal);
     await noteUsage(store, group.id, billedTokens(request, reply));
-    const failure = 'failure' in reply ? reply.failure : undefined;
+    if ('answer' in reply) return reply;
+    const { failure, status } = reply;
     if (isEndpointFailure(failure)) failed.add(fileId);
-    if (failure === 'timeout' || failure === 'http-error') suspected.add(fileId);
+    else unusable.set(`${group.id} ${request.hash}`, reply);
+    if (failure === 'timeout' || (failure === 'http-error' && !endpointStatuses.has(status))) suspected.add(fileId);
     return reply;
   };
   const files = new Set(jobs.map(({ fileId }) => fileId));
-  const usage = await usageOf(store, group.id);
+  const usage = run.usage ?? (await usageOf(store, group.id));
   const report = await readWithModel({ files }, { ...run, choice: group.choice, mode: 'endpoint', send, usage });
   run.onReport(report);
-  for (const { key, fileId } of jobs) {
+  if (report.documents.failed && failed.size === 0) await markGroup(store, group.id, 'failed');
+  for (const job of jobs) {
+    const { key, fileId } = job;
     if (suspected.has(fileId)) attempts.set(key, (attempts.get(key) ?? 0) + 1);
     const isDone = report.stop === null ? !failed.has(fileId) : await isAnswered(store, fileId, report);
-    if (isDone || (attempts.get(key) ?? 0) >= maxAttempts) await store.delete(key);
+    const isGivenUp = (attempts.get(key) ?? 0) >= maxAttempts;
+    if (isGivenUp) await markGroup(store, group.id, 'failed');
+    if (isDone || isGivenUp) await removeJob(store, job);
   }
-  if (report.stop === 'budget') await markSpent(store, group.id);
+  if (report.stop === 'budget') await markGroup(store, group.id, 'spent');
   return failed.size > 0;
 }
 

@@ -8,7 +8,7 @@ import type { ModelPlan } from '../../pipeline/model/settings.ts';
 import type { AssistReport } from './report.ts';
 import { type Reading, readWithModel } from './run.ts';
 
-export type LocalRun = Pick<Reading, 'store' | 'jobs' | 'signal' | 'onStep' | 'byDefault'> & {
+export type LocalRun = Pick<Reading, 'store' | 'jobs' | 'signal' | 'onStep' | 'byDefault' | 'triesAll'> & {
   readonly address: string;
 };
 

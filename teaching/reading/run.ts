@@ -19,6 +19,8 @@ export interface Steps {
   readonly rebuilder: Rebuilder;
   readonly jobs: number;
   readonly signal: AbortSignal;
+  /** Goes on when the endpoint keeps failing, so that every record says so. */
+  readonly triesAll?: boolean;
   /** Called as each step starts. The report fills as the run goes on. */
   onStep?(total: number, report: AssistReport): { add(result?: StepResult): void; end?(): void };
 }
@@ -42,13 +44,21 @@ export interface Reading extends Steps {
 export async function readWithModel(scope: Scope, given: Reading): Promise<AssistReport> {
   const { store, settings, choice, mode, signal } = given;
   const report = emptyReport(mode, given.usage ?? noUsage());
+  const blocked = new AbortController();
   const checked: Send = async (request, document) => {
-    if (!settings.sendConfidential) await requireAppliedMasks(store);
+    // A mask that is added meanwhile ends the run, instead of failing each document.
+    if (!settings.sendConfidential) await requireAppliedMasks(store).catch((error) => blocked.abort(error));
+    blocked.signal.throwIfAborted();
     return mode === 'dry-run' ? null : given.send(request, document);
   };
   // One at a time keeps the lines of a request file, and what a budget admits, in the same order on every run.
   const jobs = mode === 'endpoint' ? given.jobs : 1;
-  const run = { ...given, jobs, send: withinBudget(checked, report.usage, choice) };
+  const run = {
+    ...given,
+    jobs,
+    signal: AbortSignal.any([signal, blocked.signal]),
+    send: withinBudget(checked, report.usage, choice),
+  };
   if (!settings.sendConfidential) await requireAppliedMasks(store);
   try {
     const ids = await transcribe(scope, run, report);
@@ -58,6 +68,7 @@ export async function readWithModel(scope: Scope, given: Reading): Promise<Assis
     if (!signal.aborted) throw error;
     report.stop = 'interrupted';
   }
+  blocked.signal.throwIfAborted();
   return { ...report, cost: costOf(report.usage, choice.price) };
 }
 
@@ -67,7 +78,13 @@ async function transcribe(scope: Scope, run: Reading, report: AssistReport): Pro
   const before = await documentsIn(store, scope);
   if (!choice.transcribe) return new Set(before.keys());
   const rebuilder = mode === 'dry-run' ? null : run.rebuilder;
-  const transcriber = openTranscriber({ ...run, rebuilder, pages: choice.transcribe });
+  const transcriber = openTranscriber({
+    ...run,
+    rebuilder,
+    pages: choice.transcribe,
+    meetings: new Set(before.keys()),
+  });
+  const known = await documentsIn(store, null);
   const [changed, unfinished] = [new Set<string>(), new Set<string>()];
   await runStep([...new Set(before.values())], { ...run, jobs: 1 }, report, async (fileId) => {
     const result = await transcriber.transcribe(fileId);
@@ -77,7 +94,11 @@ async function transcribe(scope: Scope, run: Reading, report: AssistReport): Pro
     return result;
   }).finally(() => transcriber.close());
   const after = await documentsIn(store, { ids: new Set(before.keys()), files: changed });
-  return new Set([...after].filter(([, fileId]) => !unfinished.has(fileId)).map(([id]) => id));
+  return new Set(
+    [...after]
+      .filter(([id, fileId]) => (before.has(id) || !known.has(id)) && !unfinished.has(fileId))
+      .map(([id]) => id),
+  );
 }
 
 /** Returns the documents that it selected. */
@@ -108,7 +129,7 @@ export const learnsProfiles = ({ modelReads }: ModelChoice): boolean => modelRea
 /** Does nothing once the run has stopped. */
 export async function runStep(
   ids: readonly string[],
-  { jobs, signal, onStep }: Steps,
+  { jobs, signal, onStep, triesAll }: Steps,
   report: AssistReport,
   assist: (id: string) => Promise<StepResult>,
 ): Promise<void> {
@@ -119,7 +140,7 @@ export async function runStep(
     addResult(report, result);
     progress?.add(result);
   };
-  const [usage, isLive] = [report.usage, report.mode === 'endpoint'];
+  const [usage, isLive] = [report.usage, report.mode === 'endpoint' && !triesAll];
   report.stop = await assistEach(ids, { jobs, signal, usage, isLive, assist, onDocument }).finally(progress?.end);
 }
 

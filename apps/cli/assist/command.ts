@@ -45,9 +45,7 @@ export function addAssist(program: Command): void {
         'with the facts that it points at. Closed items and ID numbers are withheld. Answers are stored, so repeating ' +
         'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY.',
     )
-    .addOption(
-      new Option('--all', 'select every document that is not reviewed, and learn no profile').conflicts('where'),
-    )
+    .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
     .addOption(new Option('--teach', 'the same as --model-reads sample').implies({ modelReads: 'sample' }))
     .addOption(modeOption('--requests <file>', 'write the requests as an OpenAI Batch file and send nothing'))

@@ -22,7 +22,7 @@ export async function estimateStore(
   { signal, exitCode }: Interruption = listenForInterruption(),
 ): Promise<void> {
   const plan = planOf(options);
-  const store = await openStore(address, { create: true });
+  const store = await openStore(address, { create: false });
   const report = await runModel(null, plan, { store, address, settings, signal });
   if (settings.json) printJson(report);
   else showAssistReport(report, settings, plan.choice);

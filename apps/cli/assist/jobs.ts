@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { costOf, type Usage } from '../../../pipeline/model/budget.ts';
-import { countJobs, type JobCounts, type JobGroup, usageOf } from '../../../pipeline/model/jobs.ts';
+import { countJobs, isMarked, type JobCounts, type JobGroup, usageOf } from '../../../pipeline/model/jobs.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice } from '../terminal.ts';
@@ -11,6 +11,7 @@ import { row } from '../views/report-view.ts';
 import { costText, usageText } from './report.ts';
 
 export interface GroupStatus extends JobCounts {
+  readonly hasFailures?: boolean;
   readonly usage?: Usage;
   readonly cost?: number | undefined;
 }
@@ -18,10 +19,11 @@ export interface GroupStatus extends JobCounts {
 /** Seconds between two looks into the store, and between two lines of progress. */
 const intervals = { look: 1, line: 10 } as const;
 
-export function jobsText({ waiting, stopped, usage, cost }: GroupStatus): string {
+export function jobsText({ waiting, stopped, usage, cost, hasFailures }: GroupStatus): string {
   return [
     row('model jobs', waiting, pc.yellow, 'waiting for `minutebook work --model NAME` or the server'),
     row('over budget', stopped, pc.yellow, 'not sent to the model; enqueue them again, or restart the server'),
+    hasFailures && "Some documents got no usable answer. The workers' logs say why.",
     usage?.requests && usageText({ mode: 'endpoint', usage, cost }),
   ]
     .filter(Boolean)
@@ -49,7 +51,8 @@ export async function groupStatus(
   for (let seconds = intervals.look; ; seconds += intervals.look) {
     const [counts, usage] = [await countJobs(store, id), await usageOf(store, id)];
     const cost = costOf(usage, choice.price);
-    if (counts.waiting === 0 || !signal || signal.aborted) return { ...counts, usage, cost };
+    if (counts.waiting === 0 || !signal || signal.aborted)
+      return { ...counts, usage, cost, hasFailures: await isMarked(store, id, 'failed') };
     const sent = `${counted(usage.requests, 'request')} sent${costText(cost)}`;
     if (!quiet && seconds % intervals.line === 0)
       notice(`${counted(counts.waiting, 'file')} waiting for \`minutebook work --model NAME\`; ${sent}`);

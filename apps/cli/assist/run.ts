@@ -16,7 +16,7 @@ import type { Settings } from '../settings.ts';
 import { notice, printable } from '../terminal.ts';
 import { costText, estimateText } from './report.ts';
 
-export interface RunContext extends Pick<LocalRun, 'store' | 'address' | 'signal' | 'byDefault'> {
+export interface RunContext extends Pick<LocalRun, 'store' | 'address' | 'signal' | 'byDefault' | 'triesAll'> {
   readonly settings: Settings;
 }
 

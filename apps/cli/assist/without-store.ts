@@ -21,7 +21,7 @@ export async function readFiles(
   const { add, end } = startCounting(files.total, settings, signal);
   const temporary = await importTemporarily({ ...files, jobs: settings.jobs, onOutcome: add }).finally(end);
   try {
-    const report = await runModel(null, plan, { ...temporary, settings, signal, byDefault: 'all' });
+    const report = await runModel(null, plan, { ...temporary, settings, signal, byDefault: 'all', triesAll: true });
     return { ...temporary, report, results: await temporary.results() };
   } catch (error) {
     await temporary[Symbol.asyncDispose]();

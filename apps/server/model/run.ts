@@ -58,7 +58,7 @@ export class ModelRun {
     if (this.status.step !== 'estimate' || this.status.state !== 'done')
       throw new MinutebookError('conflict', 'Only a finished estimate can be sent. Make a new one.');
     const { service, choice } = this;
-    const uploads = this.request.uploads && !service.context.intake.modelJobs ? newGroup('uploads', choice) : undefined;
+    const uploads = this.request.uploads && !service.context.intake.modelJobs ? newGroup('app', choice) : undefined;
     const planned = new Set(this.planned);
     if (!choice.transcribe && choice.modelReads !== 'sample') this.ids = planned;
     this.start('send', (signal) =>

@@ -1,12 +1,19 @@
 // The server's language model: its endpoint, its budget, and the uploads that go to it.
 import type { FastifyBaseLogger } from 'fastify';
 import PQueue from 'p-queue';
-import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Assisted, Send } from '../../../pipeline/model/assist.ts';
-import { billedTokens, withinBudget } from '../../../pipeline/model/budget.ts';
+import { BudgetSpent, billedTokens, noUsage, withinBudget } from '../../../pipeline/model/budget.ts';
 import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
 import { openCoordination } from '../../../pipeline/model/coordination.ts';
-import { addJob, type JobGroup, listJobs, newGroup, noteUsage, usageOf } from '../../../pipeline/model/jobs.ts';
+import {
+  addJob,
+  isFrom,
+  type JobGroup,
+  listJobs,
+  newGroup,
+  noteUsage,
+  removeJob,
+} from '../../../pipeline/model/jobs.ts';
 import type { ModelSettings } from '../../../pipeline/model/settings.ts';
 import { runJobs } from '../../../teaching/reading/job-runner.ts';
 import type { Reading } from '../../../teaching/reading/run.ts';
@@ -28,12 +35,13 @@ export class ModelService {
   #following: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
   readonly #log: FastifyBaseLogger;
   readonly #learner: ReturnType<typeof openLearnerProcess>;
+  readonly #usage = noUsage();
   readonly #queue = new PQueue({ concurrency });
   readonly #running = new Map<string, Promise<Assisted>>();
 
   constructor(context: ServerContext, log: FastifyBaseLogger) {
     this.context = context;
-    this.group = newGroup('uploads', context.modelChoice ?? {});
+    this.group = newGroup(context.model ? 'uploads' : 'batch', context.modelChoice ?? {});
     this.#model = context.model;
     this.#log = log;
     this.#learner = openLearnerProcess(context.store.place, context.closing);
@@ -71,20 +79,13 @@ export class ModelService {
       return reply;
     };
     const limited: Send = async (...call) => {
-      const reply = await withinBudget(noted, await usageOf(store, this.group.id), this.group.choice)(...call);
+      const reply = await withinBudget(noted, this.#usage, this.group.choice)(...call);
       if (reply) return reply;
-      throw new MinutebookError(
-        'conflict',
-        "The server's budget is spent. Its operator can restart it with a new one.",
-      );
+      throw new BudgetSpent('conflict', "The server's budget is spent. Its operator can restart it with a new one.");
     };
-    const [settings, send] = [this.requireModel().request, this.hasBudget ? limited : noted];
+    const [settings, send] = [this.requireModel().request, limited];
     const { openTeaching } = this.#learner;
     return { store, rebuilder, settings, send, signal, jobs: concurrency, openTeaching, guard: this.guard };
-  }
-
-  get hasBudget(): boolean {
-    return (this.group.choice.maxCost ?? this.group.choice.maxTokens) !== undefined;
   }
 
   /** Follows the operator's choice, also for the uploads that an earlier server left unfinished. */
@@ -93,7 +94,7 @@ export class ModelService {
     const { modelReads, transcribe } = this.group.choice;
     if (!modelReads && !transcribe) return;
     for (const { fileId, group } of await listJobs(store))
-      if (group.startsWith('uploads-')) await addJob(store, fileId, this.group);
+      if (this.#model && isFrom('uploads', group)) await addJob(store, fileId, this.group);
     this.follow(this.group);
   }
 
@@ -110,6 +111,7 @@ export class ModelService {
       await runJobs({
         ...reading,
         group: group.id,
+        ...(group === this.group && { usage: this.#usage }),
         exclusively: coordination?.exclusively,
         onError: (message) => {
           this.problem = message;
@@ -132,11 +134,16 @@ export class ModelService {
     const { intake, store } = this.context;
     const id = intake.modelJobs?.id;
     intake.modelJobs = undefined;
-    await this.close();
-    for (const { key, group } of await listJobs(store)) if (group === id) await store.delete(key);
+    await this.#stop();
+    for (const job of await listJobs(store)) if (job.group === id) await removeJob(store, job);
   }
 
-  async close(): Promise<void> {
+  /** An endpoint that was set in the app is forgotten, so its jobs go too. */
+  close(): Promise<void> {
+    return isFrom('app', this.context.intake.modelJobs?.id ?? '') ? this.unfollow() : this.#stop();
+  }
+
+  async #stop(): Promise<void> {
     this.#following?.stop.abort();
     await this.#following?.ended;
   }

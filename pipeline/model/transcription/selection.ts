@@ -25,7 +25,12 @@ const readableConfidence = 0.8;
 const scans: ReadonlySet<PageModel['layerFinding']> = new Set(['no-text', 'little-text', 'poor-layer']);
 
 /** Reads only the records of a file that has nothing to send. */
-export async function selectPages(store: Store, file: DocumentState, choice: PageChoice): Promise<SelectedPage[]> {
+export async function selectPages(
+  store: Store,
+  file: DocumentState,
+  choice: PageChoice,
+  only?: ReadonlySet<string>,
+): Promise<SelectedPage[]> {
   const meetings = file.record ? await meetingsOf(store, file, baseVersion(file.record.version)) : [];
   const [wanted, closed] = [new Set<number>(), new Set<number>()];
   let hasAllRecords = meetings.length > 0;
@@ -33,7 +38,7 @@ export async function selectPages(store: Store, file: DocumentState, choice: Pag
     const record = (await readRecord(store, meeting.record))?.record;
     if (record === undefined) hasAllRecords = false;
     else {
-      for (const number of candidatesIn(record, choice)) wanted.add(number);
+      if (only?.has(meeting.id) ?? true) for (const number of candidatesIn(record, choice)) wanted.add(number);
       if (isConfidential(record)) for (const { number } of record.extraction.pages) closed.add(number);
     }
   }

@@ -23,6 +23,8 @@ import { storedPage, withoutEmptyLines } from './stored-page.ts';
 
 export interface TranscriberOptions extends Assistance {
   readonly pages: PageChoice;
+  /** Takes only the pages of these meetings. */
+  readonly meetings?: ReadonlySet<string>;
   /** Skips the pages that were in no batch file. */
   readonly onlyRequested?: boolean;
   /** Requests of one file at the same time. Default: 1. */
@@ -68,7 +70,7 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
         await rebuilder.rebuild(id);
         file = await documentState(store, id);
       }
-      const selected = await selectPages(store, file, options.pages);
+      const selected = await selectPages(store, file, options.pages, options.meetings);
       if (selected.length === 0) return resultOf(id, []);
       const pages = selected.flatMap((one) => (one.isConfidential && !settings.sendConfidential ? [] : one.page));
       opened ??= openPdfWriter(store, { signal });
@@ -129,12 +131,12 @@ async function transcribePage(page: PageModel, file: OpenFile): Promise<Outcome>
     return isFinalFailure(reply.failure)
       ? refused(page, failureReasons[reply.failure])
       : { kind: 'waiting', failed: reply };
-  if (file.rebuilder === null) return { kind: 'waiting' };
   const answer = withoutEmptyLines(reply.answer);
   const ink = await writer.send({ kind: 'ink', ...source, turn: answer.rotation }, pageInk);
   const reason = refusalOf(answer, ink);
   if (reason !== null) return refused(page, reason);
   if (answer.regions.length === 0) return { kind: 'skipped' };
+  if (file.rebuilder === null) return { kind: 'waiting' };
   return { kind: 'transcribed', page: storedPage(number, settings.model, answer, ink, placeLines(answer, ink)) };
 }
 

@@ -145,6 +145,17 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
       'bad_args',
       'The workers decide what is withheld. Give --send-confidential to `minutebook work`.',
     );
+  if (group && !(options.model ?? options.modelReads ?? options.transcribe))
+    throw new MinutebookError('bad_args', 'Say what the model is to read with --model-reads.');
+  if (
+    ['modelUrl', 'modelTimeout', 'modelParameters', 'chunkSize'].some(
+      (name) => command.getOptionValueSource(name) === 'cli',
+    )
+  )
+    throw new MinutebookError(
+      'bad_args',
+      'The workers send the requests. Give the endpoint and its options to `minutebook work`.',
+    );
   await checkReportFile(options.report);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
@@ -166,7 +177,8 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
     const profiles = status && (await profilesOfBatch(store, batch));
     await show(intake, batch, tally, status && { ...status, ...(profiles && { profiles }) }, settings);
     if (options.report !== undefined) await writeReport(options.report, tally.files, tally.skipped, store);
-    process.exitCode = interruption.exitCode() ?? Math.max(tally.exitCode, exitCodeOf(status));
+    const modelCode = tally.modelJobs?.hasFailures ? errorTable.model_failed.exitCode : 0;
+    process.exitCode = interruption.exitCode() ?? Math.max(modelCode, tally.exitCode, exitCodeOf(status));
   } finally {
     await intake.close();
   }

@@ -3,8 +3,7 @@ import { defineMessages } from '../../frame/language.tsx';
 
 export const setupMessages = defineMessages({
   en: {
-    offer:
-      'These minutes were read offline. A language model of your choice finds more, and can transcribe handwriting.',
+    offer: 'A language model of your choice finds more than the offline reader, and can transcribe handwriting.',
     connect: 'Connect a model',
     dismiss: 'Stay offline',
     introduction:
@@ -29,7 +28,7 @@ export const setupMessages = defineMessages({
     spent: (cost: string) => `Cost so far: ${cost}.`,
   },
   da: {
-    offer: 'Referaterne er læst offline. En sprogmodel efter dit valg finder mere og kan transskribere håndskrift.',
+    offer: 'En sprogmodel efter dit valg finder mere end offline-læseren og kan transskribere håndskrift.',
     connect: 'Tilslut en model',
     dismiss: 'Forbliv offline',
     introduction:

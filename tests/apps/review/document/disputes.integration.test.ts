@@ -40,7 +40,7 @@ it('connects a model after the first upload, queues the disputes, and decides ea
     .locator('input[type=file]')
     .first()
     .setInputFiles({ name: 'marsh.pdf', mimeType: 'application/pdf', buffer });
-  await shows('were read offline', 'model-offer');
+  await shows('than the offline reader', 'model-offer');
   const body = JSON.stringify({ model: 'm', modelUrl: endpoint.url, modelKey: 'mistyped' });
   expect(await api('model/setup', { method: 'PUT', body })).toContain('Unknown key: Bearer [key]');
   await click('Connect a model');

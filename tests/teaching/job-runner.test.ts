@@ -1,0 +1,49 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { addJob, isMarked, listJobs, newGroup } from '../../pipeline/model/jobs.ts';
+import { errorReply, type Reply } from '../../pipeline/model/reply.ts';
+import { runJobs } from '../../teaching/reading/job-runner.ts';
+import { answerTo, archiveOf, minutes, settings } from '../pipeline/model/samples.ts';
+
+/** A worker on a volume of two meetings. */
+async function work(origin: Parameters<typeof newGroup>[0], replyTo: (text: string, earlier: number) => Reply) {
+  const { store, rebuilder, id } = await archiveOf(minutes(2031), minutes(2032));
+  const group = newGroup(origin, {});
+  await addJob(store, id, group);
+  const [stop, sent, passes] = [new AbortController(), [] as string[], vi.fn()];
+  const running = runJobs({
+    ...{ store, rebuilder, settings, jobs: 1, signal: stop.signal, byDefault: 'all', retryPause: 0 },
+    client: async ({ text }) => replyTo(text, sent.push(text) - 1),
+    exclusively: (pass) => pass(stop.signal).then(passes),
+    onReport: () => undefined,
+    onError: (message) => expect.unreachable(message),
+  });
+  onTestFinished(() => {
+    stop.abort();
+    return running;
+  });
+  const hasEnded = async () => (origin === 'batch' ? (await listJobs(store)).length === 0 : passes.mock.calls.length);
+  await vi.waitUntil(hasEnded, 55_000);
+  return { sent, hasFailed: await isMarked(store, group.id, 'failed') };
+}
+
+it.each(['uploads', 'app'] as const)(
+  'leaves the jobs of %s to the endpoint that they were meant for',
+  async (origin) => {
+    expect((await work(origin, () => errorReply(500, ''))).sent).toEqual([]);
+  },
+);
+
+it('keeps a job while the key is wrong', async () => {
+  const result = await work('batch', (text, earlier) =>
+    earlier < 6 ? errorReply(401, '') : { answer: answerTo(text) },
+  );
+  expect([result.sent.length, result.hasFailed]).toEqual([8, false]);
+});
+
+it('gives up on a request that keeps failing, and pays for an unusable answer once', async () => {
+  const { sent, hasFailed } = await work('batch', (text) =>
+    text.includes('2031') ? { failure: 'invalid' } : errorReply(400, ''),
+  );
+  expect(['2031', '2032'].map((year) => sent.filter((text) => text.includes(year)).length)).toEqual([1, 3]);
+  expect(hasFailed).toBe(true);
+});
