@@ -77,7 +77,11 @@ export interface Compared {
 }
 
 export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'> {
-  readonly changes: readonly (Pick<Target, 'role' | 'values' | 'before'> & { op: string; passages: readonly Span[] })[];
+  readonly changes: readonly (Pick<Target, 'role' | 'values' | 'before'> & {
+    op: string;
+    passages: readonly Span[];
+    under?: number | null | undefined;
+  })[];
   readonly access: readonly AccessChange[];
   readonly dismissals: readonly Dismissal[];
 }

@@ -32,8 +32,15 @@ export function foundFrom(rules: Annotated, plain: readonly Candidate[], adapted
   return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
 }
 
-export function annotateFound(found: Found, profile?: Profile): Annotated {
-  const annotated = withoutHandwriting(profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged));
+/** `inputs` are not applied. They only keep the corrected facts on pages of handwriting. */
+export function annotateFound(
+  found: Found,
+  profile?: Profile,
+  inputs: readonly DocumentInput[] = [],
+  range: MeetingRange | null = null,
+): Annotated {
+  const all = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  const annotated = withoutHandwriting(all, inputs, range);
   const candidates = found.adapted ?? found.candidates;
   return found.tagged.length === 0
     ? annotated

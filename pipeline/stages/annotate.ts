@@ -21,9 +21,9 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
   run({ original, content: { found, selection } }, { meeting, onAnnotated }) {
     const { segmented } = found.rules;
     const inputs = meeting?.inputs ?? [];
-    const profiled = withVolumeDate(annotateFound(found, selection?.profile), meeting?.date);
     // Pages that were cut from a volume beforehand bring their range along. Masks in its other meetings are not lost.
     const range = meeting?.range ?? segmented.layout.info.slice ?? null;
+    const profiled = withVolumeDate(annotateFound(found, selection?.profile, inputs, range), meeting?.date);
     // A profile repeats the answers that it was learned from, so it cannot check them.
     const { template, learned } = selection?.profile ?? {};
     const isAnswered = inputs.some(({ kind }) => kind === 'model');

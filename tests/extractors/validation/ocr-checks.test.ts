@@ -67,7 +67,7 @@ describe('a page of handwriting', () => {
   });
 
   it('gives no facts, whatever its noise looks like', async () => {
-    const document = recognised(documentOf(lines));
+    const document = recognised(documentOf(lines), { doubted: /./u, doubt: 0.78 });
     const record = await recordOf({
       ...document,
       pages: document.pages.map((page) => ({ ...page, handwritten: true })),
