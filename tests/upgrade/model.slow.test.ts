@@ -1,0 +1,63 @@
+// The frozen store of 0.8.0 (see fixtures/stores/README.md). These expectations must hold for every later release.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { groupOf, listJobs, usageOf } from '../../pipeline/model/jobs.ts';
+import { publicView } from '../../pipeline/public/view.ts';
+import { openFolderStore } from '../../pipeline/store/folder.ts';
+import { readTrials } from '../../teaching/store/trials.ts';
+import { hashesBelow } from '../apps/command.ts';
+import { decisionsOf } from '../pipeline/model/samples.ts';
+import { meetingsIn } from '../pipeline/volumes/samples.ts';
+import { cliFor, newFolder } from './frozen-store.ts';
+
+const frozen = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.8.0', 'store');
+
+/** Returns the versions of the current records. */
+async function expectEffects(folder: string) {
+  const store = await openFolderStore(folder, { create: false });
+  const all = await meetingsIn(store);
+  const recordOf = (name: string) => {
+    const { ref: _ref, ...record } = all.find(({ file }) => file.name === name) ?? expect.unreachable(name);
+    return record;
+  };
+
+  const scan = recordOf('scan.pdf');
+  expect(scan.extraction.pages).toMatchObject([{ machineTranscription: { model: 'scripted', placed: true } }]);
+  expect(decisionsOf(scan)[0]).toContain('the railing be painted');
+
+  const disputed = recordOf('disputed.pdf');
+  expect(disputed.extraction.model).toMatchObject({ promptVersion: 2, dropped: 0 });
+  expect(disputed.disputes).toMatchObject([
+    { fact: 'i2.v1', decided: true },
+    { fact: 'i3.d1', decided: false, readings: { model: { outcome: 'rejected' }, tagger: { outcome: 'postponed' } } },
+  ]);
+  expect(publicView(disputed).record?.items.map(({ title }) => title)).toEqual(['Duck pond', 'Footpaths']);
+
+  // Only the learned profile finds this decision.
+  const waiting = recordOf('waiting.pdf');
+  expect(decisionsOf(waiting)).toContain('The pond gets its railing before the winter.');
+  expect((await readTrials(store)).map(({ profile }) => profile)).toContain(waiting.extraction.profile?.hash);
+
+  const job = (await listJobs(store, waiting.id))[0] ?? expect.unreachable('The job is gone.');
+  expect((await groupOf(store, job))?.choice).toEqual({
+    modelReads: 'all',
+    price: { input: 2, output: 8 },
+    maxCost: 5,
+  });
+  expect(await usageOf(store, job.group)).toMatchObject({ requests: 1 });
+  return all.map(({ ref }) => ref.version);
+}
+
+it('serves a store of 0.8.0, and applies what a model read in a new extraction without the model', async () => {
+  const { store: folder, json } = cliFor(newFolder());
+  fs.cpSync(frozen, folder, { recursive: true });
+  const before = await expectEffects(folder);
+
+  // The limit gives the records a new version even in 0.8.0.
+  const again = await json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999');
+  expect(again).toMatchObject({ documents: 6, failed: 0 });
+  for (const version of await expectEffects(folder)) expect(before).not.toContain(version);
+  expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
+  expect(hashesBelow(folder)).toMatchObject(hashesBelow(frozen));
+});
