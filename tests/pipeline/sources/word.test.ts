@@ -99,11 +99,25 @@ describe('visibility', () => {
     );
   });
 
-  it('is in doubt under a black box, but not beside one', async () => {
-    const doubtWith = async (wrap: string) =>
-      (await read(docx(paragraph(run('x') + shape('', solid('000000'), wrap))))).doubt;
-    expect(await doubtWith('<wp:wrapNone/>')).toContain('in front of the text');
-    expect(await doubtWith('<wp:wrapSquare/>')).toBeUndefined();
+  const over = '<wp:wrapNone/>';
+  const picture = shape('', '', `${over}<pic:pic/>`);
+  const tall = paragraph(picture.replace('200000', '600000'));
+  const behind = shape('', solid('000000')).replace('<wp:anchor', '$& behindDoc="1"');
+  const prose = paragraph('The wall is to be rebuilt. '.repeat(9));
+
+  it.each([
+    ['a black box', paragraph(shape('', solid('000000'), over)), true],
+    ['a grey box', paragraph(shape('', solid('808080'), over)), true],
+    ['a labelled white box', paragraph(shape(paragraph('[name]'), solid('FFFFFF'), over)), true],
+    ['a thick line', paragraph(shape('', '<a:ln w="190500"/>', over)), true],
+    ['a picture as high as a line', paragraph(picture), true],
+    ['a picture amid the text', prose + tall + prose, true],
+    ['a black box behind black text', paragraph(behind + run('x')), true],
+    ['a black box behind white text', paragraph(behind + run('x', white)), false],
+    ['a box beside the text', paragraph(shape('', solid('000000'), '<wp:wrapSquare/>')), false],
+    ['a logo and a signature', tall + prose + tall, false],
+  ])('tells whether %s may hide text', async (_, body, expected) => {
+    expect((await read(docx(body + text()))).doubt !== undefined).toBe(expected);
   });
 });
 
@@ -153,6 +167,7 @@ it.each([
     ['Confidential'],
   ],
   ['a draft', withMargin(text(), paragraph('Harbour Board - DRAFT')), ['DRAFT']],
+  ['opening hours', withMargin(text(), paragraph('Fredag: Lukket\tFortroligt'), 'footer'), ['Fortroligt']],
   ['an ordinary header', withMargin(text(), paragraph('Draft budget')), []],
   ['a header that is not in use', withMargin(text(), paragraph('Confidential'), 'header', 'even'), []],
 ])('selects the markings of %s', async (_, file, expected) => {

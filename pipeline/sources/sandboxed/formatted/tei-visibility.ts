@@ -12,7 +12,8 @@ const redaction = /blacken|black(?:ed)?[-_ ]?out|\bredact(?:ed)?\b|\bcensored/i;
 
 const isRedaction = ({ name, attributes: { type, subtype, rend, rendition, ana, reason } }: Element): boolean =>
   name !== 'gap' &&
-  (type === 'redaction' || redaction.test([name, type, subtype, rend, rendition, ana, reason].join(' ')));
+  ([type, reason].includes('redaction') ||
+    redaction.test([name, type, subtype, rend, rendition, ana, reason].join(' ')));
 
 /** Replaces each text that is not shown by what `replace` returns. */
 export function replaceHidden(

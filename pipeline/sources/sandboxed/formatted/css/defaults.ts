@@ -16,7 +16,10 @@ export function defaultsOf(element: HtmlElement): Declaration[] {
   const hasBackground = /^(?:body|table|t[rdh]|thead|tbody|tfoot|marquee)$/.test(name);
   const values = {
     display: displayOf(element),
-    color: legacyColour(name === 'font' ? attributes.color : name === 'body' ? attributes.text : undefined),
+    color:
+      name === 'mark'
+        ? 'black'
+        : legacyColour(name === 'font' ? attributes.color : name === 'body' ? attributes.text : undefined),
     'background-color': name === 'mark' ? 'yellow' : hasBackground && legacyColour(attributes.bgcolor),
     'background-image': hasBackground && attributes.background && 'url()',
     'font-family': name === 'font' && attributes.face,

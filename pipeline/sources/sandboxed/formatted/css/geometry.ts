@@ -33,7 +33,7 @@ export function scaleOf(values: Values): number {
   return factors.reduce((product, factor) => product * factor, factorOf(values.zoom) || 1);
 }
 
-/** How far the box lies to the right of its place, and below it. */
+/** How far the content of the box lies to the right of its place, and below it. */
 export function shiftOf(values: Values, font: number): [x: number, y: number] {
   const along = (start: string, end: string, whole: number, axis: 0 | 1): number => {
     const size = (value?: string): number => pixels(value, font, whole) || 0;
@@ -46,7 +46,8 @@ export function shiftOf(values: Values, font: number): [x: number, y: number] {
     const offset = isPositioned(values) ? size(values[start]) || fromEnd : 0;
     // Columns are floated into place with a margin of -100%.
     const isColumn = values.float && values[`margin-${start}`]?.endsWith('%');
-    return moves.reduce((sum, move) => sum + move, offset + (isColumn ? 0 : size(values[`margin-${start}`])));
+    const padding = pixels(values[`padding-${start}`], font, 0) || 0;
+    return moves.reduce((sum, move) => sum + move, offset + padding + (isColumn ? 0 : size(values[`margin-${start}`])));
   };
   return [along('left', 'right', screen.width, 0), along('top', 'bottom', screen.height, 1)];
 }
@@ -56,7 +57,7 @@ export function placeOf(values: Values, font: number, x: number, y: number): 'of
   const indent = pixels(values['text-indent'], font, screen.width) || 0;
   const [start, isBelow] = [x + indent, values.position === 'fixed' && y >= screen.height];
   if (Math.min(start, y) <= -distance.far || start >= screen.width || isBelow) return 'off-page';
-  // Hanging indents are made up for by padding.
+  // Hanging indents are made up for by the indents of lists.
   return Math.min(x, y, start / 3) < -distance.near ? 'unknown' : null;
 }
 

@@ -22,6 +22,7 @@ const colours = ['color', 'text-fill-color', 'background-color'];
 const lengths = [
   ...sides,
   ...eachSide('margin'),
+  ...eachSide('padding'),
   ...partsOf('width height max-width max-height min-height font-size text-indent letter-spacing'),
 ];
 const others = partsOf(
@@ -43,6 +44,7 @@ const shorthands = new Map(
     all: [[...longhands]],
     inset: [sides, box],
     margin: [eachSide('margin'), box],
+    padding: [eachSide('padding'), box],
     overflow: [['overflow-x', 'overflow-y'], ([x, y = x]) => [x, y]],
     font: [['font-size', 'font-family'], (parts) => [parts.find(isFontSize) ?? 'invalid', parts.at(-1)]],
     background: [

@@ -35,15 +35,22 @@ function chosenIn(select: Element): Element[] {
 }
 
 const command = /^(?:menu|search|share|show|hide|expand|read more|more|søg|del|vis|skjul|læs mere|mehr)\b/i;
+const panelTitle = /accordion[-_]{0,2}(?:title|head|toggle|trigger)/i;
 
 const isHeading = (element: Element | null): boolean =>
   /^(?:h[1-6]|dt|summary)$/.test(element?.name ?? '') || element?.attributes.role === 'heading';
 
-function isDisclosure({ name, attributes }: Element): boolean {
+function isDisclosure(element: Element): boolean {
+  const { name, attributes } = element;
   const toggle = attributes['data-bs-toggle'] ?? attributes['data-toggle'];
   if (toggle) return /^(?:collapse|tab|pill)$/.test(toggle);
   if ('aria-haspopup' in attributes) return false;
-  const isNamed = name === 'button' && /accordion|collapsible/i.test(attributes.class ?? '');
+  const isNamed =
+    name === 'button'
+      ? /accordion|collapsible/i.test(attributes.class ?? '') ||
+        ('onclick' in attributes && /^\d{1,4}\. /.test(textOf(element).trim()))
+      : panelTitle.test(attributes.class ?? '') &&
+        findAll(element, (each) => /^(?:a|button)$/.test(each.name)).length === 0;
   return isNamed || 'aria-expanded' in attributes || attributes.role === 'tab';
 }
 
@@ -68,6 +75,7 @@ export function panelsOf(control: HtmlElement): (string | HtmlElement)[] {
   const target = attributes['data-bs-target'] ?? attributes['data-target'] ?? attributes.href;
   const ids = wordsOf(attributes['aria-controls'] ?? target?.split('#')[1]);
   if (ids.length > 0) return ids;
-  if (control.name !== 'button' && attributes.role !== 'button') return [];
+  const isTitle = isHeading(control) || isHeading(parent) || panelTitle.test(attributes.class ?? '');
+  if (!isTitle && control.name !== 'button' && attributes.role !== 'button') return [];
   return [parent && parent.length === control.length ? parent : control];
 }

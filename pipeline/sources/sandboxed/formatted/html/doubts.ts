@@ -1,6 +1,9 @@
-// Finds text that a missing style sheet or a script could hide.
+// Finds text that a missing style sheet, a script or a picture could hide.
 import { textOf } from '../../../../transcriptions/sandboxed/markup.ts';
-import { type HtmlElement, wordsOf } from './tree.ts';
+import { coverOf, isPositioned } from '../css/geometry.ts';
+import { isRunning } from './parts.ts';
+import type { Box } from './rendering.ts';
+import { closest, type HtmlElement, lengthOf, wordsOf } from './tree.ts';
 
 /** Class names and ids that consist of these words describe layout or the parts of minutes. */
 const layoutWords = new Set(
@@ -14,7 +17,11 @@ const layoutWords = new Set(
     is wp mg sm md lg xl xs mb mt ms me mx my pb pt px py fw`),
 );
 
+/** Word, LibreOffice and Drupal give these to ordinary text. */
+const generatedName = /^(?:MsoList|WordSection|SpellE$|GramE$|western$|field--(?:type-|name-(?:body|title)$))/;
+
 function isLayoutName(name: string): boolean {
+  if (generatedName.test(name)) return true;
   const words = name
     .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
     .toLowerCase()
@@ -52,6 +59,27 @@ export function doubtAbout(
     hiding.flatMap((code) => code.match(/(?<=["'`](?:[a-z]{0,9}[.#])?)[\w-]{1,99}(?=["'`])/g) ?? []),
   );
   return singled.some((name) => named.has(name)) ? 'a script of the web page may hide some of its text' : undefined;
+}
+
+/** True for a picture that is positioned in front of text, unless it is a logo or an icon. */
+export function isPictureOverText(element: HtmlElement, boxes: ReadonlyMap<HtmlElement, Box>): boolean {
+  const cssOf = (each: HtmlElement): Box['style']['values'] => boxes.get(each)?.style.values ?? {};
+  const { width = '', height = '', alt, src = '', class: classes } = element.attributes;
+  const box = boxes.get(element);
+  const isPicture = /^(?:img|svg)$/.test(element.name) || cssOf(element)['background-image']?.includes('url(');
+  if (!isPicture || !box || box.hidden === 'invisible') return false;
+  if (/logo|icon/i.test(`${alt} ${classes} ${src.startsWith('data:') ? '' : src.split('/').at(-1)}`)) return false;
+  const holder = closest(element, (each) => each.length > 0 || cssOf(each).position === 'absolute');
+  if (!holder || holder.length > 0) return false;
+  if (!coverOf({ width, height, ...cssOf(element), ...cssOf(holder) }, box.paint.font)) return false;
+  // Positioned text is painted over an earlier picture, as in pages that were converted from PDF.
+  const isBackdrop =
+    !holder.previous &&
+    !Number(cssOf(holder)['z-index']) &&
+    holder.parent?.length &&
+    holder.parent.children.every((each) => !lengthOf(each) || (typeof each !== 'string' && isPositioned(cssOf(each))));
+  const block = closest(holder.parent, (each) => isPositioned(cssOf(each)) && cssOf(each).display !== 'inline');
+  return !isBackdrop && block?.length !== 0 && !closest(holder, (each) => isRunning(each, 'header'));
 }
 
 export const missingSheet = 'the web page uses a style sheet in another file, which may hide some of its text';

@@ -1,6 +1,7 @@
 // Collects the lines around the minutes that may mark them as confidential or as a draft.
 import { blocksOf, type Meaning } from '../blocks.ts';
 import { type Marking, paragraphsIn, plainText } from '../model.ts';
+import { withoutClosedDays } from '../opening-hours.ts';
 import { isCookieNotice, isNavigation, isRunning } from './parts.ts';
 import type { Rendering } from './rendering.ts';
 import { closest, type HtmlElement } from './tree.ts';
@@ -8,8 +9,6 @@ import { typographyOf } from './typography.ts';
 
 /** Word saves its watermark as a drawing within a comment. */
 const wordWatermark = /<v:textpath\b[^<>]{0,500}\bstring="([^"<>]{1,200})"/g;
-/** "Lørdag: lukket" in a site's opening hours closes no minutes. */
-const weekday = /\b(?:\p{L}{3,7}(?:day|dag|tag|tai)|samedi|dimanche|s[áa]bado|domingo|weekend)s?\b/iu;
 /** Characters of a banner. More is the site's own content. */
 const bannerLength = 600;
 
@@ -24,7 +23,8 @@ export function markingsOf(source: string, { boxes, stamps }: Rendering, outside
   const done = new Set<HtmlElement>();
   for (const [root, { isStamp }] of boxes) {
     const isAround = outside.has(root) && (root.length < bannerLength || root.name === 'header');
-    const isHeader = isRunning(root, 'header') && closest(root, (each) => outside.has(each));
+    const isExported = root.attributes.title === 'header' || root.attributes.class === 'MsoHeader';
+    const isHeader = isRunning(root, 'header') && (isExported || closest(root, (each) => outside.has(each)));
     if (!(isStamp || isAround || isHeader || root.name === 'svg' || isRunning(root, 'footer'))) continue;
     if (closest(root, (each) => isSkipped(each) || (!isStamp && done.has(each)))) continue;
     done.add(root);
@@ -38,15 +38,7 @@ export function markingsOf(source: string, { boxes, stamps }: Rendering, outside
       return { role: role && 'paragraph', text, content, hidden };
     });
     const lines = paragraphsIn(blocks).flatMap((paragraph) => plainText(paragraph).trim().split('\n'));
-    for (const [i, text] of lines.entries())
-      if (!isOpeningHours(text, lines[i - 1] ?? ''))
-        markings.push({ text, kind: isStamp ? 'watermark' : 'running-line' });
+    for (const text of withoutClosedDays(lines)) markings.push({ text, kind: isStamp ? 'watermark' : 'running-line' });
   }
   return markings.filter(({ text }) => text.trim() !== '');
-}
-
-function isOpeningHours(line: string, before: string): boolean {
-  const isShut = /\b(?:closed|lukket|stengt|stängt|geschlossen|gesloten|suljettu|fermé|cerrado|fechado)/i.test(line);
-  const context = line.trim().includes(' ') ? line : before;
-  return isShut && weekday.test(context) && !/(?:19|20)\d\d/.test(context);
 }

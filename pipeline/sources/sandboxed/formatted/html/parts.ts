@@ -1,13 +1,13 @@
 // Separates the minutes from the rest of a web page: the site around them, notes and comments.
 import { childrenOf, type Element, findAll } from '../../../../transcriptions/sandboxed/markup.ts';
-import { closest, elementsIn, type HtmlElement, lengthOf } from './tree.ts';
+import { closest, elementsIn, type HtmlElement, lengthOf, wordsOf } from './tree.ts';
 
 const neverShown =
   /^(?:head|title|desc|defs|symbol|script|style|template|noscript|noframes|noembed|iframe|object|video|audio|canvas|datalist|meter|progress|rp|annotation(?:-xml)?|mphantom)$/;
 const noteRole = /^doc-(?:footnote|endnotes?|noteref|backlink|pagebreak)$/;
-/** As Markdown converters, Word and Project Gutenberg name notes, comments and page numbers. */
+/** As Markdown converters, Pandoc, Word and Project Gutenberg name notes, comments and page numbers. */
 const noteClass =
-  /(?:^| )(?:footnotes?|footnote-ref|fnanchor|pagenum|msocom(?:anchor|txt|off|menttext)|msodel)(?: |$)/i;
+  /(?:^| )(?:footnotes?|footnote-ref|fnanchor|pagenum|msocom(?:anchor|txt|off|menttext)|msodel|comment-start)(?: |$)/i;
 /** Google Docs and Word start a comment or a footnote with a link back to its place. */
 const backLink = /#(?:cmnt_ref|ftnt_ref|_msoanchor_)\d{1,6}$/;
 
@@ -16,11 +16,19 @@ export function isNeverRead(element: HtmlElement): boolean {
     name,
     attributes: { class: classes = '', role = '', href = '' },
   } = element;
-  if (neverShown.test(name) || noteRole.test(role) || noteClass.test(classes) || /#cmnt\d{1,6}$/.test(href))
+  if (
+    neverShown.test(name) ||
+    noteRole.test(role) ||
+    noteClass.test(classes) ||
+    /#(?:cmnt|_msocom_)\d{1,6}$/.test(href)
+  )
     return true;
+  // Pandoc keeps tracked deletions, and Mammoth lists comments as definitions.
+  if (classes === 'deletion' && 'data-author' in element.attributes) return true;
+  if (name === 'dl') return /^comment-\d/.test(childrenOf(element)[0]?.attributes.id ?? '');
   if (name === 'sup') return findAll(element, 'a').length > 0;
-  const paragraph = name === 'div' ? childrenOf(element)[0] : element;
-  return paragraph?.name === 'p' && backLink.test(childrenOf(paragraph)[0]?.attributes.href ?? '');
+  const paragraph = name === 'div' ? elementsIn(element).find(({ length }) => length > 0) : element;
+  return paragraph?.name === 'p' && backLink.test(findAll(paragraph, 'a')[0]?.attributes.href ?? '');
 }
 
 export const isNavigation = ({ name, attributes }: Element): boolean =>
@@ -38,7 +46,7 @@ export function isRunning(element: HtmlElement, kind: 'header' | 'footer'): bool
     parent,
   } = element;
   if (role === (kind === 'header' ? 'banner' : 'contentinfo')) return true;
-  const isNamed = [name, id, title, classes].some(
+  const isNamed = [name, id, title, ...wordsOf(classes)].some(
     (each) => each?.replace(/^(?:page|site)-|^Mso/, '').toLowerCase() === kind,
   );
   return (
@@ -71,7 +79,9 @@ export function outsideMain(shown: readonly HtmlElement[]): Set<HtmlElement> {
   const isKept = (element: HtmlElement): boolean =>
     !isFrame(element) &&
     (afterTitle.has(element) || proseLength(element) > (isText(element) ? element.length / 2 : inside));
-  return new Set(others.filter((element) => element !== title && !isKept(element)));
+  const menus =
+    title && isFrame(title) ? (findAll(title, 'ul') as HtmlElement[]).filter((list) => !proseLength(list)) : [];
+  return new Set([...menus, ...others.filter((element) => element !== title && !isKept(element))]);
 }
 
 /** Characters outside links and the site's frame. */

@@ -1,12 +1,12 @@
 // Reads the minutes in a web page as a browser shows them. Nothing is fetched, and no script is run.
-import { symbolTable, symbolText } from '../../../../pdf/text/symbol-fonts.ts';
 import { type Element, textOf } from '../../../../transcriptions/sandboxed/markup.ts';
 import { blocksOf, type Meaning } from '../blocks.ts';
 import { openBudget } from '../budget.ts';
 import { Cascade } from '../css/cascade.ts';
 import type { FormattedText, Omitted } from '../model.ts';
+import { withMarks } from '../word/forms.ts';
 import { buttonKind, shownValue, startsWithBox } from './controls.ts';
-import { doubtAbout, missingSheet } from './doubts.ts';
+import { doubtAbout, isPictureOverText, missingSheet } from './doubts.ts';
 import { markingsOf } from './markings.ts';
 import { isCookieNotice, isNavigation, outsideMain } from './parts.ts';
 import { type Box, Rendering } from './rendering.ts';
@@ -63,6 +63,9 @@ export function readHtml(text: string): FormattedText {
     };
   };
   const isUnresolved = [...lengths].some(([element, length]) => length > 0 && boxes.get(element)?.style.isUnresolved);
+  const isCovered = [...lengths.keys()]
+    .flatMap(elementsIn)
+    .some((each) => !outside.has(each) && isPictureOverText(each, boxes));
   const byStyles =
     isUnresolved && cascade.sheets.isIncomplete
       ? missingSheet
@@ -72,7 +75,9 @@ export function readHtml(text: string): FormattedText {
     omitted,
     sections: [{ start: 0, markings: markingsOf(text, rendering, outside) }],
     doubt:
-      keepsUnknown || isUnresolved ? byStyles : doubtAbout(lengths, document.elements, cascade.sheets.isIncomplete),
+      keepsUnknown || isUnresolved || isCovered
+        ? byStyles
+        : doubtAbout(lengths, document.elements, cascade.sheets.isIncomplete),
   };
 }
 
@@ -109,11 +114,12 @@ function measure(
 }
 
 function contentOf(element: HtmlElement, { before = '', after = '', paint }: Box, label: string | undefined): Meaning {
-  const table = symbolTable(paint.family?.replace(/["']/g, '') ?? '');
-  const asTick = (character: string): string => symbolText(character, table)?.match(/[☐-☒✓✗]/)?.[0] ?? character;
-  const children = element.children.map((child) =>
-    table && typeof child === 'string' ? child.replace(/\S/g, asTick) : child,
-  );
+  const [font = ''] = paint.family?.replace(/["']/g, '').split(',') ?? [];
+  const children = element.children.map((child) => (typeof child === 'string' ? withMarks(child, font) : child));
+  // In an empty cell beside text, the number of a list entry is all its content.
+  const cell = element.parent?.parent;
+  if (label && label !== '•' && cell?.name === 'td' && !cell.length && cell.parent?.length)
+    return { content: [`${label} `, ...children] };
   // A list that draws its own numbers must not get them twice.
   const start = label && !/\p{L}{4}|[☐-☒✓-✘]/u.test(before) ? '' : before;
   const content = [

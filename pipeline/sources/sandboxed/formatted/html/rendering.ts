@@ -21,6 +21,8 @@ export interface Box {
 
 /** Characters. Longer text is content, wherever it is placed. */
 const stampLength = 80;
+/** In pixels. */
+const watermarkSize = 40;
 /** A paragraph or a line break is taken to use up this many characters of a box: a line of the screen. */
 const lineLength = 130;
 /** With these, an accordion closes its panels. */
@@ -110,8 +112,11 @@ export class Rendering {
   }
 }
 
-const floats = ({ values }: Style): boolean =>
-  values.position === 'fixed' || (isOutOfFlow(values) && (isRotated(values) || Number(values['z-index']) < 0));
+function floats(style: Style): boolean {
+  const [{ values }, { font, opacity, colour }] = [style, paintOf(style)];
+  const isWatermark = isRotated(values) || (font >= watermarkSize && opacity * colour[3] <= 0.5);
+  return values.position === 'fixed' || (isOutOfFlow(values) && (isWatermark || Number(values['z-index']) < 0));
+}
 
 function reasonOf(style: Style): OmissionReason | null {
   const { boxHidden, textHidden } = paintOf(style);

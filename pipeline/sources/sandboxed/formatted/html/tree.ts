@@ -54,6 +54,8 @@ export function parseHtml(text: string, spend: Spend): HtmlDocument {
       if ('value' in node) parent?.children.push(node.value);
       if (!('tagName' in node)) continue;
       const attributes = Object.fromEntries(node.attrs.map(({ name, value }) => [name, value]));
+      // A reader can open it, so the styles of its open state apply.
+      if (node.tagName === 'details') attributes.open = '';
       previous = { name: node.tagName, attributes, children: [], parent, previous, length: 0 };
       elements.push(previous);
       parent?.children.push(previous);

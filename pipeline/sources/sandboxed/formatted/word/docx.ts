@@ -1,6 +1,7 @@
 // Reads a Word document as it is shown with its tracked changes accepted, without comments and footnotes.
 import { childrenOf, type Element, findAll } from '../../../../transcriptions/sandboxed/markup.ts';
 import { type Block, type FormattedText, type Marking, paragraphsIn, plainText, type Section } from '../model.ts';
+import { withoutClosedDays } from '../opening-hours.ts';
 import { at, isOn } from './elements.ts';
 import { readPackage } from './package.ts';
 import { type Story, StoryReader } from './story.ts';
@@ -38,7 +39,7 @@ export async function readDocx(bytes: Buffer): Promise<FormattedText> {
       markings: [...watermarksOf(story), ...margins.flatMap(({ markings }) => markings)],
     });
     for (const block of [...header, ...story.blocks]) blocks.push(block);
-    if (story.isCovered) doubt = 'a black or white shape lies in front of the text, and may cover some of it';
+    if (story.isCovered) doubt = 'a shape or picture lies behind or in front of the text, and may hide some of it';
   }
   return { blocks, footer: paragraphsIn(footer ?? []), sections, omitted: reader.omitted, doubt };
 }
@@ -59,8 +60,8 @@ function* sectionsOf(body: Element): Iterable<{ content: Element[]; properties?:
 const watermarksOf = ({ watermarks }: Story): Marking[] => watermarks.map((text) => ({ text, kind: 'watermark' }));
 
 function withMarkings(story: Story): { blocks: Block[]; markings: Marking[] } {
-  const lines = paragraphsIn(story.blocks).map(
-    (paragraph): Marking => ({ text: plainText(paragraph), kind: 'running-line' }),
+  const lines = withoutClosedDays(paragraphsIn(story.blocks).map(plainText)).map(
+    (text): Marking => ({ text, kind: 'running-line' }),
   );
   return { blocks: story.blocks, markings: [...watermarksOf(story), ...lines] };
 }

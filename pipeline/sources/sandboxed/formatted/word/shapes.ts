@@ -20,6 +20,8 @@ export interface Shape extends Pick<Appearance, 'colour' | 'background' | 'hidde
 const emuPerPoint = 12_700;
 /** In points. A smaller shape is a rule or a tick box. */
 const minCover = { width: 15, height: 6 };
+/** In points. A lower picture has the shape of a line of text. */
+const minLogoHeight = 30;
 /** In points: the longer side of A3, and the widest usual margin. */
 const page = { side: 1191, margin: 150 };
 
@@ -45,7 +47,7 @@ export function shapesIn(drawing: Element, theme: Theme): Shape[] {
       size,
       at(frame, axis)?.attributes.relativeFrom,
     );
-  const shapes = findAll(drawing, (each) => ['wsp', 'pic', 'txbxContent'].includes(each.name));
+  const shapes = findAll(drawing, (each) => ['wsp', 'pic', 'contentPart', 'txbxContent'].includes(each.name));
   return (shapes.length > 0 ? shapes : [drawing]).map((element) => ({
     element,
     width,
@@ -62,7 +64,7 @@ export function shapesIn(drawing: Element, theme: Theme): Shape[] {
 }
 
 function fillOf(shape: Element, theme: Theme): Appearance['background'] {
-  if (shape.name === 'pic') return null;
+  if (shape.name === 'pic' || shape.name === 'contentPart') return null;
   if (/^line|Connector|Brace|Bracket/.test(at(shape, 'spPr', 'prstGeom')?.attributes.prst ?? '')) return undefined;
   const fill = childrenOf(at(shape, 'spPr')).find(({ name }) => name.endsWith('Fill')) ?? at(shape, 'style', 'fillRef');
   if (!fill || fill.name === 'noFill' || fill.attributes.idx === '0') return undefined;
@@ -101,12 +103,31 @@ function isOffPage(offset: number, size: number, origin: string | undefined): bo
   return offset > page.side || offset + (size || page.side) < -room;
 }
 
-/** A black or an empty white box in front of the text. Which words it covers depends on Word's own layout. */
-export function mayCoverText({ element, layer, background, hidden, width, height }: Shape): boolean {
-  if (layer !== 'over' || hidden || !background || width < minCover.width || height < minCover.height) return false;
+const isLarge = ({ width, height }: Shape): boolean => !(width < minCover.width || height < minCover.height);
+
+/** A picture, a filled box or a thick line in front of the text. Which words it covers depends on Word's own layout. */
+export function mayCoverText(shape: Shape): boolean {
+  const { element, layer, background, hidden } = shape;
+  if (layer !== 'over' || hidden) return false;
+  const stroke = points(at(element, 'spPr', 'ln')?.attributes.w ?? element.attributes.strokeweight, emuPerPoint);
+  if (stroke > minCover.height && shape.height < minLogoHeight) return true;
+  if (background === undefined || !isLarge(shape)) return false;
   const label = findAll(element, 't').map(textOf).join('').trim();
-  return isDark(background) ? label.length <= maxLabel : looksSame(background, white) && label === '';
+  if (isDark(background)) return label.length <= maxLabel;
+  const opacity = shareOf(findAll(at(element, 'spPr', 'solidFill'), 'alpha')[0]?.attributes.val ?? '100%');
+  return opacity >= sight.opaque && /^$|^\[.{1,30}\]$|^redacted/i.test(label);
 }
+
+/** At the start or the end of a text, such a shape is taken for a logo or a signature. */
+export const mayBeLogo = (shape: Shape): boolean =>
+  shape.height >= minLogoHeight && isBackdrop(shape) && !isDark(shape.background ?? null);
+
+export const isBlackGround = (shape: Shape): boolean =>
+  shape.layer === 'behind' &&
+  !shape.hidden &&
+  isLarge(shape) &&
+  isDark(shape.background ?? null) &&
+  !findAll(shape.element, 't')[0];
 
 /** Light text may be legible on it. */
 export const isBackdrop = ({ background, hidden }: Shape): boolean =>

@@ -1,4 +1,5 @@
 // Says what the elements of a story mean: the body of a Word document, a header or a footer.
+import { black, isDark } from '../../../../pdf/graphics/colour.ts';
 import { childrenOf, type Element, findAll, textOf } from '../../../../transcriptions/sandboxed/markup.ts';
 import { sourceLimits } from '../../../limits.ts';
 import { blocksOf, type Meaning } from '../blocks.ts';
@@ -9,12 +10,14 @@ import { at, isOn, setting, valueAt } from './elements.ts';
 import { controlBox, Fields, symbolOf, withMarks } from './forms.ts';
 import { numberer } from './lists.ts';
 import type { WordPackage } from './package.ts';
-import { isBackdrop, mayCoverText, shapesIn } from './shapes.ts';
+import { isBackdrop, isBlackGround, mayBeLogo, mayCoverText, shapesIn } from './shapes.ts';
 import { appearanceOf, isCollapsed, type Styles, type Surroundings, stylesOf } from './styles.ts';
 import { cellsOf } from './tables.ts';
 
 const skipped = /^(?:del|moveFrom|Fallback|rt|[a-zA-Z]{1,9}Pr)$/;
 const characters = new Map(Object.entries({ tab: '\t', ptab: '\t', cr: '\n', br: '\n', noBreakHyphen: '-' }));
+/** Characters before a logo, or after a signature. */
+const edgeLength = 100;
 
 export interface Story {
   readonly blocks: Block[];
@@ -31,6 +34,8 @@ interface Context extends Surroundings {
   readonly boxes?: { readonly before: Element[]; readonly after: Element[]; hasText: boolean };
   /** In an empty cell beside text, a paragraph's number is all its content. */
   readonly isNumberCell?: boolean;
+  /** A black shape is anchored behind the paragraph. */
+  readonly isOnBlack?: boolean;
 }
 
 /** An element whose formatting is resolved. */
@@ -60,7 +65,9 @@ export class StoryReader {
   readonly #cells = new Map<Element, Surroundings>();
   #fields = new Fields();
   #watermarks: string[] = [];
-  #isCovered = false;
+  #length = 0;
+  /** A shape may hide some text if the story has at least this many characters. */
+  #coveredFrom = Number.POSITIVE_INFINITY;
 
   constructor(parts: WordPackage) {
     this.#styles = stylesOf(parts.styles);
@@ -76,9 +83,9 @@ export class StoryReader {
   }
 
   read(elements: readonly Element[]): Story {
-    [this.#fields, this.#watermarks, this.#isCovered] = [new Fields(), [], false];
+    [this.#fields, this.#watermarks, this.#length, this.#coveredFrom] = [new Fields(), [], 0, Number.POSITIVE_INFINITY];
     const blocks = elements.flatMap((element) => blocksOf(this.#resolve(element, this.#page), meaningOf, this.omitted));
-    return { blocks, watermarks: this.#watermarks, isCovered: this.#isCovered };
+    return { blocks, watermarks: this.#watermarks, isCovered: this.#length >= this.#coveredFrom };
   }
 
   /** Text outside `t` is indentation, field codes or the coordinates of a drawing. */
@@ -139,6 +146,7 @@ export class StoryReader {
 
   #text(text: string | undefined, { boxes, isVisible }: Context, isInstruction = false): Element[] {
     if (!text) return [];
+    this.#length += text.replace(/[\s_.]/g, '').length;
     if (boxes && isVisible && /\S/.test(text)) boxes.hasText = true;
     return [node({ text, content: [], hidden: isInstruction ? 'invisible' : undefined }, [text])];
   }
@@ -147,6 +155,7 @@ export class StoryReader {
     const { font, ...appearance } = appearanceOf(run, context, this.#styles, this.#theme);
     const chain = [run, ...this.#styles.chain(valueAt(run, 'rPr', 'rStyle'))];
     const raised = setting(chain, 'rPr', 'vertAlign')?.attributes.val === 'superscript';
+    if (context.isOnBlack && hasText(run) && isDark(appearance.colour ?? black)) this.#coveredFrom = 0;
     // A collapsed line does not hide the shapes that are anchored in it.
     const hidden = appearance.hidden !== 'tiny' && appearance.hidden;
     const content = this.#content(run, { ...context, font, hidden, isVisible: omissionOf(appearance) === null });
@@ -187,6 +196,7 @@ export class StoryReader {
     return {
       ...outer,
       paragraph,
+      isOnBlack: shapes.some(isBlackGround),
       background: shadingOf(setting(chain, 'pPr', 'shd'), this.#theme) ?? ground,
       hidden: outer.hidden || (isCollapsed(spacing?.lineRule, spacing?.line) && 'tiny'),
     };
@@ -213,7 +223,9 @@ export class StoryReader {
       const hidden = outer.hidden || shape.hidden;
       const own = this.#content(element, { paragraph: [], table: [], colour, background, hidden });
       if (hidden) return own;
-      this.#isCovered ||= mayCoverText(shape);
+      const isLogo = mayBeLogo(shape);
+      if (mayCoverText(shape) && !(isLogo && this.#length < edgeLength))
+        this.#coveredFrom = Math.min(this.#coveredFrom, isLogo ? this.#length + edgeLength : 0);
       const lines = shape.isWatermark ? paragraphsIn(blocksOf(own, meaningOf)).map(plainText) : [];
       this.#watermarks.push(at(element, 'textpath')?.attributes.string ?? lines.join(' '));
       return own;
