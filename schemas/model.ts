@@ -104,7 +104,11 @@ const asked = versioned.extend({
 /** The `data` of an input of the kind `model`. */
 export const modelInput = z.discriminatedUnion('type', [
   asked.extend({ type: z.literal('answer'), parts: z.array(answeredPart) }),
-  asked.extend({ type: z.literal('failure'), reason: modelFailure }),
+  asked.extend({
+    type: z.literal('failure'),
+    reason: modelFailure,
+    parts: z.array(answeredPart).optional().describe('the answered ones that close an item or name a private person'),
+  }),
   versioned.extend({ type: z.literal('revert') }),
 ]);
 export type ModelInput = z.infer<typeof modelInput>;

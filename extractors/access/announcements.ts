@@ -4,7 +4,7 @@
 //   The Chair proposed to exclude the press later in the meeting.
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase } from '../text/phrases/matcher.ts';
-import { referencedItems } from './item-references.ts';
+import { isFullyListed, numberOf, referencedItems } from './item-references.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import type { Signal } from './signals.ts';
 import type { Scanned, ScannedItem } from './source.ts';
@@ -36,7 +36,11 @@ export function announcementIn(
   const named = record.items.filter(({ id }) => ids.includes(id));
   if (named.some(({ order }) => order <= item.order)) return null;
   if (named.length === 0 && !isForLater(folded, at, record)) return null;
-  return { items: named.map(({ id }) => id), isOpenEnded: has('onwards') };
+  // The unread part of a list may name an earlier item: "items 10 (Lease) and 9".
+  const numbers = new Set(folded.match(/\d{1,4}(?:[./]\d{1,4})?[a-z]?/gu));
+  const skipped = record.items.filter(({ order }) => order >= item.order && order < (named[0]?.order ?? 0));
+  if (skipped.some((each) => numbers.has(numberOf(each)))) return null;
+  return { items: named.map(({ id }) => id), isOpenEnded: has('onwards') || !isFullyListed(folded, at, record) };
 }
 
 /** "§ 10, stk. 1, pkt. 4" and "item 4 of Schedule 2" name no item of the meeting. */
@@ -53,7 +57,9 @@ function isForLater(folded: string, at: number, { language }: Scanned): boolean 
   const closing = findPhrases(accessPhrases('closing'), folded).findLast(({ start }) => start >= at);
   const { and } = lexiconFor(language).language.general;
   return findPhrases(accessPhrases('later'), folded).some(({ start, end }) => {
-    const between = end <= at ? folded.slice(end, at) : folded.slice(closing?.end ?? at, start);
+    // Before the phrase it may be narrative: "Later in the meeting it was resolved to exclude the public."
+    if (end <= at) return false;
+    const between = folded.slice(closing?.end ?? at, start);
     // The last words of "exclude the press and public" are outside its phrase.
     const words = between.replace(/^ \p{L}{1,3} \p{L}{1,20} $/u, '').split(' ');
     return between.length <= maxDistance && !words.some((word) => and.includes(word) || /[,;:]/u.test(word));

@@ -32,7 +32,7 @@ export function tableValuesIn({ blocks, text }: Layout, body: Span, language: st
         if (rows.length < (isSentence ? minRows - 1 : minRows)) return [];
         const column = table.filter(({ cell }) => cell?.column === block.cell?.column).map(textOf);
         const isCertain =
-          (isSentence || row.length > 2) &&
+          (isSentence || (row.length > 2 && !mayStateAccess(column, language))) &&
           column.length >= 0.75 * rows.length &&
           !column.some(
             (other) =>
@@ -53,6 +53,11 @@ function isEveryday(folded: string, language: string): boolean {
     !/^[)\]]|[§\d]/u.test(folded.slice(match.end));
   return found.length > 0 && found.every(isPlain);
 }
+
+/** The column has a header such as "Status", or no other value that shows what it is about. */
+const mayStateAccess = ([header = '', ...values]: readonly string[], language: string): boolean =>
+  hasPhrase(accessPhrases('statusLabels'), header) ||
+  values.every((value) => isEveryday(value, language) || !/\p{L}{2}/u.test(value));
 
 const isOtherMarker = (folded: string, language: string): boolean =>
   hasPhrase(triggerPhrases(language), folded) && !isEveryday(folded, language);

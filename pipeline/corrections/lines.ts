@@ -1,12 +1,14 @@
 // Turns the edit of a transcribed line into changes, which also keep masked and closed text from the public.
 
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
+import { isOpening, signalOf } from '../../extractors/access/signals.ts';
 import { withheldItems } from '../../extractors/access/withheld.ts';
 import { hull, overlap } from '../../extractors/annotations/spans.ts';
 import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import { enclosing, type Layout, type PlacedWord } from '../../extractors/layout/model.ts';
 import { positionAt } from '../../extractors/split/position.ts';
+import { volumeOf } from '../../extractors/split/volume.ts';
 import { type Change, type Edit, lineCorrectionVersion } from '../../schemas/correction.ts';
 import type { NewInput } from '../../schemas/input.ts';
 import type { LineChange } from '../../schemas/line-change.ts';
@@ -69,8 +71,27 @@ function lineInput(source: LaidOutRecord, page: PageModel, line: readonly Word[]
     masks: keptMasks(source, next, old, now),
     ...((isCover || start >= layout.bodyEnd) && { shared: true }),
   };
+  if (opensOtherMeetings(source, change, pages))
+    throw invalid(
+      'This would remove a marking that also closes other meetings. Keep it, and open their items instead.',
+    );
   const data = { formatVersion: lineCorrectionVersion, changes: [change, ...keptClosures(source, next)] };
   return { kind: 'correction', at: positionAt(layout, start), data };
+}
+
+/** `keptClosures` reaches only this meeting, but a volume's cover and the stamp of a shared page close others too. */
+function opensOtherMeetings({ record, layout }: LaidOutRecord, change: LineChange, pages: PageModel[]): boolean {
+  const { cover = [], sharedStamps = [] } = layout.info.slice ?? {};
+  const closes = (text: string): boolean => {
+    const signal = signalOf(text, record.language, 'title');
+    return signal !== null && !isOpening(signal);
+  };
+  const hasClosedCover = (own: readonly PageModel[]): boolean =>
+    volumeOf({ info: layout.info, pages: [...own] }).cover.some(closes);
+  // Other text than the marking decides whether the page still counts as a cover.
+  if (cover.some(closes) && hasClosedCover(layout.pdfPages) && !hasClosedCover(pages)) return true;
+  const stamps = sharedStamps.flatMap(({ page, text }) => (page === change.page ? text : []));
+  return [...cover, ...stamps].some((text) => closes(text) && !closes(text.replace(change.before, () => change.text)));
 }
 
 function wordsOf(layout: Layout): KeyedWord[] {

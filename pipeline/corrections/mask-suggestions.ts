@@ -5,10 +5,12 @@ import { contactsIn } from '../../extractors/masks/contacts.ts';
 import { subjectMentions } from '../../extractors/masks/subjects.ts';
 import { closedPassages } from '../../extractors/sources/corrections/clearance.ts';
 import { findWords } from '../../extractors/sources/model/pointers.ts';
-import { evidenceOf, sliceOf } from '../../extractors/text/span.ts';
+import { answeredPersons } from '../../extractors/sources/model/private-persons.ts';
+import { evidenceOf, type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { CorrectionState } from '../../schemas/correction.ts';
 import type { MaskSuggestion, MaskSuggestionList, PrivatePerson, SensitiveName } from '../../schemas/masks.ts';
 import { MinutebookError } from '../errors.ts';
+import { readMeeting } from '../inputs/meeting-pages.ts';
 import { maskerFor } from '../public/masking.ts';
 import type { Store } from '../store/store.ts';
 import { findCorrections, withLayout } from './state.ts';
@@ -20,7 +22,8 @@ export async function readMaskSuggestions(store: Store, state: CorrectionState):
   if (source === null) return { textSha256: null, suggestions: [], sensitiveNames: [] };
   const { textSha256 } = state.record.extraction;
   const sensitive = sensitiveNames(source);
-  const further = privatePersons(source).filter(({ text }) => !sensitive.some((name) => name.text === text));
+  const pointed = answeredPersons(source.layout, (await readMeeting(store, state.id)).inputs);
+  const further = privatePersons(source, pointed).filter(({ text }) => !sensitive.some((name) => name.text === text));
   return {
     textSha256,
     suggestions: maskSuggestions(source),
@@ -54,9 +57,8 @@ export function sensitiveNames({ record, layout }: LaidOutRecord): SensitiveName
 }
 
 /** One for each name that a model pointed out, at its first public mention. */
-function privatePersons({ record, layout }: LaidOutRecord): PrivatePerson[] {
-  const pointed = record.extraction.model?.privatePersons;
-  if (!pointed || isClosedDocument(record, record.closures ?? [])) return [];
+function privatePersons({ record, layout }: LaidOutRecord, pointed: readonly Span[]): PrivatePerson[] {
+  if (pointed.length === 0 || isClosedDocument(record, record.closures ?? [])) return [];
   const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
   const hidden = [...masks, ...closedPassages(record, layout)];
   const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');

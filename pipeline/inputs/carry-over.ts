@@ -7,6 +7,7 @@ import { withheldItems } from '../../extractors/access/withheld.ts';
 import { wordsAt } from '../../extractors/annotations/anchor.ts';
 import { hull } from '../../extractors/annotations/spans.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
+import { correctionLog } from '../../extractors/sources/corrections/log.ts';
 import { isInRange, positionOfPlace, positionOn, startOfFile } from '../../extractors/split/position.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import { type Change, correctionVersion } from '../../schemas/correction.ts';
@@ -25,6 +26,8 @@ import { overlaps } from './routing.ts';
 export interface NewSplit {
   /** False if the file is to be one record. */
   readonly isSplit: boolean;
+  /** The text was typeset afresh, so positions in the stored PDF do not apply to it. */
+  readonly isReflowed: boolean;
   /** The number of the input that the text comes from. */
   readonly transcriptionInput?: number | undefined;
   plan(inputs: readonly DocumentInput[]): ListedMeeting[];
@@ -42,6 +45,9 @@ export async function carryOver(store: Store, fileId: string, version: string, s
   if (baseVersion(file.record.version) === version && !hasNewText) return;
   const earlier = await orCorruption(listedMeetings(store, file));
   const inputs = await readInputs(store, fileId);
+  const old = split.isReflowed ? await orCorruption(readRecord(store, file.record)) : null;
+  if (old && (old instanceof Error || !old.record.file.revised))
+    return closeReflowed(store, fileId, earlier instanceof Error ? [] : earlier, split);
   if (earlier instanceof Error || changed(earlier, split.plan(inputs)).length === 0) return;
   const isCorrected = ({ range }: ListedMeeting): boolean =>
     inputsIn(range, inputs).some(({ kind, data }) => kind === 'correction' && !isCarriedOver(data));
@@ -68,6 +74,29 @@ export async function carryOver(store: Store, fileId: string, version: string, s
   await appendOnce(store, fileId, { kind: 'correction', at: startOfFile, data: { ...signature, changes } });
 }
 
+/** Corrections and boundaries may now lie in the wrong meeting, so each is closed until a reviewer undoes that. */
+async function closeReflowed(
+  store: Store,
+  fileId: string,
+  earlier: readonly ListedMeeting[],
+  split: NewSplit,
+): Promise<void> {
+  const inputs = await readInputs(store, fileId);
+  const meetings = split.plan(inputs);
+  const isCorrected =
+    inputs.some(({ kind }) => kind === 'boundary') ||
+    correctionLog(inputs).some(
+      ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'clear' && op !== 'undo'),
+    );
+  if (meetings.length === earlier.length && (meetings.length === 1 || !isCorrected)) return;
+  for (const meeting of meetings) {
+    const layout = split.layoutOf(meeting.range);
+    const changes: Change[] = [{ op: 'close', ...textTarget(layout, { start: 0, end: layout.bodyEnd }) }];
+    const data = { formatVersion: correctionVersion, author, time: new Date().toISOString(), changes };
+    await appendOnce(store, fileId, { kind: 'correction', at: startOf(meeting), data }, meeting.range);
+  }
+}
+
 /** Of the correction that keeps text closed. */
 const author = 'minutebook';
 
@@ -85,10 +114,16 @@ function changed(earlier: readonly ListedMeeting[], later: readonly ListedMeetin
 }
 
 /** A job may run twice. An input that someone has undone since does not count. */
-async function appendOnce(store: Store, fileId: string, input: NewInput & { data: object }): Promise<void> {
+async function appendOnce(
+  store: Store,
+  fileId: string,
+  input: NewInput & { data: object },
+  range: MeetingRange | null = null,
+): Promise<void> {
   const untimed = (data: unknown): string => JSON.stringify(data, (key, value) => (key === 'time' ? undefined : value));
+  const inputsOf = (all: readonly DocumentInput[]): readonly DocumentInput[] => (range ? inputsIn(range, all) : all);
   await appendInput(store, fileId, (inputs) =>
-    untimed(inputs.findLast(({ kind }) => kind === input.kind)?.data) === untimed(input.data) ? null : input,
+    untimed(inputsOf(inputs).findLast(({ kind }) => kind === input.kind)?.data) === untimed(input.data) ? null : input,
   );
 }
 

@@ -82,11 +82,12 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
       // Of two concurrent runs, both use the answer that was stored first.
       return 'answer' in reply ? storedReply(store, address) : reply;
     },
+    (request) => storedReply(store, { fileId, hash: request.hash }),
   );
   if (typeof result === 'string') return { id, status: result };
   if (rebuilder === null) return { id, status: 'waiting' };
   const [attempt] = attemptsIn([{ ...result.input, number: 1 }]);
-  if (attempt?.type === 'answer' && attempt.parts.some(closesItems)) await markFormat5(store);
+  if (attempt?.parts && (attempt.type === 'failure' || attempt.parts.some(closesItems))) await markFormat5(store);
   await appendOnce(store, meeting, result.input);
   await rebuilder.rebuild(id);
   return outcomeOf(await currentRecord(store, id), result.failed);

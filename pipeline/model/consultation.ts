@@ -4,6 +4,7 @@ import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Attempt } from '../../extractors/sources/model/apply.ts';
 import { promptBlocks } from '../../extractors/sources/model/blocks.ts';
 import { type Chunk, chunksOf, splitChunk } from '../../extractors/sources/model/chunks.ts';
+import { closesItems } from '../../extractors/sources/model/closures.ts';
 import { positionAt } from '../../extractors/split/position.ts';
 import type { NewInput } from '../../schemas/input.ts';
 import type { AnsweredPart } from '../../schemas/model.ts';
@@ -37,6 +38,7 @@ export async function consult(
   segmented: Segmented,
   settings: RequestSettings,
   ask: Ask,
+  stored?: (request: ModelRequest) => Promise<Reply | null>,
 ): Promise<Consultation | 'withheld' | 'waiting'> {
   const { layout, items } = segmented;
   const blocks = promptBlocks(layout, disclosureOf(record, segmented, settings));
@@ -60,6 +62,18 @@ export async function consult(
 
   const pending = chunksOf(blocks, items, settings.chunkSize).map((chunk) => ({ chunk, splits: 0 }));
   const parts: AnsweredPart[] = [];
+  const failure = async (failed: FailedReply): Promise<Consultation> => {
+    // A batch may have answered the later chunks.
+    for (const { chunk } of pending) {
+      const request = requestFor(chunk, blocks, settings);
+      const reply = await stored?.(request);
+      if (reply && 'answer' in reply)
+        parts.push({ request: request.hash, runs: anchored(chunk), answer: reply.answer });
+    }
+    const kept = parts.filter((part) => closesItems(part) || part.answer.privatePersons?.length);
+    const data: Attempt = { ...asked(), type: 'failure', reason: failed.failure };
+    return { input: inputOf(kept.length > 0 ? { ...data, parts: kept } : data), failed };
+  };
   let isWaiting = false;
   for (let next = pending.shift(); next; next = pending.shift()) {
     const { chunk, splits } = next;
@@ -72,7 +86,7 @@ export async function consult(
       parts.push({ request: reply.earlierHash ?? request.hash, runs: anchored(chunk), answer: reply.answer });
     else if (isTooLong(reply) && !isSmallest)
       pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
-    else return { input: inputOf({ ...asked(), type: 'failure', reason: reply.failure }), failed: reply };
+    else return failure(reply);
   }
   return isWaiting ? 'waiting' : { input: inputOf({ ...asked(), type: 'answer', parts }), failed: null };
 }

@@ -51,6 +51,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
     if (isStored)
       await carryOver(store, original.sha256, context.build.version, {
         isSplit,
+        isReflowed: layout.info.typeset?.revised === 'reflowed',
         plan,
         layoutOf: slices,
         transcriptionInput: Math.max(layout.info.transcriptionInput ?? 0, layout.info.lineInput ?? 0),

@@ -36,7 +36,7 @@ export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
 export function withModel(base: Draft, inputs: readonly DocumentInput[], checker: Draft = base): Annotated {
   const attempts = attemptsIn(inputs);
   // A later request lacks what an earlier answer closed, so the closures of every answer hold.
-  const parts = attempts.flatMap((attempt) => (attempt.type === 'answer' ? attempt.parts : []));
+  const parts = attempts.flatMap((attempt) => attempt.parts ?? []);
   return withAnsweredClosures(withNewestUsable(base, attempts, checker), parts);
 }
 

@@ -45,8 +45,15 @@ function closuresIn({ runs, answer }: AnsweredPart, { segmented, items }: Draft)
     return own.filter(({ heading }, k) => k === 0 || heading.end <= end).map(itemSpan);
   };
   return answer.items.flatMap(({ closed }, i): PlacedClosure[] => {
-    const spans = closed ? itemsOf(i) : [];
-    if (!closed || spans.length === 0) return [];
+    if (!closed) return [];
+    const spans = itemsOf(i);
+    if (spans.length === 0) {
+      const page = pageOf(i);
+      // The item is in another meeting now, and the new boundary has kept it closed there.
+      if (page && layout.info.slice && !layout.pdfPages.some(({ number }) => number === page)) return [];
+      const suspected = items.length > 0 ? segmented.items.map(itemSpan) : [{ start: 0, end: layout.bodyEnd }];
+      return [{ scope: items.length > 0 ? 'item' : 'document', closed: [], suspected, evidence: [] }];
+    }
     const wording = starts[i] === undefined ? null : resolve(closed);
     return wording
       ? [{ scope: 'item', closed: spans, suspected: [], evidence: evidenceOf(layout, wording, 'model-closure') }]

@@ -10,7 +10,7 @@ import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import type { AnsweredItem } from '../../../schemas/model.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { fileOf, keysIn } from '../volumes/samples.ts';
-import { answerTo, archiveOf, minutes, pointerTo, settings } from './samples.ts';
+import { answerTo, archiveOf, minutes, pointerTo, settings, textOf } from './samples.ts';
 
 const withItem =
   (index: number, change: (at: (words: string) => string) => Partial<AnsweredItem>) => (text: string) => {
@@ -109,6 +109,40 @@ it.each(['mask', 'dismiss-mask'] as const)('suggests a boundary, and a private p
   expect(await suggested()).toMatchObject([{ text: 'Dexter Oakes' }]);
   await saveCorrection(archive, archive.id, { author: 'A', edits: [{ op, selection: { quote: 'Dexter Oakes' } }] });
   expect(await suggested()).toBeUndefined();
+});
+
+it('withholds a document without items if a stale answer closed one', async () => {
+  const { assist, store, id } = await archiveOf(unusual);
+  await assist(closing);
+  const { document } = fileOf('', [unusual.slice(0, 3)]);
+  const { record } = await extractPages(document, undefined, undefined, undefined, await readInputs(store, id));
+  expect([record.items, publicView(record).record]).toEqual([[], null]);
+});
+
+it.each(['Footpaths', 'Little Marsh'])('keeps a closure when the chunk with "%s" fails', async (words) => {
+  const { assistWith, record, store } = await archiveOf(unusual);
+  for (const failed of [null, { failure: 'refused' } as const])
+    await assistWith(
+      async (request) => {
+        const [text, answer] = [textOf(request), answerTo(textOf(request))];
+        if (text.includes(words) && !text.includes('Duck pond')) return failed;
+        const closed = pointerTo(text, 'shown the door');
+        return {
+          answer: { ...answer, items: answer.items.map((item) => (item.number === '2' ? { ...item, closed } : item)) },
+        };
+      },
+      { chunkSize: 250 },
+    );
+  expect((await record()).issues.map(({ code }) => code)).toContain('MODEL_FAILED');
+  expect(withheld(await record())).toEqual(['i2 closed-item']);
+  expect(await keysIn(store)).toContain('format/5.json');
+});
+
+it('suggests a private person of a rejected answer, wherever the name is now', async () => {
+  const { assist, store, id } = await archiveOf(minutes(2031, 'Dexter Oakes wants a gate.'));
+  const { status } = await assist((text) => ({ ...answerTo(text), items: [], privatePersons: ['1|Dexter Oakes'] }));
+  expect(status).toBe('rejected');
+  expect((await findMaskSuggestions(store, id)).privatePersons).toMatchObject([{ text: 'Dexter Oakes' }]);
 });
 
 it('computes the hashes that 0.7.0 stored', () => {
