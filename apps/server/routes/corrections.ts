@@ -25,6 +25,7 @@ const publicPreview = z.object({
       id: z.string(),
       page: z.int().nullable(),
       reason: z.string(),
+      uncheckedPages: z.array(z.int()).readonly().optional(),
       outdated: z.literal(true).optional(),
     }),
   ),
