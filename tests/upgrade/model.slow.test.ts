@@ -39,7 +39,7 @@ async function expectEffects(folder: string) {
   expect(decisionsOf(waiting)).toContain('The pond gets its railing before the winter.');
   expect((await readTrials(store)).map(({ profile }) => profile)).toContain(waiting.extraction.profile?.hash);
 
-  const job = (await listJobs(store, waiting.id))[0] ?? expect.unreachable('The job is gone.');
+  const job = (await listJobs(store))[0] ?? expect.unreachable('The job is gone.');
   expect((await groupOf(store, job))?.choice).toEqual({
     modelReads: 'all',
     price: { input: 2, output: 8 },
