@@ -62,7 +62,7 @@ const references = values.gold
   ? (await readGold(values.gold)).map(({ gold, pdf }) => ({ id: hash('sha256', fs.readFileSync(pdf)), gold }))
   : Array.from(await records(), ([id, record]) => ({ id, gold: goldOf(record) }));
 const unsent = references.filter(({ id }) => !ways.get('sample')?.get(id)?.extraction.model);
-for (const [title, scored] of Object.entries({ minutes: references, 'of them outside the sample': unsent })) {
+for (const [title, scored] of Object.entries({ minutes: references, 'that `sample` leaves to the tagger': unsent })) {
   const rows = Array.from(
     ways,
     ([way, found]) =>

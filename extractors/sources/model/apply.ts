@@ -65,6 +65,9 @@ function applyAttempt(base: Draft, attempt: Attempt, checker: Draft): Annotated 
   const { facts, anchored, dropped, openings, privatePersons } = reading;
   const [before, after] = [draftRecord(checker), draftRecord(facts)];
   const objection = objectionTo(reading, before, after);
+  // The fault may be the profile's, and learning from an answer must not undo it.
+  const unprofiled = objection && checker !== base && applyAttempt(checker, attempt, checker);
+  if (unprofiled) return unprofiled;
   if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
   const model = {
     name,
