@@ -13,10 +13,22 @@ export interface Vocabulary {
 /** Letters of the shortest words that are kept. */
 const shortestWord = 3;
 
+/** These only place a closure. Their short stems would make misread words count as known, and change the tagger's features. */
+const closureContext: readonly string[] = [
+  'everyday',
+  'classified',
+  'statusLabels',
+  'intended',
+  'later',
+  'immediate',
+  'onwards',
+];
+
 /** Every word of every list of phrases of a language, and its months, folded. */
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
+  const access = Object.entries(language.access).filter(([name]) => !closureContext.includes(name));
   const printed = [
-    ...phrasesIn({ ...language, historical: null, details: null, privacy: null }),
+    ...phrasesIn({ ...language, access: Object.fromEntries(access), historical: null, details: null, privacy: null }),
     ...calendar.months.keys(),
     ...Object.keys(language.general.numberWords),
   ];
