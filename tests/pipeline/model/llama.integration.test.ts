@@ -8,7 +8,7 @@ import { archiveOf, factsOf, minutes, modelIssues } from './samples.ts';
 let llama: Awaited<ReturnType<typeof startLlama>>;
 
 beforeAll(async () => {
-  llama = await startLlama(2560);
+  llama = await startLlama(3072);
 });
 afterAll(() => llama?.kill());
 
