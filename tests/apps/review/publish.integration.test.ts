@@ -231,6 +231,8 @@ it('skips a document with a possible match of a masked name or a sensitive matte
   await look('public-pages');
   await button('Close').click();
   await openPublish();
+  // The list first shows its cached rows, whose revision would be refused.
+  await row('board-2019').getByText(/mask/i).waitFor();
   await row('board-2019').getByRole('checkbox').check();
   await confirm('Clear 1 document for publication', 'Cleared for publication: 1 of 1.');
 });
