@@ -8,12 +8,14 @@ import { resolveClosures } from './closures.ts';
 import { resolveDecisions } from './decisions/decisions.ts';
 import { resolveFields } from './fields.ts';
 import { resolveHeadings } from './headings/headings.ts';
+import { withRegions } from './regions/regions.ts';
 import { resolveVotes } from './votes/votes.ts';
 
 const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
 
 /** The result replaces all facts of the rules. */
-export function resolve(tagging: Tagging): Annotation[] {
+export function resolve(given: Tagging): Annotation[] {
+  const tagging = withRegions(given);
   const attendees = resolveAttendees(tagging);
   const headings = resolveHeadings(tagging);
   const outlined = { ...tagging, headings: headings.facts };

@@ -2,6 +2,7 @@
 
 import type { HeadingAnnotation, SourcedSpan } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
+import type { Region } from '../../../annotations/regions.ts';
 import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
 import type { Annotated } from '../../../assemble/draft.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
@@ -15,6 +16,8 @@ export interface Tagging {
   readonly rules: Annotated;
   /** In printed order within each role. */
   readonly candidates: readonly Candidate[];
+  /** In printed order. Set once `resolve` has mapped them. */
+  readonly regions?: readonly Region[];
   /** A profile has weighted the candidates. It has learned when the rules are right, so none of their verdicts is certain. */
   readonly isAdapted?: boolean;
   /** The constraints on headings and decisions that the profile's examples contradict. */
