@@ -12,7 +12,7 @@ export const historicalWords = z.strictObject({
   spellings: replacements,
   /** The same for whole words, such as plural verb forms. */
   words: replacements,
-  /** Days of the month in words, from the first on. `|` separates variants. */
+  /** Days in words: the 1st to the 20th, then the 30th. `|` separates variants, and a space is optional. */
   days: words.transform((days) => days.join(', ')),
   /** Words between the parts of a date: "the 14th day of March in the year 1893". */
   dateFillers: words,

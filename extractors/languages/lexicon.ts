@@ -1,6 +1,7 @@
 // A language's data → its lexicon: the data, its calendar and what the rooms compile from it, once a process.
 import { type Calendar, calendarOf } from '../text/dates.ts';
 import { type NumberWords, numberWordsOf } from '../text/number-words.ts';
+import { ordinalDaysOf } from '../text/ordinal-days.ts';
 import type { Language } from './language.ts';
 
 export interface Lexicon {
@@ -23,7 +24,12 @@ export function lexiconOf(language: Language): Lexicon {
     language,
     /** Made when first asked: most documents are in one language, and `Intl` takes its time. */
     get calendar() {
-      calendar ??= calendarOf(language.code, general.dateOrder, general.extraMonths, isSpelling ? numbers : null);
+      calendar ??= calendarOf(
+        language.code,
+        general.dateOrder,
+        general.extraMonths,
+        isSpelling ? { ...numbers, ordinals: ordinalDaysOf(language) } : null,
+      );
       return calendar;
     },
     numbers,

@@ -3,6 +3,7 @@
 //   Onsdag d. 27. august 2025   ·   12-10-2022   ·   April 28, 2011   ·   7th of May 2019   ·   d. 6. december
 import { fold, isLetterAt } from './folding.ts';
 import { type NumberWords, type SpelledNumber, spelledNumbers } from './number-words.ts';
+import type { OrdinalDays } from './ordinal-days.ts';
 
 /** The date vocabulary of a language; month names come from Intl. */
 export interface Calendar {
@@ -16,7 +17,7 @@ export interface Calendar {
   /** A month name on its own, for days and years in words. */
   readonly month: RegExp;
   /** Null in languages that do not spell dates out. */
-  readonly numbers: NumberWords | null;
+  readonly numbers: (NumberWords & { readonly ordinals: OrdinalDays }) | null;
   /** Their words for a thousand, of which each year in words has one. */
   readonly thousands: readonly string[];
 }
@@ -43,7 +44,7 @@ export function calendarOf(
   code: string,
   order: Calendar['order'],
   extraMonths: Readonly<Record<string, number>>,
-  numbers: NumberWords | null = null,
+  numbers: Calendar['numbers'] = null,
 ): Calendar {
   const months = monthNames(code);
   for (const [name, month] of Object.entries(extraMonths)) months.set(fold(name), month);
@@ -149,7 +150,10 @@ function spelledDates(folded: string, { months, month, numbers, thousands }: Cal
     ...spelled.filter(({ value }) => isYear(value)),
     ...Array.from(folded.matchAll(/(?<!\d)(?:1[5-9]|20)\d{2}(?!\d)/gu), numberAt),
   ];
-  const days = [...spelled, ...printedDays].filter(({ value }) => value >= 1 && value <= 31);
+  // The day is the nearest number before the month, taken whole: an hour may precede it.
+  const days = [...spelled, ...printedDays, ...compoundOrdinals(folded, numbers.ordinals)]
+    .filter(({ value }) => value >= 1 && value <= 31)
+    .sort((a, b) => b.end - a.end || a.start - b.start);
   return Array.from(folded.matchAll(month)).flatMap((match) => {
     const end = match.index + match[0].length;
     const day = days.find(
@@ -171,6 +175,13 @@ function spelledDates(folded: string, { months, month, numbers, thousands }: Cal
     };
     return [{ ...found, iso, ambiguous: false }];
   });
+}
+
+/** Simple ones such as "segundo" are everyday words, and need the stricter context of old-dates.ts. */
+function compoundOrdinals(folded: string, { pattern, parse }: OrdinalDays): SpelledNumber[] {
+  return [...folded.matchAll(new RegExp(String.raw`(?<!\p{L})${pattern}(?!\p{L})`, 'gu'))]
+    .map(({ 0: printed, index }) => ({ start: index, end: index + printed.length, value: parse(printed) ?? 0 }))
+    .filter(({ value }) => value > 10);
 }
 
 function numberAt({ 0: printed, index }: RegExpExecArray): SpelledNumber {

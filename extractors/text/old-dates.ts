@@ -6,12 +6,13 @@ import { romanValue } from '../layout/furniture/furniture.ts';
 import { anyOf, compoundNumbersOf } from './compound-numbers.ts';
 import { findDates, fullYear, isoDate, type PrintedDate } from './dates.ts';
 import { findMonths, type MonthName } from './old-months.ts';
+import { type OrdinalDays, ordinalDaysOf } from './ordinal-days.ts';
 import { overlaps } from './span.ts';
 
 type DayAndMonth = Pick<PrintedDate, 'start' | 'end' | 'day' | 'month'>;
 
 interface Patterns {
-  readonly days: ReadonlyMap<string, number>;
+  readonly days: OrdinalDays;
   readonly dayBefore: RegExp;
   readonly dayAfter: RegExp;
   readonly yearBefore: RegExp;
@@ -25,9 +26,7 @@ const reach = 130;
 
 const patternsOf = perLexicon((lexicon): Patterns => {
   const { historical, code } = lexicon.language;
-  const days = new Map(
-    historical.days.split(', ').flatMap((forms, i) => forms.split('|').map((form) => [form, i + 1] as const)),
-  );
+  const days = ordinalDaysOf(lexicon.language);
   const format = new Intl.DateTimeFormat(code, { weekday: 'long', timeZone: 'UTC' });
   const weekdays = [1, 2, 3, 4, 5, 6, 7].map((day) => format.format(Date.UTC(2001, 0, day)).toLowerCase());
   const weekday = `${anyOf(weekdays)}[a-z]{0,2}`;
@@ -35,7 +34,7 @@ const patternsOf = perLexicon((lexicon): Patterns => {
   const filler = anyOf([...historical.dateFillers, ...historical.beforeDay]);
   const gap = String.raw`(?:[\s,]{1,4}(?:${filler}|${weekday})){0,10}(?:[\s,]{1,4}|(?<=\.))`;
   // Only the Romance languages name a day by its cardinal number.
-  const spelledDay = anyOf(days.keys()) + (lexicon.calendar.numbers ? `|${number}` : '');
+  const spelledDay = days.pattern + (lexicon.calendar.numbers ? `|${number}` : '');
   const day = String.raw`(?<![\p{L}\d:/-]|\d\.)(\d{1,2}(?:[.'"°º]|[:'.]?[a-z]{1,4}\.?)?|${spelledDay})`;
   const year = String.raw`(?<![\p{L}\d:/-]|\d\.)((?:1[5-9]|20)\d{2}|${number})(?![\p{L}\d])`;
   return {
@@ -130,7 +129,7 @@ function dayBeside(folded: string, { start, end, month }: MonthName, lexicon: Le
   const { days, dayBefore, dayAfter } = patternsOf(lexicon);
   const dayOf = (match: RegExpExecArray | null): number => {
     const printed = match?.[1]?.replace(/\s{1,3}/gu, ' ') ?? '';
-    const day = days.get(printed) ?? compoundNumbersOf(lexicon).parse(printed);
+    const day = (/^\d/u.test(printed) ? null : days.parse(printed)) ?? compoundNumbersOf(lexicon).parse(printed);
     return day <= 31 ? day : 0;
   };
   const before = dayBefore.exec(folded.slice(Math.max(0, start - reach), start));

@@ -5,8 +5,7 @@ spellings: {th: t, ey: ei, c: k, ce: ze, ci: zi, ß: s, ae: ä, oe: ö, ue: ü}
 words: {giebt: gibt}
 days: [ersten, zweiten, dritten, vierten, fünften, sechsten, siebten|siebenten, achten, neunten, zehnten, elften,
   zwölften, dreizehnten, vierzehnten, fünfzehnten, sechzehnten, siebzehnten, achtzehnten, neunzehnten, zwanzigsten,
-  einundzwanzigsten, zweiundzwanzigsten, dreiundzwanzigsten, vierundzwanzigsten, fünfundzwanzigsten,
-  sechsundzwanzigsten, siebenundzwanzigsten, achtundzwanzigsten, neunundzwanzigsten, dreißigsten, einunddreißigsten]
+  dreißigsten|dreissigsten]
 dateFillers: [anno, ao., im, jahr, jahre, jahres, des, monats, tag, tage, ten, herrn, sonnabend]
 beforeDay: [den, am, vom, d.]
 months: {jenner: 1, hornung: 2, merz: 3, maerz: 3, martz: 3, may: 5, brachmonat: 6, heumonat: 7, herbstmonat: 9,

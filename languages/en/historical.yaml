@@ -4,10 +4,7 @@ markers: []
 spellings: {}
 words: {}
 days: [first, second, third, fourth, fifth, sixth, seventh, eighth, ninth, tenth, eleventh, twelfth, thirteenth,
-  fourteenth, fifteenth, sixteenth, seventeenth, eighteenth, nineteenth, twentieth, twenty-first|twenty first,
-  twenty-second|twenty second, twenty-third|twenty third, twenty-fourth|twenty fourth, twenty-fifth|twenty fifth,
-  twenty-sixth|twenty sixth, twenty-seventh|twenty seventh, twenty-eighth|twenty eighth, twenty-ninth|twenty ninth,
-  thirtieth, thirty-first|thirty first]
+  fourteenth, fifteenth, sixteenth, seventeenth, eighteenth, nineteenth, twentieth, thirtieth]
 dateFillers: [day, of, in, 'on', year, our, lord, a.d., a. d., a.d, ad, anno, domini, month]
 beforeDay: [the, this, ye]
 months: {}

@@ -3,7 +3,9 @@ until: 0
 markers: []
 spellings: {}
 words: {}
-days: [primero]
+days: [primero|primer, segundo, tercero|tercer, cuarto, quinto, sexto, séptimo, octavo, noveno, décimo, undécimo,
+  duodécimo, decimotercero, decimocuarto, decimoquinto, decimosexto, decimoséptimo, decimoctavo, decimonoveno, vigésimo,
+  trigésimo]
 dateFillers: [año, de, del, a, á, días, dias, día, mes, en, señor]
 beforeDay: [el, los]
 months: {henero: 1, hebrero: 2, maio: 5, otubre: 10, diziembre: 12}

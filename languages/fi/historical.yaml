@@ -4,12 +4,9 @@ markers: [owat, wuonna]
 spellings: {w: v}
 words: {}
 days: [ensimmäisenä, toisena, kolmantena, neljäntenä, viidentenä, kuudentena, seitsemäntenä, kahdeksantena,
-  yhdeksäntenä, kymmenentenä, yhdentenätoista, kahdentenatoista, kolmantenatoista, neljäntenätoista, viidentenätoista,
-  kuudentenatoista, seitsemäntenätoista, kahdeksantenatoista, yhdeksäntenätoista, kahdentenakymmenentenä,
-  kahdentenakymmenentenäensimmäisenä, kahdentenakymmenentenätoisena, kahdentenakymmenentenäkolmantena,
-  kahdentenakymmenentenäneljäntenä, kahdentenakymmenentenäviidentenä, kahdentenakymmenentenäkuudentena,
-  kahdentenakymmenentenäseitsemäntenä, kahdentenakymmenentenäkahdeksantena, kahdentenakymmenentenäyhdeksäntenä,
-  kolmantenakymmenentenä, kolmantenakymmenentenäensimmäisenä]
+  yhdeksäntenä, kymmenentenä, yhdentenä toista, kahdentena toista, kolmantena toista, neljäntenä toista,
+  viidentenä toista, kuudentena toista, seitsemäntenä toista, kahdeksantena toista, yhdeksäntenä toista,
+  kahdentena kymmenentenä, kolmantena kymmenentenä]
 dateFillers: [vuonna, wuonna, v., päivänä, päiwänä, 'p:nä', pnä, p.]
 beforeDay: []
 months: {}

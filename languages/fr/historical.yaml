@@ -3,7 +3,9 @@ until: 1850
 markers: [étoient, étoit]
 spellings: {oi: ai}
 words: {}
-days: [premier]
+days: [premier|unième, deuxième, troisième, quatrième, cinquième, sixième, septième, huitième, neuvième, dixième,
+  onzième, douzième, treizième, quatorzième, quinzième, seizième, dix septième, dix huitième, dix neuvième, vingtième,
+  trentième]
 dateFillers: ["l'an", an, "l'année", jour, du, mois, de, et, grâce, "aujourd'hui", "cejourd'hui"]
 beforeDay: [le, ce]
 months: {aoust: 8, febvrier: 2, may: 5, apvril: 4}

@@ -4,9 +4,7 @@ markers: [zoo, tusschen]
 spellings: {sch: s, oo: o, ee: e, ph: f}
 words: {}
 days: [eersten, tweeden, derden, vierden, vijfden, zesden, zevenden, achtsten, negenden, tienden, elfden, twaalfden,
-  dertienden, veertienden, vijftienden, zestienden, zeventienden, achttienden, negentienden, twintigsten,
-  een en twintigsten, twee en twintigsten, drie en twintigsten, vier en twintigsten, vijf en twintigsten,
-  zes en twintigsten, zeven en twintigsten, acht en twintigsten, negen en twintigsten, dertigsten, een en dertigsten]
+  dertienden, veertienden, vijftienden, zestienden, zeventienden, achttienden, negentienden, twintigsten, dertigsten]
 dateFillers: [anno, ao., in, het, jaar, jare, des, jaars, op, der, maand, van, de, dag, heden, onzes, heeren]
 beforeDay: [den]
 months: {january: 1, february: 2, meert: 3, mey: 5, meij: 5}

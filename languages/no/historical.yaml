@@ -5,14 +5,12 @@ spellings: {aa: å, ee: e, æ: e, øi: øy, ld: ll, nd: nn, d: t, g: k, b: p, af
 words: {blev: ble, paa: på, af: av, efter: etter, mod: mot}
 days: [første, andre|annen|anden, tredje|tredie, fjerde, femte, sjette, sjuende|syvende, åttende|ottende, niende,
   tiende, ellevte, tolvte, trettende, fjortende, femtende, sekstende, syttende, attende, nittende, tjuende|tyvende,
-  enogtyvende|en og tyvende, toogtyvende|to og tyvende, treogtyvende|tre og tyvende, fireogtyvende|fire og tyvende,
-  femogtyvende|fem og tyvende, seksogtyvende|seks og tyvende, syvogtyvende|syv og tyvende,
-  åtteogtyvende|åtte og tyvende, niogtyvende|ni og tyvende, trettiende|tredevte, enogtredevte|en og tredevte]
+  trettiende|tredevte]
 dateFillers: [aar, år, aaret, året, anno, ao., dag, i, maaned, måned, herrens, thorsdag, laurdag]
 beforeDay: [den, d., d]
 months: {maj: 5, may: 5}
-numbers: {sex: 6, otte: 8, tredve: 30, firti: 40, seksti: 60, sytti: 70, åtti: 80, otti: 80, nitti: 90, hundre: 100,
-  hundrede: 100, tusen: 1000, tusind: 1000}
+numbers: {een: 1, sex: 6, otte: 8, tredve: 30, firti: 40, seksti: 60, sytti: 70, åtti: 80, otti: 80, nitti: 90,
+  hundre: 100, hundrede: 100, tusen: 1000, tusind: 1000}
 beforeHour: [kl, klokken, klokka]
 afterHour: [slet]
 hourOffsets: {halv: -30, kvart på: -15, kvart over: 15}

@@ -5,8 +5,7 @@ spellings: {fv: v, hv: v, af: av, dt: t, qv: kv, w: v, f: v}
 words: {af: av, blef: blev, blefvo: blev, blevo: blev, voro: var, äro: är, beslöto: beslöt, biföllo: biföll,
   afslogo: avslog, avslogo: avslog}
 days: [första, andra, tredje, fjärde, femte, sjätte, sjunde, åttonde, nionde, tionde, elfte, tolfte, trettonde,
-  fjortonde, femtonde, sextonde, sjuttonde, artonde|adertonde, nittonde, tjugonde, tjugoförsta, tjugoandra, tjugotredje,
-  tjugofjärde, tjugofemte, tjugosjätte, tjugosjunde, tjugoåttonde, tjugonionde, trettionde, trettioförsta]
+  fjortonde, femtonde, sextonde, sjuttonde, artonde|adertonde, nittonde, tjugonde, trettionde]
 dateFillers: [år, anno, dagen, i, månad, nådens, thorsdagen]
 beforeDay: [den, d., d]
 months: {may: 5}
