@@ -264,6 +264,7 @@ function indentAgrees(paragraph: readonly Line[], line: Line): boolean {
   const [first, second] = paragraph;
   if (!first) return false;
   const shift = (other: Line) => line.box[0] - other.box[0];
+  if (second && isCentred(first, line) && isCentred(second, line) && /^\p{Ll}/u.test(line.text)) return true;
   if (second)
     return Math.abs(shift(second)) <= t.indentPt || (second.page !== line.page && Math.abs(shift(first)) <= t.hangPt);
   if (Math.abs(shift(first)) <= t.indentPt) return true;

@@ -10,6 +10,7 @@ import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns/
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';
 import { type Cell, joinedRows } from './tables/table-rows.ts';
+import { withWrappedRows } from './tables/wrapped-rows.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
 export type Region =
@@ -18,7 +19,8 @@ export type Region =
   | { readonly kind: 'table'; readonly rows: Cell[][]; readonly columns: number };
 
 /** Given the body rows of a page from top to bottom, returns its regions in reading order. */
-export function regionsOf(page: PageModel, rows: readonly Row[]): Region[] {
+export function regionsOf(page: PageModel, printed: readonly Row[]): Region[] {
+  const rows = withWrappedRows(page, printed);
   const regions: Region[] = [];
   let i = 0;
   while (i < rows.length) {
@@ -63,7 +65,7 @@ export function parallelRun(rows: readonly Row[], start: number): Run {
     const row = rows[i];
     if (!row) break;
     const previous = taken.at(-1);
-    if (previous && row.baseline - previous.baseline > t.tableBreakEm * Math.max(row.size, previous.size)) break;
+    if (previous && isApart(previous, row)) break;
     const next = merged(columns, row, taken.length === 0);
     if (!next) break;
     if (row.lines.length < 2 && (endsRun(row, columns, rows[i + 1]) || isHeading(row, taken))) break;
@@ -71,6 +73,12 @@ export function parallelRun(rows: readonly Row[], start: number): Run {
     taken.push(row);
   }
   return { rows: withoutFlowTail(taken, columns), columns };
+}
+
+/** Tall rows have more padding. */
+function isApart(above: Row, row: Row): boolean {
+  const reach = t.tableBreakEm * (row.foot && above.lines.length > 2 ? 2 : 1);
+  return row.baseline - (above.foot ?? above.baseline) > reach * Math.max(row.size, above.size);
 }
 
 /**

@@ -15,6 +15,8 @@ export interface Row {
   readonly baseline: number;
   readonly size: number;
   readonly lines: Line[];
+  /** The last baseline, if it is a table row of several printed rows. */
+  readonly foot?: number;
 }
 
 /** Given the visible upright words of a page, returns its rows from top to bottom, lines from left to right. */

@@ -14,7 +14,8 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
   const lattice = longRules(page).map(({ y1 }) => y1);
   rows.forEach((row, i) => {
     const cells = grid[i] ?? [];
-    const above = rows[i - 1];
+    const before = rows[i - 1];
+    const above = before?.foot ? { ...before, baseline: before.foot } : before;
     const last = joined.at(-1);
     const close = above && row.baseline - above.baseline < t.cellLineEm * Math.max(row.size, above.size);
     const goesOn =
@@ -22,8 +23,10 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       ((cells.length > 2 || isCellText(cells[0])) && isRuledTogether(lattice, above, row)) ||
       (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, lattice, above, row)) ||
       isNumberedCell(last?.[0], cells[0], above, row) ||
-      isWrappedLabel(last, cells);
+      isWrappedLabel(last, cells) ||
+      runsOn(last ?? [], cells);
     const isNext =
+      row.foot !== undefined ||
       (opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? [])) ||
       (isMarked(cells) && isMarked(last ?? [])) ||
       countsOn(last ?? [], cells) ||
@@ -35,6 +38,22 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
     } else joined.push(cells.map((cell) => [...cell]));
   });
   return joined;
+}
+
+/** A sentence continues from one line to the next. */
+export function wraps(above: Line | undefined, line: Line | undefined): boolean {
+  if (!above || !line || above.words.length < t.proseWords || /[.:;!?)]$/u.test(above.text)) return false;
+  return (
+    /^\p{Ll}{1,40}(?![\p{L}):@]|\.\S)/u.test(line.text) &&
+    Math.abs(line.baseline - above.baseline) < t.cellPitchEm * line.size
+  );
+}
+
+/** In three columns or more, a sentence wraps in one cell, and another cell has already ended. */
+function runsOn(last: readonly Cell[], cells: readonly Cell[]): boolean {
+  const filled = (row: readonly Cell[]): number => row.filter(({ length }) => length > 0).length;
+  if (filled(last) < 3 || filled(cells) >= filled(last) || opensNumber(cells[0]) || isLabelled(cells)) return false;
+  return last.some((cell, c) => /^\p{Lu}/u.test(cell[0]?.text ?? '') && wraps(cell.at(-1), cells[c]?.[0]));
 }
 
 /**
@@ -92,7 +111,7 @@ function isCellText(cell: readonly Line[] | undefined): boolean {
 }
 
 /** True where a horizontal printed line of some length stands between two rows. */
-function ruleBetween(lattice: readonly number[], above: Row | undefined, row: Row): boolean {
+export function ruleBetween(lattice: readonly number[], above: Row | undefined, row: Row): boolean {
   if (!above) return false;
   return lattice.some((y) => y > above.baseline && y < row.baseline - row.size * t.ruleAboveEm);
 }
@@ -128,7 +147,7 @@ function opensNumber(cell: readonly Line[] | undefined): boolean {
 }
 
 /** Horizontal printed lines that part rows: not those that underline a word. */
-function longRules(page: PageModel): Rule[] {
+export function longRules(page: PageModel): Rule[] {
   return page.rules.filter(
     ({ x1, x2, y1, y2 }) => Math.abs(y1 - y2) < t.straightPt && Math.abs(x2 - x1) > page.width * t.rowRuleShare,
   );

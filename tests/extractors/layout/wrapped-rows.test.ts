@@ -1,0 +1,53 @@
+// Table rows whose cells wrap: each cell is read whole, before the next.
+import { describe, expect, it } from 'vitest';
+import { bodyOf } from './placed.ts';
+
+function cell(x: number, y: number, ...lines: string[]) {
+  return lines.map((text, i) => ({ text, x, y: y + 12 * i }));
+}
+
+function cellsOf(...cells: ReturnType<typeof cell>[]) {
+  return bodyOf(cells.flat()).join(' ').split('\t');
+}
+
+const title = ['Naming the lane behind the old dairy after its first', 'Manager and her family'];
+
+describe('a reference that wraps beside a title', () => {
+  it.each([
+    [['RES.2031.0', '12']],
+    [['ORD.', '2031-114']],
+    [['2031-0044', '7']],
+    [['Dnr KS', '2031/114']],
+    [['CONS.2031.', 'A']],
+    [['LAND', 'USE-2031-0', '44']],
+  ])('stays out of the title: %j', (reference) => {
+    const cells = cellsOf(cell(50, 300, '4.'), cell(75, 300, ...reference), cell(132, 300, ...title));
+    expect(cells.at(-1)).toBe(title.join(' '));
+    expect(cells.slice(0, -1).join(' ')).toBe(`4. ${reference.join(' ')}`);
+  });
+
+  it('needs no item number', () => {
+    expect(cellsOf(cell(50, 300, 'ORD.', '2031-114'), cell(120, 300, ...title))).toEqual([
+      'ORD. 2031-114',
+      title.join(' '),
+    ]);
+  });
+
+  it('is not the reference of the next row', () => {
+    expect(bodyOf([...cell(50, 300, 'B31-114', 'B31-115'), ...cell(120, 300, ...title)])).toHaveLength(2);
+  });
+});
+
+describe('a row without rules', () => {
+  const text = ['A new roof is wanted for the', 'hut, which has been leaking', 'since the storm.'];
+
+  it.each([
+    ['top', 0, 0],
+    ['middle', 6, 12],
+    ['bottom', 12, 24],
+  ])('has its cells aligned at the %s', (_, name, verdict) => {
+    expect(
+      cellsOf(cell(50, 300 + name, 'Harbour', 'Scouts'), cell(130, 300, ...text), cell(320, 300 + verdict, 'Refused')),
+    ).toEqual(['Harbour Scouts', text.join(' '), 'Refused']);
+  });
+});
