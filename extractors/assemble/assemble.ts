@@ -45,7 +45,7 @@ function draftOf(input: Annotated): Draft {
   const changes = buildChanges(input, scope);
   const { participants } = participationOf(segmented, reading.mentions, 0);
   const placed = placeFacts(
-    buildItems(outline, meeting.date, notes.earlier?.closed),
+    buildItems(outline, { ...reading.context, meetingDate: meeting.date }, notes.earlier?.closed),
     {
       decisions: buildFacts(annotations, decisionBuilder(scope)),
       votes: buildFacts(annotations, voteBuilder(scope)),

@@ -3,6 +3,7 @@
 import type { Item } from '../../schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap } from '../annotations/spans.ts';
+import type { ThisMeeting } from '../parse/history/history.ts';
 import type { Handling } from '../parse/items/handling.ts';
 import { handlingOf } from '../parse/items/handling.ts';
 import { itemMetaOf } from '../parse/items/item-meta.ts';
@@ -16,7 +17,7 @@ type ItemHead = Omit<Item, keyof Handling | 'decisions' | 'votes' | 'attachments
 
 const heads = new WeakMap<Segmented, ItemHead[]>();
 
-export function buildItems(outline: Outline, date: string | null, closed?: readonly Span[]): Item[] {
+export function buildItems(outline: Outline, meeting: ThisMeeting, closed?: readonly Span[]): Item[] {
   const { segmented, headings } = outline;
   return itemHeads(segmented, closed).flatMap(({ pageStart, pageEnd, confidence, evidence, ...head }, i) => {
     const [segment, annotation] = [segmented.items[i], headings[i]];
@@ -24,7 +25,7 @@ export function buildItems(outline: Outline, date: string | null, closed?: reado
     const original = originalOf(annotation);
     const item: Item = {
       ...{ ...head, decisions: [], votes: [], attachments: [] },
-      ...handlingOf(segment, segmented, date),
+      ...handlingOf(segment, segmented, meeting),
       ...{ recusals: [], presentIds: null, pageStart, pageEnd },
       ...{ confidence: original.values ? confidence : original.confidence, evidence },
     };

@@ -28,6 +28,14 @@ export function trimmed(text: string, span: Span): Span {
   return { start, end };
 }
 
+/** The trimmed parts of a span that none of the sorted, disjoint cuts covers. */
+export function outside(span: Span, cuts: readonly Span[], text: string): Span[] {
+  const own = cuts.filter((cut) => overlaps(cut, span));
+  return [span.start, ...own.map(({ end }) => end)]
+    .map((start, i) => trimmed(text, { start, end: own[i]?.start ?? span.end }))
+    .filter(({ start, end }) => start < end);
+}
+
 /** What a span says, on one line: line feeds, tabs and runs of spaces become one space. */
 export function sliceOf(text: string, span: Span): string {
   return collapseSpaces(text.slice(span.start, span.end));

@@ -21,7 +21,10 @@ labels:
       vurdering i forhold til økonomi, økonomi og personale, finansiering, bevillingsmæssige konsekvenser]
   - consultation: [høring, høring og sagsgang, høringssvar, inddragelse, borgerinddragelse, kommunikation,
       høring og inddragelse]
-  - history: [sagsforløb, sagens forløb, sagshistorik, historik, tidligere behandling, tidligere politisk behandling,
+  - history: ['(beslutnings|behandlings)(historik|forløb)', sagens historik, tidligere besluttet,
+      '[sagens] tidligere [politisk|politiske] (behandling|behandlinger|beslutning|beslutninger) [i sagen|af sagen]',
+      '(forudgående|hidtidig|relateret) (behandling|behandlinger)', 'tidligere behandlet [i]',
+      sagsforløb, sagens forløb, sagshistorik, historik, tidligere behandling, tidligere politisk behandling,
       sagsprocedure, forhistorie, sagen tidligere behandlet]
   - discussion: [drøftelse, behandling, drøftelser, behandling i (udvalget|rådet|bestyrelsen),
       '*s (behandling|drøftelse|drøftelser) [af sagen|af punktet]', punktets behandling, orientering, debat,

@@ -18,7 +18,9 @@ labels:
       finanzen, finanzielle konsequenzen, bedeckung]
   - consultation: [anhörung, vernehmlassung, beteiligung, öffentlichkeitsbeteiligung, stellungnahmen, mitwirkung,
       bürgerbeteiligung, beteiligte stellen]
-  - history: [bisherige beschlüsse, vorberatung, beratungsfolge, bisherige beratung, vorangegangene beschlüsse,
+  - history: ['(beschluss|beratungs)historie', historie, vorberatungen, bisheriger beratungsverlauf,
+      '(frühere|bisherige) (beschlüsse|beratungen|behandlung)', 'ergebnis[se] der vorberatung[en]',
+      bisherige beschlüsse, vorberatung, beratungsfolge, bisherige beratung, vorangegangene beschlüsse,
       vorhergehende beratungen, bisheriger verlauf, beschlusslauf]
   - discussion: [antrag, anträge, beratung, diskussion, diskussionsverlauf, aussprache, debatte, wortmeldungen,
       wortprotokoll, beratungsverlauf, beratung und ergebnis, verlauf, eintreten, detailberatung, redaktionslesung,

@@ -12,7 +12,9 @@ labels:
   - finance: [financial implications, fiscal impact, budget impact, finance, financial impact, budget implications,
       resource implications]
   - consultation: [consultation, public consultation, community consultation, engagement]
-  - history: [legislative history, previous consideration, history, 'previous decision[s]', previous action,
+  - history: ['(decision|case|committee|item|procedural) history',
+      '(previous|prior|earlier) [council|board|committee] (action|actions|decision|decisions|consideration)',
+      legislative history, previous consideration, history, 'previous decision[s]', previous action,
       previous council action]
   - discussion: [discussion, debate, discussion points, discussions, key points, notes, conclusions]
   - decision: [council decision, council resolution, '[council|committee|board] resolution [no.|number] #',

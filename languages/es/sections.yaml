@@ -14,7 +14,8 @@ labels:
   - finance: [financiación, consignación presupuestaria, impacto económico, presupuesto, costes, coste,
       repercusión económica, aspectos económicos]
   - consultation: [información pública, consulta, consulta pública, participación, alegaciones]
-  - history: [acuerdos anteriores, historial, tramitación, antecedentes previos]
+  - history: ['historial (del expediente|de acuerdos)', acuerdos previos, 'tramitación (previa|anterior)',
+      acuerdos anteriores, historial, tramitación, antecedentes previos]
   - discussion: [debate, deliberación, intervenciones, turno de intervenciones, discusión, deliberaciones, primer turno,
       segundo turno, intervención, turno de palabra, observaciones, comentarios, explicación de voto, desarrollo]
   - decision: [acuerdo, acuerdos, acuerda, se acuerda, acuerdan, a c u e r d a, a c u e r d o, a c u e r d o s,

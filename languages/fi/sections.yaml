@@ -1,6 +1,7 @@
 # Finnish: section labels. Keys: extractors/languages/section-words.ts.
 labels:
-  - history: [päätöshistoria, aikaisempi käsittely, aiempi käsittely, asian aikaisempi käsittely,
+  - history: [aiemmat päätökset, aikaisemmat käsittelyt, asian historia,
+      päätöshistoria, aikaisempi käsittely, aiempi käsittely, asian aikaisempi käsittely,
       asian aiemmat käsittelyt, aikaisemmat päätökset, asian käsittelyvaiheet, käsittelyhistoria, aiemmat käsittelyt,
       asian aikaisemmat vaiheet]
   - background: [kuvaus, perustelut, päätöksen perustelut, esittelyteksti, tiivistelmä, selostus, selostusosa, tausta,

@@ -14,7 +14,8 @@ labels:
   - finance: [incidence financière, incidences financières, incidence budgétaire, impact financier, impact budgétaire,
       financement, plan de financement, aspects financiers, finances, crédits, inscription budgétaire, coût]
   - consultation: [consultation, concertation, enquête publique, participation du public, communication]
-  - history: [historique, antécédents, décisions antérieures, délibérations antérieures, décision antérieure, rétroacte,
+  - history: ['historique des (décisions|délibérations)', '(décisions|délibérations) précédentes', examen antérieur,
+      historique, antécédents, décisions antérieures, délibérations antérieures, décision antérieure, rétroacte,
       rétroactes, historique du dossier]
   - discussion: [discussion, discussions, débat, debat, débats, debats, échanges, intervention, interventions,
       observations, remarques, questions, commentaires, délibérations et échanges, discussion générale]

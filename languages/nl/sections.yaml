@@ -21,7 +21,8 @@ labels:
       kosten, 'kosten, baten en dekking', dekking, visum, visum financieel directeur, financieel advies, financieel]
   - consultation: [inspraak, participatie, communicatie, overleg, consultatie, burgerparticipatie, openbaar onderzoek,
       externe adviezen, draagvlak, inspraak en participatie]
-  - history: [voorgeschiedenis, historiek, eerdere besluiten, eerdere besluitvorming, eerdere beslissingen,
+  - history: ['eerdere behandeling[en]', '(besluit|behandel)(geschiedenis|historie)',
+      voorgeschiedenis, historiek, eerdere besluiten, eerdere besluitvorming, eerdere beslissingen,
       voorgaande besluiten, behandeling in commissie, voorgaande beslissingen, historie]
   - discussion: [bespreking, beraadslaging, beraadslagingen, discussie, debat, behandeling, tussenkomst, tussenkomsten,
       opmerkingen, vragen, reacties, verloop, eerste termijn, tweede termijn, vragen en opmerkingen, stemverklaring,

@@ -30,7 +30,8 @@ labels:
       bemanningsmessige og økonomiske konsekvenser, økonomisk vurdering]
   - consultation: [høring, høyring, høringsuttalelser, høyringsfråsegner, merknader, innkomne merknader, medvirkning,
       medverknad, uttalelser, uttalelse fra …, offentlig ettersyn]
-  - history: [tidligere behandling, tidlegare handsaming, tidligere vedtak, tidligere behandlet, behandlingshistorikk,
+  - history: ['(saks|vedtaks)historikk', '(tidligere|tidlegare) (behandling|behandlinger|vedtak) [i saken|i saka]',
+      tidligere behandling, tidlegare handsaming, tidligere vedtak, tidligere behandlet, behandlingshistorikk,
       saksgang, saksganga, politisk saksgang, historikk, tidligere politisk behandling, saken er tidligere behandlet,
       behandlet i …]
   - discussion: [behandling, behandling i …, '*s behandling [av saken]', '*s (handsaming|drøfting|drøftinger)',

@@ -11,7 +11,8 @@ labels:
   - finance: [implicações financeiras, cabimento, cabimento orçamental, encargos, custos, enquadramento orçamental,
       impacto financeiro, financiamento]
   - consultation: [consulta pública, discussão pública, audiência prévia, participação]
-  - history: [histórico, deliberações anteriores, antecedentes do processo, tramitação]
+  - history: ['histórico (do processo|de deliberações|de decisões)', decisões anteriores, tramitação anterior,
+      histórico, deliberações anteriores, antecedentes do processo, tramitação]
   - discussion: [discussão, debate, intervenções, intervenção, apreciação, observações, comentários, análise,
       apreciação e discussão, desenvolvimento]
   - decision: [deliberação, deliberações, deliberado, deliberou, decisão, decisões, deliberação da câmara,

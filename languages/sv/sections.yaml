@@ -1,6 +1,7 @@
 # Swedish: section labels. Keys: extractors/languages/section-words.ts.
 labels:
-  - history: [tidigare behandling, tidigare handläggning, tidigare beslut, tidigare beredning, tidigare behandlat,
+  - history: [ärendehistorik, 'tidigare [politisk|politiska] (beslut|behandling|behandlingar) [i ärendet]',
+      tidigare behandling, tidigare handläggning, tidigare beslut, tidigare beredning, tidigare behandlat,
       ärendets (beredning|handläggning|gång|tidigare behandling), beslutshistorik, historik, beslutsgång i *,
       ärendets gång]
   - background: [bakgrund, ärendebeskrivning, beskrivning av ärendet, sammanfattning, sammanfattning av ärendet,

@@ -2,7 +2,7 @@
 import type { Action, HistoryEntry, Referral } from '../../../schemas/record.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { actionsOf } from './actions.ts';
-import { historyOf } from './history.ts';
+import { historyOf, type ThisMeeting } from '../history/history.ts';
 import { referralsOf } from './referrals.ts';
 
 export interface Handling {
@@ -11,10 +11,10 @@ export interface Handling {
   readonly actions: Action[];
 }
 
-/** Given an item and the meeting's ISO day (null if unknown), returns what the item says of its case's way. */
-export function handlingOf(item: ItemSegment, segmented: Segmented, meetingDate: string | null): Handling {
+export function handlingOf(item: ItemSegment, segmented: Segmented, meeting: ThisMeeting): Handling {
+  const { meetingDate } = meeting;
   return {
-    history: historyOf(item, segmented, meetingDate),
+    history: historyOf(item, segmented, meeting),
     referrals: referralsOf(item, segmented, meetingDate),
     actions: actionsOf(item, segmented, meetingDate),
   };

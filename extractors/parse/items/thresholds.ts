@@ -4,7 +4,9 @@ export const handlingThresholds = {
   /** Characters of a label's line in a block of earlier handling. */
   labelLineChars: 120,
   /** A history line names body, day and item number within so many characters. */
-  historyLineChars: 110,
+  historyLineChars: 140,
+  /** Words of such a line beside its date and item number. */
+  historyNameWords: 14,
   /** How plainly words must name a body (0..1): what is only its members or room is not it. */
   bodyCertainty: 0.5,
   /** Characters between "behandles i" and the first body named. */

@@ -2,8 +2,8 @@
 import type { SectionRole } from '../../../schemas/record.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { type Span, trimmed } from '../../text/span.ts';
-import type { SectionSegment } from '../model.ts';
+import { outside, overlaps, type Span, trimmed } from '../../text/span.ts';
+import type { ItemSegment, SectionSegment } from '../model.ts';
 import { lineLabels, type SectionLabel, sectionLabel } from './labels.ts';
 
 /** Given an item's body span and the blocks in it, returns its sections in printed order; nothing is lost. */
@@ -73,4 +73,17 @@ function columnLabel(
 function sectionAt(layout: Layout, label: SectionLabel, end: number): SectionSegment {
   const heading = label.heading.end > label.heading.start ? label.heading : null;
   return { role: label.role, heading, body: trimmed(layout.text, { start: label.bodyStart, end }) };
+}
+
+/** The item with its sections cut around some sorted spans. A section whose label is cut loses its role. */
+export function itemWithout(item: ItemSegment, cuts: readonly Span[], text: string): ItemSegment {
+  const sections = item.sections.flatMap((section): SectionSegment[] => {
+    const { heading, body } = section;
+    const isCut = (span: Span | null): boolean => cuts.some((cut) => span && overlaps(cut, span));
+    if (!isCut(heading) && !isCut(body)) return [section];
+    const parts = outside(body, cuts, text);
+    if (isCut(heading)) return parts.map((part) => ({ role: 'other', heading: null, body: part }));
+    return parts.map((part) => ({ ...section, body: part }));
+  });
+  return cuts.some((cut) => overlaps(cut, item.body)) ? { ...item, sections } : item;
 }

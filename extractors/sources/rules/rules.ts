@@ -4,6 +4,7 @@ import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import { headingSpan, hull } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import type { FactContext } from '../../parse/context.ts';
+import { historyIn } from '../../parse/history/history.ts';
 import { attendeeFinder } from '../../parse/people/entries.ts';
 import { voteColumnsIn } from '../../parse/votes/vote-columns.ts';
 import type { Segmented } from '../../segment/model.ts';
@@ -21,7 +22,8 @@ import { approvalStatusOf } from './meeting/meeting-kind.ts';
 export function applyRules(printed: Segmented): Annotated {
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
-  const { attendees, statements, ...people } = attendanceOf(segmented);
+  const history = segmented.items.flatMap((item) => historyIn(item, segmented, header.context)).filter(({ isCertain }) => isCertain);
+  const { attendees, statements, ...people } = attendanceOf(segmented, history);
   const find = attendeeFinder(attendees, segmented);
   const context: FactContext = {
     ...header.context,

@@ -26,11 +26,6 @@ export function isMeetingLine({ start, end }: Span, segmented: Segmented, bodies
   return meetingLineAt(segmented.layout.text.slice(start, end), start, segmented, bodies).length > 0;
 }
 
-/** Given the text of an item down to a decision, returns the ISO day of the last such line in it; null where it has none. */
-export function meetingAbove(span: Span, segmented: Segmented, bodies: readonly string[]): string | null {
-  return meetingLinesIn(span, segmented, bodies).at(-1)?.iso ?? null;
-}
-
 /** Given the document, returns of the lines above its decisions that name a meeting the one of the latest day: an extract's own. */
 export function latestMeetingLine(segmented: Segmented): MeetingLine | null {
   const lines = segmented.items.flatMap(({ body, sections }) => {

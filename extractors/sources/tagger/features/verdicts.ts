@@ -15,7 +15,7 @@ import type { Marked } from './word-lists.ts';
 
 export function verdictMarks({ segmented, reading }: Annotated, verdicts: readonly Verdict[]): Marked[] {
   const { head, tail, announced, kind, outlineMargin = 0 } = segmented;
-  const handling = segmented.items.map((item) => handlingOf(item, segmented, reading.context.meetingDate));
+  const handling = segmented.items.map((item) => handlingOf(item, segmented, reading.context));
   return [
     ...verdicts.flatMap(marksOf),
     { ...head, features: ['zone=head'] },

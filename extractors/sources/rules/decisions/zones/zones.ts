@@ -11,7 +11,8 @@ import { fold } from '../../../../text/folding.ts';
 import { hasPhrase, wholeIn } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 import { overlaps } from '../../../../text/span.ts';
-import { meetingAbove } from '../../meeting/meeting-lines.ts';
+import { historyIn } from '../../../../parse/history/history.ts';
+import { itemWithout } from '../../../../segment/sections/sections.ts';
 import { belowRecommendation } from './below-recommendations.ts';
 
 export interface Zones {
@@ -46,12 +47,12 @@ const runOnRoles: ReadonlySet<SectionSegment['role']> = new Set([
 ]);
 
 /** Given an item, returns where its decisions may be. */
-export function zonesOf({ sections: all, ...item }: ItemSegment, segmented: Segmented, context: FactContext): Zones {
-  const sections = heldHere(belowAbsentees(all, context), segmented, context);
+export function zonesOf(item: ItemSegment, segmented: Segmented, context: FactContext): Zones {
+  const history = historyIn(item, segmented, context).filter(({ isCertain }) => isCertain);
+  const all = itemWithout(item, history, segmented.layout.text).sections;
+  const sections = belowAbsentees(all, context);
   const decisive = sections.filter((section) => section.role === 'decision');
-  const ours = ofThisMeeting(decisive, segmented, context).filter(
-    (section) => !isHistory(section, all, item.body.start, segmented, context),
-  );
+  const ours = ofThisMeeting(decisive, segmented, context);
   const recommended = recommendedHere(sections, ours, segmented, context);
   const runsOn = (section: SectionSegment) =>
     isResolution(section, segmented) || votesOnMotion(section, all, segmented);
@@ -95,25 +96,6 @@ function belowAbsentees(sections: readonly SectionSegment[], context: FactContex
     if (isBare(sections[i - 1]) && absentees(section)) return [];
     if (!next?.heading || !isBare(section) || !absentees(next)) return [section];
     return [{ ...section, body: { start: next.heading.start, end: next.body.end } }];
-  });
-}
-
-/**
- * Drops the sections below the bare heading of another body's decision, up to the next such heading: "Case
- * record of the Planning Committee, 27 Feb 2019", "Discussion", "Vote", "Case record of the Executive Board,
- * 14 March 2019", …
- */
-function heldHere(
-  sections: readonly SectionSegment[],
-  segmented: Segmented,
-  context: FactContext,
-): readonly SectionSegment[] {
-  let elsewhere = false;
-  return sections.filter((section) => {
-    const mark = section.role === 'decision' ? markOf(section, segmented, context) : 'unmarked';
-    if (mark === 'ours') elsewhere = false;
-    if (mark === 'other' && section.body.end <= section.body.start) elsewhere = true;
-    return !elsewhere;
   });
 }
 
@@ -216,32 +198,6 @@ function ofThisMeeting(
       (marks[i] === 'unmarked' && !isOtherBody(section, i)) ||
       (marks[i] === 'unknown' && !named),
   );
-}
-
-/** Whether a decision belongs to the case history. A history section ends where the case background begins. */
-function isHistory(
-  section: SectionSegment,
-  all: readonly SectionSegment[],
-  from: number,
-  segmented: Segmented,
-  context: FactContext,
-): boolean {
-  const above = all.filter(({ body }) => body.start < section.body.start);
-  const history = above.findLastIndex(({ role }) => role === 'history');
-  const isDecided = above.some(({ role, body }) => role === 'decision' && body.end > body.start);
-  if (history >= 0 && history === above.length - 1 && isDecided && markOf(section, segmented, context) !== 'ours') {
-    const { start, end } = above[history]?.body ?? section.body;
-    const day = findDates(segmented.folded.slice(start, end), segmented.lexicon.calendar).at(-1)?.iso;
-    if (day && context.meetingDate && day < context.meetingDate) return true;
-  }
-  const resumed = history < 0 ? undefined : above.slice(history).find(({ role }) => role === 'background');
-  return isEarlier({ start: resumed?.body.start ?? from, end: section.body.start }, segmented, context);
-}
-
-/** Text below a line that names a meeting on another date was decided at that meeting. */
-function isEarlier(above: Span, segmented: Segmented, { meetingDate, bodies }: FactContext): boolean {
-  const day = meetingDate === null ? null : meetingAbove(above, segmented, bodies);
-  return day !== null && day !== meetingDate;
 }
 
 type Mark = 'ours' | 'other' | 'unknown' | 'unmarked';

@@ -1,0 +1,152 @@
+// Finds the lines that name a meeting at which a case was handled.
+//
+//   Udvalg: Økonomiudvalget  /  Dato: 09-04-2025  /  Punktnummer: 3
+//   Økonomiudvalget, 18. september 2019, pkt. 153:
+//   Beslutning i Teknisk Udvalg den 03-04-2019
+//   22/09/2026 Økonomiudvalget
+import type { HistoryLabel } from '../../languages/handling-words.ts';
+import { byStart, disjoint, hull, spansIn } from '../../annotations/spans.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { decisionMatchers } from '../decisions/matchers.ts';
+import { zoneLinesOf } from '../meeting/head-zone.ts';
+import { namesInChunk } from '../meeting/name-readings.ts';
+import { nameChunksOf } from '../meeting/name-tokens.ts';
+import { headDatesIn } from '../meeting/printed-dates.ts';
+import { handlingMatchers } from '../items/matchers.ts';
+import { handlingThresholds as t } from '../items/thresholds.ts';
+
+export interface MeetingHead extends Span {
+  readonly body: Span | null;
+  readonly date: string | null;
+  readonly number: Span | null;
+  /** It has fields, an item number or a word for a decision. A bare body and date may also head a report. */
+  readonly isFormal: boolean;
+}
+
+/** In printed order. A line with only a date and some words is included: it is a head under a history label. */
+export function meetingHeads(range: Span, segmented: Segmented): MeetingHead[] {
+  const lines = openings(range, segmented).flatMap((line) => lineHead(line, segmented) ?? []);
+  return disjoint([...fieldHeads(range, segmented), ...lines]).sort(byStart);
+}
+
+/** Paragraphs, table rows, and lines that start a sentence; each also up to a colon or tab after a number. */
+function openings(range: Span, { layout: { blocks, text } }: Segmented): Span[] {
+  return spansIn(blocks, range).flatMap((block) =>
+    block.lines.flatMap(({ words }, i) => {
+      const { start, end } = hull(words);
+      if (start < range.start || end > range.end || /\p{Ll}/u.test(text.charAt(start))) return [];
+      const [row = ''] = text.slice(start, Math.min(range.end, start + t.historyLineChars)).split('\n');
+      if (!/\d\d/u.test(row)) return [];
+      const isWrapped = i > 0 && (block.lines[i - 1]?.words.length ?? 0) > t.historyNameWords / 2;
+      if (isWrapped && !/[.:)]/u.test(text.charAt(start - 2))) return [];
+      const cuts = Array.from(row.matchAll(/\d\)?(?: ?:(?=\s)|(?=\t))/gu), (cut) => start + cut.index + cut[0].length);
+      const ends = [...cuts.reverse(), start + row.length, ...(/^ \p{Ll}/u.test(text.slice(end, end + 2)) ? [] : [end])];
+      const first = end < block.end ? ends.reverse() : ends;
+      return [...new Set(first)].filter((at) => at - start < t.historyLineChars).map((at) => ({ start, end: at }));
+    }),
+  );
+}
+
+/** A name on one side of a date, and nothing but an item number on the other. */
+function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
+  const { folded, lexicon, layout } = segmented;
+  const printed = layout.text.slice(line.start, line.end);
+  if (/\p{L}\.$/u.test(printed)) return null;
+  const [date, another] = headDatesIn(segmented, line, true).filter(({ iso }) => iso);
+  if (!date || another) return null;
+  const [before, after] = [{ start: line.start, end: date.span.start }, { start: date.span.end, end: line.end }];
+  const leads = before.end <= before.start;
+  const name = leads ? after : before;
+  const words = sliceOf(folded, name).trim();
+  if (!/^(?:[\s,:–-]{1,3})?\p{Lu}\p{L}/u.test(sliceOf(layout.text, name)) || wordCount(words) > t.historyNameWords) return null;
+  if (!leads && !/^[\s,(–-]{0,3}(?:[\p{L}§º°. -]{1,20}\d[\d/.-]{0,9})?[\s):.]{0,3}$/u.test(sliceOf(folded, after))) return null;
+  const number = itemNumber(segmented, after) ?? (words.includes('§') ? itemNumber(segmented, before) : null);
+  const roles = [sliceOf(folded, line), words.split(' ')[0] ?? ''].map((each) => labelRole(each, lexicon));
+  const isLabel = roles.some((role) => role === 'decision' || role === 'discussion' || role === 'history');
+  // "Minutes of the Board, 3 May" are approved at this meeting, and "Decision: Paid by 3 May" is taken at it.
+  const isPaper = hasPhrase(decisionMatchers(lexicon).papers, words);
+  if (isPaper && (roles[0] !== 'decision' || words.includes(':'))) return null;
+  if (number === null && (printed.endsWith('.') || /: .{0,80} \p{Ll}{5}/u.test(printed))) return null;
+  const body = bodiesIn(segmented, name)[0] ?? null;
+  const isNamed = body !== null || wordCount(words) <= 3;
+  const isFormal = (isNamed && (number !== null || isLabel)) || (roles[0] === 'decision' && !words.includes(':'));
+  return { ...line, body, date: date.iso, number, isFormal: isFormal && (body !== null || !words.includes(':')) };
+}
+
+interface Field {
+  readonly label: HistoryLabel;
+  readonly line: Span;
+  readonly value: Span;
+}
+
+/** Two or three fields on neighbouring lines, a body among them. */
+function fieldHeads(range: Span, segmented: Segmented): MeetingHead[] {
+  const fields = linesIn(segmented.layout, range).map((line) => {
+    const start = line.words[0]?.start ?? 0;
+    return fieldIn(segmented, {
+      start: Math.max(start, range.start),
+      end: Math.min(line.words.at(-1)?.end ?? start, range.end),
+    });
+  });
+  const heads: MeetingHead[] = [];
+  for (let i = 0; i < fields.length; i++) {
+    const run = runFrom(fields, i);
+    const first = run[0];
+    const last = run.at(-1);
+    if (!first || !last || run.length < 2 || !run.some((field) => field.label === 'body')) continue;
+    const valueFor = (label: HistoryLabel) => run.find((field) => field.label === label)?.value ?? null;
+    const date = valueFor('date');
+    heads.push({
+      start: first.line.start, end: last.line.end, isFormal: true,
+      body: valueFor('body'),
+      date: date ? (headDatesIn(segmented, date, false)[0]?.iso ?? null) : null,
+      number: valueFor('number'),
+    });
+    i += run.length - 1;
+  }
+  return heads;
+}
+
+function runFrom(fields: readonly (Field | null)[], from: number): Field[] {
+  const run: Field[] = [];
+  for (const field of fields.slice(from, from + 3)) {
+    if (!field || run.some((other) => other.label === field.label)) break;
+    run.push(field);
+  }
+  return run;
+}
+
+function fieldIn({ folded, layout, lexicon }: Segmented, line: Span): Field | null {
+  const printed = layout.text.slice(line.start, line.end);
+  if (printed.length > t.labelLineChars || !printed.includes(':')) return null;
+  const match = startsWithPhrase(handlingMatchers(lexicon).history, folded.slice(line.start, line.end));
+  if (!match) return null;
+  const colon = /^\s?:\s?/u.exec(layout.text.slice(line.start + match.end, line.end));
+  if (!colon) return null;
+  const value = trimmed(layout.text, { start: line.start + match.end + colon[0].length, end: line.end });
+  return value.start < value.end ? { label: match.meaning, line, value } : null;
+}
+
+/** The number after a word for items, or after a section sign. */
+function itemNumber({ folded, lexicon }: Segmented, span: Span): Span | null {
+  const text = folded.slice(span.start, span.end);
+  const from = text.indexOf('§') + 1 || findPhrases(handlingMatchers(lexicon).itemWords, text)[0]?.end;
+  const number = from && /^\s{0,2}(?:\p{L}{1,3}\.?\s)?(\d{1,4}(?:[/.-]\d{1,4}){0,2})/u.exec(text.slice(from));
+  if (!number || !number[1]) return null;
+  const end = span.start + from + number[0].length;
+  return { start: end - number[1].length, end };
+}
+
+/** The names of bodies printed in a span, in order. */
+export function bodiesIn(segmented: Segmented, span: Span): Span[] {
+  const readings = nameChunksOf(segmented, zoneLinesOf(segmented, span)).flatMap((chunk) =>
+    namesInChunk(segmented.lexicon, chunk),
+  );
+  const bodies = readings.filter((reading) => reading.what === 'body' && reading.certainty >= t.bodyCertainty);
+  return bodies.flatMap((reading) => reading.spans.slice(0, 1)).sort((a, b) => a.start - b.start);
+}
+
