@@ -1,8 +1,10 @@
 // The kinds of region in minutes, and what may stand in each. Text in no region is this meeting's own account.
 import type { Span } from '../text/span.ts';
-import { overlap } from './spans.ts';
+import { meetingFields } from './annotation.ts';
+import { overlap, united } from './spans.ts';
 
-export type RegionKind = 'history' | 'roster' | 'consent' | 'form' | 'table' | 'appendix';
+/** A `history` has labels or dated heads. A `quotation` tells of another meeting in running text. */
+export type RegionKind = 'history' | 'quotation' | 'roster' | 'consent' | 'form' | 'table' | 'appendix';
 
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
@@ -12,11 +14,13 @@ export interface Region extends Span {
 /** By the tagger's roles. Dissent, elected people and amounts are `detail`. */
 const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not: readonly string[] }>> = {
   history: { only: ['attachment', 'recommendation', 'earlierDecision'] },
+  quotation: { not: ['attendee', 'decision', 'vote', 'mover', 'seconder', 'detail'] },
   roster: { not: [] },
-  consent: { not: [] },
+  consent: { not: ['date', 'number', 'location', 'startTime'] },
   form: { not: [] },
   table: { not: [] },
-  appendix: { only: ['attachment'] },
+  // The attendance sheet is often appended.
+  appendix: { only: ['attachment', 'attendee', ...meetingFields] },
 };
 
 const holds = (region: Span, span: Span): boolean => 2 * overlap(region, span) > span.end - span.start;
@@ -39,4 +43,9 @@ function bars({ kind }: Region, role: string): boolean {
 /** The region that keeps a span from being a fact of this role. */
 export function barredBy(regions: readonly Region[], role: string, span: Span): Region | undefined {
   return regions.find((region) => holds(region, span) && bars(region, role));
+}
+
+/** The text in which a role may not stand, as sorted and disjoint spans. */
+export function barredSpans(regions: readonly Region[], role: string): Span[] {
+  return united(regions.filter((region) => bars(region, role)));
 }

@@ -2,6 +2,7 @@
 
 import type { Attendance } from '../../schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
+import { barredSpans } from '../annotations/regions.ts';
 import { overlap } from '../annotations/spans.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { participationOf } from '../parse/people/participants.ts';
@@ -36,6 +37,7 @@ export function assemble(input: Annotated): Draft {
 
 function draftOf(input: Annotated): Draft {
   const { reading, annotations, notes } = input;
+  const { regions = [] } = notes;
   const outline = outlineOf(input);
   const { segmented } = outline;
   const { meeting, dateAmbiguous, origins: fields } = buildMeeting(input);
@@ -43,7 +45,7 @@ function draftOf(input: Annotated): Draft {
   const { attendance } = people;
   const scope = { segmented, context: { ...reading.context, personId: people.personId } };
   const changes = buildChanges(input, scope);
-  const { participants } = participationOf(segmented, reading.mentions, 0);
+  const { participants } = participationOf(segmented, reading.mentions, 0, barredSpans(regions, 'attendee'));
   const placed = placeFacts(
     buildItems(outline, { ...reading.context, meetingDate: meeting.date }, notes.earlier?.closed),
     {
@@ -54,7 +56,7 @@ function draftOf(input: Annotated): Draft {
     segmented,
   );
   const items = withConsentVotes(
-    withDetails(placed.items, new Map(placed.origins), { ...scope, attendance }),
+    withDetails(placed.items, new Map(placed.origins), { ...scope, attendance }, barredSpans(regions, 'detail')),
     segmented.lexicon,
   );
   const hasDecisions = items.some(({ decisions }) => decisions.length > 0);

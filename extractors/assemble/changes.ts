@@ -1,6 +1,7 @@
 // Links arrivals, departures and recusals to the assembled people and items.
 
 import type { AttendanceChange } from '../../schemas/meeting.ts';
+import { barredBy } from '../annotations/regions.ts';
 import { itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
 import type { Scope } from '../parse/context.ts';
 import type { Movement } from '../parse/people/changes.ts';
@@ -10,10 +11,11 @@ import type { Annotated } from './draft.ts';
 
 /** A change of someone whom no source lists as an attendee is left out. */
 export function buildChanges(
-  { reading, segmented: ruled }: Annotated,
+  { reading, notes, segmented: ruled }: Annotated,
   { segmented, context }: Scope,
 ): AttendanceChange[] {
   const changes = reading.movements.flatMap((movement) => {
+    if (barredBy(notes.regions ?? [], 'attendee', movement.span)) return [];
     const { name } = movement.person;
     const person = context.personId(name);
     if (person === null && reading.context.personId(name) === null) return [];

@@ -19,6 +19,7 @@ import type {
 } from '../../schemas/record.ts';
 import type { Supplied } from '../../schemas/supplied.ts';
 import type { Annotation, ClosedAnnotation, Role, Source } from '../annotations/annotation.ts';
+import type { Region } from '../annotations/regions.ts';
 import type { Agreement } from '../confidence/agreement.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Segmented } from '../segment/model.ts';
@@ -49,6 +50,7 @@ export interface SourceNotes {
   readonly kind?: DocumentKind;
   /** The expected number of facts of each role that the tagger rejected wrongly. */
   readonly missed?: Readonly<Partial<Record<Role, number>>>;
+  readonly regions?: readonly Region[];
   readonly supplied?: Supplied;
   /** Raised while stored inputs were applied. */
   readonly issues?: readonly Issue[];

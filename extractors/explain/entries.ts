@@ -8,6 +8,7 @@ import {
   voteParts,
 } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
+import { barredBy } from '../annotations/regions.ts';
 import { overlap, overlapIndex } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated } from '../assemble/draft.ts';
@@ -58,8 +59,10 @@ export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: 
     const droppedAt = overlapIndex(
       annotated.annotations.filter((each) => each.role === 'not-fact' && each.rejects === role && each.constraints),
     );
+    const reasonFor = (span: Span): readonly string[] | undefined =>
+      barredBy(annotated.notes.regions ?? [], role, span) ? ['regionAdmits'] : droppedAt(span).at(-1)?.constraints;
     const others = withoutAnnotation(ownCandidates, entries);
-    return [...entries, ...others.map((each) => ({ ...each, constraints: droppedAt(each).at(-1)?.constraints }))];
+    return [...entries, ...others.map((each) => ({ ...each, constraints: reasonFor(each) }))];
   });
 }
 

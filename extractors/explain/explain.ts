@@ -1,11 +1,12 @@
 // Writes the text of `extract --explain` for one meeting: every source's candidates, by role and in page order.
 import { annotationSources, meetingFields } from '../annotations/annotation.ts';
+import type { Region } from '../annotations/regions.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
 import type { Found } from '../sources/sources.ts';
 import { type Role, roles } from '../sources/tagger/labels.ts';
-import { linesIn, sliceOf } from '../text/span.ts';
+import { linesIn, type Span, sliceOf } from '../text/span.ts';
 import { describeAttributes } from './attributes.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { quote } from './quote.ts';
@@ -26,15 +27,22 @@ export function explainMeeting(found: Pick<Found, 'candidates'>, annotated: Anno
     const lines = byRole.get(role)?.map(({ entry, page }) => lineOf(entry, page, layout.text));
     return lines ? [[role, ...lines].join('\n')] : [];
   });
+  const regions = annotated.notes.regions?.map((region) => regionLine(region, layout)) ?? [];
+  if (regions.length > 0) sections.push(['regions', ...regions].join('\n'));
   const [first = 1, last = first] = [layout.pdfPages[0]?.number, layout.pdfPages.at(-1)?.number];
   const title = `${quote(fileName)}, ${first === last ? `page ${first}` : `pages ${first}-${last}`}`;
   return `${[title, ...(sections.length > 0 ? sections : ['No source has a candidate.'])].join('\n\n')}\n`;
 }
 
 /** Null for a value that is not printed, such as supplied metadata. */
-function pageOf(layout: Layout, { start, end }: Entry): number | null {
+function pageOf(layout: Layout, { start, end }: Span): number | null {
   const [line] = start < end ? linesIn(layout, { start, end }) : [];
   return line ? pdfPageOf(layout, line.page) : null;
+}
+
+function regionLine(region: Region, layout: Layout): string {
+  const page = `p. ${pageOf(layout, region) ?? '-'}`.padEnd(widths.page);
+  return `  ${page}  ${region.kind.padEnd(widths.source)}  ${quote(sliceOf(layout.text, region))}`;
 }
 
 function lineOf(entry: Entry, page: number | null, text: string): string {

@@ -8,7 +8,7 @@ import { resolveClosures } from './closures.ts';
 import { resolveDecisions } from './decisions/decisions.ts';
 import { resolveFields } from './fields.ts';
 import { resolveHeadings } from './headings/headings.ts';
-import { withRegions } from './regions/regions.ts';
+import { admitted, withRegions } from './regions/admission.ts';
 import { resolveVotes } from './votes/votes.ts';
 
 const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
@@ -16,11 +16,11 @@ const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...m
 /** The result replaces all facts of the rules. */
 export function resolve(given: Tagging): Annotation[] {
   const tagging = withRegions(given);
-  const attendees = resolveAttendees(tagging);
-  const headings = resolveHeadings(tagging);
+  const attendees = admitted(resolveAttendees(tagging), tagging);
+  const headings = admitted(resolveHeadings(tagging), tagging);
   const outlined = { ...tagging, headings: headings.facts };
-  const votes = resolveVotes({ ...outlined, attendees: attendees.facts });
-  const decisions = resolveDecisions({ ...outlined, votes: votes.facts });
+  const votes = admitted(resolveVotes({ ...outlined, attendees: attendees.facts }), tagging);
+  const decisions = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
   const attachments = resolveAttachments(outlined);
   return [
     ...factRoles.map((role) => rejectOthers(role, 'tagger')),
@@ -31,9 +31,9 @@ export function resolve(given: Tagging): Annotation[] {
 }
 
 /** The probabilities of the rejected candidates add up to the number of facts that are likely to be missing. */
-export function missedFacts({ candidates }: Tagging): NonNullable<SourceNotes['missed']> {
+export function missedFacts(tagging: Tagging): NonNullable<SourceNotes['missed']> {
   const rejected = Map.groupBy(
-    candidates.filter((each) => !isAccepted(each)),
+    withRegions(tagging).candidates.filter((each) => !isAccepted(each)),
     ({ role }) => role,
   );
   return Object.fromEntries(

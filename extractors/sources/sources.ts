@@ -4,6 +4,7 @@ import type { Profile } from '../../schemas/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts, resolve } from '../resolve/resolve.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
@@ -42,9 +43,9 @@ export function annotateFound(
   const all = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
   const annotated = withoutHandwriting(all, inputs, range);
   const candidates = found.adapted ?? found.candidates;
-  return found.tagged.length === 0
-    ? annotated
-    : { ...annotated, notes: { ...annotated.notes, missed: missedFacts({ ...found, candidates }) } };
+  const tagging = { rules: found.rules, candidates };
+  const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
+  return { ...annotated, notes: { ...annotated.notes, ...missed, regions: regionsOf(tagging) } };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

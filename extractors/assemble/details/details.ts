@@ -2,7 +2,8 @@
 import type { FactValues } from '../../../schemas/correction.ts';
 import type { Decision, Item } from '../../../schemas/record.ts';
 import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
-import { firstOffset, itemIndexAt } from '../../annotations/spans.ts';
+import { firstOffset, itemIndexAt, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { itemWithout } from '../../segment/sections/sections.ts';
 import type { Span } from '../../text/span.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
 import { amountsOf } from './amounts.ts';
@@ -18,6 +19,7 @@ export function withDetails(
   items: readonly Item[],
   origins: ReadonlyMap<string, FactAnnotation>,
   scope: PartyScope,
+  barredText: readonly Span[],
 ): Item[] {
   const { segmented } = scope;
   const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
@@ -28,7 +30,10 @@ export function withDetails(
       const segment = printedIn?.parent === item.id ? printedIn : segmented.items[i];
       if (!segment) return decision;
       const passages = passagesOf(segmented.layout, decision.evidence);
-      return detailed({ ...scope, decision, passages, item, segment }, origins.get(decision.id));
+      // A decision that a higher source has put into a region overrules the map.
+      const barred = spansIn(barredText, segment.body).filter((span) => sharedLength([span], passages) === 0);
+      const own = itemWithout(segment, barred, segmented.layout.text);
+      return detailed({ ...scope, decision, passages, item, segment: own, barred }, origins.get(decision.id));
     }),
   }));
 }

@@ -25,7 +25,7 @@ export function dissentOf(place: Place): Dissent[] {
       decision.votes.includes(id) ||
       (sharedLength(evidence, own) > 0 && !item.decisions.some((other) => other.votes.includes(id))),
   );
-  const recorded = labelled.filter((body) => overlap(body, surroundings(place).after) > 0);
+  const recorded = labelled.filter((body) => overlap(body, surroundings(place, []).after) > 0);
   // Those who voted against a lost motion or amendment were the majority.
   const isLost = (vote: Vote): boolean =>
     vote.result === 'fail' || vote.result === 'tied' || decision.outcome === 'rejected';

@@ -19,6 +19,8 @@ export interface Place extends PartyScope {
   readonly item: Item;
   /** The item, or its sub-item, in which the decision is printed. */
   readonly segment: ItemSegment;
+  /** Its text about other meetings, which its sections leave out. */
+  readonly barred: readonly Span[];
 }
 
 /** Joins the evidence of consecutive lines. */
@@ -62,10 +64,14 @@ export function wordsIn({ segmented }: Scope, { start, end }: Span): number {
   return wordCount(segmented.folded, start, end);
 }
 
-/** The item's text from the previous decision to this one, and from this one to the next. */
-export function surroundings({ decision, passages, item, segment }: Place): { before: Span; after: Span } {
+/** The item's text from the previous decision to this one, and from this one to the next, but not past `stops`. */
+export function surroundings(place: Place, stops: readonly Span[] = place.barred): { before: Span; after: Span } {
+  const { decision, passages, item, segment } = place;
   const own = hull(passages);
-  const others = item.decisions.filter(({ id }) => id !== decision.id).map(factSpan);
+  const others = item.decisions
+    .filter(({ id }) => id !== decision.id)
+    .map(factSpan)
+    .concat(stops);
   const start = others.reduce(
     (at, other) => (other.start < own.start ? Math.max(at, other.end) : at),
     segment.body.start,

@@ -73,7 +73,7 @@ export function sectionOf(reference: Reference, place: Place): SectionSegment | 
 
 /** No other decision is printed between the section and this one. */
 function isOnlyDecision(section: SectionSegment | undefined, place: Place): boolean {
-  const { before, after } = surroundings(place);
+  const { before, after } = surroundings(place, []);
   return section !== undefined && section.body.end > before.start && section.body.start < after.end;
 }
 

@@ -4,20 +4,21 @@
 //   Økonomiudvalget, 18. september 2019, pkt. 153:
 //   Beslutning i Teknisk Udvalg den 03-04-2019
 //   22/09/2026 Økonomiudvalget
-import type { HistoryLabel } from '../../languages/handling-words.ts';
+
 import { byStart, disjoint, hull, spansIn } from '../../annotations/spans.ts';
+import type { HistoryLabel } from '../../languages/handling-words.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
+import { handlingMatchers } from '../items/matchers.ts';
+import { handlingThresholds as t } from '../items/thresholds.ts';
 import { zoneLinesOf } from '../meeting/head-zone.ts';
 import { namesInChunk } from '../meeting/name-readings.ts';
 import { nameChunksOf } from '../meeting/name-tokens.ts';
 import { headDatesIn } from '../meeting/printed-dates.ts';
-import { handlingMatchers } from '../items/matchers.ts';
-import { handlingThresholds as t } from '../items/thresholds.ts';
 
 export interface MeetingHead extends Span {
   readonly body: Span | null;
@@ -44,7 +45,11 @@ function openings(range: Span, { layout: { blocks, text } }: Segmented): Span[] 
       const isWrapped = i > 0 && (block.lines[i - 1]?.words.length ?? 0) > t.historyNameWords / 2;
       if (isWrapped && !/[.:)]/u.test(text.charAt(start - 2))) return [];
       const cuts = Array.from(row.matchAll(/\d\)?(?: ?:(?=\s)|(?=\t))/gu), (cut) => start + cut.index + cut[0].length);
-      const ends = [...cuts.reverse(), start + row.length, ...(/^ \p{Ll}/u.test(text.slice(end, end + 2)) ? [] : [end])];
+      const ends = [
+        ...cuts.reverse(),
+        start + row.length,
+        ...(/^ \p{Ll}/u.test(text.slice(end, end + 2)) ? [] : [end]),
+      ];
       const first = end < block.end ? ends.reverse() : ends;
       return [...new Set(first)].filter((at) => at - start < t.historyLineChars).map((at) => ({ start, end: at }));
     }),
@@ -58,12 +63,17 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   if (/\p{L}\.$/u.test(printed)) return null;
   const [date, another] = headDatesIn(segmented, line, true).filter(({ iso }) => iso);
   if (!date || another) return null;
-  const [before, after] = [{ start: line.start, end: date.span.start }, { start: date.span.end, end: line.end }];
+  const [before, after] = [
+    { start: line.start, end: date.span.start },
+    { start: date.span.end, end: line.end },
+  ];
   const leads = before.end <= before.start;
   const name = leads ? after : before;
   const words = sliceOf(folded, name).trim();
-  if (!/^(?:[\s,:–-]{1,3})?\p{Lu}\p{L}/u.test(sliceOf(layout.text, name)) || wordCount(words) > t.historyNameWords) return null;
-  if (!leads && !/^[\s,(–-]{0,3}(?:[\p{L}§º°. -]{1,20}\d[\d/.-]{0,9})?[\s):.]{0,3}$/u.test(sliceOf(folded, after))) return null;
+  if (!/^(?:[\s,:–-]{1,3})?\p{Lu}\p{L}/u.test(sliceOf(layout.text, name)) || wordCount(words) > t.historyNameWords)
+    return null;
+  if (!leads && !/^[\s,(–-]{0,3}(?:[\p{L}§º°. -]{1,20}\d[\d/.-]{0,9})?[\s):.]{0,3}$/u.test(sliceOf(folded, after)))
+    return null;
   const number = itemNumber(segmented, after) ?? (words.includes('§') ? itemNumber(segmented, before) : null);
   const roles = [sliceOf(folded, line), words.split(' ')[0] ?? ''].map((each) => labelRole(each, lexicon));
   const isLabel = roles.some((role) => role === 'decision' || role === 'discussion' || role === 'history');
@@ -101,7 +111,9 @@ function fieldHeads(range: Span, segmented: Segmented): MeetingHead[] {
     const valueFor = (label: HistoryLabel) => run.find((field) => field.label === label)?.value ?? null;
     const date = valueFor('date');
     heads.push({
-      start: first.line.start, end: last.line.end, isFormal: true,
+      start: first.line.start,
+      end: last.line.end,
+      isFormal: true,
       body: valueFor('body'),
       date: date ? (headDatesIn(segmented, date, false)[0]?.iso ?? null) : null,
       number: valueFor('number'),
@@ -135,8 +147,8 @@ function fieldIn({ folded, layout, lexicon }: Segmented, line: Span): Field | nu
 function itemNumber({ folded, lexicon }: Segmented, span: Span): Span | null {
   const text = folded.slice(span.start, span.end);
   const from = text.indexOf('§') + 1 || findPhrases(handlingMatchers(lexicon).itemWords, text)[0]?.end;
-  const number = from && /^\s{0,2}(?:\p{L}{1,3}\.?\s)?(\d{1,4}(?:[/.-]\d{1,4}){0,2})/u.exec(text.slice(from));
-  if (!number || !number[1]) return null;
+  const number = /^\s{0,2}(?:\p{L}{1,3}\.?\s)?(\d{1,4}(?:[/.-]\d{1,4}){0,2})/u.exec(text.slice(from));
+  if (!from || !number?.[1]) return null;
   const end = span.start + from + number[0].length;
   return { start: end - number[1].length, end };
 }
@@ -149,4 +161,3 @@ export function bodiesIn(segmented: Segmented, span: Span): Span[] {
   const bodies = readings.filter((reading) => reading.what === 'body' && reading.certainty >= t.bodyCertainty);
   return bodies.flatMap((reading) => reading.spans.slice(0, 1)).sort((a, b) => a.start - b.start);
 }
-

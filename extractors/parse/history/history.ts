@@ -78,15 +78,19 @@ export function isOtherBody({ body }: MeetingHead, { layout }: Segmented, { bodi
 function stepsOf({ body, sections, title }: ItemSegment, segmented: Segmented, meeting: ThisMeeting): Step[] {
   const { folded, layout, lexicon } = segmented;
   const labels = sections.flatMap(({ role, heading, body: { start } }) => {
-    const isVote = heading && role !== 'decision' && hasPhrase(voteMatchers(lexicon).headings, sliceOf(folded, heading));
-    return heading || role !== 'other' ? { ...(heading ?? { start, end: start }), role: isVote ? 'other' as const : role } : [];
+    const isVote =
+      heading && role !== 'decision' && hasPhrase(voteMatchers(lexicon).headings, sliceOf(folded, heading));
+    return heading || role !== 'other'
+      ? { ...(heading ?? { start, end: start }), role: isVote ? ('other' as const) : role }
+      : [];
   });
   const isLabelled = (at: Span): boolean =>
     labels.findLast(({ start, role }) => start <= at.start && !proceedings.includes(role))?.role === 'history';
   // A label may repeat the title, whose date says nothing about the meeting.
   const name = sliceOf(folded, title);
   const heads = meetingHeads(body, segmented).filter(
-    (head) => (head.isFormal || head.body || isLabelled(head)) && !(/\d\d/u.test(name) && sliceOf(folded, head).includes(name)),
+    (head) =>
+      (head.isFormal || head.body || isLabelled(head)) && !(/\d\d/u.test(name) && sliceOf(folded, head).includes(name)),
   );
   const plain = labels.filter((label) => !heads.some((head) => overlaps(head, label)));
   const isOwn = (head: MeetingHead): boolean => {
@@ -98,7 +102,11 @@ function stepsOf({ body, sections, title }: ItemSegment, segmented: Segmented, m
       (isLabelled(head) && plain.some(({ role, start }) => role === 'decision' && start < head.start));
     return !(hasRival && isOtherBody(head, segmented, meeting));
   };
-  const named = heads.map((head) => ({ ...hull([head]), head, role: isOwn(head) ? ('own' as const) : ('head' as const) }));
+  const named = heads.map((head) => ({
+    ...hull([head]),
+    head,
+    role: isOwn(head) ? ('own' as const) : ('head' as const),
+  }));
   return [...plain, ...named].sort(byStart).map((step, i, all) => ({
     ...step,
     text: trimmed(layout.text, { start: step.end, end: Math.max(step.end, all[i + 1]?.start ?? body.end) }),
@@ -129,7 +137,8 @@ function passagesOf(steps: readonly Step[], segmented: Segmented): HistoryPassag
       !outcomeIn(segmented, [text]) || hasPhrase(decisionMatchers(lexicon).papers, sliceOf(folded, text));
     if (isBare && !own.some(({ role }) => role === 'own') && isReport()) return [];
     // A debate may precede "RESOLVED: That …", but hardly a label on a line of its own.
-    const isClosed = next && (!proceedings.includes(next.role) || (head !== undefined && layout.text[next.end] === '\n'));
+    const isClosed =
+      next && (!proceedings.includes(next.role) || (head !== undefined && layout.text[next.end] === '\n'));
     const isCertain = follows || (isClosed === true && (isLabelled || own.length > 0));
     return { start, end: hasText({ text }) ? text.end : end, head, text, isLabelled, isCertain };
   });
@@ -146,7 +155,14 @@ function labelsWithin(first: Step, rest: readonly Step[], isDecided: boolean, se
   const isCited = first.isLabelled || first.head?.isFormal === true;
   if (!first.head && !isDecided) return 0;
   const count = labels.findIndex(({ role, start }, i) => {
-    if (!proceedings.includes(role)) return role !== 'recommendation' || i > 0 || hasText(first) || !isCited || !(isDecided || rest.filter(decides).length > 1);
+    if (!proceedings.includes(role))
+      return (
+        role !== 'recommendation' ||
+        i > 0 ||
+        hasText(first) ||
+        !isCited ||
+        !(isDecided || rest.filter(decides).length > 1)
+      );
     const isSettled = outcomeIn(segmented, [{ start: first.end, end: start }]) !== null;
     // A list of references states no result, and has no labels.
     if (!first.isLabelled && isDecided && hasText(first) && !isSettled && role !== 'other') return true;

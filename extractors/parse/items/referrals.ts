@@ -9,8 +9,8 @@ import { findPhrases } from '../../text/phrases/matcher.ts';
 import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { evidenceOf, type Span, sliceOf } from '../../text/span.ts';
-import { type HeadDate, headDatesIn } from '../meeting/printed-dates.ts';
 import { bodiesIn } from '../history/heads.ts';
+import { type HeadDate, headDatesIn } from '../meeting/printed-dates.ts';
 import { handlingMatchers } from './matchers.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 

@@ -7,7 +7,7 @@ import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model
 import type { NameSpan } from '../../text/names/names.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { referencedItems } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
 import { cueMatcher, findCues } from './cues.ts';
@@ -45,7 +45,12 @@ const matcherOf = perLexicon(({ language: { attendance } }: Lexicon) =>
 const reporting: ReadonlySet<SectionSegment['role']> = new Set(['decision', 'discussion', 'dissent', 'other']);
 
 /** Given the mentions of the other rules, adds participants and links them to their items. */
-export function participationOf(segmented: Segmented, known: readonly Mention[], firstList: number): Participation {
+export function participationOf(
+  segmented: Segmented,
+  known: readonly Mention[],
+  firstList: number,
+  history: readonly Span[],
+): Participation {
   const { layout, folded, lexicon, items } = segmented;
   const found = candidateBlocks(segmented, matcherOf(lexicon))
     .flatMap((block) => sentencesIn(layout.text, block, lexicon))
@@ -54,7 +59,9 @@ export function participationOf(segmented: Segmented, known: readonly Mention[],
     ({ person, rule }) =>
       rule !== 'attendance-sentence' || !found.some((other) => other.person.nameSpan.end === person.nameSpan.end),
   );
-  const stated = found.filter(({ announced }) => !announced);
+  const stated = found.filter(
+    ({ announced, person }) => !announced && !history.some((span) => overlaps(span, person.span)),
+  );
   const isListed = ({ name, span }: NameSpan): boolean =>
     span.start >= segmented.head.end &&
     others.some(({ person }) => nameMatchRank(nameKey(person.name), nameKey(name)) >= fits.surname);

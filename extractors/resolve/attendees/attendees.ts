@@ -15,13 +15,7 @@ import {
   onlyPeople,
   wardIsNoPerson,
 } from './names.ts';
-import {
-  attendanceOpensMinutes,
-  earlierAbsenceIsNotThis,
-  enumerationSharesStatus,
-  listHasNoGaps,
-  mentionIsNoAttendance,
-} from './places.ts';
+import { attendanceOpensMinutes, enumerationSharesStatus, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
 import { listsHaveRows } from './rows.ts';
 import { totalEqualsCount } from './totals.ts';
 
@@ -30,7 +24,6 @@ const constraints = {
   listsHaveRows,
   listHasNoGaps,
   mentionIsNoAttendance,
-  earlierAbsenceIsNotThis,
   attendanceOpensMinutes,
   enumerationSharesStatus,
   onlyPeople,

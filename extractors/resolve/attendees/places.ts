@@ -8,8 +8,6 @@ import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
-/** Characters from the end of a decision to a name below it: room for a label. */
-const labelReach = 40;
 /** The probability that a name needs if it continues a list. */
 const minListed = 0.2;
 
@@ -23,15 +21,6 @@ export function mentionIsNoAttendance(readings: readonly Attendee[], tagging: Ta
       !['member', 'unknown'].includes(each.office) ||
       spansIn(decisions, each).length === 0,
   );
-}
-
-/** "Absent: Bo Ek" in or right below the quoted decision of another body is about that meeting. */
-export function earlierAbsenceIsNotThis(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
-  const [earlier, own] = [accepted(tagging, 'earlierDecision'), accepted(tagging, 'decision')];
-  return readings.filter(({ start, end, status }) => {
-    const above = { start: start - labelReach, end };
-    return status === 'present' || spansIn(earlier, above).length === 0 || spansIn(own, above).length > 0;
-  });
 }
 
 /** "Holm, ~Ek~, Lund": a doubtful name next to others of a list is one of them. */

@@ -3,6 +3,7 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
+import { historyConvention } from '../regions/admission.ts';
 import { adoptionHasGrounds, adoptionIsNotNegated, amendmentAmends } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
@@ -29,7 +30,6 @@ import { decisionAt } from './outcomes.ts';
 import {
   amendmentIsPartOfMotion,
   backgroundIsNotDecided,
-  earlierMeetingIsNotThis,
   openTextIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,
@@ -39,7 +39,6 @@ import {
 const onText = {
   // Which text decides
   lostMotionCounts,
-  earlierMeetingIsNotThis,
   recommendationIsNotDecided,
   backgroundIsNotDecided,
   reportIsNotDecided,
@@ -73,9 +72,11 @@ const onOutcome = {
 };
 
 /** Those that a profile may waive. The others keep closed text out of a decision, and a lost motion from passing. */
-export const decisionConventions: readonly string[] = [...Object.keys(onText), 'resultIsStatedOnce'].filter(
-  (name) => name !== 'endsWithItem' && name !== 'lostMotionCounts',
-);
+export const decisionConventions: readonly string[] = [
+  historyConvention,
+  ...Object.keys(onText),
+  'resultIsStatedOnce',
+].filter((name) => name !== 'endsWithItem' && name !== 'lostMotionCounts');
 
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);

@@ -55,15 +55,12 @@ export function mainMotionCounts(decisions: readonly Decision[], context: Decisi
 /** "Decision: As proposed." in an item that has no other. */
 export function labelHasDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
-  const quoted = accepted(context, 'earlierDecision');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
     spansIn(context.rules.segmented.layout.blocks, each).every(
       ({ cell, lines }) => cell?.column && lines.at(-1)?.text.endsWith('.'),
     );
-  const own = labelled.filter(
-    (each) => each.verdict?.rule === 'decision-label' && isPlausible(each) && spansIn(quoted, each).length === 0,
-  );
+  const own = labelled.filter((each) => each.verdict?.rule === 'decision-label' && isPlausible(each));
   return withLikeliest(decisions, own, own, context);
 }
 

@@ -9,8 +9,6 @@ import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { type Unit, unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
-import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
-import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import { hasPhrase, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
@@ -35,29 +33,6 @@ function sectionOf(decision: Decision, { rules }: DecisionContext): SectionSegme
   if (decision.candidate?.verdict) return undefined;
   const item = rules.segmented.items.find(({ body }) => liesIn(decision, body));
   return item?.sections.find(({ heading, body }) => heading && liesIn(decision, body));
-}
-
-/**
- *     Decision of the Finance Committee, 4 February
- *     Postponed.                                      <- not of this meeting
- */
-export function earlierMeetingIsNotThis(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { segmented, reading } = context.rules;
-  const quoted = accepted(context, 'earlierDecision');
-  return decisions.filter((decision) => {
-    const network = decision.candidate?.network ?? 0;
-    if (spansIn(quoted, decision).some((each) => each.probability > network && liesIn(decision, each))) return false;
-    const section = sectionOf(decision, context);
-    const item = section?.role === 'decision' && segmented.items.find(({ sections }) => sections.includes(section));
-    if (!item) return true;
-    // The other body has had its decision, so the last label is this meeting's.
-    const isLast = item.sections.findLast(({ role }) => role === 'decision') === section;
-    const label = section.heading ?? section.body;
-    const follows = spansIn(quoted, { start: label.start - 2, end: label.start }).length > 0;
-    if (isLast && follows && wordCount(sliceOf(segmented.folded, label)) === 1) return true;
-    const { labelled, open } = zonesOf(item, segmented, reading.context);
-    return [...labelled.map(({ body }) => body), ...open].some((zone) => overlap(zone, decision) > 0);
-  });
 }
 
 /**

@@ -1,14 +1,42 @@
 // Maps the regions of a meeting before any role is resolved.
-import { barredBy, type Region } from '../../annotations/regions.ts';
-import { byStart } from '../../annotations/spans.ts';
+import type { Region } from '../../annotations/regions.ts';
+import { byStart, hull } from '../../annotations/spans.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { sliceOf } from '../../text/span.ts';
+import { historyRegions } from './history.ts';
+import { quotationRegions } from './quotations.ts';
+import { type Survey, surveyOf } from './survey.ts';
 
-const detectors: readonly ((tagging: Tagging) => readonly Region[])[] = [
+const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   // Each sees all candidates, and no other region.
+  historyRegions,
+  quotationRegions,
+  consentRegions,
+  appendixRegions,
 ];
 
-/** With its regions, and only the candidates that they admit. */
-export function withRegions(tagging: Tagging): Tagging {
-  const regions = detectors.flatMap((detect) => detect(tagging)).sort(byStart);
-  return { ...tagging, regions, candidates: tagging.candidates.filter((each) => !barredBy(regions, each.role, each)) };
+const maps = new WeakMap<Tagging['candidates'], readonly Region[]>();
+
+/** In printed order. The map follows from the candidates alone, whatever a profile waives. */
+export function regionsOf({ rules, candidates }: Tagging): readonly Region[] {
+  const known = maps.get(candidates);
+  if (known) return known;
+  const survey = surveyOf({ rules, candidates });
+  const regions = detectors.flatMap((detect) => detect(survey)).sort(byStart);
+  maps.set(candidates, regions);
+  return regions;
+}
+
+/** An item that is adopted as a block, with its sub-items. */
+function consentRegions({ outline: { items, folded, lexicon } }: Survey): Region[] {
+  return items
+    .filter(({ title }) => hasPhrase(voteMatchers(lexicon).consent, sliceOf(folded, title)))
+    .map((item) => items.filter(({ id, parent }) => id === item.id || parent === item.id))
+    .map((list) => ({ ...hull(list.map(({ body }) => body)), kind: 'consent' }));
+}
+
+function appendixRegions({ outline: { layout, appendedFrom = layout.bodyEnd } }: Survey): Region[] {
+  return appendedFrom < layout.bodyEnd ? [{ start: appendedFrom, end: layout.bodyEnd, kind: 'appendix' }] : [];
 }

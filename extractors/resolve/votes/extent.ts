@@ -1,13 +1,12 @@
 // Constraints on where votes are: one for each motion and each tally, and none where no vote was held.
 
-import { hull, indexAfter, overlap, sharedLength, spansIn, united } from '../../annotations/spans.ts';
+import { barredSpans } from '../../annotations/regions.ts';
+import { hull, indexAfter, sharedLength, spansIn, united } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import type { VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
-import { zonesOf } from '../../sources/rules/decisions/zones/zones.ts';
-import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
@@ -105,26 +104,17 @@ function isQuoted(span: Span, context: VoteContext): boolean {
   const sections = items.flatMap((item) =>
     item.sections.filter(({ role, heading }) => heading && quotingRoles.has(role)),
   );
-  const quoted = [...accepted(context, 'earlierDecision'), ...sections.map(({ body }) => body)];
+  const quoted = [...barredSpans(context.regions ?? [], 'vote'), ...sections.map(({ body }) => body)];
   return sharedLength(quoted, [span]) > 0 || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span));
 }
 
-/**
- *     Record of the Planning Committee, 27 February  /  Discussion
- *     Adopted by 3 votes to 2.                           <- not of this meeting
- */
+/** "The commission had recommended it by a 4-1 vote." */
 export function earlierMeetingIsNotThis(votes: readonly Vote[], { rules }: VoteContext): Vote[] {
   const { folded, lexicon } = rules.segmented;
   return votes.filter((vote) => {
-    // "The commission had recommended it by a 4-1 vote."
     const words = sliceOf(folded, vote);
     const time = vote.confidence < sureVote && firstPhrase(decisionMatchers(lexicon).otherTimes, words);
-    if (time && !hasPhrase(decisionMatchers(lexicon).papers, words) && time.end < words.search(/\d/u)) return false;
-    const item = !vote.candidate?.verdict && rules.segmented.items.find(({ body }) => overlap(body, vote) > 0);
-    const section = item ? item.sections.find(({ heading, body }) => heading && overlap(body, vote) > 0) : undefined;
-    if (!item || !section || !['decision', 'discussion', 'other'].includes(section.role)) return true;
-    const { labelled, open } = zonesOf(item, rules.segmented, rules.reading.context);
-    return sharedLength([...labelled.map(({ body }) => body), ...open], [vote]) > 0;
+    return !time || hasPhrase(decisionMatchers(lexicon).papers, words) || time.end >= words.search(/\d/u);
   });
 }
 

@@ -3,7 +3,7 @@
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
 import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
-import { accepted, sameVerdict, sourced, unquoted } from '../../sources/tagger/decode/choice.ts';
+import { accepted, sameVerdict, sourced } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { type Constraint, constrained, type Resolved } from '../constraints.ts';
@@ -61,7 +61,7 @@ function isCertain({ vote, result }: Verdict): boolean {
 }
 
 export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
-  const proposed = unquoted(context, 'vote', isCertain).map((candidate): Vote => {
+  const proposed = accepted(context, 'vote', isCertain).map((candidate): Vote => {
     const { value = 'unstated' } = bestValue(attributes.result.values, candidate.values.result);
     const result = value === 'unstated' ? null : value;
     const { verdict } = candidate;

@@ -22,7 +22,9 @@ import { approvalStatusOf } from './meeting/meeting-kind.ts';
 export function applyRules(printed: Segmented): Annotated {
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
-  const history = segmented.items.flatMap((item) => historyIn(item, segmented, header.context)).filter(({ isCertain }) => isCertain);
+  const history = segmented.items
+    .flatMap((item) => historyIn(item, segmented, header.context))
+    .filter(({ isCertain }) => isCertain);
   const { attendees, statements, ...people } = attendanceOf(segmented, history);
   const find = attendeeFinder(attendees, segmented);
   const context: FactContext = {

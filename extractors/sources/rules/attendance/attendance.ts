@@ -1,6 +1,6 @@
 // Finds the attendees, with their status and role, and their arrivals and departures.
 import type { AttendeeAnnotation } from '../../../annotations/annotation.ts';
-import { hull } from '../../../annotations/spans.ts';
+import { hull, spansIn } from '../../../annotations/spans.ts';
 import type { RuleReading } from '../../../assemble/draft.ts';
 import type { Movement } from '../../../parse/people/changes.ts';
 import { headMentions, movementsOf, remarkedMovements } from '../../../parse/people/changes.ts';
@@ -22,10 +22,12 @@ interface Attendance extends Pick<RuleReading, 'mentions' | 'movements' | 'notPe
 }
 
 /** Status and role follow the labelling conventions of the gold records. */
-export function attendanceOf(segmented: Segmented): Attendance {
-  const { mentions: listed, passages, spans, notPeople } = gather(segmented);
-  const { mentions, inItems } = participationOf(segmented, listed, 11e9);
-  const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)];
+export function attendanceOf(segmented: Segmented, history: readonly Span[]): Attendance {
+  const isOwn = ({ person }: Pick<Movement, 'person'>): boolean => spansIn(history, person.span).length === 0;
+  const { mentions: all, passages, spans, notPeople } = gather(segmented);
+  const listed = all.filter(isOwn);
+  const { mentions, inItems } = participationOf(segmented, listed, 11e9, history);
+  const movements = [...remarkedMovements(mentions, segmented), ...movementsOf(segmented, passages)].filter(isOwn);
   const people = peopleOf([...mentions, ...headMentions(movements, segmented, 9e9)]);
   settleChair(people);
   for (const {

@@ -3,7 +3,7 @@
 import type { HeadingAnnotation, SourcedSpan } from '../../../annotations/annotation.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import type { Region } from '../../../annotations/regions.ts';
-import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
+import { byStart } from '../../../annotations/spans.ts';
 import type { Annotated } from '../../../assemble/draft.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import type { Role } from '../labels.ts';
@@ -48,16 +48,6 @@ export function accepted(tagging: Tagging, role: Role, isCertain?: Certain): Can
   const { layout, appendedFrom = layout.bodyEnd } = rules.segmented;
   const limit = role === 'attachment' || role === 'closed' ? layout.bodyEnd : appendedFrom;
   return candidates.filter((each) => each.role === role && each.end <= limit && isChosen(each, tagging, isCertain));
-}
-
-/** Without those in an earlier decision, if the network is surer of that. */
-export function unquoted(tagging: Tagging, role: 'decision' | 'vote', isCertain?: Certain): Candidate[] {
-  const earlier = accepted(tagging, 'earlierDecision');
-  const isQuoted = (own: Candidate): boolean =>
-    spansIn(earlier, own).some(
-      (each) => each.probability > own.network && overlap(each, own) > thresholds.quoted * (own.end - own.start),
-    );
-  return accepted(tagging, role, isCertain).filter((each) => !isQuoted(each));
 }
 
 /** For a role that is labelled at only one mention: the best mention of each text, with the probability of them all. */

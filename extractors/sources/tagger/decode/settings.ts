@@ -51,6 +51,4 @@ export const thresholds = {
   trustPower: 4,
   /** The share of their words from which a candidate and a verdict differ only in their edges. */
   sameVerdict: 0.9,
-  /** The share of a decision or vote that lies in an earlier decision if it is only quoted. */
-  quoted: 0.6,
 } as const;

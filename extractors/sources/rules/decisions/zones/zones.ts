@@ -3,16 +3,16 @@
 import type { FactContext } from '../../../../parse/context.ts';
 import { decisionMatchers } from '../../../../parse/decisions/matchers.ts';
 import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.ts';
+import { historyIn } from '../../../../parse/history/history.ts';
 import { ownRecommendation } from '../../../../parse/statements/own-recommendations.ts';
 import { voteMatchers } from '../../../../parse/votes/matchers.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../../../segment/model.ts';
+import { itemWithout } from '../../../../segment/sections/sections.ts';
 import { findDates } from '../../../../text/dates.ts';
 import { fold } from '../../../../text/folding.ts';
 import { hasPhrase, wholeIn } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 import { overlaps } from '../../../../text/span.ts';
-import { historyIn } from '../../../../parse/history/history.ts';
-import { itemWithout } from '../../../../segment/sections/sections.ts';
 import { belowRecommendation } from './below-recommendations.ts';
 
 export interface Zones {

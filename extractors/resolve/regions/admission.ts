@@ -1,0 +1,57 @@
+// Holds every role to the map of regions: its candidates before it is resolved, and its facts afterwards.
+import { type FactAnnotation, passagesOf } from '../../annotations/annotation.ts';
+import { barredBy } from '../../annotations/regions.ts';
+import { hull } from '../../annotations/spans.ts';
+import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { outside, overlaps, type Span } from '../../text/span.ts';
+import { constrained, type Resolved } from '../constraints.ts';
+import { regionsOf } from './regions.ts';
+
+/** The key by which a profile lets decisions stand in the history of a case. */
+export const historyConvention = 'earlierMeetingIsNotThis';
+
+/** With its regions, and only the candidates that they admit. */
+export function withRegions(given: Tagging): Tagging {
+  const tagging = { ...given, regions: regionsOf(given) };
+  const candidates = given.candidates.flatMap((each) => {
+    const parts = admittedParts(each.role, [each], tagging);
+    return parts ? parts.slice(0, 1).map((part) => ({ ...each, ...part })) : each;
+  });
+  return { ...tagging, candidates };
+}
+
+/** Constraints also add and extend facts. */
+export function admitted<A extends FactAnnotation>({ facts, dropped }: Resolved<A>, tagging: Tagging): Resolved<A> {
+  const regionAdmits = (all: readonly A[]): A[] =>
+    all.flatMap((each) => {
+      const passages = admittedParts(each.role, passagesOf(each), tagging);
+      if (!passages) return [each];
+      return passages.length > 0 ? [{ ...each, ...hull(passages), passages }] : [];
+    });
+  const kept = constrained<A, Tagging>(facts, { regionAdmits }, tagging);
+  return { facts: kept.facts, dropped: [...dropped, ...kept.dropped] };
+}
+
+/** Undefined if all is admitted. A passage that runs into a history is cut there. */
+function admittedParts(
+  role: string,
+  spans: readonly Span[],
+  { regions = [], waived, rules }: Tagging,
+): Span[] | undefined {
+  const isWaived = role === 'decision' && waived?.includes(historyConvention);
+  const near = regions.filter(
+    (region) =>
+      spans.some((span) => overlaps(region, span)) && !(isWaived && ['history', 'quotation'].includes(region.kind)),
+  );
+  const cuts = ['decision', 'vote', 'operative'].includes(role) ? near.filter(({ kind }) => kind === 'history') : [];
+  const parts = spans.flatMap((span) => outside(span, cuts, rules.segmented.layout.text));
+  if (
+    barredBy(
+      near.filter((region) => !cuts.includes(region)),
+      role,
+      hull(parts),
+    )
+  )
+    return [];
+  return cuts.length > 0 ? parts : undefined;
+}

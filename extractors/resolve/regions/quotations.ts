@@ -1,0 +1,108 @@
+// Maps running text that tells of another meeting.
+//
+//   Background
+//   The Council began the trial on 28 January. Its minute reads:
+//   "The motion was carried by 21 votes to 2. Bo Ek was absent."
+import type { Region } from '../../annotations/regions.ts';
+import { hull, overlap, spansIn, united } from '../../annotations/spans.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { bodiesIn } from '../../parse/history/heads.ts';
+import type { ItemSegment, SectionSegment } from '../../segment/model.ts';
+import { bestValue } from '../../sources/tagger/decode/candidates.ts';
+import { accepted } from '../../sources/tagger/decode/choice.ts';
+import { attributes } from '../../sources/tagger/labels.ts';
+import { findDates } from '../../text/dates.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { outside, type Span, sliceOf } from '../../text/span.ts';
+import type { Survey } from './survey.ts';
+
+/** Characters from the end of a decision to a name below it: room for a label. */
+const labelReach = 40;
+/** Characters before a quotation in which its source is named. */
+const sourceReach = 300;
+/** Characters before a date that opens a sentence: "At its meeting on". */
+const openingReach = 30;
+
+export function quotationRegions(survey: Survey): Region[] {
+  const told = survey.outline.items.flatMap((item) => [
+    ...quotedVotes(item.body, survey),
+    ...item.sections.flatMap((section) => toldIn(section, item, survey)),
+  ]);
+  return united([...tagged(survey), ...told]).map((span) => ({ ...span, kind: 'quotation' }));
+}
+
+/** The network's earlier decisions with the absentees below them, unless it is surer of a decision of this meeting. */
+function tagged(survey: Survey): Span[] {
+  const absent = accepted(survey, 'attendee').filter(
+    ({ values }) => bestValue(attributes.status.values, values.status).value !== 'present',
+  );
+  return accepted(survey, 'earlierDecision').flatMap((earlier) => {
+    const rivals = [...spansIn(survey.decisions, earlier), ...spansIn(survey.votes, earlier)];
+    const below = { start: earlier.end, end: earlier.end + labelReach };
+    const names = spansIn(survey.decisions, below).length > 0 ? [] : spansIn(absent, below);
+    const surer = united(rivals.filter(({ network }) => network >= earlier.probability));
+    return outside(hull([earlier, ...names]), surer, survey.outline.layout.text);
+  });
+}
+
+/** The offset of the first date before the meeting's. */
+function earlierDateIn({ start, end }: Span, { outline: { folded, lexicon }, meeting }: Survey): number | undefined {
+  return findDates(folded.slice(start, end), lexicon.calendar).find(
+    ({ iso }) => iso && iso < (meeting.meetingDate ?? ''),
+  )?.start;
+}
+
+function isOfOtherTime(span: Span, survey: Survey): boolean {
+  const { folded, lexicon } = survey.outline;
+  return (
+    earlierDateIn(span, survey) !== undefined || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span))
+  );
+}
+
+/** Minutes quote their own motions, but not their own votes. */
+function quotedVotes(body: Span, survey: Survey): Span[] {
+  const text = survey.outline.layout.text.slice(body.start, body.end);
+  return Array.from(text.matchAll(/(?<=:\s|\n)["“”„«»][^"“”„«»]{20,4000}["“”«»](?!\p{L})/gu)).flatMap(
+    ({ 0: all, index }) => {
+      const quote = { start: body.start + index, end: body.start + index + all.length };
+      const lead = { start: Math.max(body.start, quote.start - sourceReach), end: quote.start };
+      const hasVote = spansIn(survey.votes, quote).some(
+        ({ start, end }) => start >= quote.start && end <= quote.end + 1,
+      );
+      return hasVote && isDecidedOutside(quote, body, survey) && isOfOtherTime(lead, survey) ? quote : [];
+    },
+  );
+}
+
+function isDecidedOutside(span: Span, body: Span, { decisions }: Survey): boolean {
+  return spansIn(decisions, body).some((each) => overlap(each, span) === 0);
+}
+
+/** From a sentence that names a body and an earlier time. The background is written beforehand, so more of it follows. */
+function toldIn(section: SectionSegment, { sections, body }: ItemSegment, survey: Survey): Span[] {
+  const { outline } = survey;
+  const { layout, folded, lexicon } = outline;
+  const at = sections.indexOf(section);
+  const decision = sections.findIndex(({ role }) => role === 'decision');
+  const isBackground = decision >= 0 && section.heading !== null && ['background', 'history'].includes(section.role);
+  const isPrepared = isBackground && (decision < at || sections[at + 1]?.role === 'recommendation');
+  const reports = (span: Span): boolean =>
+    spansIn(survey.votes, span).length + spansIn(survey.decisions, span).length > 0;
+  if (section.role === 'decision' || !reports(section.body)) return [];
+  return spansIn(layout.blocks, section.body).flatMap((block, i, blocks) =>
+    sentencesIn(layout.text, block, lexicon).flatMap((sentence) => {
+      const date = earlierDateIn(sentence, survey) ?? Infinity;
+      if (isBackground ? !isOfOtherTime(sentence, survey) : date > openingReach) return [];
+      // The minutes of an earlier meeting are approved at this one.
+      if (!isPrepared && hasPhrase(decisionMatchers(lexicon).papers, sliceOf(folded, sentence))) return [];
+      const subject = isBackground ? sentence : { ...sentence, start: sentence.start + date };
+      const leadsIn = layout.text[block.end - 1] === ':';
+      const last = isPrepared && leadsIn ? section.body : (blocks[i + Number(leadsIn)] ?? block);
+      const span = { start: sentence.start, end: Math.min(section.body.end, (isBackground ? last : sentence).end) };
+      const isWhole = isPrepared || /[."”»]/u.test(layout.text.charAt(span.end - 1));
+      const isTold = isWhole && reports(span) && isDecidedOutside(span, body, survey);
+      return isTold && bodiesIn(outline, subject).length > 0 ? span : [];
+    }),
+  );
+}

@@ -1,0 +1,69 @@
+// Gives the detectors of regions a provisional outline and meeting, since the rules alone may have either wrong.
+import type { HeadingAnnotation } from '../../annotations/annotation.ts';
+import { completed } from '../../annotations/completion.ts';
+import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { buildMeeting } from '../../assemble/meeting.ts';
+import { outlineOf } from '../../assemble/outline.ts';
+import { meetingHeads } from '../../parse/history/heads.ts';
+import type { ThisMeeting } from '../../parse/history/history.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
+import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { resolveFields } from '../fields.ts';
+import { resolveHeadings } from '../headings/headings.ts';
+
+export interface Survey extends Tagging {
+  readonly outline: Segmented;
+  readonly meeting: ThisMeeting;
+  /** The accepted candidates. */
+  readonly decisions: readonly Candidate[];
+  readonly votes: readonly Candidate[];
+}
+
+export function surveyOf(tagging: Tagging): Survey {
+  const { rules, candidates } = tagging;
+  const meeting = meetingOf(tagging);
+  const headings = withoutHistoryHeads(resolveHeadings(tagging).facts, rules.segmented, meeting);
+  const annotations = completed(headings, rules.annotations, rules.segmented);
+  const outline = candidates.length === 0 ? rules.segmented : outlineOf({ ...rules, annotations }).segmented;
+  return { ...tagging, outline, meeting, decisions: accepted(tagging, 'decision'), votes: accepted(tagging, 'vote') };
+}
+
+function meetingOf(tagging: Tagging): ThisMeeting {
+  const { rules } = tagging;
+  const { meetingDate, bodies } = rules.reading.context;
+  const annotations = completed(resolveFields(tagging), rules.annotations, rules.segmented);
+  const { date, body } = buildMeeting({ ...rules, annotations }).meeting;
+  return {
+    meetingDate: date ?? meetingDate,
+    bodies: body === null || bodies.includes(body) ? bodies : [...bodies, body],
+  };
+}
+
+/** A history label and the heads of earlier meetings are often set like headings. */
+function withoutHistoryHeads(
+  headings: readonly HeadingAnnotation[],
+  segmented: Segmented,
+  { meetingDate }: ThisMeeting,
+): HeadingAnnotation[] {
+  const { layout, folded, lexicon } = segmented;
+  const isLabel = (block?: Span): boolean =>
+    block !== undefined && labelRole(sliceOf(folded, block), lexicon) === 'history';
+  const headIn = (block?: Span) =>
+    block && meetingHeads(block, segmented).find(({ date }) => date && meetingDate && date < meetingDate);
+  let isUnderLabel = false;
+  return headings.filter((heading, i) => {
+    const at = indexAfter(layout.blocks, heading.start);
+    const [block, next] = layout.blocks.slice(at, at + 2);
+    const head = headIn(block);
+    const isNumbered = heading.number !== null && heading.number.start < (head?.start ?? heading.start);
+    const above = spansIn(layout.blocks, { start: headings[i - 1]?.start ?? 0, end: heading.start });
+    isUnderLabel = head !== undefined && (isUnderLabel || above.some(isLabel));
+    const isHistory = head
+      ? overlap(head, heading) > 0 && (head.isFormal || isUnderLabel)
+      : isLabel(block) && headIn(next);
+    return i === 0 || isNumbered || !isHistory;
+  });
+}
