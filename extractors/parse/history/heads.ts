@@ -31,7 +31,7 @@ export interface MeetingHead extends Span {
 /** In printed order. A line with only a date and some words is included: it is a head under a history label. */
 export function meetingHeads(range: Span, segmented: Segmented): MeetingHead[] {
   const lines = openings(range, segmented).flatMap((line) => lineHead(line, segmented) ?? []);
-  return disjoint([...fieldHeads(range, segmented), ...lines]).sort(byStart);
+  return disjoint([...fieldHeads(range, segmented), ...lines.filter(({ number }) => number), ...lines]).sort(byStart);
 }
 
 /** Paragraphs, table rows, and lines that start a sentence; each also up to a colon or tab after a number. */
@@ -80,9 +80,13 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   // "Minutes of the Board, 3 May" are approved at this meeting, and "Decision: Paid by 3 May" is taken at it.
   const isPaper = hasPhrase(decisionMatchers(lexicon).papers, words);
   if (isPaper && (roles[0] !== 'decision' || words.includes(':'))) return null;
-  if (number === null && (printed.endsWith('.') || /: .{0,80} \p{Ll}{5}/u.test(printed))) return null;
   const body = bodiesIn(segmented, name)[0] ?? null;
-  const isNamed = body !== null || wordCount(words) <= 3;
+  const isSentence = printed.endsWith('.') || /: .{0,80} \p{Ll}{5}/u.test(printed);
+  if (isSentence && !(number && body)) return null;
+  const isAdvice = [...roles, labelRole(words.split(',')[0] ?? '', lexicon)].includes('recommendation');
+  if (isAdvice && body === null) return null;
+  // A body may be abbreviated: "Khall 29.5.2006 § 118".
+  const isNamed = body !== null || wordCount(words) <= (isLabel ? 4 : 2);
   const isFormal = (isNamed && (number !== null || isLabel)) || (roles[0] === 'decision' && !words.includes(':'));
   return { ...line, body, date: date.iso, number, isFormal: isFormal && (body !== null || !words.includes(':')) };
 }

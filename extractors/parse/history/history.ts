@@ -153,7 +153,9 @@ function labelsWithin(first: Step, rest: readonly Step[], isDecided: boolean, se
   const isSerial = rest[resumed]?.role === 'own' && rest.slice(resumed).some(decides);
   if (first.head && isSerial && labels.some(decides)) return labels.length;
   const isCited = first.isLabelled || first.head?.isFormal === true;
-  if (!first.head && !isDecided) return 0;
+  // Without a head, labels are that meeting's only if the presentation of the case follows them.
+  const isEnclosed = labels.find(({ role }) => role !== 'other')?.role === 'background';
+  if (!first.head && !isDecided && !isEnclosed) return 0;
   const count = labels.findIndex(({ role, start }, i) => {
     if (!proceedings.includes(role))
       return (
