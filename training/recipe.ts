@@ -17,7 +17,7 @@ export function recipeFor(all: readonly TrainingDocument[]): Recipe {
   if (real.length >= needed.documents && organisations >= needed.organisations)
     return {
       network: 'student',
-      description: `${counts}\nTraining teachers and students, and fitting new trees and confidences.`,
+      description: `${counts}\nTraining teachers and a student, and fitting new trees and confidences.`,
     };
   const reason = `Fitting new ones needs ${needed.documents} real minutes of ${needed.organisations} organisations.`;
   return {

@@ -29,9 +29,8 @@ interface Options extends Sources {
   readonly fresh?: true;
 }
 
-/** Two networks from different starting weights make different errors, so the model averages two students. */
-const bases = ['base-0', 'base-1'];
-const students = ['student-0', 'student-1'];
+/** The teachers continue the base and are then averaged, so they get this share of the epochs. */
+const teacherShare = 0.6;
 
 async function train(options: Options): Promise<void> {
   const { gold, work, python, epochs, seed, out } = options;
@@ -48,7 +47,7 @@ async function train(options: Options): Promise<void> {
   const { network } = recipeFor(documents);
   const fitted = network === 'student' ? await distil(run, documents, options) : null;
   if (!fitted) await trainNetwork(run, network, options);
-  await runPython(python, 'export.py', run, out ?? modelFolder, ...(fitted ? students : [network]));
+  await runPython(python, 'export.py', run, out ?? modelFolder, network);
   if (fitted || out) writeFit(fitted ?? installedFit, out);
   console.log(
     out
@@ -78,21 +77,20 @@ function trainNetwork(run: string, name: string, { python, epochs, seed }: Optio
   return runPython(python, 'train.py', run, name, '--epochs', epochs, '--seed', seed);
 }
 
-/** Trains the bases, the teachers and the students, and fits to what the teachers predict. */
+/** Trains the base, the teachers and the student, and fits to what the teachers predict. */
 async function distil(run: string, documents: readonly TrainingDocument[], options: Options): Promise<Fitted> {
   const cores = new PQueue({ concurrency: os.availableParallelism() });
-  const trainAll = (names: readonly string[]): Promise<unknown> =>
-    cores.addAll(names.map((name) => () => trainNetwork(run, name, options)));
-  await trainAll(bases);
+  await trainNetwork(run, 'base', options);
+  const epochs = String(Math.ceil(teacherShare * Number(options.epochs)));
   const teachers = await cores.addAll(
     Array.from({ length: folds }, (_, fold) => async (): Promise<Network> => {
       const [name, folder] = [`teacher-${fold}`, path.join(run, `teacher-${fold}`)];
-      await trainNetwork(run, name, options);
+      await trainNetwork(run, name, { ...options, epochs });
       await runPython(options.python, 'export.py', run, folder, name);
       return networkIn(folder);
     }),
   );
-  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainAll(students)]);
+  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork(run, 'student', options)]);
 
   const { forests, heldOut } = await fitRescoring(plain, options.python, run);
   const { table, report, misses } = crossValidate(plain, heldOut);
@@ -112,7 +110,7 @@ await runCommand(
   commandWithSources('npm run train --')
     .option('--out <folder>', 'write the model there, and leave the installed one as it is')
     .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
-    .option('--epochs <count>', 'passes over the documents for each network', atLeast(1), '10')
+    .option('--epochs <count>', 'passes over the documents; the teachers take 60% as many', atLeast(1), '10')
     .option('--seed <number>', 'seed of the weights and of the order of documents', atLeast(0), '0')
     .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
     .action(train),

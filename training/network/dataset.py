@@ -1,6 +1,8 @@
 """Loads the examples that training/examples.ts wrote, and chooses the vocabulary."""
 
+import gc
 import json
+import pickle
 from collections import defaultdict
 from dataclasses import dataclass
 from pathlib import Path
@@ -75,11 +77,18 @@ def read_examples(work: Path) -> tuple[list[int], list[Document]]:
 
 
 def load_examples(work: Path) -> tuple[list[int], list[Document]]:
-    cache = work / "examples.pt"
+    cache = work / "examples.pickle"
+    gc.disable()  # It would scan the millions of new objects again and again.
     if not cache.exists():
-        torch.save(read_examples(work), cache.with_suffix(".part"))
+        with cache.with_suffix(".part").open("wb") as file:
+            pickler = pickle.Pickler(file)
+            # Small tensors load many times faster as arrays.
+            pickler.dispatch_table = {Tensor: lambda each: (torch.from_numpy, (each.numpy(),))}
+            pickler.dump(read_examples(work))
         cache.with_suffix(".part").rename(cache)
-    examples: tuple[list[int], list[Document]] = torch.load(cache, weights_only=False)
+    examples: tuple[list[int], list[Document]] = pickle.loads(cache.read_bytes())
+    gc.freeze()
+    gc.enable()
     return examples
 
 

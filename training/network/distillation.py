@@ -7,7 +7,7 @@ from torch import Tensor
 
 from dataset import Outputs, Window
 from learner import Learner
-from losses import log_partition, running_totals, span_means
+from losses import running_totals, span_means, span_probabilities
 
 # The share of the labels in the targets of a role that is labelled.
 LABEL_SHARE = 0.6
@@ -16,7 +16,8 @@ LABEL_SHARE = 0.6
 def taught(window: Window, teachers: list[Learner], outputs: Outputs) -> Window:
     scores = torch.stack([teacher.network.scores(teacher.read(window)) for teacher in teachers]).detach()
     roles = len(outputs.roles)
-    predicted = torch.stack([marginals(each[:, : 3 * roles].reshape(-1, roles, 3)) for each in scores]).mean(0)
+    span_scores = scores[:, :, : 3 * roles].unflatten(2, (roles, 3))
+    predicted = torch.stack([span_probabilities(each)[1] for each in span_scores]).mean(0).clamp(0, 1)
     marks = window.marks.float()
     # A role that is labelled only in part keeps those labels.
     is_complete = window.complete[:, None] > 0
@@ -28,12 +29,6 @@ def taught(window: Window, teachers: list[Learner], outputs: Outputs) -> Window:
         spans = likely_spans(mixed[:, role])
         values.append((spans, span_means(totals[:, columns], spans).softmax(1)))
     return replace(window, marks=mixed, complete=torch.ones(roles), taught=values)
-
-
-def marginals(scores: Tensor) -> Tensor:
-    """The probabilities that a span starts at, covers and ends at each token are the gradient of the partition."""
-    precise = scores.double().requires_grad_()
-    return torch.autograd.grad(log_partition(precise).sum(), precise)[0].float().clamp(0, 1)
 
 
 def likely_spans(marks: Tensor) -> Tensor:

@@ -1,4 +1,4 @@
-"""Writes trained networks as one ONNX graph with 8-bit weights, which averages their scores, and the vocabulary."""
+"""Writes a trained network as an ONNX graph with 8-bit weights, and the vocabulary."""
 
 import argparse
 import io
@@ -36,17 +36,6 @@ class Exported(nn.Module):
         return scores
 
 
-class Ensemble(nn.Module):
-    def __init__(self, learners: list[Learner]) -> None:
-        super().__init__()
-        self.members = nn.ModuleList(map(Exported, learners))
-
-    def forward(self, *inputs: Tensor) -> Tensor:
-        first, *others = (member(*inputs) for member in self.members)
-        mean: Tensor = sum(others, first) / len(self.members)
-        return mean
-
-
 def quantise(graph: onnx.GraphProto) -> None:
     """Stores each large matrix in 8 bits. The runtime expands it once, when it loads the graph."""
     for weights in list(graph.initializer):
@@ -61,17 +50,16 @@ def quantise(graph: onnx.GraphProto) -> None:
         graph.node.insert(0, helper.make_node("Cast", [f"{name}.int8"], [f"{name}.float"], to=onnx.TensorProto.FLOAT))
 
 
-def export(work: Path, checkpoints: list[str], folder: Path) -> None:
+def export(work: Path, checkpoint: str, folder: Path) -> None:
     vocabulary, documents = load_examples(work)
-    learners = [Learner(len(vocabulary), read_outputs(work)) for _ in checkpoints]
-    for learner, checkpoint in zip(learners, checkpoints, strict=True):
-        learner.load_state_dict(torch.load(work / f"{checkpoint}.pt")["weights"])
+    learner = Learner(len(vocabulary), read_outputs(work))
+    learner.load_state_dict(torch.load(work / f"{checkpoint}.pt")["weights"])
     window = documents[0].variants[0][0]
     axes = {name: {0: f"{name}.0", 1: f"{name}.1"} if name.endswith("rows") else {0: f"{name}.0"} for name in INPUTS}
     file = io.BytesIO()
     with warnings.catch_warnings(action="ignore"):
         torch.onnx.export(
-            Ensemble(learners).eval(),
+            Exported(learner).eval(),
             (*window.rows, *window.index, window.form.int()),
             file,
             input_names=INPUTS,
@@ -96,7 +84,7 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("work", type=Path)
     parser.add_argument("folder", type=Path)
-    parser.add_argument("names", nargs="+", help="of the checkpoints")
+    parser.add_argument("name", help="of the checkpoint")
     options = parser.parse_args()
     torch.set_num_threads(1)
-    export(options.work, options.names, options.folder)
+    export(options.work, options.name, options.folder)

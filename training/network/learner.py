@@ -7,6 +7,7 @@ from torch import Tensor, nn
 from torch.nn import functional
 
 from dataset import Document, Outputs, Window
+from kernels import adagrad_step
 from losses import loss_of
 from model import EMBEDDING, Network
 
@@ -37,12 +38,7 @@ class Embeddings(nn.Module):
     def update(self, bags: list[Tensor], sums: list[Tensor], rate: float) -> None:
         for rows, total in zip(bags, sums, strict=True):
             assert total.grad is not None
-            row, column = rows.nonzero(as_tuple=True)
-            ids, place = rows[row, column].long().unique(return_inverse=True)
-            gradient = torch.zeros(len(ids), EMBEDDING).index_add_(0, place, total.grad.index_select(0, row))
-            squares = self.squares[ids] + gradient.square().mean(1)
-            self.squares[ids] = squares
-            self.table.index_add_(0, ids, gradient * (-rate / (squares.sqrt() + 3e-3))[:, None])
+            adagrad_step(self.table.numpy(), self.squares.numpy(), rows.numpy(), total.grad.numpy(), rate)
 
 
 class Learner(nn.Module):

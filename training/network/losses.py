@@ -5,6 +5,7 @@ from torch import Tensor
 from torch.nn import functional
 
 from dataset import Outputs, Window
+from kernels import forward_backward
 
 ROLE_WEIGHTS = {
     "heading": 1.0,
@@ -25,22 +26,17 @@ COVERAGE_WEIGHT = 0.2
 TAUGHT_WEIGHT = 0.7
 
 
-def log_partition(scores: Tensor) -> Tensor:
-    """Sums over all sets of disjoint spans, for scores of [tokens, roles, (start, inside, end)].
+def span_probabilities(scores: Tensor) -> tuple[Tensor, Tensor]:
+    """The log partition of each role, and its gradient: the probabilities of the marks."""
+    totals, marks = forward_backward(scores.detach().double().exp_().numpy())
+    return torch.from_numpy(totals), torch.from_numpy(marks)
 
-    Between tokens a span is open or not, so each token is a 2 x 2 matrix. They are multiplied pairwise in log space.
-    """
-    start, inside, end = scores.unbind(2)
-    steps = torch.stack([functional.softplus(start + inside + end), start + inside, inside + end, inside], 1)
-    steps = steps.view(-1, 2, 2, scores.shape[1])
-    while len(steps) > 1:
-        pairs = len(steps) // 2
-        paired, rest = steps.split([2 * pairs, len(steps) - 2 * pairs])
-        left, right = paired.view(pairs, 2, 2, 2, -1).unbind(1)
-        steps = torch.logaddexp(*(left[:, :, :, None] + right[:, None]).unbind(2))
-        if len(rest) > 0:
-            steps = torch.cat([steps, rest])
-    return steps[0, 0, 0]
+
+def span_loss(scores: Tensor, marks: Tensor, weights: Tensor) -> Tensor:
+    """The weighted negative log likelihood. Its gradient is known, so autograd only sees a linear term."""
+    totals, predicted = span_probabilities(scores)
+    entropy = totals - (scores.detach() * predicted).sum(0).sum(1)
+    return (entropy + (scores * (predicted - marks)).sum(0).sum(1)) @ weights
 
 
 def running_totals(scores: Tensor) -> Tensor:
@@ -49,18 +45,18 @@ def running_totals(scores: Tensor) -> Tensor:
 
 def span_means(totals: Tensor, spans: Tensor) -> Tensor:
     first, last = spans[:, 0], spans[:, 1]
-    return (totals[last + 1] - totals[first]) / (last - first + 1)[:, None]
+    return (totals.index_select(0, last + 1) - totals.index_select(0, first)) / (last - first + 1)[:, None]
 
 
 def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) -> Tensor:
     roles = len(outputs.roles)
     span_scores, value_scores = scores.split([3 * roles, outputs.width - 3 * roles], 1)
-    span_scores = span_scores.reshape(-1, roles, 3)
+    span_scores = span_scores.reshape(-1, roles, 3).contiguous()
     marks = window.marks.float()
-    covered = functional.binary_cross_entropy_with_logits(coverage, marks[:, :, 1], reduction="none").sum(0)
-    per_role = log_partition(span_scores) - (span_scores * marks).sum((0, 2)) + COVERAGE_WEIGHT * covered
-    weights = torch.tensor([ROLE_WEIGHTS.get(role, OTHER_ROLES) for role in outputs.roles])
-    loss: Tensor = (per_role * weights * window.complete).sum()
+    inside = marks[:, :, 1].contiguous()
+    covered = functional.binary_cross_entropy_with_logits(coverage, inside, reduction="none").sum(0)
+    weights = torch.tensor([ROLE_WEIGHTS.get(role, OTHER_ROLES) for role in outputs.roles]) * window.complete
+    loss = span_loss(span_scores, marks, weights) + COVERAGE_WEIGHT * covered @ weights
 
     totals = running_totals(value_scores)
     means = span_means(totals, window.spans)

@@ -1,9 +1,9 @@
 """Trains one network on one core. It resumes from the checkpoint of its last epoch.
 
 single      learns from all labelled documents, when too few are real for the other three
-base-N      learns from the documents that are in no fold
-teacher-N   goes on from a base with all labelled documents outside fold N
-student-N   starts from the mean of the teachers of base N, and learns from all labels and from all teachers
+base        learns from the documents that are in no fold
+teacher-N   goes on from the base with all labelled documents outside fold N
+student     starts from the mean of the teachers, and learns from all labels and from their predictions
 """
 
 import argparse
@@ -57,15 +57,13 @@ def prepare(learner: Learner, work: Path, name: str, documents: list[Document]) 
         return Plan(labelled, [], 1, 1)
     if stage == "base":
         return Plan([each for each in labelled if each.fold is None], [], 1, 1)
-    bases = len(list(work.glob("base-*.pt")))
     if stage == "teacher":
         fold = int(number)
-        learner.load_state_dict(weights_of(work, f"base-{fold % bases}"))
+        learner.load_state_dict(weights_of(work, "base"))
         held_out = [each for each in labelled if each.fold == fold and each.origin == "real"]
         return Plan([each for each in labelled if each.fold != fold], held_out, 0.8, REVISED_SHARE)
     states = [weights_of(work, file.stem) for file in sorted(work.glob("teacher-*.pt"))]
-    own = states[int(number) :: bases]
-    learner.load_state_dict({key: torch.stack([state[key] for state in own]).mean(0) for key in own[0]})
+    learner.load_state_dict({key: torch.stack([state[key] for state in states]).mean(0) for key in states[0]})
     teachers = [Learner(len(learner.embeddings.table) - 1, learner.outputs).eval() for _ in states]
     for teacher, state in zip(teachers, states, strict=True):
         teacher.load_state_dict(state)
