@@ -58,6 +58,9 @@ export const attendanceWords = z.strictObject({
   sentences: pairRows(listStatus.exclude(['same']), listOf),
   /** "All were present except {names}": the status is that of the names. */
   exceptions: phrases,
+  /** Words that make a remark on attendance refer to another meeting, or to one vote. */
+  otherMeetings: phrases,
+  singleVotes: phrases,
   /** Offices and titles with the role they give, as whole titles. */
   offices: rows(office),
   /** Words that give a role anywhere in a title: "manager" means staff. */

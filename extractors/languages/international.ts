@@ -17,7 +17,9 @@ export const nameSuffixes: ReadonlySet<string> = new Set(
 
 /** Academic degrees after a name, as printed but without full stops. */
 export const degrees: ReadonlySet<string> = new Set(
-  'BA MA BSc MSc BEd MEd BEng MEng MBA EMBA MPA MPH MSW MAS MIM MPhil PhD DPhil EdD LLB LLM Bakk FH'.split(' '),
+  'BA MA BSc MSc BEd MEd BEng MEng MBA EMBA MPA MPH MSW MAS MIM MPhil PhD DPhil EdD LLB LLM Bakk FH MdL MdB MdEP MdA MdR MEP'.split(
+    ' ',
+  ),
 );
 
 /** Letters without a Unicode decomposition, and their ASCII spelling in names. */

@@ -81,6 +81,8 @@ sentences:
       'følgende [medlemmer|personer] (var|er|deltog|mødte) [til stede|tilstede|mødt|fremmødt|i mødet] {names}',
       'der (var|er) mødt {names}', 'mødet (var|blev) (besøgt|overværet) af {names}', 'i mødet deltog følgende {names}',
       'deltagere i mødet (var|er) {names}']
+otherMeetings: [(sidste|forrige|seneste|foregående|tidligere) *møde, sidste gang]
+singleVotes: [afstemningen, denne afstemning]
 exceptions: [
   'alle [medlemmer|medlemmerne|bestyrelsesmedlemmer|udvalgets medlemmer] [var|er] (mødt|til stede|tilstede|fremmødt) [med undtagelse af|undtagen|på nær|bortset fra|minus|pånær|undtaget|ud over|foruden] {names}',
   'medlemmerne var til stede[,] (undtagen|på nær|bortset fra|med undtagelse af) {names}',

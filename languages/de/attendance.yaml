@@ -87,6 +87,8 @@ sentences:
       '{names} (nahm|nahmen|nimmt|nehmen) an der (sitzung|versammlung) teil',
       'an der (sitzung|versammlung) (nahmen|nehmen) teil {names}',
       'an der (sitzung|versammlung) (nahmen|nehmen) {names} teil', 'teilnehmer (sind|waren) {names}']
+otherMeetings: [(letzten|vorigen|vergangenen|vorherigen|damaligen|jener) (*sitzung|*versammlung), damals]
+singleVotes: [(der|dieser|zur) (abstimmung|beschlussfassung)]
 exceptions: [
   '(alle|sämtliche) [mitglieder|gemeinderäte|ausschussmitglieder|vorstandsmitglieder] [sind|waren] [anwesend] (außer|ausser|mit ausnahme von|bis auf|ausgenommen) {names}',
   '(vollzählig|anwesend) (außer|bis auf|mit ausnahme von) {names}']

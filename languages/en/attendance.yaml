@@ -46,7 +46,8 @@ labels:
   - present roster: ['(appointed|nominated|elected) by […]',
       '[board|council|committee|commission|panel|cabinet|executive|ordinary|elected|regular] members', councillors,
       councilmembers, directors, trustees, commissioners, membership, board of (directors|trustees)]
-notAttendance: [remarks, note, notes, comments, copies to, copy to, distribution, circulation, cc, to be invited,
+notAttendance: [remarks, note, notes, comments, copies to, copy to, '(distribution|circulation|mailing) [list]', cc,
+  (copied|circulated|distributed|sent) to, copies, for information, to be invited,
   summoned, members called, speakers, motion* …, moved …, ayes, noes, nays, in favor, in favour, agenda]
 columns:
   - name: [name, '(attendee|member|full|last|family) name', surname]
@@ -95,6 +96,8 @@ sentences:
   - present people: ['{names} (present|in attendance)']
   - excused members: ['{names} excused']
   - absent members: ['{names} absent']
+otherMeetings: ['(last|previous|prior|preceding|earlier|that) [*] (meeting|session|hearing)', last (month|time)]
+singleVotes: [(for|during|from|on|at|of|when) (the|this|that) (vote|voting|ballot|motion)]
 exceptions: ['no (apology|apologies) (was|were|had been) received from {names}',
   'all … present (except|with the exception of|excluding|other than|save|but|apart from) [for] {names}',
   'present (except|with the exception of|excluding|other than) [for] {names}',

@@ -91,6 +91,8 @@ sentences:
       '{names} (están|estuvieron|estaban) presentes', 'comparecen {names}',
       '(responden|respondieron|contestaron|contestan) [a] (presente*|la lista|lista|la llamada) {names}',
       'a (la|lo) (que|cual) (responden|respondieron|contestaron|contestan) {names}', 'reunidos … {names}']
+otherMeetings: [(sesión|reunión|pleno) (anterior|pasad*), (última|pasada|anterior|dicha|aquella) (sesión|reunión)]
+singleVotes: [(la|esta) votación]
 exceptions: [
   '(todos|la totalidad de) los (miembros|concejales|señores) … (excepto|salvo|a excepción de|con excepción de|menos) {names}',
   '(asisten|asistieron|presentes) todos … (excepto|salvo|a excepción de|menos) {names}',

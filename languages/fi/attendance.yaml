@@ -54,6 +54,8 @@ sentences:
   - present people: ['(läsnä|paikalla|saapuvilla) (oli|olivat|on|ovat) {names}',
       '{names} (oli|olivat) (läsnä|paikalla|saapuvilla)', '{names} (osallistui|osallistuivat) kokoukseen',
       'kokoukseen (osallistui|osallistuivat) {names}']
+otherMeetings: [(edellis*|viime) kokou*]
+singleVotes: [äänestykse*]
 exceptions: ['kaikki [jäsenet] (läsnä|paikalla|saapuvilla) (paitsi|lukuun ottamatta) {names}', 'kaikki paitsi {names}']
 offices:
   - vice-chair: [varapuheenjohtaja,

@@ -88,6 +88,8 @@ sentences:
       '{names} (assistent|assistaient|ont assisté|ont participé|participent) à la (séance|réunion)',
       'à laquelle (assistent|assistaient|participent|participaient) {names}',
       'en présence des (conseillers|membres) … {names}']
+otherMeetings: [(dernière|dernier|précédent*) (séance|réunion|conseil), (séance|réunion|conseil) précédent*]
+singleVotes: [(du|au|ce|le) vote]
 exceptions: ["tous les <members> … <there> (sauf|excepté|à l'exception de|hormis) {names}",
   "tous les <members> (sauf|excepté|à l'exception de|hormis) {names}",
   "<there>[,] (sauf|excepté|à l'exception de|hormis) {names}", "à l'exception de {names}"]

@@ -77,6 +77,8 @@ sentences:
   - present people: ['aanwezig <were> {names}', '{names} <were> aanwezig', '<were> {names} aanwezig',
       'tegenwoordig <were> {names}', 'waren aanwezig {names}', 'zijn aanwezig {names}', 'is aanwezig {names}',
       '{names} (neemt|nemen|nam|namen) deel aan de vergadering', 'van het bestuur (is|zijn|waren) aanwezig {names}']
+otherMeetings: [(vorige|laatste|die) *vergadering, vorige keer]
+singleVotes: [(de|deze) stemming]
 exceptions: [
   '(allen|alle leden|iedereen|voltallig|alle bestuursleden|alle raadsleden) … aanwezig[,] (behalve|uitgezonderd|met uitzondering van|op … na) {names}',
   '(allen|alle leden|iedereen|alle bestuursleden) (behalve|met uitzondering van|uitgezonderd) {names}',

@@ -77,6 +77,8 @@ sentences:
       '(på|i) møtet (møtte|deltok|var) {names}',
       'følgende [medlemmer|personer|representanter] (møtte|var til stede|deltok) {names}',
       'desse [medlemene] (møtte|var til stades) {names}', 'deltakere (var|er) {names}']
+otherMeetings: [(siste|forrige|førre|tidligere) *møte, forrige gang]
+singleVotes: [avstemningen, avstemmingen, voteringen]
 exceptions: [
   '(alle|samtlige) [medlemmer|medlemmene|styremedlemmer|styremedlemmene|representanter] [var|er] [til stede|tilstede|møtt] (unntatt|untatt|med unntak av|bortsett fra|utenom|minus|så nær som) {names}',
   '(til stede|tilstede|møtte)[,] (unntatt|med unntak av|bortsett fra|utenom) {names}',

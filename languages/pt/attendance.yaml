@@ -82,6 +82,8 @@ sentences:
       'com a presença (de|dos|das) [senhores|vereadores|seguintes|membros] … {names}',
       'verificou-se a presença (de|dos|das) [senhores|membros|seguintes] … {names}',
       'reuniu … constituída (por|pelos) {names}', 'registou-se a presença de {names}']
+otherMeetings: [(sessão|reunião) anterior, (última|referida|naquela|nessa) (sessão|reunião)]
+singleVotes: [(na|da|nesta|desta) votação]
 exceptions: ['não (estavam|estiveram|estava|esteve) presente* [… *:|:] {names}',
   'todos os (membros|vereadores|elementos) … (exceto|excepto|à exceção de|à exceção do|com exceção de|salvo|menos) {names}',
   '(à|com) (exceção|excepção) (de|do|da|dos) {names}', 'presentes todos … (exceto|excepto|menos|à exceção de) {names}']

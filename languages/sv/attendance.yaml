@@ -67,6 +67,8 @@ sentences:
       '(var|är) {names} närvarande', '{names} (närvarade|deltog) (vid|i|på) (mötet|sammanträdet|stämman)',
       'i mötet deltog {names}', 'vid mötet (deltog|närvarade) {names}',
       'följande [ledamöter|personer|medlemmar] (var närvarande|deltog|närvarade) {names}', 'deltagare (var|är) {names}']
+otherMeetings: [(förra|föregående|senaste) (*möte*|sammanträde*)]
+singleVotes: [omröstningen, voteringen]
 exceptions: [
   '(samtliga|alla) [ledamöter|medlemmar|styrelseledamöter|ordinarie] [är|var] [närvarande] (med undantag av|utom|förutom|undantaget|med undantag för|bortsett från) {names}',
   '(samtliga|alla) (utom|förutom) {names}', 'närvarande[,] (utom|förutom|med undantag av) {names}',

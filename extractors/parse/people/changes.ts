@@ -1,6 +1,7 @@
 // Extracts arrivals, departures and recusals from sentences.
 //
 //   Bo Ek forlod mødet kl. 20.20 under behandling af punkt 4.       (arrived at 7.01pm)
+
 import type { AttendanceChange } from '../../../schemas/record.ts';
 import type { ChangeWord } from '../../languages/attendance-words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
@@ -17,6 +18,7 @@ import { candidateBlocks } from './candidate-blocks.ts';
 import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import type { Mention } from './mentions.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
+import { occasionOf } from './occasions.ts';
 import { attendanceConfidence, attendanceThresholds as t } from './thresholds.ts';
 
 /** An attendance change not yet matched to an attendee. */
@@ -82,6 +84,12 @@ function movementsIn(sentence: Span, segmented: Segmented): Movement[] {
   for (const match of findCues(matcherOf(segmented.lexicon), segmented.folded, sentence)) {
     for (const person of peopleAt(match, segmented)) {
       if (found.some((other) => other.person.span.start === person.span.start)) continue;
+      if (
+        occasionOf(person.nameSpan, segmented) === 'meeting' &&
+        findTimes(sliceOf(segmented.folded, sentence)).length === 0 &&
+        !timingIn(sliceOf(segmented.folded, sentence), segmented.lexicon)
+      )
+        continue;
       const span = { start: person.span.start, end: Math.min(sentence.end, person.span.start + t.changeReach) };
       found.push(
         ...placesOf(span, match.meaning, segmented).map((place) => ({ person, change: match.meaning, span, ...place })),

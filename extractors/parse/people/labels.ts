@@ -62,6 +62,20 @@ export function partyLabel(label: string, lexicon: Lexicon): Label | null {
     : null;
 }
 
+const presenceOf = perLexicon(({ language: { attendance } }) =>
+  listMatcher([
+    ...attendance.labels.flatMap(([status, of, phrases]) => (status === 'present' && of === 'people' ? phrases : [])),
+    ...attendance.remarks.flatMap(([meaning, phrases]) =>
+      meaning === 'present' || meaning === 'arrival' ? phrases : [],
+    ),
+  ]),
+);
+
+/** "Staff present" does; "Staff" only names a group. */
+export function statesPresence(label: string, lexicon: Lexicon): boolean {
+  return hasPhrase(presenceOf(lexicon), label);
+}
+
 const columnsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.columns));
 
 /** What the column below a folded head holds. */

@@ -4,9 +4,12 @@
 
 import { nameParticles } from '../../languages/international.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
 import { withoutUnparsed } from '../../text/names/name-gaps.ts';
+import { wordsIn } from '../../text/names/name-shape.ts';
 import { type ListPart, listParts, type NameSpan, peopleOf } from '../../text/names/names.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { isFormOfAddress } from './roles.ts';
 
 /** Given a span, returns the person named at its very end, or null. */
 export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpan | null {
@@ -14,7 +17,11 @@ export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpa
   if (start === span.end) return null;
   const parts = listParts(text, { start, end: span.end }, lexicon);
   const last = parts.at(-1);
-  return last?.kind === 'person' ? last.person : null;
+  if (last?.kind !== 'person') return null;
+  // "old Roe Mr Vane": a form of address begins a name.
+  const inner = wordsIn(text, last.person.nameSpan).slice(1, -1);
+  const address = inner.find((word) => isFormOfAddress(fold(sliceOf(text, word)), lexicon));
+  return address ? personAtEnd(text, { start: address.start, end: span.end }, lexicon) : last.person;
 }
 
 /**

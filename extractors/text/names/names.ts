@@ -61,19 +61,19 @@ export function listParts(text: string, span: Span, lexicon: Lexicon): readonly 
   const place = spanKey(span);
   const before = kept.lists.get(place);
   if (before) return before;
-  const parts = partsIn(text.slice(span.start, span.end), lexicon).map((part) => movedPart(part, span.start));
+  const parts = partsAt(text.slice(span.start, span.end), span.start, lexicon);
   kept.lists.set(place, parts);
   return parts;
 }
 
-/** The parts of a text that is a list, or may be one. */
-function partsIn(text: string, lexicon: Lexicon): ListPart[] {
+/** The parts of a text that is a list, or may be one, and that begins at `offset` of its document. */
+export function partsAt(text: string, offset: number, lexicon: Lexicon): ListPart[] {
   const folded = fold(text);
   const words = nameWordsOf(lexicon);
   const pieces = piecesIn(text, folded, { start: 0, end: text.length }, words);
   const readings = pieces.map((piece) => readingOf(text, folded, piece, words));
   return draftsOf(text, withWholeNames(text, parted(text, readings)), words).map((part) =>
-    part.kind === 'person' ? { kind: 'person', person: finished(part.person) } : part,
+    movedPart(part.kind === 'person' ? { kind: 'person', person: finished(part.person) } : part, offset),
   );
 }
 
@@ -130,8 +130,13 @@ function finished(draft: Draft): NameSpan {
 /** One person from a surname and the given names in the next cell or after a comma; null if they are not so printed. */
 export function surnameFirst(text: string, surname: NameSpan, given: NameSpan): NameSpan | null {
   const [first = surname, second = given] = [surname, given].sort((a, b) => a.span.start - b.span.start);
-  const isAcronym = /^\p{Lu}{2,8}$/u.test(given.name) && /\p{Ll}/u.test(surname.name);
-  if (isAcronym || !/^(?:, ?|\t)$/u.test(text.slice(first.nameSpan.end, second.span.start))) return null;
+  return /^(?:, ?|\t)$/u.test(text.slice(first.nameSpan.end, second.span.start)) ? wholeName(surname, given) : null;
+}
+
+/** Null if the given name is an acronym, such as a party. */
+export function wholeName(surname: NameSpan, given: NameSpan): NameSpan | null {
+  const [first, second] = surname.span.start < given.span.start ? [surname, given] : [given, surname];
+  if (/^\p{Lu}{2,8}$/u.test(given.name) && /\p{Ll}/u.test(surname.name)) return null;
   return {
     ...second,
     name: `${given.name} ${surname.name}`,

@@ -5,11 +5,15 @@ import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { type Chunk, chunksOf } from './chunks/chunks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
+import { columnByColumn } from './chunks/side-by-side.ts';
 import { attendanceZone, type ZoneBlock } from './chunks/zone.ts';
 import { linesOf } from './lists/entries.ts';
+import { withGroups } from './lists/groups.ts';
 import { listedPeople } from './lists/lists.ts';
+import { withOfficeRows } from './lists/office-rows.ts';
 import { withRowPatterns } from './lists/row-patterns.ts';
 import { officeHolders } from './offices/office-holders.ts';
+import { isAside } from './people/roll.ts';
 import { statedPeople } from './sentences/statements.ts';
 import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
 import { checkedPeople } from './tables/checkboxes.ts';
@@ -40,21 +44,26 @@ export function gather(segmented: Segmented): Gathering {
   const boxes = checkedPeople(zone, segmented, firstListOf.boxes);
   const unboxed = zone.filter(({ block }) => !boxes.blocks.has(block));
   const printed = inReadingOrder(unboxed).flatMap((block) => chunksOf(block, segmented));
-  const read = withColumns(withRowPatterns(printed, segmented), segmented);
+  const read = withColumns(columnByColumn(withRowPatterns(printed, segmented), segmented), segmented);
   const grids = gridPeople(withReadings(unboxed, read), segmented, firstListOf.grids);
-  const chunks = read.filter(({ zone: { block } }) => !grids.blocks.has(block));
+  const ungridded = read.filter(({ zone: { block } }) => !grids.blocks.has(block));
+  const chunks = withGroups(withOfficeRows(ungridded, segmented), segmented);
   const passages = chunks.map(passageOf);
   const stated = statedPeople(passages, segmented, firstListOf.sentences);
   const listed = listsOutside(stated.spans, chunks, segmented);
   const swapped = substitutedPeople(passages, segmented, firstListOf.substitutions);
   const reported = [boxes, grids, listed, stated];
-  const lists = reported.flatMap(({ mentions }) => mentions);
+  const all = reported.flatMap(({ mentions }) => mentions);
+  const asides = new Set(all.filter((mention) => isAside(mention, all, segmented)));
+  const lists = all.filter((mention) => !asides.has(mention));
   const spans = [...reported, swapped].flatMap((rule) => rule.spans);
   return {
     passages,
     notPeople: [
       ...notPeopleIn(printed, read),
       ...grids.spans,
+      ...chunks.flatMap(({ governed, labelSpan }) => (governed && labelSpan) || []),
+      ...[...asides].map(({ person }) => person.span),
       ...lists.flatMap((mention) => aroundName(mention, segmented.layout.text)),
     ],
     mentions: [

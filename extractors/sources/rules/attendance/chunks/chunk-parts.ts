@@ -4,6 +4,7 @@
 
 import type { Lexicon } from '../../../../languages/lexicon.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
+import type { Segmented } from '../../../../segment/model.ts';
 import { withoutUnparsed } from '../../../../text/names/name-gaps.ts';
 import { type ListPart, peopleOf } from '../../../../text/names/names.ts';
 import { sliceOf } from '../../../../text/span.ts';
@@ -43,4 +44,11 @@ export function areNames(parser: ListText, chunk: Chunk): boolean {
   const parts = partsOf(parser, chunk);
   const isTitled = peopleOf(parts).some(({ name, titles }) => name.includes(' ') && titles.length > 0);
   return (parts.length > 1 || isTitled || parser.affiliated.has(chunk)) && parts.every(({ kind }) => kind === 'person');
+}
+
+/** It begins with a full name, or with a title and a surname. */
+export function isNameRow({ parts, zone, value }: Chunk, { layout, lexicon }: Segmented): boolean {
+  const [first, second] = parts ?? entriesIn(layout.text, zone, value, lexicon);
+  if (first?.kind !== 'person' || (second?.kind === 'other' && second.glued)) return false;
+  return first.person.name.includes(' ') || first.person.span.start < first.person.nameSpan.start;
 }

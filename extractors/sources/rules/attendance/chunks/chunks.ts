@@ -3,6 +3,7 @@
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
 
+import type { ListStatus } from '../../../../languages/attendance-words.ts';
 import type { Lexicon } from '../../../../languages/lexicon.ts';
 import { firstLine, type Line, right } from '../../../../layout/model.ts';
 import { type Label, labelOf, partyLabel } from '../../../../parse/people/labels.ts';
@@ -23,10 +24,14 @@ export interface Chunk {
   readonly value: Span;
   /** The reading that the pattern of its list or column gives it. */
   readonly parts?: readonly ListPart[] | undefined;
-  /** The party in a cell before it. */
+  /** The party or office in a cell before it. */
   readonly lead?: Span | undefined;
   /** The label that heads its column. */
   readonly head?: Chunk | undefined;
+  /** Its place in a column that is read as a list of its own. An entry belongs to the last label. */
+  readonly inColumn?: 'head' | 'entry' | 'other';
+  /** The status of the heading above this group label. */
+  readonly governed?: Exclude<ListStatus, 'same'>;
   readonly page: number;
   /** Points: left and right edge and baseline of the chunk's first line. */
   readonly left: number;
@@ -37,6 +42,8 @@ export interface Chunk {
   readonly size: number;
   readonly bold: boolean;
 }
+
+export const isBareLabel = ({ label, value }: Chunk): boolean => label !== null && value.end <= value.start + 1;
 
 interface Cut {
   readonly start: number;

@@ -26,7 +26,7 @@ export interface ZoneBlock extends Span {
 const titlesOf = perLexicon(({ language }) => listMatcher(language.attendance.items));
 
 /** Whether an item's title is about attendance. */
-function isAttendanceItem(segmented: Segmented, item: ItemSegment): boolean {
+export function isAttendanceItem(segmented: Segmented, item: ItemSegment): boolean {
   const title = segmented.folded.slice(item.title.start, item.title.end).trim();
   return openingOf(titlesOf(segmented.lexicon), title) !== null;
 }

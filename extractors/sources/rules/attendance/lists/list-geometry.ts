@@ -5,7 +5,7 @@
 import type { Line } from '../../../../layout/model.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { NameSpan } from '../../../../text/names/names.ts';
-import type { Chunk } from '../chunks/chunks.ts';
+import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { linesOf } from './entries.ts';
 import type { ListEntry, ListMeaning } from './list-mentions.ts';
 
@@ -97,14 +97,11 @@ export function isColumnHead(list: OpenList, chunk: Chunk): boolean {
  */
 export function isCellOf(list: OpenList, chunk: Chunk, text: string): boolean {
   const { labelSpan, zone } = chunk;
-  if (!labelSpan || /:\s{0,3}$/u.test(text.slice(labelSpan.start, labelSpan.end))) return false;
+  if (!labelSpan || chunk.inColumn === 'head' || /:\s{0,3}$/u.test(text.slice(labelSpan.start, labelSpan.end)))
+    return false;
   if (chunk.bold && list.chunk.bold && !list.headed && chunk.label?.kind === 'list') return false;
   const inColumn = zone.block.cell !== null && zone.block.cell.column > 0;
-  return isBare(chunk) && inColumn && (isBesideEntry(list, chunk) || (list.headed && list.entries.length === 0));
-}
-
-function isBare({ value }: Chunk): boolean {
-  return value.end <= value.start + 1;
+  return isBareLabel(chunk) && inColumn && (isBesideEntry(list, chunk) || (list.headed && list.entries.length === 0));
 }
 
 export function isSameRow(chunk: Pick<Chunk, 'baseline' | 'size'>, baseline: number): boolean {

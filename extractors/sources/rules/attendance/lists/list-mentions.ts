@@ -47,8 +47,8 @@ function listMention(entry: ListEntry, list: ListMeaning, text: string, lexicon:
   const roleInfo = list.office ? officeRoleInfo(list.office) : roleInfoOf(titles, list.of, lexicon);
   return {
     person: entry.titles.length ? { ...person, titles: [...person.titles, ...entry.titles] } : person,
-    status: list.office ? 'present' : statusWith(list.status, remarks),
-    listed: list.office ? 'present' : list.status,
+    status: list.office ? list.status : statusWith(list.status, remarks),
+    listed: list.status,
     of: list.of,
     roleInfo:
       substitute && list.status === 'present' ? { role: 'substitute', explicit: true, presiding: false } : roleInfo,

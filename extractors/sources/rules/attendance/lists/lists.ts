@@ -41,6 +41,8 @@ interface ParserState extends ListText {
   /** Lists that may continue, the latest last. */
   open: OpenList[];
   before: Chunk | undefined;
+  /** The last chunk that began or ended a list. */
+  label?: Chunk;
   next: number;
 }
 
@@ -54,6 +56,7 @@ export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, fir
   for (const chunk of chunks) {
     take(parser, chunk);
     parser.before = chunk;
+    if (chunk.label?.kind === 'stop' || chunk === parser.lists.at(-1)?.chunk) parser.label = chunk;
   }
   for (const list of parser.lists) spreadCells(list);
   const mentions = parser.lists.flatMap((list) =>
@@ -64,6 +67,7 @@ export function listedPeople(chunks: readonly Chunk[], segmented: Segmented, fir
 
 function take(parser: ParserState, chunk: Chunk): void {
   const { label } = chunk;
+  if (chunk.inColumn === 'head') parser.open = [];
   const list = parser.open.at(-1);
   const opensItem = chunk.zone.heading && chunk.value.start === chunk.zone.start;
   if (list?.headed && isColumnHead(list, chunk) && isHeadOfSubstitutes(parser, chunk)) list.substituteLeft = chunk.left;
@@ -111,17 +115,10 @@ function listOf(parser: ParserState, chunk: Chunk): OpenList | null {
     substituteLeft: null,
     cells: [],
   };
-  if (label?.kind === 'office') return { ...place, ...state, status: 'present', of: 'people', office: label.office };
+  if (label?.kind === 'office')
+    return { ...place, ...state, status: chunk.governed ?? 'present', of: 'people', office: label.office };
   if (label?.kind !== 'list') return null;
-  // "Councillors:" right below "Apologies" names a group of that list.
-  const isGroup =
-    label.of === 'roster' &&
-    parent?.chunk === parser.before &&
-    parent?.entries.length === 0 &&
-    parent.chunk.value.end <= parent.chunk.value.start + 1 &&
-    !isSameRow(chunk, parent.baseline) &&
-    !chunk.bold;
-  const status = label.status === 'same' || isGroup ? parent?.status : label.status;
+  const status = chunk.governed ?? (label.status === 'same' ? parent?.status : label.status);
   return status ? { ...place, ...state, status: narrowed(parser, chunk, status), of: label.of, office: null } : null;
 }
 
@@ -137,7 +134,8 @@ const narrowingMeanings: ReadonlySet<RemarkMeaning> = new Set(['partial', 'remot
 
 function continueList(parser: ParserState, chunk: Chunk): void {
   const list =
-    parser.lists.find((candidate) => candidate.chunk === chunk.head) ??
+    parser.lists.find((candidate) => candidate.chunk.labelSpan === chunk.head?.labelSpan) ??
+    (chunk.inColumn === 'entry' && parser.label === parser.lists.at(-1)?.chunk ? parser.lists.at(-1) : undefined) ??
     parser.open.findLast(
       (candidate) =>
         isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),

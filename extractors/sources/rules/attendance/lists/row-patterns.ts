@@ -2,11 +2,14 @@
 //
 //   Holm, Dr. Anna (chair)        Bo Ek, Senator Ann Holm;
 //   Ek, Bo                        Ida Lund, Council Member Per Dam;
+
 import { nameParticles } from '../../../../languages/international.ts';
+import { officeOf } from '../../../../parse/people/roles.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
 import { fold } from '../../../../text/folding.ts';
-import { type ListPart, listParts, type NameSpan, peopleOf, surnameFirst } from '../../../../text/names/names.ts';
+import { isSuffix } from '../../../../text/names/name-suffixes.ts';
+import { type ListPart, listParts, type NameSpan, partsAt, peopleOf, wholeName } from '../../../../text/names/names.ts';
 import { type Span, sliceOf, trimmed } from '../../../../text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { linesOf } from './entries.ts';
@@ -18,6 +21,8 @@ interface Row {
   readonly inverted: NameSpan | null;
   /** The words of the surname and of the given names in that reading. */
   readonly words: readonly [number, number];
+  /** A third name follows: a mandate or a place if the other rows are inverted, but else three people. */
+  readonly hasTail?: boolean;
 }
 
 /** Given chunks in reading order, sets the `parts` of those whose rows follow a pattern. */
@@ -56,30 +61,55 @@ function rowsOf(chunk: Chunk, segmented: Segmented): Row[] {
   return spans.map((span) => ({ chunk, span, ...invertedIn(span, segmented) }));
 }
 
-function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Pick<Row, 'inverted' | 'words'> {
+function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<Row, 'chunk' | 'span'> {
   const none = { inverted: null, words: [0, 0] } as const;
   const printed = text.slice(row.start, row.end);
   if (!/^[^,]{2,60},.{1,120}[^,]$/u.test(printed)) return none;
-  const [, number = '', lead = ''] = /^(\d{1,3}[.)]?\s)?((?:\p{Ll}{2,3}\s){0,2})/u.exec(printed) ?? [];
-  const particles = lead.split(' ').every((word) => word === '' || nameParticles.has(word)) ? lead : '';
-  const start = row.start + number.length;
-  const parts = listParts(text, { start: start + particles.length, end: row.end }, lexicon);
+  // The row is parsed with blanks for its number, degrees and leading particles, which keeps the offsets.
+  const bare = printed
+    .replace(/^\d{1,3}[.)]?\s/u, blank)
+    .replaceAll(degree, (word) =>
+      isSuffix(word) || nameParticles.has(word.toLowerCase()) || officeOf(fold(word), lexicon) ? word : blank(word),
+    );
+  const [lead = '', spaces = '', words = ''] = /^( {0,40})((?:\p{Ll}{2,3}\s){0,2})/u.exec(bare) ?? [];
+  const particles = words.split(' ').every((word) => word === '' || nameParticles.has(word)) ? words : '';
+  const parts = partsAt(particles ? bare.replace(lead, blank) : bare, row.start, lexicon);
   const [surname, given, third] = peopleOf(parts);
-  if (!surname || !given || third || parts[0]?.kind !== 'person') return none;
-  const nameSpan = particles ? { start, end: surname.nameSpan.end } : surname.nameSpan;
-  const whole = { ...surname, name: particles + surname.name, nameSpan };
+  if (!surname || !given || parts[0]?.kind !== 'person') return none;
+  if (third && third.span.start < third.nameSpan.start) return none;
+  const isComma = (from: number, to: number): boolean =>
+    /^ {0,30},[ ,]{0,40}$/u.test(bare.slice(from - row.start, to - row.start));
+  if (!isComma(surname.nameSpan.end, given.span.start) || (third && !isComma(given.span.end, third.span.start)))
+    return none;
+  const nameSpan = { start: particles ? row.start + spaces.length : surname.nameSpan.start, end: surname.nameSpan.end };
+  const person = wholeName({ ...surname, name: particles + surname.name, nameSpan }, given);
+  if (!person) return none;
   const [first = 0, second = 0] = [surname, given].map(
     ({ name }) => name.match(/\p{Lu}[\p{L}'’]\S{0,40}/gu)?.length ?? 0,
   );
-  return { inverted: surnameFirst(text, whole, given), words: [first, second] };
+  const start = row.start + printed.search(/\p{L}/u);
+  const isWhole = third || /^[ ,]{0,60}$/u.test(bare.slice(person.span.end - row.start));
+  const titles = third ? [...person.titles, { start: third.span.start, end: row.end }] : person.titles;
+  const inverted = { ...person, titles, span: { start, end: isWhole ? row.end : person.span.end } };
+  return {
+    inverted,
+    words: [first, second],
+    hasTail: third !== undefined && !(/^\p{Lu}{2,4}$/u.test(third.name) && /\p{Ll}/u.test(given.name)),
+  };
 }
+
+/** "Dr. med.", "Dipl.-Kfm. (FH)", "cand.jur.", "M.Sc.", outside brackets and before any remark with a number. */
+const degree =
+  /(?<=^|[ ,])(?<!\([^)]{0,80})(?:(?:\p{L}{1,6}\.-?){1,3}\p{L}\p{Ll}{1,9}\.?|\p{L}\p{Ll}{1,4}\.(?!$)|Dr\.|Prof\.|Mag\.|Ing\.|\p{Lu}\p{Ll}\p{Lu}{1,2})(?: \(\p{L}{2,4}\.?\))?(?=$|,| \D)/gu;
+
+const blank = (printed: string): string => ' '.repeat(printed.length);
 
 /**
  * One list must show the order: in several rows, one word stands before the comma. Two words there are a surname only
  * in such a list, in an alphabetical one, or where people have two surnames: compare "Anna Holm, Newtown".
  */
 function invertedRows(lists: readonly Row[][], { layout, lexicon }: Segmented): ReadonlySet<Row> {
-  const all = lists.map((list) => list.filter(({ inverted }) => inverted));
+  const all = lists.map((list) => list.filter(({ inverted, hasTail }) => inverted && !hasTail));
   const isSorted = (rows: readonly Row[]): boolean => {
     const names = rows
       .filter(({ chunk }) => chunk.left === rows[0]?.chunk.left)
@@ -91,7 +121,16 @@ function invertedRows(lists: readonly Row[][], { layout, lexicon }: Segmented): 
   const plain = found.map((rows) => rows.filter(({ words }) => words[0] === 1 || (hasTwoSurnames && words[1] === 1)));
   const onOwnLine = plain.flat().filter(({ chunk }) => !chunk.label && chunk.zone.expected);
   if (onOwnLine.length < t.minInverted && plain.every(({ length }) => length < t.minInverted)) return new Set();
-  return new Set(found.flatMap((rows, i) => (2 * (plain[i]?.length ?? 0) >= rows.length ? rows : (plain[i] ?? []))));
+  const tailed = lists
+    .flat()
+    .filter(
+      ({ hasTail, words, chunk }) =>
+        hasTail && words[0] === 1 && !chunk.label && onOwnLine.some((row) => row.chunk.left === chunk.left),
+    );
+  return new Set([
+    ...tailed,
+    ...found.flatMap((rows, i) => (2 * (plain[i]?.length ?? 0) >= rows.length ? rows : (plain[i] ?? []))),
+  ]);
 }
 
 /** Most rows name someone without a title, and then the office holder for whom they came and who was not there. */

@@ -12,7 +12,7 @@ import { fold } from '../../../../text/folding.ts';
 import { isPartyName, nameWordsOf } from '../../../../text/names/name-words.ts';
 import { listParts, type NameSpan, peopleOf, surnameFirst } from '../../../../text/names/names.ts';
 import { sliceOf } from '../../../../text/span.ts';
-import type { Chunk } from '../chunks/chunks.ts';
+import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { markIn } from './grid-marks.ts';
 
 /** The rows of a table from one head or label to the next. */
@@ -23,11 +23,9 @@ interface Section {
 
 const columnOf = ({ zone }: Chunk): number => zone.block.cell?.column ?? 0;
 
-const isBareLabel = ({ label, value }: Chunk): boolean => label !== null && value.end <= value.start + 1;
-
 /** Given chunks in reading order, returns them with the `parts`, `lead` and `head` that their columns give them. */
 export function withColumns(chunks: readonly Chunk[], segmented: Segmented): Chunk[] {
-  const cells = chunks.filter(({ zone }) => zone.block.cell);
+  const cells = chunks.filter(({ zone, inColumn }) => zone.block.cell && !inColumn);
   const tables = [...Map.groupBy(cells, ({ zone }) => zone.block.cell?.table).values()];
   const read = new Map(
     tables.flatMap((table) => sectionsOf(table, segmented)).flatMap((each) => readings(each, segmented)),

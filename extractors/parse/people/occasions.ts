@@ -1,0 +1,30 @@
+// Detects a remark on attendance that is about another meeting or a single vote.
+//
+//   Bo Ek was excused at the April meeting.        Ann Holm was absent for the vote.
+import { spansIn } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+
+const matchersOf = perLexicon(({ language: { attendance, meeting } }) => ({
+  meetings: listMatcher([...attendance.otherMeetings, ...meeting.next]),
+  meeting: listMatcher(meeting.meetings),
+  votes: listMatcher(attendance.singleVotes),
+}));
+
+/** What the sentence around a name is about, if not this meeting as a whole. */
+export function occasionOf(name: Span, { layout, folded, lexicon, head }: Segmented): 'meeting' | 'vote' | null {
+  const [block] = spansIn(layout.blocks, name);
+  const [sentence] = block ? spansIn(sentencesIn(layout.text, block, lexicon), name) : [];
+  if (!sentence) return null;
+  const words = `${folded.slice(sentence.start, name.start)} ${folded.slice(name.end, sentence.end)}`;
+  const { meetings, meeting, votes } = matchersOf(lexicon);
+  // A month before a capitalised word may be a given name.
+  const hasOtherMonth = [...sliceOf(layout.text, sentence).matchAll(/\p{L}{3,12}(?!\p{L}| \p{Lu})/gu)]
+    .map(([word]) => word.toLowerCase())
+    .some((word) => lexicon.calendar.months.has(word) && words.includes(word) && !sliceOf(folded, head).includes(word));
+  if (hasPhrase(meetings, words) || (hasOtherMonth && hasPhrase(meeting, words))) return 'meeting';
+  return hasPhrase(votes, words) ? 'vote' : null;
+}
