@@ -1,7 +1,7 @@
 // Rows of lines in columns → rows of a table: lines of one cell joined, by empty first cells and by the printed lines between.
 import type { PageModel, Rule } from '../../../schemas/pages.ts';
 import { hasVerticalRule } from '../geometry/measures.ts';
-import type { Line } from '../model.ts';
+import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 
@@ -11,7 +11,7 @@ export type Cell = Line[];
 /** Rows that only go on with cells of the row above (no first cell, no printed line between) are joined to it. */
 export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly Line[][][]): Cell[][] {
   const joined: Cell[][] = [];
-  const lattice = longRules(page).map(({ y1 }) => y1);
+  const lattice = latticeOf(page, rows);
   rows.forEach((row, i) => {
     const cells = grid[i] ?? [];
     const before = rows[i - 1];
@@ -22,7 +22,7 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       (cells[0]?.length ?? 0) === 0 ||
       ((cells.length > 2 || isCellText(cells[0])) && isRuledTogether(lattice, above, row)) ||
       (!opensNumber(cells[0]) && !isLabelled(cells) && isInOneBox(page, lattice, above, row)) ||
-      isNumberedCell(last?.[0], cells[0], above, row) ||
+      (isNumberedCell(last?.[0], cells[0], above, row) && !isFormRow(last ?? [], cells)) ||
       isWrappedLabel(last, cells) ||
       runsOn(last ?? [], cells);
     const isNext =
@@ -74,6 +74,13 @@ function isNumberedCell(
   if (cell?.length === 1 && cell[0]?.bold && cell[0].words.length <= 2 && !line.bold) return false;
   const sameType = Math.abs((cell?.at(-1)?.size ?? 0) - line.size) < t.roundingPt;
   return sameType && !line.text.endsWith(':') && row.baseline - above.baseline < t.cellPitchEm * row.size;
+}
+
+/** `1. File  B-2031-14` / `Applicant  Ann Holm`: the labels of a form need no colon. */
+function isFormRow([first, number]: readonly Cell[], [label, value]: readonly Cell[]): boolean {
+  const isShort = [first, label].every((cell) => cell?.length === 1 && (cell[0]?.words.length ?? 0) <= t.labelWords);
+  const isFiled = /^\P{Ll}{0,20}\d{2}\P{Ll}{2,20}$/u.test(number?.[0]?.text ?? '');
+  return isShort && isFiled && /^\p{Lu}/u.test(label?.[0]?.text ?? '') && Boolean(value?.length);
 }
 
 /** `**Absent with**  Bo Ek` / `**apologies**`: a label in bold that goes on in small letters beside no value of its own. */
@@ -146,9 +153,17 @@ function opensNumber(cell: readonly Line[] | undefined): boolean {
   return /^[(*]{0,2}\p{L}{0,8}\.?\s?\d{1,3}(?:\.\d{1,2}){0,3}[.):]?(?:\s|$)/u.test(cell?.[0]?.text ?? '');
 }
 
-/** Horizontal printed lines that part rows: not those that underline a word. */
-export function longRules(page: PageModel): Rule[] {
-  return page.rules.filter(
-    ({ x1, x2, y1, y2 }) => Math.abs(y1 - y2) < t.straightPt && Math.abs(x2 - x1) > page.width * t.rowRuleShare,
-  );
+/** The heights of the horizontal rules that separate rows. An underline begins and ends with its text. */
+export function latticeOf({ rules, width }: PageModel, rows: readonly Row[]): number[] {
+  const underlined = rows.flatMap(({ lines }) => lines.filter((line) => line.underlined));
+  const isUnderline = ({ x1, x2, y1 }: Rule): boolean =>
+    underlined.some(
+      ({ box, baseline, size }) =>
+        Math.abs(y1 - baseline) <= t.underlineEm * size &&
+        Math.abs(Math.min(x1, x2) - box[0]) < t.straightPt &&
+        Math.abs(Math.max(x1, x2) - right(box)) < t.columnAlignPt,
+    );
+  return rules
+    .filter(({ x1, x2, y1, y2 }) => Math.abs(y1 - y2) < t.straightPt && Math.abs(x2 - x1) > width * t.rowRuleShare)
+    .flatMap((rule) => (isUnderline(rule) ? [] : rule.y1));
 }

@@ -10,7 +10,7 @@ import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
-import { longRules, ruleBetween, wraps } from './table-rows.ts';
+import { latticeOf, ruleBetween, wraps } from './table-rows.ts';
 
 /** The most words of a file reference on one line, and the most printed rows of one table row. */
 const referenceWords = 3;
@@ -32,7 +32,7 @@ function joinedRow(rows: readonly Row[], cells: readonly Line[][]): Row[] {
 
 /** Groups rows between horizontal rules and, outside the boxes of a table, between blank lines. */
 function bandsOf(page: PageModel, rows: readonly Row[]): Row[][] {
-  const lattice = longRules(page).map(({ y1 }) => y1);
+  const lattice = latticeOf(page, rows);
   const { from, to } = extentOf(lattice.length > 0 ? rows.flatMap(({ lines }) => wordsOfLines(lines)) : []);
   const bands: Row[][] = [];
   for (const [i, row] of rows.entries()) {
@@ -47,7 +47,7 @@ function bandsOf(page: PageModel, rows: readonly Row[]): Row[][] {
   return bands;
 }
 
-/** The cells of a band that is one table row: it has wrapped text, and a single entry that starts below its top. */
+/** The cells of a band that is one table row: they are centred vertically, or start below the top of a wrapped text. */
 function cellsOf(band: readonly Row[]): Line[][] | null {
   const columns = band.length > 1 && band.length <= tallestRow ? columnsOf(band) : [];
   if (columns.length < 3) return null;
@@ -61,7 +61,13 @@ function cellsOf(band: readonly Row[]): Line[][] | null {
   const isLower = (cell: readonly Line[]): boolean => !band[0]?.lines.some((line) => line === cell[0]);
   const isStaggered = isLower(first) || (isText(first) && isLower(last) && isOneEntry(last));
   const hasLabels = first.some(({ text }) => text.endsWith(':'));
-  return isStaggered && isOneEntry(first) && cells.some(isText) && !hasLabels && !readsByColumn(grid, columns)
+  const middles = cells.map((cell) => ((cell[0]?.baseline ?? 0) + (cell.at(-1)?.baseline ?? 0)) / 2);
+  // A label beside several rows is centred too, but then several cells start at the top.
+  const isCentred = band[0]?.lines.length === 1 && Math.max(...middles) - Math.min(...middles) < t.indentPt;
+  return (isCentred || (isStaggered && cells.some(isText))) &&
+    isOneEntry(first) &&
+    !hasLabels &&
+    !readsByColumn(grid, columns)
     ? cells
     : null;
 }

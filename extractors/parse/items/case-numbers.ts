@@ -78,7 +78,10 @@ function bareNumber({ layout }: Segmented, line: Span): string[] {
 /** `3 2024_GR_00023 – Title`, `41/13  Arkivsaksnr.: 13/198` above the title: between the number of the item and its title. */
 function filedNumber({ numberSpan, title }: ItemSegment, segmented: Segmented): string[] {
   if (!numberSpan || title.start - numberSpan.end > t.metaLineChars) return [];
-  const between = segmented.layout.text.slice(numberSpan.end, title.start);
+  // A number that is too long for its cell is broken anywhere.
+  const between = segmented.layout.text
+    .slice(numberSpan.end, title.start)
+    .replace(/(?<=[./-]\d{1,8}|[\p{Lu}\d][/-]|\d\.)[ \n](?=\d{1,8}\t$)/u, '');
   const parts = between.split(/[\t\n]/u).map((part) => part.replaceAll(/^[\s.:]{1,4}|[\s–—:-]{1,4}$/gu, ''));
   const filed = parts.filter((part) => isCaseNumber(part.replace(/^((?:19|20)\d{2})\s(?=\p{Lu}{2,5}-)/u, '$1-')));
   if (filed.length > 0) return filed;

@@ -1,6 +1,6 @@
 // Table rows whose cells wrap: each cell is read whole, before the next.
 import { describe, expect, it } from 'vitest';
-import { bodyOf } from './placed.ts';
+import { bodyOf, pageOf } from './placed.ts';
 
 function cell(x: number, y: number, ...lines: string[]) {
   return lines.map((text, i) => ({ text, x, y: y + 12 * i }));
@@ -36,6 +36,14 @@ describe('a reference that wraps beside a title', () => {
   it('is not the reference of the next row', () => {
     expect(bodyOf([...cell(50, 300, 'B31-114', 'B31-115'), ...cell(120, 300, ...title)])).toHaveLength(2);
   });
+});
+
+it('does not take the underline of a title for the end of its row', () => {
+  const lines = cell(120, 300, ...title);
+  const rules = lines.map(({ text, x, y }) => ({ x1: x, x2: x + 5 * text.length, y1: y + 2, y2: y + 2, width: 1 }));
+  expect(bodyOf({ ...pageOf([...cell(50, 300, 'B31-114'), ...lines]), rules })).toEqual([
+    `B31-114\t${title.join(' ')}`,
+  ]);
 });
 
 describe('a row without rules', () => {
