@@ -17,8 +17,8 @@ const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not:
   quotation: { not: ['attendee', 'decision', 'vote', 'mover', 'seconder', 'detail'] },
   roster: { not: [] },
   consent: { not: ['date', 'number', 'location', 'startTime'] },
-  form: { not: [] },
-  table: { not: [] },
+  form: { not: ['attendee', 'location'] },
+  table: { not: ['attendee', 'location'] },
   // The attendance sheet is often appended.
   appendix: { only: ['attachment', 'attendee', ...meetingFields] },
 };

@@ -27,6 +27,7 @@ import {
 import { labelHasDecision, lostMotionCounts, mainMotionCounts, voteImpliesDecision } from './implied.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
+import { formHasVerdict, rowHasVerdict, titleIsNotDecided } from './rows.ts';
 import {
   amendmentIsPartOfMotion,
   backgroundIsNotDecided,
@@ -49,6 +50,7 @@ const onText = {
   mainMotionCounts,
   labelHasDecision,
   voteImpliesDecision,
+  titleIsNotDecided,
   // Where it starts and ends
   rulesGiveEdges,
   endsWithItem,
@@ -56,6 +58,8 @@ const onText = {
   clausesJoin,
   labelJoins,
   resultHasSubject,
+  rowHasVerdict,
+  formHasVerdict,
 };
 
 const onOutcome = {

@@ -5,9 +5,10 @@ import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
-import { levelFollowsNumber, missingNumber, sequenceStartsAtOne } from './numbers.ts';
+import { levelFollowsNumber, missingNumber, sequenceStartsAtOne, tabIsNoNumber } from './numbers.ts';
 import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem, leadInIsNoItem } from './repeats.ts';
+import { cellIsNoItem, formIsItem, rowIsItem } from './rows.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
   departmentIsNoTitle,
@@ -22,6 +23,7 @@ import {
 const constraints = {
   sequenceIsWhole,
   decisionHasHeading,
+  tabIsNoNumber,
   titleKeepsItsFont,
   titleEndsBeforeLabel,
   titleKeepsItsCapitals,
@@ -35,6 +37,9 @@ const constraints = {
   sectionIsNoItem,
   attachmentIsNoItem,
   headerIsNoItem,
+  cellIsNoItem,
+  formIsItem,
+  rowIsItem,
   missingNumber,
   sequenceStartsAtOne,
   continuationIsNoItem,

@@ -97,3 +97,17 @@ export function levelFollowsNumber(headings: readonly Heading[], { entryOf, comp
     return level === heading.level ? heading : { ...heading, level };
   });
 }
+
+/** The share of the page's width beyond which a tab is printed. */
+const tabEdge = 0.85;
+
+/** The same lone number at the right edge of several pages is the tab of the agenda papers that hold the minutes. */
+export function tabIsNoNumber(headings: readonly Heading[], { layout, lineOf }: Outline): Heading[] {
+  const outer = layout.lines.filter(({ box, page }) => box[0] > tabEdge * (layout.pages[page - 1]?.width ?? Infinity));
+  const tabs = [...Map.groupBy(outer, ({ text }) => text).values()].filter(({ length }) => length > 1).flat();
+  return headings.map((each) =>
+    each.number && tabs.some((tab) => each.number && tab === lineOf(each.number))
+      ? { ...each, number: null, from: each.start }
+      : each,
+  );
+}

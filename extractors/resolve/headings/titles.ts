@@ -1,13 +1,13 @@
 // Corrects where titles begin and end.
 
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
 import { isItemLabel } from '../../segment/outline/labelled-items.ts';
 import { isFileNumber } from '../../segment/titles/title-block.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { titleLabels } from '../regions/forms.ts';
 import { type Heading, type Outline, textBelow, withoutColon } from './outline.ts';
 
 /**
@@ -94,10 +94,6 @@ export function titleKeepsItsCapitals(headings: readonly Heading[], { layout }: 
       : heading;
   });
 }
-
-const titleLabels = perLexicon(({ language: { items } }) =>
-  listMatcher([...items.words, ...items.agenda, ...items.caseLabels]),
-);
 
 /** "Subject: Pool hours", "Punkt 2 der Tagesordnung: Jagdpacht", "File 412/2031. Lease", where half the titles have that label. */
 export function titleFollowsLabel(headings: readonly Heading[], { layout, folded, lexicon }: Outline): Heading[] {

@@ -5,15 +5,19 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
+import { formRegions } from './forms.ts';
 import { historyRegions } from './history.ts';
 import { quotationRegions } from './quotations.ts';
 import { type Survey, surveyOf } from './survey.ts';
+import { tableRegions } from './tables.ts';
 
 const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   // Each sees all candidates, and no other region.
   historyRegions,
   quotationRegions,
   consentRegions,
+  formRegions,
+  tableRegions,
   appendixRegions,
 ];
 

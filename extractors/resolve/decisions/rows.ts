@@ -1,0 +1,63 @@
+// Takes decisions from forms and table rows, whose structure shows which cell decides.
+import { barredBy } from '../../annotations/regions.ts';
+import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
+import type { Span } from '../../text/span.ts';
+import { formsIn } from '../regions/forms.ts';
+import { titleRows, verdictTables } from '../regions/tables.ts';
+import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
+
+/** The confidence of a decision that only the structure shows. */
+const structural = 0.6;
+
+/** Each row of a table of verdicts has one decision, on what its first and its longest cell say. */
+export function rowHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const tables = verdictTables(context);
+  const rows = tables.flatMap((table) => table.rows);
+  const verdicts = rows.flatMap(({ verdict, cells, start, end }) => {
+    const [found] = spansIn(decisions, verdict);
+    const isInRow = found && found.start >= start && found.end <= end;
+    if (isInRow && found.start < verdict.start) return found;
+    const own = statedIn(verdict, context, found)[0] ?? (isInRow ? found : undefined);
+    const others = cells.slice(0, -1);
+    const longest = others.toSorted((a, b) => a.end - a.start - (b.end - b.start)).at(-1);
+    const operative = others.filter((cell, i) => i === 0 || cell === longest).map((cell) => hull([cell]));
+    return own ? { ...own, ...(spansIn(context.headings, { start, end }).length === 0 && { operative }) } : [];
+  });
+  const decidedAt = overlapIndex(rows.filter((row) => spansIn(verdicts, row).length > 0));
+  // "Three requests were decided as follows." only announces them.
+  const isLeadIn = (each: Decision): boolean =>
+    tables.some(({ start }) => start - each.end <= 2 && start > each.start) &&
+    spansIn(context.votes, each).length === 0 &&
+    !isFormal(each);
+  return [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
+}
+
+/** "Decision ⇥ Refused" in a form whose item has no other. */
+export function formHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const added = formsIn(context).flatMap(({ fields }) => {
+    const field = fields.findLast(({ label }) => labelRole(label, context.rules.segmented.lexicon) === 'decision');
+    return field && spansIn(decisions, itemAround(field, context)).length === 0 ? statedIn(field.value, context) : [];
+  });
+  return [...decisions, ...added];
+}
+
+/** "Resolution approving the lease" beside a file reference is the proposal, if a decision on it follows. */
+export function titleIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const titlesAt = overlapIndex(
+    titleRows(context).flatMap(({ title }) => spansIn(context.headings, title).slice(0, 1)),
+  );
+  return decisions.filter(
+    (each, i) =>
+      !titlesAt(each).some(({ end }) => each.end <= end) ||
+      overlap(decisions[i + 1] ?? hull([]), itemAround(each, context)) <= 0,
+  );
+}
+
+function statedIn({ start, end }: Span, context: DecisionContext, found?: Decision): Decision[] {
+  const stated = outcomeIn(context.rules.segmented, [{ start, end }])?.outcome;
+  if (!stated || barredBy(context.regions ?? [], 'decision', { start, end })) return [];
+  const isOwn = found?.start === start && found.end <= end && found.outcome !== 'unknown';
+  return [isOwn ? found : { start, end, role: 'decision', source: 'tagger', confidence: structural, outcome: stated }];
+}

@@ -1,0 +1,86 @@
+// Takes headings from forms and table rows, whose structure shows where an item begins.
+import { barredBy } from '../../annotations/regions.ts';
+import { byStart, hull, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { accepted } from '../../sources/tagger/decode/choice.ts';
+import { wholeIn } from '../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { formsIn, titleLabels } from '../regions/forms.ts';
+import { isReference, type Row } from '../regions/rows.ts';
+import { titleRows, verdictTables } from '../regions/tables.ts';
+import { type Heading, numberOf, type Outline, withoutColon } from './outline.ts';
+
+/** The span holds no other heading. */
+interface Case extends Span {
+  readonly row: Row;
+  readonly title: Span;
+}
+
+/** The confidence of a heading that only the structure shows. */
+const structural = 0.7;
+
+/** The title of a form is its first row, or the subject right below a file number. It is never a label alone. */
+export function formIsItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const isFiled = (value: Span): boolean => isReference(sliceOf(outline.layout.text, value));
+  const cases = formsIn(outline).flatMap(({ head, fields }): Case[] => {
+    const subject = fields
+      .slice(0, isFiled(head.value) && head.entry ? 2 : 1)
+      .find(({ label, value }) => !isFiled(value) && wholeIn(titleLabels(outline.lexicon), label));
+    const found = isFiled(head.value) ? undefined : spansIn(headings, head.value)[0];
+    const title = found ?? subject?.value ?? { start: hull(head.cells).start, end: head.value.end };
+    // A row that is no field may be the next heading.
+    const last = fields.find(({ end }, i) => fields[i + 1]?.start !== end + 1) ?? head;
+    return [{ ...hull([head, last, title]), row: head, title }];
+  });
+  return withCases(headings, cases, outline);
+}
+
+/** Beside a number and a file reference, the title is the first paragraph of the next cell, up to a decision. */
+export function rowIsItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const decisions = accepted(outline, 'decision');
+  const cases = titleRows(outline).map((row): Case => {
+    const paragraph = row.title.blocks[0] ?? row.title;
+    const { start } = paragraph;
+    const decision = spansIn(decisions, paragraph).find((each) =>
+      /[.)] $/u.test(outline.layout.text.slice(start, each.start)),
+    );
+    const found = spansIn(headings, paragraph).at(-1);
+    const end = decision?.start ?? Math.max(paragraph.end, Math.min(found?.end ?? 0, row.title.end));
+    return { start: row.start, end, row, title: withoutColon({ start, end }, outline.layout.text) };
+  });
+  return withCases(headings, cases, outline);
+}
+
+/** The unnumbered rows of a table of verdicts belong to the item above, unless each has a heading. */
+export function cellIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const tablesAt = overlapIndex(
+    verdictTables(outline).filter(
+      ({ rows, start }) =>
+        (headings[0]?.end ?? start) < start && rows.some((row) => spansIn(headings, row).length === 0),
+    ),
+  );
+  return headings.filter((heading) => heading.number || tablesAt(heading).length === 0);
+}
+
+function withCases(headings: readonly Heading[], all: readonly Case[], outline: Outline): Heading[] {
+  const cases = all.filter(({ title }) => !barredBy(outline.regions ?? [], 'heading', title)).sort(byStart);
+  const others = headings.filter(({ from, end }) => spansIn(cases, { start: from, end }).length === 0);
+  const added = cases.map((own): Heading => {
+    const { row, title } = own;
+    const [found] = spansIn(headings, own);
+    const number = row.entry ? numberOf(row.entry) : (found?.number ?? null);
+    const sibling = row.entry && others.find((each) => outline.entryOf(each)?.list === row.entry?.list);
+    const above = others.findLast(({ end }) => end <= row.start);
+    const isBelow = above && (above.number || spansIn(cases, { start: above.end, end: above.end + 3 })[0]);
+    return {
+      role: 'heading',
+      source: 'tagger',
+      ...found,
+      ...hull([title]),
+      confidence: Math.max(structural, found?.confidence ?? 0),
+      from: Math.min(row.start, found?.from ?? Infinity),
+      number: number && number.end <= title.start ? number : null,
+      level: sibling?.level ?? (isBelow ? 2 : (found?.level ?? 1)),
+    };
+  });
+  return [...others, ...added];
+}

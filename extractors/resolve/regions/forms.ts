@@ -1,0 +1,95 @@
+// Finds the cases that are printed as forms: rows of a label and its value.
+//
+//   2.  File number:   P-2031-14
+//       Applicant:     Ann Holm
+//       Decision:      Refused
+import { textKey } from '../../annotations/quotes.ts';
+import type { Region } from '../../annotations/regions.ts';
+import { hull, spansIn } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import { headsPeople } from '../../segment/headings/header-labels.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { isReference, type Row, rowsIn } from './rows.ts';
+
+interface Field extends Row {
+  /** Folded, and without its colon. */
+  readonly label: string;
+  readonly value: Span;
+}
+
+export interface Form extends Span {
+  readonly head: Field;
+  readonly fields: readonly Field[];
+}
+
+const minFields = 3;
+const labelled = /^(\p{L}[\p{L}.#°/()'’-]{0,30}(?:[ \n][\p{L}.#°/()'’&-]{1,20}){0,3})(?: ?:\s|\t)(?=\S)/u;
+
+export const titleLabels = perLexicon(({ language: { items } }) =>
+  listMatcher([...items.words, ...items.agenda, ...items.caseLabels]),
+);
+
+/** A case may still list who was absent from it. */
+export function formRegions(tagging: Tagging): Region[] {
+  return formsIn(tagging)
+    .flatMap(({ fields }) => fields.filter(({ label }) => !headsPeople(label, tagging.rules.segmented.lexicon)))
+    .map(({ start, end }) => ({ kind: 'form', start, end }));
+}
+
+/** Unnumbered forms are cases only if several share a heading. Otherwise each describes the item above it. */
+export function formsIn(tagging: Tagging): Form[] {
+  const { segmented } = tagging.rules;
+  const { layout, lexicon } = segmented;
+  const [headings, decisions] = [
+    accepted(tagging, 'heading'),
+    tagging.candidates.filter(({ role }) => role === 'decision'),
+  ];
+  const isFiled = ({ head }: Form): boolean => isReference(sliceOf(layout.text, head.value));
+  const isTitled = ({ head }: Form): boolean => Boolean(wholeIn(titleLabels(lexicon), head.label));
+  const runs = fieldRuns(segmented).filter(({ head }) => !labelRole(head.label, lexicon));
+  return [...Map.groupBy(runs, ({ head }) => textKey(head.label)).values()].flatMap((series) => {
+    const adjacent = series.filter((form, i) => {
+      const end = series[i + 1]?.start;
+      return end && spansIn(headings, { start: form.end, end }).length === 0 && spansIn(decisions, { ...form, end })[0];
+    });
+    return series.filter((form) =>
+      form.head.entry
+        ? isFiled(form) || isTitled(form) || adjacent.length > 0
+        : (isFiled(form) || isTitled(form)) && 3 * adjacent.length >= series.length,
+    );
+  });
+}
+
+/** A run ends at a number, at its own first label, or at two rows that are no fields: one may be a wrapped value. */
+function fieldRuns(segmented: Segmented): Form[] {
+  const runs: Field[][] = [];
+  let open: Field[] | undefined;
+  let last = 0;
+  for (const [i, row] of rowsIn(segmented).entries()) {
+    const field = fieldOf(row, segmented);
+    if (row.entry || i > last + 2 || field?.label === open?.[0]?.label) open = undefined;
+    if (!field) continue;
+    if (!open || (i > last + 1 && wholeIn(titleLabels(segmented.lexicon), field.label))) {
+      open = [];
+      runs.push(open);
+    }
+    open.push(field);
+    last = i;
+  }
+  return runs.flatMap((fields) =>
+    fields[0] && fields.length >= minFields ? { ...hull(fields), head: fields[0], fields } : [],
+  );
+}
+
+function fieldOf(row: Row, { folded, layout }: Segmented): Field | undefined {
+  const { start, end } = hull(row.cells);
+  const [lead, label] = labelled.exec(layout.text.slice(start, end)) ?? [];
+  if (!lead || !label || (row.cells.length > 2 && !lead.includes(':'))) return undefined;
+  const from = start + lead.length;
+  const value = { start: from, end: spansIn(layout.blocks, { start: from, end })[0]?.end ?? end };
+  return { ...row, label: folded.slice(start, start + label.length), value };
+}

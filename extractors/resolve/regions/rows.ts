@@ -1,0 +1,53 @@
+// Groups the blocks of a meeting into rows of cells. A paragraph outside a table is a row of one cell.
+import { hull } from '../../annotations/spans.ts';
+import type { Block } from '../../layout/model.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { type ListEntry, listEntries } from '../../sources/tagger/features/lists.ts';
+import { type Span, trimmed } from '../../text/span.ts';
+
+export interface Cell extends Span {
+  readonly blocks: readonly Block[];
+}
+
+export interface Row extends Span {
+  /** The number that opens it, which is in none of the cells. */
+  readonly entry: ListEntry | undefined;
+  readonly cells: readonly Cell[];
+}
+
+const cache = new WeakMap<Segmented, Row[]>();
+
+export function rowsIn(segmented: Segmented): Row[] {
+  const rows = cache.get(segmented) ?? findRows(segmented);
+  cache.set(segmented, rows);
+  return rows;
+}
+
+function findRows(segmented: Segmented): Row[] {
+  const { layout, appendedFrom = layout.bodyEnd } = segmented;
+  const entries = new Map(listEntries(segmented).map((entry) => [entry.start, entry]));
+  const body = layout.blocks.filter(({ contents, end }) => !contents && end <= appendedFrom);
+  return [...Map.groupBy(body, ({ cell, start }) => (cell ? `${cell.table} ${cell.row}` : start)).values()].map(
+    (own) => {
+      const row = hull(own);
+      const entry = entries.get(row.start);
+      const cells = [...Map.groupBy(own, ({ cell }) => cell?.column).values()].flatMap((blocks) => {
+        const [start, { end }] = [Math.max(hull(blocks).start, row.start + (entry?.mark.end ?? 0)), hull(blocks)];
+        return start < end ? { ...trimmed(layout.text, { start, end }), blocks } : [];
+      });
+      return { ...row, entry, cells };
+    },
+  );
+}
+
+/** A file number such as `ORD. 2031-14`, but no date, time or amount. */
+export function isReference(text: string): boolean {
+  const isValue = /^\d{1,4}([./-])\d{1,2}\1\d{2,4}$|^\d{1,2}[.:]\d\d\b(?!\.)|\p{Sc}|\d[.,]\d{3}(?:,| \p{L})/u.test(
+    text,
+  );
+  return (
+    !isValue &&
+    /^(?:[\p{L}.:#°-]{1,14}\s){0,2}\P{Ll}{3,30}$/u.test(text) &&
+    /\d[-/_]\s?[\d\p{Lu}]|\p{Lu}[\s./#-]{0,2}\d{2}/u.test(text)
+  );
+}

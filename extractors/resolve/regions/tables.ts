@@ -1,0 +1,98 @@
+// Finds the table rows that carry business: a title beside a file reference, or a verdict in the last cell.
+//
+//   4.   ORD. 2031-14   To close the lane behind the dairy
+//
+//   Harbour Scouts   A new roof   £900   Approved.
+import type { Region } from '../../annotations/regions.ts';
+import { hull, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { enclosing, right } from '../../layout/model.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isWorded } from '../../segment/headings/heading.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Cell, isReference, type Row, rowsIn } from './rows.ts';
+
+export interface TitleRow extends Row {
+  readonly title: Cell;
+}
+
+interface VerdictRow extends Row {
+  readonly verdict: Cell;
+}
+
+/** The span includes its header. */
+interface VerdictTable extends Span {
+  readonly rows: readonly VerdictRow[];
+}
+
+/** Characters of a verdict with its reasons, and in front of the words of its outcome. */
+const maxVerdictLength = 200;
+const maxLeadLength = 20;
+/** The network must give this probability to a decision in the column: tables also report what others have decided. */
+const minTouched = { labelled: 0.2, unlabelled: 0.5 } as const;
+
+export function tableRegions(tagging: Tagging): Region[] {
+  return verdictTables(tagging).flatMap(({ rows }) =>
+    rows.map(({ start, end }): Region => ({ kind: 'table', start, end })),
+  );
+}
+
+/** The rows of a list count if half of them have a heading or a decision, which a list of invoices has not. */
+export function titleRows(tagging: Tagging): TitleRow[] {
+  const { segmented } = tagging.rules;
+  const textOf = (span: Span): string => sliceOf(segmented.layout.text, span);
+  const rows = rowsIn(segmented).flatMap((row) => {
+    const [reference, title] = row.cells;
+    const isFiled = row.entry && reference && title && isReference(textOf(reference));
+    return isFiled && isWorded(textOf(title)) ? { ...row, title } : [];
+  });
+  const [headings, decisions] = [accepted(tagging, 'heading'), accepted(tagging, 'decision')];
+  const isBusiness = (row: Row, i: number): boolean => {
+    const end = Math.min(
+      rows[i + 1]?.start ?? Infinity,
+      headings.find(({ start }) => start >= row.end)?.start ?? Infinity,
+    );
+    return spansIn(headings, row).length > 0 || spansIn(decisions, { start: row.start, end }).length > 0;
+  };
+  const business = new Set(rows.filter(isBusiness));
+  return [...Map.groupBy(rows, ({ entry }) => entry?.list).values()]
+    .filter((list) => 2 * list.filter((row) => business.has(row)).length >= list.length)
+    .flat();
+}
+
+export function verdictTables(tagging: Tagging): VerdictTable[] {
+  const { segmented } = tagging.rules;
+  const candidatesAt = overlapIndex(tagging.candidates.filter(({ role }) => role === 'decision'));
+  const roleOf = ({ verdict }: VerdictRow) => labelRole(sliceOf(segmented.folded, verdict), segmented.lexicon);
+  const statesOutcome = ({ verdict }: VerdictRow): boolean =>
+    (outcomeIn(segmented, [verdict])?.span.start ?? Infinity) - verdict.start <= maxLeadLength;
+  return tablesOf(rowsIn(segmented)).flatMap((table) => {
+    const header = table.slice(0, 2).find((row) => roleOf(row) && !statesOutcome(row));
+    const body = table.filter((row) => row.start > (header?.start ?? -1) && (!roleOf(row) || statesOutcome(row)));
+    const short = body.filter(({ verdict }) => verdict.end - verdict.start <= maxVerdictLength);
+    const stated = short.filter(statesOutcome);
+    const least = header ? minTouched.labelled : minTouched.unlabelled;
+    const isDecided = stated.some(({ verdict }) => candidatesAt(verdict).some(({ touched }) => touched >= least));
+    const isColumn = header
+      ? roleOf(header) === 'decision' && short.length === body.length
+      : stated.filter(({ cells }) => cells.length > 2).length > Math.max(1, body.length / 2);
+    return isDecided && isColumn ? { ...hull(table), rows: header ? body : stated } : [];
+  });
+}
+
+/** Consecutive rows whose last cells are in one column. Layout may have divided the table, as at a page break. */
+function tablesOf(rows: readonly Row[]): VerdictRow[][] {
+  const boxOf = ({ blocks }: Cell) => enclosing(blocks.flatMap(({ lines }) => lines.map(({ box }) => box)));
+  const tables: VerdictRow[][] = [[]];
+  for (const row of rows) {
+    const [verdict, above] = [row.cells.at(-1), tables.at(-1)?.at(-1)?.verdict];
+    if (above && !verdict?.blocks[0]?.cell) tables.push([]);
+    if (!verdict || row.cells.length < 2) continue;
+    const [own, other] = [boxOf(verdict), boxOf(above ?? verdict)];
+    if (own[0] < right(other) && other[0] < right(own)) tables.at(-1)?.push({ ...row, verdict });
+    else if (own[0] > other[0] || verdict.blocks[0]?.cell?.table !== above?.blocks[0]?.cell?.table)
+      tables.push([{ ...row, verdict }]);
+  }
+  return tables.filter(({ length }) => length > 1);
+}
