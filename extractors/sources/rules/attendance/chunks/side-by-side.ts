@@ -69,7 +69,8 @@ function listsIn(column: readonly Chunk[], segmented: Segmented): Chunk[] {
   let isClosed = false;
   return column.flatMap((chunk, i): Chunk[] => {
     const label = chunk.label ?? (i === 0 ? ({ kind: 'stop', isUnknown: true } as const) : null);
-    if (label && label.kind !== 'stop') isClosed = false;
+    if (label && label.kind !== 'stop' && (chunk.bold || sliceOf(segmented.folded, chunk.zone).includes(':')))
+      isClosed = false;
     if (isClosed) return [];
     isClosed = i === 0 && label?.kind === 'stop' && !label.isUnknown;
     const isEntry = i > 0 && !chunk.bold && overlaps(chunk, column[0] ?? chunk) && isNameRow(chunk, segmented);

@@ -135,13 +135,23 @@ const narrowingMeanings: ReadonlySet<RemarkMeaning> = new Set(['partial', 'remot
 function continueList(parser: ParserState, chunk: Chunk): void {
   const list =
     parser.lists.find((candidate) => candidate.chunk.labelSpan === chunk.head?.labelSpan) ??
-    (chunk.inColumn === 'entry' && parser.label === parser.lists.at(-1)?.chunk ? parser.lists.at(-1) : undefined) ??
+    ((chunk.inColumn === 'entry' || resumes(parser.lists.at(-1), chunk)) && parser.label === parser.lists.at(-1)?.chunk
+      ? parser.lists.at(-1)
+      : undefined) ??
     parser.open.findLast(
       (candidate) =>
         isNextEntry(candidate, chunk, parser.before) || (isOnNextLine(candidate, chunk) && areNames(parser, chunk)),
     );
   if (list && fill(parser, list, chunk, false)) return;
   if (!list || parser.open.at(-1) === list) parser.open = parser.open.filter((other) => isElsewhere(other, chunk));
+}
+
+/** A row that cannot be read does not end a list whose rows follow a pattern. */
+function resumes(list: OpenList | undefined, chunk: Chunk): boolean {
+  if (!list?.last?.parts || list.office || chunk.parts?.[0]?.kind !== 'person' || chunk.page !== list.page)
+    return false;
+  const down = chunk.baseline - list.baseline;
+  return isUnder(list.entryLeft, chunk) && down > 0 && down < 2 * t.nextLineEm * chunk.size;
 }
 
 /** Adds a chunk's people to a list; false where the chunk is not a list. `own`: the chunk has the list's label. */

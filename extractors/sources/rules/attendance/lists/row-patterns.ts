@@ -100,7 +100,7 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
 
 /** "Dr. med.", "Dipl.-Kfm. (FH)", "cand.jur.", "M.Sc.", outside brackets and before any remark with a number. */
 const degree =
-  /(?<=^|[ ,])(?<!\([^)]{0,80})(?:(?:\p{L}{1,6}\.-?){1,3}\p{L}\p{Ll}{1,9}\.?|\p{L}\p{Ll}{1,4}\.(?!$)|Dr\.|Prof\.|Mag\.|Ing\.|\p{Lu}\p{Ll}\p{Lu}{1,2})(?: \(\p{L}{2,4}\.?\))?(?=$|,| \D)/gu;
+  /(?<=^|[ ,])(?<!\([^)]{0,80})(?:(?:\p{L}{1,6}\.-?){1,3}\p{L}\p{Ll}{1,9}\.?|\p{L}\p{Ll}{1,4}\.(?!$)|(?<=,[^,]{2,40}, )(?:\p{Lu}{1,2}\.){2,3}$|(?<=\. )\p{L}\p{Ll}{2,4}\.|Dr\.|Prof\.|Mag\.|Ing\.|\p{Lu}\p{Ll}\p{Lu}{1,2})(?: \(\p{L}{2,4}\.?\))?(?=$|,| \D)/gu;
 
 const blank = (printed: string): string => ' '.repeat(printed.length);
 

@@ -26,6 +26,6 @@ export function isAside(mention: Mention, all: readonly Mention[], segmented: Se
   if (roll.length === 0 || !roll.every(isPresent)) return false;
   const { text } = segmented.layout;
   const followsTally = /\s\(?\d{1,2}[-–]\d[\s.,)-]/u.test(text.slice(item.body.start, person.span.start));
-  const isQualified = isSentence && /^(?: [^\s.,]{1,30}){5}/u.test(text.slice(person.nameSpan.end, item.body.end));
+  const isQualified = isSentence && /^(?: \p{Ll}{1,30}){4} \S/u.test(text.slice(person.nameSpan.end, item.body.end));
   return item !== segmented.items[0] || followsTally || isQualified;
 }
