@@ -55,6 +55,9 @@ const bareYear = /^,? (\d{2})(?=$|[.,;)]| \p{L})(?![.,:]\d|, \d{4}| (?:[ap]\.? ?
 const romanMonth = /(?<![\d./-])(\d{1,2})[./ -] ?([ivx]{1,4})[./ -] ?((?:1[6-9]|20)\d{2})(?!\d)/gu;
 const slashed =
   /(?<![\d/,-]|\d\.)(\d{1,2}) ?\/ ?(\d{1,2})(?:( ?- ?| '?|\. )((?:1[6-9]|20)\d{2}|\d{2}))?(?![\d/]|[.,:]\d)/gu;
+/** `6 - 1 - 1942`, `6-1 1942` and `6 - 1 - 42`, which need a word such as "den". */
+const spaced =
+  /(?<![\d/,-])(\d{1,2}) ?- ?(\d{1,2})(?: ?- ?| (?=\d{4}))((?:1[6-9]|20)\d{2}|3[2-9]|[4-9]\d)(?![\d/-]|[.,:]\d)/gu;
 
 /** All dates of folded text, modern and old, in order. `year` and `iso` are null where only day and month are printed. */
 export function findAllDates(folded: string, lexicon: Lexicon): PrintedDate[] {
@@ -72,6 +75,11 @@ export function withOldDates(folded: string, dates: readonly PrintedDate[], lexi
       dated({ start: index, end: index + printed.length, month: romanValue(month), day: Number(day) }, year),
     ),
     ...(isDayFirst ? [...folded.matchAll(slashed)] : []).flatMap((match) => slashedDate(folded, match, lexicon)),
+    ...(isDayFirst ? [...folded.matchAll(spaced)] : [])
+      .filter(({ index }) => isIntroduced(folded, index, lexicon))
+      .flatMap(({ 0: printed, 1: day, 2: month, 3: year = '', index }) =>
+        dated({ start: index, end: index + printed.length, month: Number(month), day: Number(day) }, year),
+      ),
   ].filter((date) => !(date.year === null ? dates : complete).some((other) => overlaps(date, other)));
   return [...dates.filter((date) => !added.some((other) => overlaps(date, other))), ...added];
 }
