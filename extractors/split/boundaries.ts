@@ -47,7 +47,12 @@ export function suspectedMeetings(layout: Layout): readonly MeetingStart[] {
 
 /** If the file is an agenda followed only by earlier minutes, their first line. */
 export function enclosedMinutes(layout: Layout): Line | undefined {
-  return layout.info.slice ? undefined : contentsOf(layout).enclosure;
+  if (layout.info.slice) return undefined;
+  const { rows, lexicon } = rowTextOf(layout);
+  const namesAgenda = rows.some(
+    ({ folded }) => mentions('agenda', folded, lexicon) && !mentions('minutes', folded, lexicon),
+  );
+  return namesAgenda ? contentsOf(layout).enclosure : undefined;
 }
 
 /** The index of the row at which the first meeting opens. */
