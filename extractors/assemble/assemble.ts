@@ -2,8 +2,9 @@
 
 import type { Attendance } from '../../schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
+import { merge } from '../annotations/merge.ts';
 import { barredSpans } from '../annotations/regions.ts';
-import { overlap } from '../annotations/spans.ts';
+import { byStart, overlap } from '../annotations/spans.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { participationOf } from '../parse/people/participants.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
@@ -47,7 +48,11 @@ function draftOf(input: Annotated): Draft {
   const changes = buildChanges(input, scope);
   const { participants } = participationOf(segmented, reading.mentions, 0, barredSpans(regions, 'attendee'));
   const placed = placeFacts(
-    buildItems(outline, { ...reading.context, meetingDate: meeting.date }, notes.earlier?.closed),
+    buildItems(
+      outline,
+      { ...reading.context, meetingDate: meeting.date, decisions: merge(annotations, 'decision').toSorted(byStart) },
+      notes.earlier?.closed,
+    ),
     {
       decisions: buildFacts(annotations, decisionBuilder(scope)),
       votes: buildFacts(annotations, voteBuilder(scope)),

@@ -6,8 +6,8 @@
 //   Decision                                      <- this meeting resumes
 import type { HistoryEntry, SectionRole } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { byStart, hull } from '../../annotations/spans.ts';
-import type { ItemSegment, Segmented } from '../../segment/model.ts';
+import { byStart, hull, itemSpan, spansIn } from '../../annotations/spans.ts';
+import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, pageEvidenceOf, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
@@ -16,7 +16,10 @@ import { outcomeIn } from '../decisions/outcome.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { type MeetingHead, meetingHeads } from './heads.ts';
 
-export type ThisMeeting = Pick<FactContext, 'meetingDate' | 'bodies'>;
+export interface ThisMeeting extends Pick<FactContext, 'meetingDate' | 'bodies'> {
+  /** In printed order. They show that an item is decided where no label does. */
+  readonly decisions?: readonly Span[];
+}
 
 /** From its head or label to the end of its text. */
 export interface HistoryPassage extends Span {
@@ -46,10 +49,26 @@ const cache = new WeakMap<ItemSegment, { readonly key: string; readonly passages
 
 /** In printed order. */
 export function historyIn(item: ItemSegment, segmented: Segmented, meeting: ThisMeeting): readonly HistoryPassage[] {
-  const [key, known] = [[meeting.meetingDate, ...meeting.bodies].join(), cache.get(item)];
-  const passages = known?.key === key ? known.passages : passagesOf(stepsOf(item, segmented, meeting), segmented);
+  const decidedAt = unlabelledDecisionAt(item, segmented, meeting);
+  const [key, known] = [[decidedAt, meeting.meetingDate, ...meeting.bodies].join(), cache.get(item)];
+  const passages =
+    known?.key === key ? known.passages : passagesOf(stepsOf(item, segmented, meeting), decidedAt, segmented);
   cache.set(item, { key, passages });
   return passages;
+}
+
+/** In minutes that do not label their decisions, a label below the history is part of it. */
+function unlabelledDecisionAt(item: ItemSegment, { items }: Segmented, { decisions = [] }: ThisMeeting): number {
+  if (!item.sections.some(({ role }) => role === 'history')) return Infinity;
+  const isPlain = ({ role }: SectionSegment): boolean => role === 'other' || role === 'discussion';
+  const others = items.filter((other) => other !== item);
+  const labelled = others.filter(({ sections }) => sections.some(({ role }) => role === 'decision'));
+  const [opening] = item.sections;
+  if (opening && isPlain(opening) && others.length > 1 && labelled.length === 0) return item.body.start;
+  const stated = spansIn(decisions, itemSpan(item)).find((span) =>
+    item.sections.every((section) => isPlain(section) || !overlaps(section.body, span)),
+  );
+  return stated?.start ?? Infinity;
 }
 
 /** The dated passages, for the record. */
@@ -58,12 +77,14 @@ export function historyOf(item: ItemSegment, segmented: Segmented, meeting: This
   return historyIn(item, segmented, meeting).flatMap(({ head, text, isLabelled, isCertain, ...span }) => {
     if (!head || !(head.isFormal || (hasText({ text }) && (isCertain || isLabelled)))) return [];
     if (!isLabelled && !head.number && (head.date ?? '') > (meeting.meetingDate ?? '')) return [];
+    const [resumed] = isCertain ? [] : spansIn(meeting.decisions ?? [], text);
+    const end = Math.max(head.end, resumed?.start ?? span.end);
     return {
       body: head.body && sliceOf(layout.text, head.body),
       date: head.date,
       itemNumber: head.number && sliceOf(layout.text, head.number),
-      text: sliceOf(layout.text, text),
-      evidence: pageEvidenceOf(layout, span, 'history-entry'),
+      text: sliceOf(layout.text, trimmed(layout.text, { ...text, end })),
+      evidence: pageEvidenceOf(layout, { ...span, end }, 'history-entry'),
     };
   });
 }
@@ -114,7 +135,8 @@ function stepsOf({ body, sections, title }: ItemSegment, segmented: Segmented, m
   }));
 }
 
-function passagesOf(steps: readonly Step[], segmented: Segmented): HistoryPassage[] {
+/** `decidedAt` is the offset of a decision without a label. */
+function passagesOf(steps: readonly Step[], decidedAt: number, segmented: Segmented): HistoryPassage[] {
   const { folded, layout, lexicon } = segmented;
   const own: Step[] = [];
   const runs: { first: Step; text: Span; next: Step | undefined; isDecided: boolean }[] = [];
@@ -127,6 +149,8 @@ function passagesOf(steps: readonly Step[], segmented: Segmented): HistoryPassag
       isDecided ||= isDecision && (first.role !== 'own' || outcomeIn(segmented, [first.text]) !== null);
       continue;
     }
+    isDecided ||=
+      runs.length === 0 && first.isLabelled && decidedAt < first.start && Boolean(first.head ?? steps[i + 1]?.head);
     i += labelsWithin(first, steps.slice(i + 1), isDecided, segmented);
     const text = trimmed(layout.text, { start: first.end, end: steps[i]?.text.end ?? first.end });
     runs.push({ first, text, next: steps[i + 1], isDecided });
@@ -171,8 +195,11 @@ function labelsWithin(first: Step, rest: readonly Step[], isDecided: boolean, se
     if (role === 'dissent' || role === 'other') return false;
     if (!isCited || labels.slice(0, i).some(decides)) return true;
     if (isDecided && first.isLabelled) return false;
-    const isSpare = isDecided || rest.slice(i).filter(decides).length > 1;
-    return !isSpare || (isSettled && hasText(first) && stop < 0);
+    const isSpare =
+      isDecided ||
+      (first.isLabelled && rest[stop]?.isLabelled === true && rest[stop].role === 'head') ||
+      rest.slice(i).filter(decides).length > 1;
+    return !isSpare || (isSettled && stop < 0 && !(first.isLabelled && role === 'decision'));
   });
   return count < 0 ? labels.length : count;
 }

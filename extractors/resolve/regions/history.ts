@@ -9,7 +9,7 @@ import type { Survey } from './survey.ts';
 export function historyRegions(survey: Survey): Region[] {
   const { outline, meeting } = survey;
   return outline.items.flatMap((item) => {
-    const passages = historyIn(item, outline, meeting);
+    const passages = historyIn(item, outline, { ...meeting, decisions: survey.decisions });
     const own = spansIn(survey.decisions, item.body).filter((each) => spansIn(passages, each).length === 0);
     return passages.flatMap((passage) => {
       const end = passage.isCertain ? passage.end : likelyEnd(passage, own, survey);
