@@ -70,6 +70,8 @@ export const voteWords = z.strictObject({
   headings: phrases,
   /** Phrases before the names of those who voted one way, with or without a colon: "against voted". */
   voterLeads: rows(ballotOption),
+  /** Words for all voters who are not named: "the rest". */
+  others: phrases,
   /** Words before the names of parties in such a list: "the parties". */
   groupLeads: phrases,
   /** Labels of a list or count of voters ("ayes:", "for stemte:"), and the same words after a voter's name. */

@@ -84,6 +84,7 @@ voterLeads:
   - yes: ['for [forslaget|indstillingen|ændringsforslaget] (stemte|stemmer)', for var]
   - abstain: [(undlod|undlader) at stemme, hverken for eller imod (stemte|stemmer), hverken for eller imod,
       (blankt|blank) stemte]
+others: [resten, resterende, øvrige, (alle|de) andre]
 groupLeads: [partierne, gruppe, grupperne, liste, listerne, lister]
 options:
   - yes: [for stemte, for, ja, stemte for, ja-stemmer, følgende stemte for, 'for <matter> [stemte]']

@@ -105,6 +105,7 @@ voterLeads:
   - abstain: [der stimme (enthalten sich|enthielten sich|enthält sich|enthielt sich),
       '(enthalten|enthielten|enthielt) sich [der stimme]', (enthaltungen|enthaltung) von,
       (stimmenthaltung|enthaltung) (des|der)]
+others: [der rest, restliche*, übrige*, (alle|die) anderen]
 groupLeads: [die fraktionen, die fraktion, fraktion, fraktionen]
 options:
   - yes: [ja, ja-stimmen, ja-stimme, jastimmen, jastimme, dafür, für, dafür stimmten, dafür stimmen, zustimmung, zustimmungen,

@@ -60,7 +60,8 @@ results:
       declared the (motion|proposal|amendment|resolution) … (carried|passed|adopted),
       (motion|amendment|proposal|recommendation*|resolution) … put to the vote … (carried|agreed|approved|passed),
       'motion [was|is] [then|also] unanimous*', 'all (were|was|are|voted|in) [in] (favor|favour)',
-      all in (favor|favour), all (ayes|aye|yes|yeas), ayes have it, so ordered, unanimously voted in (favor|favour),
+      all in (favor|favour), all (ayes|aye|yes|yeas), '(ayes|yeas)[:|,|-] all', ayes have it,
+      so ordered, unanimously voted in (favor|favour),
       voted unanimously in (favor|favour), 'voted [unanimously] in (favor|favour)', it carried, carried unanimously,
       carries unanimously, passed unanimously, agreed unanimously, (m/s/c*|m/s/p*|msc|mscu),
       '(it|which|and|motion) (was|is) [then] (carried|agreed unanimously|approved unanimously|unanimously approved|unanimously agreed)',
@@ -141,6 +142,7 @@ voterLeads:
       'the following [members] voted (in favor|in favour|for|aye|yes|yea)',
       voted (in favor|in favour|for|aye|yes|yea) were, (voting|voted) in the affirmative (were|was)]
   - abstain: [abstaining (were|was), 'those abstaining [were|was]']
+others: [the rest, remainder, remaining, (all|the) (other|others), (everyone|everybody) else]
 groupLeads: []
 options:
   - yes: [(for|in favour of|in favor of) the (motion|amendment|proposal|resolution|recommendation|recommendations),

@@ -73,6 +73,7 @@ voterLeads:
   - yes: [(votan|votaron|vota|votó) a favor, '(voto|votos) (a favor|favorable|favorables)[,] (de|del)',
       han votado a favor]
   - abstain: [(se abstienen|se abstuvieron|se abstiene|se abstuvo), '(abstenciones|abstención)[,] (de|del)']
+others: [resto, restantes, demás]
 groupLeads: [el grupo, los grupos, el grupo municipal, los grupos municipales, grupo municipal]
 options:
   - yes: [a favor, votos a favor, voto a favor, votan a favor, votos favorables, votos afirmativos, sí, afirmativos,

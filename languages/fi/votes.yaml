@@ -68,6 +68,7 @@ voterLeads:
   - no: [ei-äänen antoivat, ei-äänestivät, ei äänestivät, ei-äänen antoi, vastaan äänestivät]
   - yes: [jaa-äänen antoivat, jaa-äänestivät, jaa äänestivät, jaa-äänen antoi, puolesta äänestivät]
   - abstain: [tyhjää äänestivät, tyhjän äänen antoivat, äänestämästä pidättäytyivät]
+others: [muut, loput]
 groupLeads: []
 options:
   - yes: [jaa, kyllä, jaa-ääntä, jaa-ääni, jaa-äänen antoivat, jaa-äänet, jaa-äänestäneet, puolesta, jaa äänestivät]

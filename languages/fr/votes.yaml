@@ -91,6 +91,7 @@ voterLeads:
   - yes: [(ont|a) voté pour, (ont|a) voté en faveur, votent (pour|en faveur), se sont prononcés pour]
   - abstain: [s'abstiennent, se sont abstenus, s'est abstenu, s'est abstenue, se sont abstenues,
       "(ont|a) [choisi de] s'abstenir", (abstention|abstentions) (de|du|des)]
+others: [le reste, les autres]
 groupLeads: [le groupe, les groupes, groupe, les élus du groupe]
 options:
   - yes: [pour, votes pour, vote pour, voix pour, ont voté pour, votent pour, en faveur, votent en faveur, favorables,

@@ -78,6 +78,7 @@ voterLeads:
       'vóór [het|de|dit|deze] [voorstel|motie|amendement|besluit|raadsvoorstel|initiatiefvoorstel|ordevoorstel] (stemden|stemde|stemmen|stemt|hebben gestemd)',
       vóór (hebben|heeft) gestemd, (stemden|stemde) vóór]
   - abstain: [van stemming (onthielden|onthield|onthouden) zich, '(onthielden|onthield) zich [van stemming]']
+others: [de rest, overige*, resterende, (alle|de) andere*]
 groupLeads: [de fractie van, de fracties van, fractie van, fracties van, de fracties, de fractie, fracties, de partijen]
 options:
   - yes: [voor, stem voor, stemmen voor, stemden voor, voor stemden, voor stemmen, voorstemmers, voorstanders, ja,

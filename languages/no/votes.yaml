@@ -103,6 +103,7 @@ voterLeads:
       'for [<matter>] (stemte|røysta|stemmer|røystar)',
       flertallet (bestående av|besto av|bestod av)]
   - abstain: [(avstod|avsto) fra å stemme, blankt (stemte|røysta)]
+others: [resten, resterende, øvrige, (alle|de|dei) andre]
 groupLeads: [partiene, partia, gruppene]
 options:
   - yes: [for stemte, for, ja, stemte for, ja-stemmer, for røysta, røysta for, følgende stemte for, stemmer for,

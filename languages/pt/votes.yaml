@@ -65,6 +65,7 @@ voterLeads:
   - no: [(votaram|votou) contra, '(votos|voto) contra[,] (de|do|da|dos|das)']
   - yes: [(votaram|votou) a favor, '(votos|voto) (a favor|favorável|favoráveis)[,] (de|do|da|dos|das)']
   - abstain: [(abstiveram-se|absteve-se|se abstiveram|se absteve), '(abstenções|abstenção)[,] (de|do|da|dos|das)']
+others: [restantes, demais, os outros]
 groupLeads: [a bancada do, a bancada da, os eleitos do, os eleitos da, os eleitos pelo]
 options:
   - yes: [a favor, votos a favor, voto a favor, votaram a favor, votou a favor, votos favoráveis, sim, favor,

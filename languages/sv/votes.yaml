@@ -78,6 +78,7 @@ voterLeads:
   - yes: ['för [förslaget] (röstade|röstar)', 'följande [ledamöter] (röstade|röstar) ja', ja röstade, ja-röst avges av,
       ja-röster avges av, ja-röst (avger|avgav|avgavs av|avgives av), ja-röster (avger|avgav|avgavs av)]
   - abstain: ['följande [ledamöter] (avstod|avstår)', (avstod|avstår) från att rösta]
+others: [resten, resterande, övriga, (alla|de) andra]
 groupLeads: [partierna]
 options:
   - yes: [ja, ja-röst, ja-röster, röstar ja, för, röstade ja, för röstade, jaa, bifall]

@@ -13,12 +13,12 @@ import type { Span } from '../../text/span.ts';
 import { linesIn, sliceOf, trimmed } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
-import { type Part, partsOf } from './list-entries.ts';
+import { nextRowAt, type Part, partsOf } from './list-entries.ts';
 import { type ListHead, listHeads } from './list-heads.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle, looksLikeName } from './names.ts';
 import { countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
-import { type PartyList, partyListAt } from './party-lists.ts';
+import { countsOthers, countsVotes, type PartyList, partyListAt } from './party-lists.ts';
 import { type Voter, votersIn } from './voters.ts';
 
 export interface NamedVote extends Voter {
@@ -41,7 +41,8 @@ export function talliesIn(text: string, folded: string, span: Span, lexicon: Lex
       head.number === null && /^\t\n$/u.test(text.slice(heads[i - 1]?.end ?? 0, head.start) + text[head.end]);
     // Above "Ja 30 Nein 11", the word "Zustimmung" is the result.
     const [, below = ''] = /^\n(\p{L}{2,20}) \d/u.exec(text.slice(head.end, head.end + gap)) ?? [];
-    const end = headsColumn || optionsOf(lexicon).meaning(fold(below)) ? head.end : (heads[i + 1]?.start ?? span.end);
+    const limit = headsColumn || optionsOf(lexicon).meaning(fold(below)) ? head.end : (heads[i + 1]?.start ?? span.end);
+    const end = layout ? nextRowAt(layout, head, limit, heads[i - 1]) : limit;
     const list = listUnder(text, head, end, lexicon);
     // After a full line, the next sentence is joined to the last name: "…, Bo Ek ⏎ The motion carried."
     const rest = { start: list.span.end, end: list.span.end + 6 };
@@ -99,7 +100,8 @@ function withoutShortParties(tally: Tally, text: string): Tally {
 function repeats(tally: Tally, { ballots, span }: Tally, text: string): boolean {
   const [first] = ballots;
   if (!first || !tally.ballots.some(({ option }) => option === first.option)) return false;
-  const isRow = ballots.length === 1 && text.slice(tally.span.end, span.start) === '\n';
+  const isRow =
+    ballots.length === 1 && /^\n(?:[^\n\t]{2,30}\t[^\n\t]{2,40}\n)?$/u.test(text.slice(tally.span.end, span.start));
   return !isRow || tally.ballots.some(({ name }) => sliceOf(text, name) === sliceOf(text, first.name));
 }
 
@@ -145,8 +147,12 @@ interface Entries {
 /** Reads names up to the first entry that is not one. */
 function entriesOf(text: string, span: Span, total: number | null, lexicon: Lexicon): Entries {
   const parties = partyListAt(text, span, lexicon);
+  if (countsOthers(text, span, total, parties, lexicon)) return { votes: [], number: null, end: span.start };
   if (parties && parties.parties.length > 1) return ofParties(text, parties);
-  const names = namesFrom(text, span, total, lexicon);
+  // The bracket around "(Ek (V), Holm (A))" may close beyond the span.
+  const opening = /^\s{0,3}[([](?=\p{L}[^()]{0,400}\(\p{L})/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
+  const names = namesFrom(text, { start: span.start + opening, end: span.end }, total, lexicon);
+  if (opening > 0 && names.end < span.end && text[names.end] === ')') return { ...names, end: names.end + 1 };
   return parties && names.votes.length === 0 && !countsVotes(text, parties, lexicon) ? ofParties(text, parties) : names;
 }
 
@@ -163,10 +169,21 @@ function namesFrom(text: string, span: Span, total: number | null, lexicon: Lexi
   const parts = partsOf(text, span, lexicon);
   for (const [i, printedPart] of parts.entries()) {
     if (votes.length > 0 && opensRow(text, printedPart, votes.length === total)) break;
-    group = groupOf(text, printedPart, lexicon) ?? group;
+    const opened = groupOf(text, printedPart, lexicon);
+    // After plain names, "Jury Duty: Ek" is another row and no party.
+    if (opened?.party && !group && i > 0 && votes.every(({ heads }) => heads === 'one')) break;
+    group = opened ?? group;
     const part = withoutGroup(text, printedPart, group, lexicon);
     const printed = text.slice(part.start, part.end);
     const count = countOf(printed, lexicon);
+    // A page number may stand between two names.
+    if (
+      count !== null &&
+      count < votes.length &&
+      !part.last &&
+      /^, \d{1,3}\n$/u.test(text.slice(part.start - 1, part.end + 1))
+    )
+      continue;
     if (count !== null) {
       number = count;
       end = part.end;
@@ -216,11 +233,6 @@ function unparsedVoter(text: string, part: Part, next: Part | undefined, lexicon
   const isProse = words.some((word) => lexicon.language.general.functionWords.includes(word));
   const isEntry = isInside ? mayBeName(printed) || (words.length <= 2 && !isProse) : mayBeName(printed) && !isProse;
   return isEntry && votersIn(text, next, lexicon)?.length ? [{ name, party: null, heads: 'one-if-known' }] : null;
-}
-
-/** "11 votes" has the form of a party with its members, "11 SPD". */
-function countsVotes(text: string, { parties }: PartyList, lexicon: Lexicon): boolean {
-  return parties.every(({ start, end }) => isTitle(fold(text.slice(start, end)), lexicon));
 }
 
 /** "12", "(12)", "12 votes" or "in total 12" in place of names. */

@@ -1,13 +1,17 @@
-// Splits a list of voters into entries.
+// Splits a list of voters into entries, and finds the row that ends it.
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Layout } from '../../layout/model.ts';
 import { isSuffix, nameTailEnd } from '../../text/names/name-suffixes.ts';
-import type { Span } from '../../text/span.ts';
+import { linesIn, type Span } from '../../text/span.ts';
 
 export interface Part extends Span {
   /** A sentence ends after it. */
   readonly last: boolean;
 }
+
+/** What a bracket holds, which may be names with brackets of their own: "(~Ek (V), Holm (A)~)". */
+export const inBracket = String.raw`(?:[^()]|\(\p{L}[^()]{0,40}\)){1,1500}`;
 
 const borders = perLexicon(({ language }: Lexicon) => {
   const and = language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
@@ -49,4 +53,37 @@ function endsWithInitial(text: string, at: number): boolean {
 export function isShortForm(text: string, at: number, lexicon: Lexicon): boolean {
   const word = /([\p{L}.]{1,12})$/u.exec(text.slice(Math.max(0, at - 12), at))?.[1]?.toLowerCase() ?? '';
   return lexicon.abbreviations.has(word) || word.length < 2 || isSuffix(`${word}.`);
+}
+
+/** A label, then a colon, a count before names, or just a tab or dash. */
+const rowLabel =
+  /^\s{0,3}\p{L}[\p{L} ./'’-]{1,40}?(?:\s?:|[\s(–—-]{1,4}\d{1,3}\)?\s?(?::|[–—(-]{1,2}[\s*]{0,3}\p{L})|(?<gap>\t| [–—-]{1,2} ))/u;
+
+/**
+ * Where the next row with a label starts, whether or not the label is known.
+ *
+ *     Nay:        Ek          Against:          <- parties within one list
+ *     Jury Duty:  Holm        CDA: Ek
+ */
+export function nextRowAt(layout: Layout, head: Span, end: number, previous: Span | undefined): number {
+  const { text } = layout;
+  const labelAt = (at: number, to = end) => rowLabel.exec(text.slice(at, Math.min(to, end, at + 60)));
+  const isMarked = (label: RegExpExecArray | null): boolean => label !== null && !label.groups?.gap;
+  const lines = linesIn(layout, { start: head.end, end: Math.min(end, head.end + longestList) });
+  const name = lines[0]?.words.find(({ start }) => start >= head.end);
+  if (!name) return end;
+  const isBeside = linesIn(layout, head).some(
+    ({ baseline, size }) => Math.abs(baseline - (lines[0]?.baseline ?? 0)) < size / 2,
+  );
+  const mayBeGrouped = isBeside || !previous || isMarked(labelAt(previous.end, head.start));
+  if (mayBeGrouped && isMarked(labelAt(name.start, lines[0]?.words.at(-1)?.end))) return end;
+  const { gap } = labelAt(head.start)?.groups ?? {};
+  for (const { words, size, box } of lines.slice(Number(isBeside))) {
+    const [start = 0, last = end] = [words[0]?.start, words.at(-1)?.end];
+    const label = labelAt(start, text[last] === '\t' ? end : last);
+    // Names in columns also have tabs between them, but start no further left than the first.
+    const isAligned = gap && label?.groups?.gap === gap && isBeside && box[0] < name.word.box[0] - size;
+    if (isMarked(label) || isAligned) return Math.max(head.end, start - 1);
+  }
+  return end;
 }

@@ -4,7 +4,7 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import { keywordSearch } from '../../text/phrases/keyword-search.ts';
 import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import { leadsOf, optionsOf } from './options.ts';
+import { countersOf, leadsOf, optionsOf } from './options.ts';
 
 export interface ListHead extends Span {
   readonly option: BallotOption;
@@ -22,9 +22,11 @@ const share = String.raw`\d{1,3}(?:[.,]\d{1,2})?\s?%`;
 const heads = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
-  const before = String.raw`((?:^|[.:;,()\[\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]\s{0,3})?)`;
+  const before = String.raw`((?:^|[.:;,()\[\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]{1,2}\s{0,3})?)`;
   const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
-  const after = String.raw`\s{0,2}(?:${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d)| -(?= (?!${source})[a-zß-öø-ſ]))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|[–-](?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
+  // "Aye -- 7 - * Ek": a count that is set off from the names.
+  const counted = String.raw`[-:=]{0,3}\s{0,3}\(?(\d{1,3})(?: (?:${countersOf(lexicon).source}))?\)?\s{0,2}(?:-{1,3}(?=\s)|:)(?=[\s•●▪*·]{0,4}(?!${source})[a-zß-öø-ſ])`;
+  const after = String.raw`\s{0,2}(?:${counted}|${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|-{1,3}(?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
@@ -62,13 +64,13 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   const named = pattern(printed, keys)
     .map((match) => {
       const { ahead, option: printedOption = '', opening: names } = match.groups ?? {};
-      const [, before = '', , , line, bracket, afterColon, plain, opening] = match;
+      const [, before = '', , , counted, line, bracket, afterColon, plain, opening] = match;
       const opens = opening !== undefined || names !== undefined;
       const isBulleted = opening !== undefined && /[•●○◦▪■□‣*·–-]/u.test(before);
       if (opens && !isBulleted && !opensNames(text, span.start + match.index + match[0].length)) return null;
       if (names !== undefined && (ahead === undefined || !/^\s{0,9}$|\n/u.test(before))) return null;
       if (ahead !== undefined && !opens && !/:\s{0,2}$/u.test(match[0])) return null;
-      const number = ahead ?? line ?? bracket ?? afterColon ?? plain ?? opening;
+      const number = ahead ?? counted ?? line ?? bracket ?? afterColon ?? plain ?? opening;
       const option = meaning(printedOption) ?? 'other';
       const start = span.start + match.index + (match[1]?.length ?? 0);
       return {

@@ -78,7 +78,9 @@ function byRows(header: CellRow, rows: readonly CellRow[], reader: Reader): Tall
       marksIn(row).length > 1,
   );
   const members = stop < 0 ? rows : rows.slice(0, stop);
-  const sideOf = headerFinder(sides, members.flatMap(marksIn));
+  // A mark below an unknown header is not one for the nearest side.
+  const columns = header.slice(header.findIndex((cell) => sides.includes(cell)));
+  const sideOf = headerFinder(columns, members.flatMap(marksIn));
   const ballots = members.flatMap((row) => {
     const [voter, [marked]] = [reader.voterOf(nameIn(row)), marksIn(row)];
     const option = reader.optionOf(marked && sideOf(marked));

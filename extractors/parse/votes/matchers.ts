@@ -28,6 +28,9 @@ export const voteMatchers = perLexicon(({ language: { votes, results } }: Lexico
   noCounts: listMatcher(votes.noCounts),
   shares: listMatcher(votes.shares),
   spoken: phraseMatcher(votes.spoken),
+  others: listMatcher(votes.others),
+  /** An option as a label or in prose. */
+  sides: phraseMatcher([...votes.options, ...votes.spoken]),
   consent: listMatcher(votes.consent),
   headings: listMatcher(votes.headings),
 }));

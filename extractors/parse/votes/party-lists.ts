@@ -2,7 +2,10 @@
 //
 //   CDA (5), D66 (1)        (4 SPD, 2 BÜNDNIS 90/DIE GRÜNEN)        PS: 5, PSD: 3
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Span } from '../../text/span.ts';
+import { fold } from '../../text/folding.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { isTitle } from './names.ts';
+import { isNoVoter } from './voters.ts';
 
 export interface PartyList {
   readonly parties: readonly Span[];
@@ -56,4 +59,26 @@ function partiesFrom(text: string, { start, end }: Span, form: RegExp, lexicon: 
     at = border.lastIndex;
   }
   return { parties, number, end: last };
+}
+
+/** "No 4 ⇥ Present 21": after a count, a word with a number is another label, unless parties add up to that count. */
+export function countsOthers(
+  text: string,
+  span: Span,
+  total: number | null,
+  list: PartyList | null,
+  lexicon: Lexicon,
+): boolean {
+  if (list?.parties.some((name) => isNoVoter(sliceOf(text, name), lexicon)))
+    return list.parties.length === 1 || total !== null;
+  const isLabel =
+    /^[\s,;]{0,3}(?:\p{Lu}(?:\p{Ll}|\p{Lu}{3})[\p{L} .]{2,40}:?\s\d{1,3}|\d{1,3} \p{Lu}\p{Ll}{3,20})(?:[\t\n,;]|$)/u.test(
+      text.slice(span.start, span.end),
+    );
+  return total !== null && isLabel && !(list && list.parties.length > 1 && list.number <= total);
+}
+
+/** "11 votes" has the form of a party with its members, "11 SPD". */
+export function countsVotes(text: string, { parties }: PartyList, lexicon: Lexicon): boolean {
+  return parties.every(({ start, end }) => isTitle(fold(text.slice(start, end)), lexicon));
 }

@@ -10,18 +10,19 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { NamedVote } from './ballots.ts';
 import { numberOf, type VoteCounts } from './counts.ts';
+import { inBracket } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { afterAddress, followsTitle, nameAfter } from './names.ts';
 import { countedAs, leadsOf, optionsOf } from './options.ts';
 import { votersIn } from './voters.ts';
 
-/** Maximum names read after one lead, and maximum characters of a list in brackets. */
-const longest = { names: 30, brackets: 400 } as const;
+/** Maximum names read after one lead. */
+const maxNames = 30;
 
 const searches = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
-  const list = String.raw`\((?=\p{L})[^()]{2,${longest.brackets}}\)`;
+  const list = String.raw`\((?=\p{L})${inBracket}\)`;
   const number = String.raw`(?:\s?[:=]?\s{0,2}\d{1,3})?`;
   const and = lexicon.language.general.and.filter((word) => /\p{L}/u.test(word)).join('|');
   return {
@@ -69,7 +70,7 @@ export function proseVoters(
 
 /** A number of votes, perhaps with what is counted, and the list in brackets after it. */
 const numberedList = new RegExp(
-  String.raw`(?<!\p{L})(\d{1,3}|\p{L}{2,12})(?:\s(\p{L}{2,20}))?\s{1,2}(\((?=\p{L})[^()]{2,${longest.brackets}}\))`,
+  String.raw`(?<!\p{L})(\d{1,3}|\p{L}{2,12})(?:\s(\p{L}{2,20}))?\s{1,2}(\((?=\p{L})${inBracket}\))`,
   'gu',
 );
 
@@ -113,7 +114,7 @@ function namesFrom(text: string, { start, end }: Span, lexicon: Lexicon): Span[]
   const names: Span[] = [];
   let sure = 1;
   let at = start;
-  while (names.length < longest.names) {
+  while (names.length < maxNames) {
     const name = nameAt(text, { start: at, end }, lexicon);
     if (!name) break;
     names.push(name);

@@ -20,7 +20,7 @@ import { wordsOf } from './options.ts';
 const answers = perLexicon(({ language: { votes } }: Lexicon) => {
   const { source, phrases, meaning } = wordsOf([...votes.options, ...votes.letters]);
   const sign = String.raw`[-:]|,(?=\s{0,2}\S{1,12}(?:[;,.]|\s*$))|\((?=[^()]{2,20}\))`;
-  const pattern = String.raw`(?:(${sign})\s{0,2}|\s)(${source})(?=[\s;,.)]|$)`;
+  const pattern = String.raw`(?:(${sign})\s{0,2}|\s)(${source})(?=[\s;,.)\]}]|$)`;
   return { meaning, search: keywordSearch(pattern, phrases, { reach: 3, characters: '-:,( ' }) };
 });
 
@@ -50,6 +50,9 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
       return [];
     const [name, option] = [voterBefore(text, start, lexicon, span.start), meaning(word)];
     if (!name || !option || name.start < span.start) return [];
+    // "Ek - No Show" has an answer that only starts like an option.
+    if (option === 'no' && sign !== ',' && /^ \p{L}{4,20}(?:[;,)]|\.?(?:\n|$))/u.test(text.slice(end, end + 24)))
+      return [];
     // "Ek and Holm voted for." is a sentence about several voters.
     const row = { start: Math.max(span.start, start - gap, text.lastIndexOf('\n', start) + 1), end: start };
     const isShared = isBare && word.includes(' ') && namesEndingAt(text, row, lexicon).length > 1;

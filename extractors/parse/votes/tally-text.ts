@@ -6,6 +6,7 @@ import { partitives } from '../../languages/international.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
 import type { Span } from '../../text/span.ts';
+import { inBracket } from './list-entries.ts';
 import { countersOf, optionsOf } from './options.ts';
 
 interface Replacement extends Span {
@@ -37,13 +38,15 @@ const patterns = perLexicon((lexicon: Lexicon) => {
   return { word: new RegExp(words, 'u'), atEnd: new RegExp(String.raw`(?:\d|${words})\s?$`, 'u') };
 });
 
+const brackets = new RegExp(String.raw`\s?\((${inBracket})\)`, 'gu');
+
 /** Characters before a bracket that hold a number or a label. */
 const reach = 40;
 
 function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
   const { word, atEnd } = patterns(lexicon);
   const lastNumber = (text: string) => spelledNumbers(text, lexicon.numbers).find(({ end }) => end === text.length);
-  return [...folded.matchAll(/\s?\(([^()]{1,400})\)/gu)].flatMap(({ 0: bracket, 1: inside = '', index: start }) => {
+  return [...folded.matchAll(brackets)].flatMap(({ 0: bracket, 1: inside = '', index: start }) => {
     const end = start + bracket.length;
     const before = folded.slice(Math.max(0, start - reach), start);
     const [spelled, digits] = [lastNumber(before), /\d{1,4}$/u.exec(before)?.[0]];

@@ -2,17 +2,15 @@
 //
 //   Carried 4-2-1 (Ek abstained).        Carried 6-1-1 (Holm absent).
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
 import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Segmented } from '../../segment/model.ts';
-import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { VoteCounts } from './counts.ts';
+import { voteMatchers } from './matchers.ts';
+import { totalsOf } from './options.ts';
 import type { VoteFacts } from './vote-facts.ts';
-
-const optionWords = perLexicon(({ language: { votes } }: Lexicon) =>
-  phraseMatcher([...votes.options, ...votes.spoken]),
-);
 
 /** Characters after a tally that may explain it. */
 const reach = 200;
@@ -23,6 +21,14 @@ export function withThirdFigure(
 ): VoteCounts {
   const { yes, no, abstain } = counts;
   if (!abstain || ballots.some(({ option }) => option === 'abstain')) return counts;
+  // "Yes 17, No 4, Present 21" ends with the number of all who voted.
+  const labels = spans.flatMap(({ start, end }) => [
+    ...folded.slice(start, end).matchAll(/(\p{L}{4,20})[\s:-]{1,3}(\d{1,3})/gu),
+  ]);
+  const isTotal = labels.some(
+    ([, label = '', number]) => Number(number) === abstain && totalsOf(lexicon).meaning(label),
+  );
+  if (isTotal && yes !== null && abstain >= yes + (no ?? 0)) return { ...counts, abstain: null };
   const tally = spans.find(({ start, end }) => {
     const figures = /(\d{1,4}) ?[-:/] ?(\d{1,4}) ?[-:/] ?(\d{1,4})(?!-?\d)/u.exec(folded.slice(start, end));
     return figures?.slice(1).join() === [yes, no, abstain].join();
@@ -34,7 +40,7 @@ export function withThirdFigure(
     lexicon,
   );
   const words = [...spans, next ?? tally].flatMap(({ start, end }) =>
-    findPhrases(optionWords(lexicon), folded.slice(start, end)).filter(
+    findPhrases(voteMatchers(lexicon).sides, folded.slice(start, end)).filter(
       (match) => !isFollowedByNone(folded, start + match.end, lexicon),
     ),
   );

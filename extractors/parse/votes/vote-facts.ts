@@ -3,13 +3,15 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/vote-words.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { overlaps, type Span } from '../../text/span.ts';
 import type { NamedVote, Tally } from './ballots.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { type Movers, moversIn, nobody } from './movers.ts';
+import { countedAs } from './options.ts';
 import { proseVoters } from './prose-voters.ts';
 import { spokenVotes } from './roll-calls.ts';
+import { isNoVoter } from './voters.ts';
 
 export interface VoteFacts extends Movers {
   /** Where only movers and seconders are named. */
@@ -99,10 +101,24 @@ export function voteFactsIn(
     sided: numbers?.sided ?? false,
     alternative: numbers?.alternative,
     ballots:
-      listed.length || !held || isTally(sentence, reading)
+      !held || isTally(sentence, reading)
         ? listed
-        : votersOf(text, folded, sentence, lexicon, { keys, counts }),
+        : withUnlisted(listed, votersOf(text, folded, sentence, lexicon, { keys, counts }), counts),
   };
+}
+
+/** Beside a list, the sentence only adds the voters of another option, and only if they match its count. */
+function withUnlisted(
+  listed: readonly NamedVote[],
+  spoken: readonly NamedVote[],
+  counts: VoteCounts,
+): readonly NamedVote[] {
+  if (listed.length === 0) return spoken;
+  const free = spoken.filter(
+    (vote) => !listed.some(({ option, name }) => option === vote.option || overlaps(name, vote.name)),
+  );
+  const sides = Map.groupBy(free, ({ option }) => countedAs(option));
+  return [...listed, ...[...sides].flatMap(([key, votes]) => (key && counts[key] === votes.length ? votes : []))];
 }
 
 /** A match within a sentence, as a span of the text. */
@@ -122,7 +138,17 @@ function votersOf(
   const spoken = spokenVotes(text, folded, sentence, lexicon, keys);
   const met = ({ name }: NamedVote) =>
     following.some((vote) => vote.name.start < name.end && name.start < vote.name.end);
-  return [...following, ...spoken.filter((vote) => !met(vote))];
+  return [...following, ...spoken.filter((vote) => !met(vote))].filter(
+    ({ name }) => !isNoVoter(withLead(text, name), lexicon),
+  );
+}
+
+/** A name with the words directly before it: "rest of the Council". */
+function withLead(text: string, { start, end }: Span): string {
+  return (
+    (/\p{L}{3,12} (?:\p{Ll}{2,3} ){0,2}$/u.exec(text.slice(Math.max(0, start - 24), start))?.[0] ?? '') +
+    text.slice(start, end)
+  );
 }
 
 /** The head of a table of votes names no voters. */

@@ -1,9 +1,13 @@
 // Reads the voters in one entry of a list.
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
 import { isNameTail } from '../../text/names/name-suffixes.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { partsOf } from './list-entries.ts';
+import { inBracket, partsOf } from './list-entries.ts';
+import { voteMatchers } from './matchers.ts';
 import { afterAddress, bareName, looksLikeName } from './names.ts';
+import { totalsOf } from './options.ts';
 
 export interface Voter {
   /** The voter's name, or the letter of a whole party. */
@@ -15,17 +19,19 @@ export interface Voter {
 
 const footnoteMark = /(?<=[\p{L})])\s?[*†‡¹²³⁴]{1,3}\.?$/u;
 
+const bracketed = new RegExp(String.raw`^\(${inBracket}\)$`, 'u');
+
 const party = /^(?:\p{Lu}{1,4}|\p{Lu}\p{Ll}{0,2}|Ø|Å)$/u;
 
 /** One entry: a name, "Name (A)", a party "A", "A (Name, Name)" or "(A, B)"; null if it is none of these. */
 export function votersIn(text: string, span: Span, lexicon: Lexicon): Voter[] | null {
-  const lead = /^[\s•●▪*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
+  const lead = /^[\s•●▪·*\-–:]{0,6}/u.exec(text.slice(span.start, span.end))?.[0].length ?? 0;
   const start = span.start + lead;
   const entry = text.slice(start, span.end).trimEnd().replace(footnoteMark, '');
   const printed = isNameTail(/ (\S{2,6})$/u.exec(entry)?.[1] ?? '') ? entry : entry.replace(/[.:]$/u, '');
-  if (/^\([^()]{1,400}\)$/u.test(printed)) {
+  if (bracketed.test(printed)) {
     const voters = partsOf(text, { start: start + 1, end: start + printed.length - 1 }, lexicon);
-    return voters.flatMap((part) => single(text, part, null, lexicon) ?? []);
+    return voters.flatMap((part) => votersIn(text, part, lexicon) ?? []);
   }
   const folded = printed.toLowerCase();
   if (lexicon.language.general.none.some((word) => word === folded)) return [];
@@ -47,6 +53,12 @@ function single(text: string, span: Span, of: string | null, lexicon: Lexicon): 
   }
   const named = afterAddress(text, span, lexicon);
   if (!looksLikeName(text.slice(named.start, named.end).replace(/!$/u, ''))) return null;
+  if (isNoVoter(printed, lexicon)) return null;
   const name = bareName(text, named, lexicon);
   return name ? [{ name, party: of, heads: 'one' }] : [];
+}
+
+/** "Present" labels a number, and "All Others" names nobody. */
+export function isNoVoter(printed: string, lexicon: Lexicon): boolean {
+  return totalsOf(lexicon).meaning(fold(printed)) !== null || hasPhrase(voteMatchers(lexicon).others, fold(printed));
 }
