@@ -5,7 +5,7 @@ import type { Layout } from '../layout/model.ts';
 import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import { wordsIn } from '../text/word-changes.ts';
-import { findQuote, textKey, tokensOf, withPunctuation } from './quotes.ts';
+import { findQuote, textKey, tokenize, tokensOf, withPunctuation } from './quotes.ts';
 import { hull, overlap, spansIn } from './spans.ts';
 
 type Place = Anchor['last'];
@@ -46,11 +46,27 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
   const { revised } = layout.info.typeset ?? {};
   const moved = revised ? movedQuote(layout, anchor, revised === 'reflowed') : null;
   if (moved || revised === 'reflowed') return moved;
+  const reordered = firsts[0] && lasts[0] && inTableRows(layout, quote, hull([firsts[0], lasts[0]]));
+  if (reordered) return reordered;
   const [best] = firsts
     .flatMap(({ start }) => lasts.map(({ end }) => ({ start, end, score: bigramDice(text.slice(start, end), quote) })))
     .sort((a, b) => b.score - a.score);
   if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
   return alignedNear(layout, quote, [...firsts, ...lasts]);
+}
+
+/** If table cells are now read in another order: the text from the quote's `ends` to all its other words in those rows. */
+function inTableRows(layout: Layout, quote: string, ends: Span): Span | null {
+  const cells = spansIn(layout.blocks, ends).flatMap(({ cell }) => cell ?? []);
+  if (cells.length === 0 || !/[\t\n]/u.test(quote) || quote.length > maxAlignedLength) return null;
+  const rows = layout.blocks.filter(({ cell }) =>
+    cells.some(({ table, row }) => table === cell?.table && row === cell.row),
+  );
+  const distance = ({ start, end }: Span): number => Math.max(0, ends.start - start, end - ends.end);
+  const near = spansIn(tokensOf(layout), hull([ends, ...rows])).sort((a, b) => distance(a) - distance(b));
+  const unused = Map.groupBy(near, ({ key }) => key);
+  const words = tokenize(quote).map(({ key }) => unused.get(key)?.shift());
+  return words.every((word) => word !== undefined) ? hull([ends, ...words]) : null;
 }
 
 /** The only occurrence of what is left of the quote: in the rest of its lines, or `anywhere`. */

@@ -1,6 +1,8 @@
 // Table rows whose cells wrap: each cell is read whole, before the next.
 import { describe, expect, it } from 'vitest';
-import { bodyOf, pageOf } from './placed.ts';
+import { resolveAnchor } from '../../../extractors/annotations/anchor.ts';
+import type { Box } from '../../../schemas/pages.ts';
+import { bodyOf, layoutOf, pageOf } from './placed.ts';
 
 function cell(x: number, y: number, ...lines: string[]) {
   return lines.map((text, i) => ({ text, x, y: y + 12 * i }));
@@ -48,6 +50,22 @@ it('does not take the underline of a title for the end of its row', () => {
 
 describe('a row without rules', () => {
   const text = ['A new roof is wanted for the', 'hut, which has been leaking', 'since the storm.'];
+
+  it('keeps every word of a correction that quotes its cells line by line', () => {
+    const layout = layoutOf([
+      ...cell(50, 312, 'Harbour', 'Scouts'),
+      ...cell(130, 300, ...text),
+      ...cell(320, 312, 'Refused'),
+    ]);
+    const last = { page: 1, box: [50, 316, 30, 10] satisfies Box };
+    const span = resolveAnchor(layout, {
+      page: 1,
+      box: [130, 304, 20, 10],
+      last,
+      quote: `${text[1]}\tRefused\nScouts`,
+    });
+    expect(layout.text.slice(span?.start, span?.end)).toBe(`Scouts\t${text.join(' ')}\tRefused`);
+  });
 
   it.each([
     ['top', 0, 0],
