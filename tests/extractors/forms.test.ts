@@ -167,3 +167,12 @@ describe('a verdict in the last cell', () => {
     );
   });
 });
+
+it('makes no item of the line that ends a part of the agenda', async () => {
+  const rows = ['!1. New pier', 'Approved.', '', '!2. Old dairy', 'Approved.', '', '!END OF APPLICATIONS'];
+  expect((await itemsOf('en', [50], rows)).map(({ title }) => title)).toEqual([
+    'Applications',
+    'New pier',
+    'Old dairy',
+  ]);
+});

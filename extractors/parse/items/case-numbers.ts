@@ -82,6 +82,8 @@ function filedNumber({ numberSpan, title }: ItemSegment, segmented: Segmented): 
   const between = segmented.layout.text
     .slice(numberSpan.end, title.start)
     .replace(/(?<=[./-]\d{1,8}|[\p{Lu}\d][/-]|\d\.)[ \n](?=\d{1,8}\t$)/u, '');
+  const prefixed = /^[.)]?\s(\p{Lu}{2,5}\.?)\s(\d{2,4}[-/]\d{2,6})\t$/u.exec(between);
+  if (prefixed) return [prefixed.slice(1).join(' ')];
   const parts = between.split(/[\t\n]/u).map((part) => part.replaceAll(/^[\s.:]{1,4}|[\s–—:-]{1,4}$/gu, ''));
   const filed = parts.filter((part) => isCaseNumber(part.replace(/^((?:19|20)\d{2})\s(?=\p{Lu}{2,5}-)/u, '$1-')));
   if (filed.length > 0) return filed;

@@ -1,5 +1,4 @@
 // Takes decisions from forms and table rows, whose structure shows which cell decides.
-import { barredBy } from '../../annotations/regions.ts';
 import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
@@ -10,6 +9,8 @@ import { type Decision, type DecisionContext, isFormal, itemAround } from './con
 
 /** The confidence of a decision that only the structure shows. */
 const structural = 0.6;
+/** From this confidence, a sentence above a table is a decision of its own. */
+const sureDecision = 0.85;
 
 /** Each row of a table of verdicts has one decision, on what its first and its longest cell say. */
 export function rowHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
@@ -20,17 +21,19 @@ export function rowHasVerdict(decisions: readonly Decision[], context: DecisionC
     const isInRow = found && found.start >= start && found.end <= end;
     if (isInRow && found.start < verdict.start) return found;
     const own = statedIn(verdict, context, found)[0] ?? (isInRow ? found : undefined);
+    if (!own || spansIn(context.headings, { start, end }).length > 0) return own ?? [];
     const others = cells.slice(0, -1);
     const longest = others.toSorted((a, b) => a.end - a.start - (b.end - b.start)).at(-1);
     const operative = others.filter((cell, i) => i === 0 || cell === longest).map((cell) => hull([cell]));
-    return own ? { ...own, ...(spansIn(context.headings, { start, end }).length === 0 && { operative }) } : [];
+    return { ...own, operative };
   });
   const decidedAt = overlapIndex(rows.filter((row) => spansIn(verdicts, row).length > 0));
   // "Three requests were decided as follows." only announces them.
   const isLeadIn = (each: Decision): boolean =>
     tables.some(({ start }) => start - each.end <= 2 && start > each.start) &&
     spansIn(context.votes, each).length === 0 &&
-    !isFormal(each);
+    !isFormal(each) &&
+    (context.rules.segmented.layout.text[each.end - 1] === ':' || each.confidence < sureDecision);
   return [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
 }
 
@@ -57,7 +60,7 @@ export function titleIsNotDecided(decisions: readonly Decision[], context: Decis
 
 function statedIn({ start, end }: Span, context: DecisionContext, found?: Decision): Decision[] {
   const stated = outcomeIn(context.rules.segmented, [{ start, end }])?.outcome;
-  if (!stated || barredBy(context.regions ?? [], 'decision', { start, end })) return [];
+  if (!stated) return [];
   const isOwn = found?.start === start && found.end <= end && found.outcome !== 'unknown';
   return [isOwn ? found : { start, end, role: 'decision', source: 'tagger', confidence: structural, outcome: stated }];
 }

@@ -7,8 +7,8 @@ import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { levelFollowsNumber, missingNumber, sequenceStartsAtOne, tabIsNoNumber } from './numbers.ts';
 import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
-import { agendaIsNoItem, continuationIsNoItem, leadInIsNoItem } from './repeats.ts';
-import { cellIsNoItem, formIsItem, rowIsItem } from './rows.ts';
+import { agendaIsNoItem, continuationIsNoItem, endIsNoItem, leadInIsNoItem } from './repeats.ts';
+import { formIsItem, rowIsItem, rowsAreAlike } from './rows.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
   departmentIsNoTitle,
@@ -37,12 +37,13 @@ const constraints = {
   sectionIsNoItem,
   attachmentIsNoItem,
   headerIsNoItem,
-  cellIsNoItem,
+  rowsAreAlike,
   formIsItem,
   rowIsItem,
   missingNumber,
   sequenceStartsAtOne,
   continuationIsNoItem,
+  endIsNoItem,
   agendaIsNoItem,
   levelFollowsNumber,
   oneMatter,

@@ -89,3 +89,15 @@ export function leadInIsNoItem(headings: readonly Heading[], { candidates, layou
       each.confidence >= leadIn.probability || (repeats.get(sliceOf(text, each))?.length ?? 0) < leadIn.paragraphs,
   );
 }
+
+/** "END OF CONSENT CALENDAR": two short words and the title of the part above, with no number and no text. */
+export function endIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
+  const all = named(headings, outline);
+  const isEnd = ({ number, title, text }: Named, i: number): boolean => {
+    const [, link = '', part] = /^\p{L}{3,5} (\p{L}{2,3}) (.{6,80})$/u.exec(title) ?? [];
+    const isLinked =
+      part !== undefined && outline.lexicon.language.general.functionWords.some((word) => textKey(word) === link);
+    return !number && text === '' && isLinked && all.some((other, k) => k < i - 1 && other.title === part);
+  };
+  return all.filter((own, i) => !isEnd(own, i)).map(({ heading }) => heading);
+}

@@ -1,6 +1,7 @@
 // Takes headings from forms and table rows, whose structure shows where an item begins.
 import { barredBy } from '../../annotations/regions.ts';
-import { byStart, hull, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { byStart, hull, spansIn } from '../../annotations/spans.ts';
+import { isWorded } from '../../segment/headings/heading.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -50,15 +51,30 @@ export function rowIsItem(headings: readonly Heading[], outline: Outline): Headi
   return withCases(headings, cases, outline);
 }
 
-/** The unnumbered rows of a table of verdicts belong to the item above, unless each has a heading. */
-export function cellIsNoItem(headings: readonly Heading[], outline: Outline): Heading[] {
-  const tablesAt = overlapIndex(
-    verdictTables(outline).filter(
-      ({ rows, start }) =>
-        (headings[0]?.end ?? start) < start && rows.some((row) => spansIn(headings, row).length === 0),
-    ),
-  );
-  return headings.filter((heading) => heading.number || tablesAt(heading).length === 0);
+/** If most rows of a table of verdicts are items, all are. Otherwise those without a number belong to the item above. */
+export function rowsAreAlike(headings: readonly Heading[], outline: Outline): Heading[] {
+  const [plain, added]: [Span[], Heading[]] = [[], []];
+  for (const table of verdictTables(outline)) {
+    const headed = table.rows.flatMap((row) =>
+      spansIn(headings, row)
+        .slice(0, 1)
+        .map((heading) => ({ row, heading })),
+    );
+    if (2 * headed.length <= table.rows.length) {
+      if ((headings[0]?.end ?? Infinity) < table.start) plain.push(table);
+      continue;
+    }
+    for (const { entry, cells, ...row } of table.rows.filter((each) => spansIn(headings, each).length === 0)) {
+      const title = cells.slice(0, -1).find((cell) => isWorded(sliceOf(outline.layout.text, cell)));
+      const like = headed.find(
+        (other) => other.row.entry?.list === entry?.list && Boolean(other.heading.number) === Boolean(entry),
+      );
+      const own = { role: 'heading', source: 'tagger', confidence: structural, from: row.start } as const;
+      if (title && like)
+        added.push({ ...own, ...hull([title]), number: entry ? numberOf(entry) : null, level: like.heading.level });
+    }
+  }
+  return [...headings.filter((heading) => heading.number || spansIn(plain, heading).length === 0), ...added];
 }
 
 function withCases(headings: readonly Heading[], all: readonly Case[], outline: Outline): Heading[] {
@@ -70,7 +86,10 @@ function withCases(headings: readonly Heading[], all: readonly Case[], outline: 
     const number = row.entry ? numberOf(row.entry) : (found?.number ?? null);
     const sibling = row.entry && others.find((each) => outline.entryOf(each)?.list === row.entry?.list);
     const above = others.findLast(({ end }) => end <= row.start);
-    const isBelow = above && (above.number || spansIn(cases, { start: above.end, end: above.end + 3 })[0]);
+    const isBelow =
+      (row.entry || !found?.number) &&
+      above &&
+      (above.number || spansIn(cases, { start: above.end, end: above.end + 3 })[0]);
     return {
       role: 'heading',
       source: 'tagger',

@@ -7,13 +7,12 @@ import { textKey } from '../../annotations/quotes.ts';
 import type { Region } from '../../annotations/regions.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { headsPeople } from '../../segment/headings/header-labels.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { isReference, type Row, rowsIn } from './rows.ts';
+import { isReference, type Row, rowRegions, rowsIn } from './rows.ts';
 
 interface Field extends Row {
   /** Folded, and without its colon. */
@@ -33,11 +32,12 @@ export const titleLabels = perLexicon(({ language: { items } }) =>
   listMatcher([...items.words, ...items.agenda, ...items.caseLabels]),
 );
 
-/** A case may still list who was absent from it. */
 export function formRegions(tagging: Tagging): Region[] {
-  return formsIn(tagging)
-    .flatMap(({ fields }) => fields.filter(({ label }) => !headsPeople(label, tagging.rules.segmented.lexicon)))
-    .map(({ start, end }) => ({ kind: 'form', start, end }));
+  return rowRegions(
+    'form',
+    formsIn(tagging).flatMap(({ fields }) => fields),
+    tagging,
+  );
 }
 
 /** Unnumbered forms are cases only if several share a heading. Otherwise each describes the item above it. */

@@ -1,7 +1,10 @@
 // Groups the blocks of a meeting into rows of cells. A paragraph outside a table is a row of one cell.
-import { hull } from '../../annotations/spans.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
+import type { Region } from '../../annotations/regions.ts';
+import { hull, overlapIndex } from '../../annotations/spans.ts';
 import type { Block } from '../../layout/model.ts';
 import type { Segmented } from '../../segment/model.ts';
+import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { type ListEntry, listEntries } from '../../sources/tagger/features/lists.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 
@@ -38,6 +41,12 @@ function findRows(segmented: Segmented): Row[] {
       return { ...row, entry, cells };
     },
   );
+}
+
+/** Without the rows that state attendance, such as who was absent from a case. */
+export function rowRegions(kind: Region['kind'], rows: readonly Row[], { rules }: Tagging): Region[] {
+  const peopleAt = overlapIndex(ruleAnnotations(rules.annotations, 'attendee'));
+  return rows.filter((row) => peopleAt(row).length === 0).map(({ start, end }) => ({ kind, start, end }));
 }
 
 /** A file number such as `ORD. 2031-14`, but no date, time or amount. */

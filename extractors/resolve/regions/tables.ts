@@ -11,7 +11,7 @@ import { isWorded } from '../../segment/headings/heading.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Cell, isReference, type Row, rowsIn } from './rows.ts';
+import { type Cell, isReference, type Row, rowRegions, rowsIn } from './rows.ts';
 
 export interface TitleRow extends Row {
   readonly title: Cell;
@@ -33,8 +33,10 @@ const maxLeadLength = 20;
 const minTouched = { labelled: 0.2, unlabelled: 0.5 } as const;
 
 export function tableRegions(tagging: Tagging): Region[] {
-  return verdictTables(tagging).flatMap(({ rows }) =>
-    rows.map(({ start, end }): Region => ({ kind: 'table', start, end })),
+  return rowRegions(
+    'table',
+    verdictTables(tagging).flatMap(({ rows }) => rows.filter(({ entry }) => !entry)),
+    tagging,
   );
 }
 
@@ -42,12 +44,13 @@ export function tableRegions(tagging: Tagging): Region[] {
 export function titleRows(tagging: Tagging): TitleRow[] {
   const { segmented } = tagging.rules;
   const textOf = (span: Span): string => sliceOf(segmented.layout.text, span);
+  const [headings, decisions] = [accepted(tagging, 'heading'), accepted(tagging, 'decision')];
   const rows = rowsIn(segmented).flatMap((row) => {
     const [reference, title] = row.cells;
-    const isFiled = row.entry && reference && title && isReference(textOf(reference));
+    const opens = row.entry || (row.cells.length === 2 && spansIn(headings, row).length > 0);
+    const isFiled = opens && reference && title && isReference(textOf(reference));
     return isFiled && isWorded(textOf(title)) ? { ...row, title } : [];
   });
-  const [headings, decisions] = [accepted(tagging, 'heading'), accepted(tagging, 'decision')];
   const isBusiness = (row: Row, i: number): boolean => {
     const end = Math.min(
       rows[i + 1]?.start ?? Infinity,
