@@ -1,6 +1,7 @@
 // Takes headings from forms and table rows, whose structure shows where an item begins.
 import { barredBy } from '../../annotations/regions.ts';
 import { byStart, hull, spansIn } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
@@ -70,7 +71,7 @@ export function rowsAreAlike(headings: readonly Heading[], outline: Outline): He
         (other) => other.row.entry?.list === entry?.list && Boolean(other.heading.number) === Boolean(entry),
       );
       const own = { role: 'heading', source: 'tagger', confidence: structural, from: row.start } as const;
-      if (title && like)
+      if (title && like && outcomeIn(outline.rules.segmented, [row.verdict]))
         added.push({ ...own, ...hull([title]), number: entry ? numberOf(entry) : null, level: like.heading.level });
     }
   }
