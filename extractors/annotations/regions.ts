@@ -15,7 +15,7 @@ export interface Region extends Span {
 const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not: readonly string[] }>> = {
   history: { only: ['attachment', 'recommendation', 'earlierDecision'] },
   quotation: { not: ['attendee', 'decision', 'vote', 'mover', 'seconder', 'detail'] },
-  roster: { not: [] },
+  roster: { not: ['decision', 'attachment'] },
   consent: { not: ['date', 'number', 'location', 'startTime'] },
   form: { not: ['attendee', 'location'] },
   table: { not: ['attendee', 'location'] },

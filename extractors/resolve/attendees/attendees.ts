@@ -16,13 +16,16 @@ import {
   wardIsNoPerson,
 } from './names.ts';
 import { attendanceOpensMinutes, enumerationSharesStatus, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
+import { rollHasLastWord, rowSharesStatus } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
+import { surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
 
 const constraints = {
   nameInOneRow,
   listsHaveRows,
   listHasNoGaps,
+  surnamesAreSeparate,
   mentionIsNoAttendance,
   attendanceOpensMinutes,
   enumerationSharesStatus,
@@ -30,6 +33,8 @@ const constraints = {
   labelIsNoPerson,
   wardIsNoPerson,
   namedOnce,
+  rollHasLastWord,
+  rowSharesStatus,
   absentListRunsOn,
   absenceLabelHolds,
   groupEndsAbsence,

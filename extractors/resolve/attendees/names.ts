@@ -60,7 +60,7 @@ export function onlyPeople(readings: readonly Attendee[], { rules, isAdapted }: 
     const name = sliceOf(layout.text, each);
     if (each.entry) return true;
     const isLegible =
-      /\p{L}/u.test(name) &&
+      /\p{L}.{0,3}\p{L}/u.test(name) &&
       !/ #?\d{1,3}$/u.test(name) &&
       !/\p{L}[?#\uFFFD]\p{L}/u.test(layout.text.slice(each.start, each.end + 2));
     const isDegree = name.split(' ').every((word) => degrees.has(word) || isSuffix(word));

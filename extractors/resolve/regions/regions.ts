@@ -1,4 +1,5 @@
 // Maps the regions of a meeting before any role is resolved.
+
 import type { Region } from '../../annotations/regions.ts';
 import { byStart, hull } from '../../annotations/spans.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -8,6 +9,7 @@ import { sliceOf } from '../../text/span.ts';
 import { formRegions } from './forms.ts';
 import { historyRegions } from './history.ts';
 import { quotationRegions } from './quotations.ts';
+import { rosterRegions } from './rosters.ts';
 import { type Survey, surveyOf } from './survey.ts';
 import { tableRegions } from './tables.ts';
 
@@ -15,6 +17,7 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   // Each sees all candidates, and no other region.
   historyRegions,
   quotationRegions,
+  rosterRegions,
   consentRegions,
   formRegions,
   tableRegions,

@@ -1,0 +1,44 @@
+// Holds the names that only the network has found to the rosters of the region map.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { regionAt } from '../../annotations/regions.ts';
+import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
+import { occasionOf } from '../../parse/people/occasions.ts';
+import { remarksIn } from '../../parse/people/remarks.ts';
+import { attendanceThresholds as t } from '../../parse/people/thresholds.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+const isAway = ({ status }: Attendee): boolean => status === 'absent' || status === 'excused';
+
+/**
+ * In the business below a roster, a name adds nobody who is on it, and nobody from another meeting or a single vote.
+ * After the opening items, an absence needs a word that says so.
+ */
+export function rollHasLastWord(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { segmented } = tagging.rules;
+  const headings = accepted(tagging, 'heading');
+  const roll = readings.filter((each) => regionAt(tagging, 'roster', each));
+  const onRoll = attendeeFinder(roll, segmented);
+  const from = Math.max(roll[0]?.end ?? Infinity, headings[0]?.start ?? Infinity);
+  return readings.filter((each) => {
+    if (each.entry || each.start < from || roll.includes(each)) return true;
+    if (onRoll(nameOf(each, segmented)) || occasionOf(each, segmented)) return false;
+    if (tagging.isAdapted || !isAway(each) || each.start < (headings[t.openingItems]?.start ?? Infinity)) return true;
+    const near = { start: Math.max(0, each.start - t.nameReach), end: each.end + t.nameReach };
+    return remarksIn(segmented.layout.text, near, segmented.lexicon).some(({ meaning }) => meaning !== 'present');
+  });
+}
+
+/** A row of a roster between two absentees, with nothing above it that could be a label, is one of them. */
+export function rowSharesStatus(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { text } = tagging.rules.segmented.layout;
+  return readings.map((each, i) => {
+    const [above, below] = [readings[i - 1], readings[i + 1]];
+    if (each.entry || each.status !== 'present' || !above || !isAway(above) || below?.status !== above.status)
+      return each;
+    const isRow = /^\n[^\n\t:(]{1,80}\n$/u.test(text.slice(above.end, below.start));
+    return isRow && regionAt(tagging, 'roster', each) ? { ...each, status: above.status } : each;
+  });
+}
