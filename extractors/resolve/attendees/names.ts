@@ -96,7 +96,8 @@ export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmen
       nameLength(sliceOf(layout.text, before)) > 1 &&
       /^ ?\/ ?\p{Lu}{1,6}$/u.test(layout.text.slice(before.end, each.end));
     const words = sliceOf(folded, each);
-    return !isParty && (words.includes(' ') || !labelRole(words, lexicon));
+    const isGroup = !each.entry && folded[each.end] === ':' && readings[i + 1]?.start === each.end + 2;
+    return !isParty && (words.includes(' ') || !(isGroup || labelRole(words, lexicon)));
   });
 }
 
