@@ -93,3 +93,6 @@ export const partitives: ReadonlySet<string> = new Set([
   'de',
   'dos',
 ]);
+
+/** The two answers of a ballot, as opposed to "for" and "against". */
+export const yesOrNo = /(?<!\p{L})(?:jaa?|kyllä|yes|aye|yea|oui|sí|sim|ne[eij]n?|ei|non?|nay|não)(?!\p{L})/u;

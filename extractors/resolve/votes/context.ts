@@ -1,6 +1,9 @@
 // What the constraints on votes know of the document, and what the parsers read in a vote.
 import { type AttendeeAnnotation, passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { sameSpan, united } from '../../annotations/spans.ts';
+import { indexAfter, sameSpan, spansIn, united } from '../../annotations/spans.ts';
+import type { Statement } from '../../parse/statements/statements.ts';
+import { statementsIn } from '../../parse/statements/text-statements.ts';
+import { hasBothSides, type VoteCounts } from '../../parse/votes/counts.ts';
 import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { factsIn, withMarkedCounts } from '../../parse/votes/vote-text.ts';
 import { type CountedVote, countVote } from '../../parse/votes/votes.ts';
@@ -46,4 +49,41 @@ export function read(vote: Vote, { rules: { segmented, reading } }: VoteContext)
   const counted = { ...countVote({ ...facts, counts, ballots, spans }, vote.result ?? null, scope), ...vote.settled };
   known.set(vote, counted);
   return counted;
+}
+
+/** A shorter list of attendees does not give the size of the body. */
+export const minListed = 5;
+
+export const total = ({ yes, no, abstain }: VoteCounts): number => (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
+
+/** The number present, and the median of the other tallies; 0 where unknown. */
+export function sizeOfBody(
+  vote: Vote,
+  votes: readonly Vote[],
+  context: VoteContext,
+): { listed: number; tallied: number } {
+  const { length } = context.attendees.filter(({ status }) => !['absent', 'excused', 'substituted'].includes(status));
+  const others = votes.map((other) => read(other, context)).filter((_, i) => votes[i] !== vote);
+  const totals = others.flatMap(({ counts, facts }) =>
+    hasBothSides(counts) && !facts.alternative ? total(counts) : [],
+  );
+  const listed = Math.max(length < minListed ? 0 : length, context.rules.reading.quorum?.present ?? 0);
+  return { listed, tallied: totals.sort((a, b) => a - b)[Math.floor(totals.length / 2)] ?? 0 };
+}
+
+export function outside({ start, end }: Span, others: readonly Span[]): Span[] {
+  const cuts = spansIn(others, { start, end });
+  return [start, ...cuts.map((cut) => cut.end + 1)]
+    .map((from, i) => ({ start: from, end: cuts[i] ? cuts[i].start - 1 : end }))
+    .filter((span) => span.start < span.end);
+}
+
+/** The statements of the item that a vote stands in. */
+export function statementsAround(
+  { start }: Span,
+  { headings, rules: { segmented, reading } }: VoteContext,
+): readonly Statement[] {
+  const [next, limit] = [indexAfter(headings, start), segmented.appendedFrom ?? segmented.layout.bodyEnd];
+  const item = { start: headings[next - 1]?.end ?? 0, end: Math.min(headings[next]?.from ?? limit, limit) };
+  return statementsIn(item, segmented, reading.context);
 }

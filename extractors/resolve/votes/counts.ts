@@ -3,6 +3,7 @@
 import { countedOptions } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
+import { isParty } from '../../assemble/details/parties.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { hasBothSides, noCounts, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
@@ -14,33 +15,20 @@ import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemAround } from '../decisions/context.ts';
 import { carried } from '../decisions/outcomes.ts';
-import { isCounted, read, type Vote, type VoteContext, wordsOf } from './context.ts';
+import { isCounted, minListed, read, sizeOfBody, total, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
 const maxMultiple = { tallied: 3, listed: 10 } as const;
 
-/** A shorter list of attendees does not give the size of the body. */
-const minListed = 5;
+/** From this probability, the network's result needs no known word. */
+const sureResult = 0.8;
 
 /** Characters after a vote that may state its result. */
 const resultReach = 80;
 
-const total = ({ yes, no, abstain }: VoteCounts): number => (yes ?? 0) + (no ?? 0) + (abstain ?? 0);
-
 function withheld(vote: Vote, settled: Vote['settled'], reason: string): Vote {
   const contradiction = { code: 'VOTE_TALLY_MISMATCH', message: `${reason} Check the vote.` } as const;
   return { ...vote, settled: { ...vote.settled, ...settled }, contradiction };
-}
-
-/** The number present, and the median of the other tallies; 0 where unknown. */
-function sizeOfBody(vote: Vote, votes: readonly Vote[], context: VoteContext): { listed: number; tallied: number } {
-  const { length } = context.attendees.filter(({ status }) => !['absent', 'excused', 'substituted'].includes(status));
-  const others = votes.map((other) => read(other, context)).filter((_, i) => votes[i] !== vote);
-  const totals = others.flatMap(({ counts, facts }) =>
-    hasBothSides(counts) && !facts.alternative ? total(counts) : [],
-  );
-  const listed = Math.max(length < minListed ? 0 : length, context.rules.reading.quorum?.present ?? 0);
-  return { listed, tallied: totals.sort((a, b) => a - b)[Math.floor(totals.length / 2)] ?? 0 };
 }
 
 /** "Re-elected with 13 votes": the parser finds a number of votes, and the network only says whose they are. */
@@ -65,13 +53,17 @@ export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
     : vote;
 }
 
-/** "For stemte: Venstre, Dansk Folkeparti": names that are mostly not those of the attendees give no count. */
+/** "For stemte: Venstre, Dansk Folkeparti": names that are mostly those of parties, or not of attendees, give no count. */
 export function partiesAreNoHeads(vote: Vote, context: VoteContext): Vote {
   const { countable } = read(vote, context);
-  if (countable.length === 0 || context.attendees.length < Math.max(minListed, countable.length)) return vote;
-  const namesIn = (name: Span): string[] => textKey(sliceOf(context.rules.segmented.layout.text, name)).split(' ');
+  const { segmented, reading } = context.rules;
+  const scope = { segmented, context: reading.context, attendance: [] };
+  const hasList = context.attendees.length >= Math.max(minListed, countable.length);
+  const namesIn = (name: Span): string[] => textKey(sliceOf(segmented.layout.text, name)).split(' ');
   const known = new Set(context.attendees.flatMap(namesIn));
-  const strangers = countable.filter(({ name }) => !namesIn(name).some((word) => known.has(word)));
+  const strangers = countable.filter(({ name }) =>
+    hasList ? !namesIn(name).some((word) => known.has(word)) : isParty(sliceOf(segmented.layout.text, name), scope),
+  );
   const ballots = countable.map((ballot) => ({ ...ballot, heads: 'unknown' as const }));
   return strangers.length * 2 > countable.length ? { ...vote, ballots } : vote;
 }
@@ -115,7 +107,7 @@ export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const verdict = vote.candidate?.verdict;
   const isRuled = verdict?.vote && isCounted(verdict.vote) && verdict.vote.counts.yes === counts.yes;
   const ruled = (['fail', 'tied', 'pass'] as const).find(
-    (each) => each === verdict?.result && (isRuled || each !== 'pass'),
+    (each) => each === verdict?.result && (isRuled || (each !== 'pass' && !context.isAdapted)),
   );
   const outcome = outcomeIn(segmented, facts.spans)?.outcome;
   const stated = outcome === undefined ? (vote.result ?? null) : outcome === 'rejected' ? 'fail' : 'pass';
@@ -134,8 +126,12 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
   const end = Math.min(vote.end + resultReach, itemAround(vote, context).end, segmented.layout.bodyEnd);
   const near = [hull(spansIn(segmented.layout.blocks, vote)), { start: vote.end, end }];
   if (vote.result === 'fail') {
-    const isAgreed = facts.majority !== null || carried.has(outcomeIn(segmented, near.slice(0, 1))?.outcome);
-    return isAgreed && !hasGrounds('rejected', near, segmented) ? { ...vote, result: 'pass' } : vote;
+    if (hasGrounds('rejected', near, segmented)) return vote;
+    const outcome = outcomeIn(segmented, near.slice(0, 1))?.outcome;
+    if (carried.has(outcome) || (facts.majority && outcome)) return { ...vote, result: 'pass' };
+    // A majority alone does not say for what.
+    const isSure = context.isAdapted || Math.max(...(vote.candidate?.values.result ?? [])) >= sureResult;
+    return facts.majority && !isSure ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
   }
   const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
   return isDenied ? { ...vote, result: null } : vote;

@@ -11,11 +11,13 @@ import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
-import { isCounted, read, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
+import { isCounted, outside, read, statementsAround, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** The confidence of a vote that only the parser has found. */
 const parsedConfidence = 0.7;
-/** From this confidence, a vote stands without a known word of voting, or beside words for another time. */
+/** From this confidence, a vote stands without a known word of voting or a motion before it. */
+const likelyVote = 0.7;
+/** From this confidence, a vote stands beside words for another time. */
 const sureVote = 0.9;
 
 /** "Moved by Ek, seconded by Holm. … Carried." may give two candidates. They are joined if the rules read one vote. */
@@ -91,13 +93,6 @@ function differ(one: VoteCounts, other: VoteCounts): boolean {
   return (['yes', 'no'] as const).some((key) => (one[key] ?? other[key]) !== (other[key] ?? one[key]));
 }
 
-function outside({ start, end }: Span, others: readonly Span[]): Span[] {
-  const cuts = spansIn(others, { start, end });
-  return [start, ...cuts.map((cut) => cut.end + 1)]
-    .map((from, i) => ({ start: from, end: cuts[i] ? cuts[i].start - 1 : end }))
-    .filter((span) => span.start < span.end);
-}
-
 /** In the background of a case, in an earlier decision, or with words for another time. */
 function isQuoted(span: Span, context: VoteContext): boolean {
   const { items, folded, lexicon } = context.rules.segmented;
@@ -135,7 +130,15 @@ export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[
     const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, vote)), lexicon), vote);
     if (sentences.some((span) => hasPhrase(unvoted, sliceOf(folded, span)))) return false;
     // Without its lost vote, a motion would pass for adopted.
-    if (needsWords && !isRuled && !facts.held && vote.confidence < sureVote && vote.result !== 'fail') return false;
+    if (
+      needsWords &&
+      !isRuled &&
+      !facts.held &&
+      vote.confidence < likelyVote &&
+      vote.result !== 'fail' &&
+      !followsMotion(vote, context)
+    )
+      return false;
     const above = layout.blocks[indexAfter(layout.blocks, vote.start - 2)];
     return (
       isRuled ||
@@ -146,4 +149,18 @@ export function voteWasHeld(votes: readonly Vote[], context: VoteContext): Vote[
       !hasPhrase(decisionMatchers(lexicon).formal, words)
     );
   });
+}
+
+/** Something was moved or proposed earlier in the item, and has not been voted on or dropped since. */
+function followsMotion(vote: Span, context: VoteContext): boolean {
+  const { segmented } = context.rules;
+  const before = statementsAround(vote, context).filter(({ unit }) => unit.end <= vote.start);
+  return before
+    .slice(before.findLastIndex((each) => each.vote.held || each.kind === 'dropped') + 1)
+    .some(
+      ({ kind, unit }) =>
+        kind === 'motion' ||
+        kind === 'seconding' ||
+        hasPhrase(voteMatchers(segmented.lexicon).moverBefore, unit.folded),
+    );
 }

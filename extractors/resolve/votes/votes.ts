@@ -27,6 +27,7 @@ import {
   voteEndsBeforeLabel,
   voteWasHeld,
 } from './extent.ts';
+import { keyIsNoVote, oppositionIsNoPass, restIsOtherSide } from './sides.ts';
 
 type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
@@ -37,10 +38,11 @@ const constraints: Constraints = {
   rowIsPartOfTally,
   voteEndsBeforeLabel,
   earlierMeetingIsNotThis,
+  keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
   ...onEach({ networkAssignsCounts, partiesAreNoHeads, tallyAddsUp, wordsStateResult, resultHasGrounds }),
-  ...onEach({ namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
+  ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
 };
 
 function onEach(checks: Record<string, (vote: Vote, context: VoteContext, all: readonly Vote[]) => Vote>): Constraints {

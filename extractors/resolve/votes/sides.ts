@@ -1,0 +1,121 @@
+// Constraints for text that mentions the sides of a vote without counting them.
+import { hull, sharedLength } from '../../annotations/spans.ts';
+import { yesOrNo } from '../../languages/international.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import type { Statement } from '../../parse/statements/statements.ts';
+import { hasBothSides } from '../../parse/votes/counts.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { itemAround } from '../decisions/context.ts';
+import {
+  isCounted,
+  outside,
+  read,
+  sizeOfBody,
+  statementsAround,
+  textOf,
+  type Vote,
+  type VoteContext,
+  wordsOf,
+} from './context.ts';
+
+/** Sentences before a tally that may hold its key. */
+const keyReach = 5;
+
+/** Characters after a vote that may say how the others voted. */
+const restReach = 80;
+
+/** Up to this many named voters are taken for a minority when their share is unknown. */
+const minority = { people: 6, parties: 2 } as const;
+
+/** "A yes vote is for the proposal, a no vote for Ek's motion." explains the tally after it, and names no voters. */
+export function keyIsNoVote(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const keys = [...new Set(votes.map((vote) => statementsAround(vote, context)))].flatMap((statements) => {
+    return statements.flatMap(({ vote }, i) =>
+      isCounted(vote) ? keyIn(statements.slice(Math.max(0, i - keyReach), i), context) : [],
+    );
+  });
+  return votes.flatMap((vote) => {
+    if (sharedLength(textOf(vote), keys) === 0) return vote;
+    const passages = textOf(vote).flatMap((span) => outside(span, keys));
+    if (passages.length === 0) return [];
+    const rest = { ...vote, ...hull(passages), passages, candidate: undefined, result: null };
+    return isCounted(read(rest, context).facts) ? rest : [];
+  });
+}
+
+/** A key has both answers, no figures, and no name or one for each answer. */
+function keyIn(before: readonly Statement[], { rules }: VoteContext): Span[] {
+  const { sides, others } = voteMatchers(rules.segmented.lexicon);
+  const last = before.findLastIndex(
+    ({ kind, unit, vote }) =>
+      kind === 'motion' || (vote.counts.yes ?? vote.counts.no) !== null || hasPhrase(others, unit.folded),
+  );
+  const parts = before.slice(last + 1).flatMap(({ unit, vote }) => {
+    const span = hull([unit, ...vote.spans]);
+    const words = sliceOf(rules.segmented.folded, span);
+    const answers = findPhrases(sides, words).filter(({ start, end }) => yesOrNo.test(words.slice(start, end)));
+    return answers.length > 0 && vote.majority === null ? { span, answers, ballots: vote.ballots } : [];
+  });
+  const named = parts.flatMap(({ ballots }) => ballots.map(({ option }) => option)).sort();
+  const answers = new Set(parts.flatMap((part) => part.answers.map(({ meaning }) => meaning === 'yes')));
+  return answers.size === 2 && ['', 'no,yes'].includes(named.join()) ? [hull(parts.map(({ span }) => span))] : [];
+}
+
+/** "Ek and Holm voted for, the rest against." has a result without counts. */
+export function restIsOtherSide(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { folded, lexicon } = context.rules.segmented;
+  const { sides, others } = voteMatchers(lexicon);
+  const { facts, counts } = read(vote, context);
+  const voters = (side: 'yes' | 'no' | 'abstain'): number =>
+    counts[side] ?? facts.ballots.filter(({ option }) => option === side).length;
+  if (hasBothSides(counts) || voters('yes') > 0 === voters('no') > 0) return vote;
+  const [named, unnamed] = voters('yes') > 0 ? (['yes', 'no'] as const) : (['no', 'yes'] as const);
+  const next = votes.find((other) => other.start >= vote.end && read(other, context).facts.ballots.length > 0);
+  const end = Math.min(vote.end + restReach, next?.start ?? Infinity, itemAround(vote, context).end);
+  const words = folded.slice(vote.start, end);
+  const mentions = findPhrases(sides, words);
+  const isOpposed = findPhrases(others, words).some((rest) => {
+    const gap = (side: Span): string => words.slice(Math.min(side.end, rest.end), Math.max(side.start, rest.start));
+    return mentions.some((side) => side.meaning === unnamed && /^[^.,;]{0,40}$/u.test(gap(side)));
+  });
+  if (!isOpposed) return vote;
+  const { listed, tallied } = sizeOfBody(vote, votes, context);
+  const lead = 2 * voters(named) + voters('abstain') - (tallied || listed || Infinity);
+  const areParties = counts[named] === null && facts.ballots.some(({ heads }) => heads === 'unknown');
+  if (voters(named) > (areParties ? minority.parties : tallied || listed || minority.people)) return vote;
+  const counted = lead > 0 === (named === 'yes') ? 'pass' : 'fail';
+  // The attendance may include staff, so the words about the proposal decide unless the count is clear.
+  const isClear = !areParties && 3 * voters(named) <= (tallied || listed);
+  const stated = isClear ? undefined : statedResult({ start: vote.start, end }, context);
+  const result = stated ?? (lead === 0 ? null : counted);
+  return result === vote.result ? vote : { ...vote, result, settled: { ...vote.settled, result } };
+}
+
+/** "The amendment was adopted." states it; an approved recommendation is the next matter. */
+function statedResult(span: Span, context: VoteContext): Vote['result'] {
+  const { segmented } = context.rules;
+  const { results, proposals } = voteMatchers(segmented.lexicon);
+  return statementsAround(span, context).flatMap(({ unit, vote }) => {
+    if (!overlaps(unit, span) || vote.ballots.length > 0) return [];
+    const outcome = hasPhrase(proposals, unit.folded) && outcomeIn(segmented, [unit])?.outcome;
+    if (outcome === 'rejected' || outcome === 'adopted') return outcome === 'rejected' ? 'fail' : 'pass';
+    return firstPhrase(results, unit.folded)?.meaning ?? [];
+  })[0];
+}
+
+/** "Nays all": a wording that the parser does not know, and that mentions only those against, is no sign of a pass. */
+export function oppositionIsNoPass(vote: Vote, context: VoteContext): Vote {
+  if (vote.result !== 'pass' || context.isAdapted || read(vote, context).facts.held) return vote;
+  const { lexicon } = context.rules.segmented;
+  const words = wordsOf(vote, context);
+  const sides = findPhrases(voteMatchers(lexicon).sides, words);
+  const isNegated =
+    /^no \p{L}/u.test(words) ||
+    hasPhrase(resultMatchers(lexicon).negations, words) ||
+    words.split(/\P{L}/u).some((word) => lexicon.language.general.none.includes(word));
+  const isAgainst = sides.length > 0 && sides.every(({ meaning }) => meaning === 'no') && !isNegated;
+  return isAgainst && /^(?:\S{1,30} ){0,3}\S{1,30}$/u.test(words) ? { ...vote, result: null } : vote;
+}

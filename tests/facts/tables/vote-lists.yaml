@@ -1,0 +1,168 @@
+# The format is described in ../item-facts.ts.
+- topic: A count between the label and the names
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nYes -- 3 - * Trustee Holm, * Trustee Lund and * Trustee Berg \rNo -- 1 - * Trustee Falk"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\n-- Yea 3 -- • Holm, • Lund and • Berg\n-- Nay 1 -- • Falk"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nIn favour – 3 – Holm, Lund, Berg\nAgainst – 1 – Falk"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - de: "Der Antrag ist angenommen.\nJa: 3 Stimmen: Holm, Lund, Berg\nNein: 1 Stimme: Falk"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+- topic: A row with an unknown label
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAye: Holm, Lund, Berg \rNay: Falk \rJury Duty: Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes: Holm, Lund, Berg; Nays: Falk; Military Leave: Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAye: 3 - Holm, Lund, Berg \rNay: 1 - Falk \rJury Duty: 1 - Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAye: Holm, Lund, Berg \rAway on city business: Dahl \rNay: Falk"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAye            Holm, Lund, Berg \rNay            Falk \rJury Duty      Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes - Holm, Lund, Berg\nNays - Falk\nJury Duty - Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes (3): Holm, Lund, Berg \rNays (1): Falk \rJury Duty (1): Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes: \rHolm \rLund \rBerg\nNays: \rFalk\nBereavement: \rDahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nHolm - Yes; Dahl - No Response; Lund - Yes; Berg - Yes; Falk - No"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nHolm        Aye \rFalk        Nay \rDahl        Jury Duty \rLund        Aye \rBerg        Aye"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAye           Holm \rAye           Lund \rNay           Falk \rJury Duty     Dahl \rAye           Berg"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nMember        Holm    Lund    Berg    Falk    Dahl \rAye           X       X       X \rNay                                   X \rJury Duty                                     X"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nMember      Aye     Nay     Jury Duty \rHolm        X \rLund        X \rBerg        X \rFalk                X \rDahl                        X"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes: Holm, Lund\nNays: None\nJury Duty: Dahl"
+      ballots: Holm yes | Lund yes
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nAyes: Holm, Lund\nNays:\nJury Duty: Dahl"
+      ballots: Holm yes | Lund yes
+    - da: "Forslaget blev vedtaget.\nFor: Holm, Lund og Berg \rImod: Falk \rBarsel: Dahl"
+      ballots: Berg yes | Falk no | Holm yes | Lund yes
+- topic: Other numbers in a tally
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - de: "Der Rat beschließt den Verkauf.\nJa 3      Nein 1      Entschuldigt 1"
+      ballots: "-"
+      counts: 3 yes, 1 no
+    - de: "Der Rat beschließt den Verkauf.\nJa:    3    Nein:    1    Sollstärke:    5"
+      ballots: "-"
+      counts: 3 yes, 1 no
+    - fr: "La proposition est adoptée.\nPour : 3      Contre : 1      Votants : 4"
+      ballots: "-"
+      counts: 3 yes, 1 no
+    - nl: "Het voorstel is aangenomen.\nVoor 3      Tegen 1      Stemgerechtigd 5"
+      ballots: "-"
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nFor 3      Against 1      QUORUM 4"
+      ballots: "-"
+      counts: 3 yes, 1 no
+    - en: "Holm moved to sell the ferry, seconded by Lund. The motion carried by the following vote:\nYes 3      No 1      Present 4"
+      ballots: "-"
+      counts: 3 yes, 1 no
+- topic: Brackets within brackets
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - no: "For stemte 3 (Anna Holm (Ap), Peter Lund (SV), Ida Berg (Sp)).\nMot stemte 1 (Bo Falk (H)).\nForslaget ble vedtatt."
+      ballots: Anna Holm yes | Bo Falk no | Ida Berg yes | Peter Lund yes
+      counts: 3 yes, 1 no
+    - no: "Forslaget ble vedtatt med 3 stemmer (Anna Holm (Ap), Peter Lund (SV), Ida Berg (Sp)) mot 1 stemme (Bo Falk (H))."
+      ballots: Anna Holm yes | Bo Falk no | Ida Berg yes | Peter Lund yes
+      counts: 3 yes, 1 no
+    - da: "3 stemte for (Anna Holm (Ap), Peter Lund (SV), Ida Berg (Sp)), og 1 stemte imod (Bo Falk (H)). Forslaget blev vedtaget."
+      ballots: Anna Holm yes | Bo Falk no | Ida Berg yes | Peter Lund yes
+      counts: 3 yes, 1 no
+    - de: "Der Antrag ist angenommen.\nDafür: 3 (Anna Holm (Ap), Peter Lund (SV), Ida Berg (Sp))\nDagegen: 1 (Bo Falk (H))"
+      ballots: Anna Holm yes | Bo Falk no | Ida Berg yes | Peter Lund yes
+      counts: 3 yes, 1 no
+- topic: The rest of the members
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - da: "Bo Falk foreslog at udsætte sagen.\nFor stemte: Bo Falk og Ida Berg. Imod stemte: Byrådets øvrige medlemmer.\nIndstillingen blev godkendt."
+      results: fail
+      ballots: Bo Falk yes | Ida Berg yes
+    - da: "Bo Falk foreslog at udsætte sagen.\nBo Falk og Ida Berg stemte for, mens resten af Byrådet stemte imod.\nIndstillingen blev godkendt."
+      results: fail
+      ballots: Bo Falk yes | Ida Berg yes
+    - en: "Holm moved to sell the ferry, seconded by Lund.\nFor: Bo Falk, Ida Berg\nAgainst: All Others"
+      results: fail
+      ballots: Bo Falk yes | Ida Berg yes
+    - sv: "Bo Falk yrkar återremiss.\nBo Falk och Ida Berg röstade ja. Övriga ledamöter röstade nej."
+      results: fail
+      ballots: Bo Falk yes | Ida Berg yes
+    - de: "Bo Falk beantragt die Vertagung.\nDafür stimmten: Bo Falk und Ida Berg. Die übrigen Mitglieder stimmten dagegen."
+      results: fail
+      ballots: Bo Falk yes | Ida Berg yes
+    - da: "Bo Falk foreslog at sælge færgen.\nImod stemte: Anna Holm og Ida Berg. For stemte de øvrige."
+      results: pass
+    - da: "Bo Falk foreslog at sælge færgen.\nFor stemte: Anna Holm, Bo Falk og Ida Berg. Imod stemte de øvrige."
+      results: pass
+- topic: A voting key
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - sv: "!Omröstning\nDen som bifaller förslaget röstar ja. Den som bifaller Bo Falks yrkande röstar nej.\nMed 3 ja-röster och 2 nej-röster beslutar styrelsen att bifalla förslaget."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+    - sv: "!Omröstning\nJa = Bifall\nNej = Återremiss\nMed 3 ja-röster och 2 nej-röster beslutar styrelsen att bifalla förslaget."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+    - sv: "!Omröstning\nJa-röst för förslag 1. Nej-röst för förslag 2.\nMed 3 ja-röster och 2 nej-röster beslutar styrelsen att bifalla förslaget."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+    - sv: "!Omröstning\nDen som stöder Anna Holm röstar ja, den som stöder Bo Falk röstar nej.\nMed 3 ja-röster och 2 nej-röster beslutar styrelsen att bifalla förslaget."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+    - fi: "!Äänestys\nJAA: Pohjaehdotus\nEI: Vastaehdotus\nÄänestyksessä annettiin 3 jaa-ääntä ja 2 ei-ääntä. Ehdotus hyväksyttiin."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+    - en: "Holm moved to sell the ferry, seconded by Lund.\nA yes vote approves the sale. A no vote means that the motion is rejected.\nThe motion carried 3-2."
+      results: pass
+      counts: 3 yes, 2 no
+      ballots: "-"
+- topic: Results in words that the parser does not know
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - en: "a) Motion made by Trustee Holm, seconded by Trustee Lund, that the ferry be sold.\nAyes All\nb) Motion made by Trustee Berg, seconded by Trustee Falk, that a pump be bought.\nAyes All"
+      results: pass | pass
+      outcomes: adopted | adopted
+    - en: "a) Motion made by Trustee Holm, seconded by Trustee Lund, that the ferry be sold.\nYes - All\nb) Motion made by Trustee Berg, seconded by Trustee Falk, that a pump be bought.\nYes - All"
+      results: pass | pass
+      outcomes: adopted | adopted
+    - en: "a) Motion made by Trustee Holm, seconded by Trustee Lund, that the ferry be sold.\nAll voting yea.\nb) Motion made by Trustee Berg, seconded by Trustee Falk, that a pump be bought.\nAll voting yea."
+      results: pass | pass
+      outcomes: adopted | adopted
+    - en: "a) Motion made by Trustee Holm, seconded by Trustee Lund, that the ferry be sold.\nVote: every hand raised\nb) Motion made by Trustee Berg, seconded by Trustee Falk, that a pump be bought.\nVote: every hand raised"
+      results: pass | pass
+      outcomes: adopted | adopted
+    - en: "Holm moved to sell the ferry, seconded by Lund.\nNays All"
+      knownOutcomes: "-"
+    - en: "Holm moved to sell the ferry, seconded by Lund.\nNo vote was taken."
+      results: "-"
