@@ -1,7 +1,9 @@
 // Votes and attendance → issues: tallies against ballots, voters against those present.
 import type { Issue } from '../../schemas/codes.ts';
+import { repeatedBallots } from '../../schemas/contradictory-votes.ts';
 import type { Attendance, Item, Vote } from '../../schemas/record.ts';
 import { issueOf } from './issues.ts';
+import { describeUnmatched, unmatchedVoters } from './unmatched-voters.ts';
 
 /** Checks every vote against itself and against the attendance. */
 export function peopleIssues(items: readonly Item[], attendance: readonly Attendance[]): Issue[] {
@@ -23,29 +25,24 @@ function voteIssues(vote: Vote, path: string, attendance: readonly Attendance[])
         vote.evidence,
       ),
     );
-  const seen = new Set<string>();
+  const [repeated, unmatched] = [repeatedBallots(vote), unmatchedVoters(vote, attendance)];
   vote.ballots.forEach((ballot, i) => {
     const at = `${path}/ballots/${i}`;
-    const key = ballot.person ?? ballot.name;
-    if (seen.has(key))
+    if (repeated.includes(ballot))
       issues.push(
         issueOf('VOTER_TWICE', 'warning', at, `${ballot.name} is named twice in this vote.`, ballot.evidence),
       );
-    seen.add(key);
+    if (ballot === unmatched[0])
+      issues.push({ code: 'NAME_UNRESOLVED', severity: 'info', path: at, ...describeUnmatched(unmatched) });
     issues.push(...voterIssues(ballot, at, attendance));
   });
   return issues;
 }
 
 function voterIssues(ballot: Vote['ballots'][number], at: string, attendance: readonly Attendance[]): Issue[] {
-  if (attendance.length === 0 || ballot.basis !== 'explicit') return [];
   const person = attendance.find((candidate) => candidate.id === ballot.person);
-  if (!person)
-    return [
-      issueOf('NAME_UNRESOLVED', 'info', at, `${ballot.name} votes, but is not in the attendance.`, ballot.evidence),
-    ];
   const voted = ballot.option === 'yes' || ballot.option === 'no' || ballot.option === 'abstain';
-  if (!voted || !['absent', 'excused', 'substituted'].includes(person.status)) return [];
+  if (!person || !voted || !['absent', 'excused', 'substituted'].includes(person.status)) return [];
   return [
     issueOf(
       'VOTER_NOT_PRESENT',

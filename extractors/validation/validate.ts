@@ -1,6 +1,8 @@
 // Facts → the record, checked: issues, coverage, grade. It reports, it does not repair.
+
 import { createHash } from 'node:crypto';
 import type { Issue } from '../../schemas/codes.ts';
+import { cappedExtraction } from '../../schemas/contradictory-votes.ts';
 import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '../../schemas/record.ts';
 import { withClosures } from '../access/closures.ts';
 import { withInheritedClosures } from '../access/inherited.ts';
@@ -78,7 +80,8 @@ export function validate(
     layout,
     agreements,
   );
-  return { record: withPublicParts(withReview(estimated, facts), facts), text: layout.text };
+  const reviewed = withReview(estimated, facts);
+  return { record: withPublicParts({ ...reviewed, extraction: cappedExtraction(reviewed) }, facts), text: layout.text };
 }
 
 /** A clearance that was given while the signatures were withheld keeps them so, and does not lapse. */

@@ -16,6 +16,7 @@ import { allowedFields } from './fields.ts';
 import { withMasks } from './masked-facts.ts';
 import { maskerFor } from './masking.ts';
 import { needsReextraction } from './outdated.ts';
+import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import type { Withheld } from './withheld.ts';
 
 export interface PublicView {
@@ -61,7 +62,11 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
   const unchecked = uncheckedPages(record);
   if (isUncheckedDocument(record)) return nothing('possibly-closed', unchecked);
   const reasons = unpublishedItems(record, closures);
-  const open = openParts(record, new Set(reasons.keys()), closedTextTest(record, closures, reasons));
+  const open = openParts(
+    withoutUnreviewedBallots(record),
+    new Set(reasons.keys()),
+    closedTextTest(record, closures, reasons),
+  );
   const withheldIds = idsIn(record).difference(idsIn(open));
   const mask = maskerFor(
     record,

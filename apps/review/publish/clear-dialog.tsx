@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
+import { contradictoryVotes } from '../../../schemas/contradictory-votes.ts';
 import type { CorrectionState, Edit } from '../../../schemas/correction.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import type { MaskSuggestionList } from '../../../schemas/masks.ts';
@@ -102,6 +103,7 @@ async function clear({ id, revision }: Selected, isCareful: boolean): Promise<st
   if (list?.suggestions.length) return 'suggestions';
   if (list?.sensitiveNames.length || list?.privatePersons) return 'sensitive';
   if (isCareful && undecidedDisputes(state.record).length > 0) return 'disputed';
+  if (isCareful && contradictoryVotes(state.record).length > 0) return 'contradictory';
   await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
   return null;
 }

@@ -56,11 +56,12 @@ export const messages = defineMessages({
       done: (count: number, all: number) => `Withdrawn: ${count} of ${all}.`,
     },
     careful:
-      'Skip documents with something to decide: a suggested mask, a possible match of a masked name, a sensitive matter, a dispute, or new text since they were cleared',
+      'Skip documents with something to decide: a suggested mask, a possible match of a masked name, a sensitive matter, a dispute, a vote that contradicts itself, or new text since they were cleared',
     obstacles: byCode({
       suggestions: 'Skipped. Open it, and accept or dismiss the suggested masks under “To check”.',
       undecided: 'Skipped. It may have a masked name. Open it, and decide the matches under “To check”.',
       sensitive: 'Skipped. It names a person in a sensitive matter. Open it, and decide under “To check”.',
+      contradictory: 'Skipped. A vote contradicts itself. Open it, and check the vote under “To check”.',
       disputed: 'Skipped. It has a disputed fact. Open it, and decide under “To check”.',
       lapsed: 'Skipped. Open it, and read the new text.',
       reviewed: 'It was cleared by its review. Open it, and undo the review under “History”.',
@@ -178,11 +179,12 @@ export const messages = defineMessages({
       done: (count, all) => `Trukket tilbage: ${count} af ${all}.`,
     },
     careful:
-      'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, en følsom sag, en uenighed eller ny tekst siden frigivelsen',
+      'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, en følsom sag, en uenighed, en selvmodsigende afstemning eller ny tekst siden frigivelsen',
     obstacles: {
       suggestions: 'Sprunget over. Åbn det, og godkend eller afvis de foreslåede maskeringer.',
       undecided: 'Sprunget over. Det kan indeholde et maskeret navn. Åbn det, og afgør de mulige forekomster.',
       sensitive: 'Sprunget over. Det nævner en person i en følsom sag. Åbn det, og tag stilling til navnet.',
+      contradictory: 'Sprunget over. En afstemning modsiger sig selv. Åbn det, og kontrollér afstemningen.',
       disputed: 'Sprunget over. Der er uenighed om en oplysning. Åbn det, og vælg en læsning.',
       lapsed: 'Sprunget over. Åbn det, og læs den nye tekst.',
       reviewed: 'Det blev frigivet ved gennemgangen. Åbn det, og fortryd gennemgangen under “Historik”.',

@@ -36,7 +36,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
     return (
       <span className={`fact-text fact-issue ${needsCheck(fact) ? issue.severity : 'note'}`}>
         <strong>{title ?? issue.message}</strong> {issue.dismissed && `(${t.dismissed}) `}
-        {quote}
+        {fact.names ?? quote}
       </span>
     );
   if (kind === 'mask') return <MaskRow fact={fact} />;

@@ -3,6 +3,7 @@
 import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
 import { lowConfidence } from '../../../../extractors/confidence/low-confidence.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
+import { describeUnmatched, namesOf, unmatchedVoters } from '../../../../extractors/validation/unmatched-voters.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
 import type { FactRole, FactValues, Suggestion } from '../../../../schemas/correction.ts';
 import type { Dispute } from '../../../../schemas/dispute.ts';
@@ -37,6 +38,8 @@ interface Entry {
   readonly item?: Item;
   readonly isClosed?: boolean;
   readonly issue?: Issue;
+  /** The names that an issue is about. */
+  readonly names?: string;
   /** Not in the record yet. */
   readonly suggestion?: Suggestion;
   /** Undecided. A fact that the model omits is also a `suggestion`. */
@@ -78,7 +81,7 @@ export function factsOf(record: MinutesRecord): Fact[] {
   ];
   const entries = groups.flatMap(([group, list]) => list.map((entry) => ({ ...entry, group })));
   const seen = new Map<string, number>();
-  return withIssues(entries, record.issues).map((entry) => {
+  return withIssues(entries, issueEntries(record)).map((entry) => {
     const name = `${entry.issue?.code ?? entry.kind}-${entry.group === 'meeting' ? '' : startOf(entry)}`;
     seen.set(name, (seen.get(name) ?? 0) + 1);
     return { ...entry, key: `${name}-${seen.get(name)}` };
@@ -163,16 +166,36 @@ function entriesOf<Value extends Pick<Entry, 'evidence' | 'confidence' | 'typed'
   });
 }
 
+type IssueEntry = Entry & { readonly issue: Issue };
+
+/** The unmatched voters of a vote get one row, although earlier releases stored an issue for each. */
+function issueEntries({ issues, items, attendance }: MinutesRecord): IssueEntry[] {
+  const listed = new Set<Vote>();
+  return issues.flatMap((stored, index) => {
+    const entryOf = (issue: Issue): IssueEntry => ({
+      kind: 'issue',
+      pointer: `/issues/${index}`,
+      text: issue.message,
+      evidence: issue.evidence,
+      issue,
+    });
+    const [, , item, list, position] = stored.path.split('/');
+    const vote = list === 'votes' && items[Number(item)]?.votes[Number(position)];
+    if (stored.code !== 'NAME_UNRESOLVED' || !vote) return entryOf(stored);
+    const voters = listed.has(vote) ? [] : unmatchedVoters(vote, attendance);
+    listed.add(vote);
+    return voters.length > 0 ? { ...entryOf({ ...stored, ...describeUnmatched(voters) }), names: namesOf(voters) } : [];
+  });
+}
+
 type Grouped = Omit<Fact, 'key'>;
 
 /** An issue follows the fact that it is about. Those about the whole document come first, or last if only for information. */
-function withIssues(entries: readonly Grouped[], issues: readonly Issue[]): Grouped[] {
-  const placed = issues.map((issue, index) => {
-    const { evidence, path } = issue;
-    const entry: Entry = { kind: 'issue', pointer: `/issues/${index}`, text: issue.message, evidence, issue };
+function withIssues(entries: readonly Grouped[], issues: readonly IssueEntry[]): Grouped[] {
+  const placed = issues.map((entry) => {
     const owner = isPassage(entry)
       ? entries.findLast((other) => other.item && Math.max(startOf(other), startOf(other.item)) <= startOf(entry))
-      : factAt(entries, path);
+      : factAt(entries, entry.issue.path);
     const group = owner?.group ?? (needsCheck(entry) ? 'issues' : 'notes');
     return { after: owner ?? group, entry: { ...entry, group, ...(owner?.item && { item: owner.item }) } };
   });

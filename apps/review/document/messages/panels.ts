@@ -95,6 +95,7 @@ export const gradeMessages = defineMessages({
     attendees: 'attendees',
     items: 'items',
     decisions: 'decisions',
+    contradictory: 'A vote contradicts itself, which limits the grade to Fair and keeps its ballots from the public.',
     errors: (count: number) => `Errors, which limit the grade to Fair: ${count}.`,
     warnings: (count: number) => `Warnings, which can limit it to Good: ${count}.`,
     uncertain: (count: number, all: number) => `Uncertain facts: ${count} of ${all}.`,
@@ -107,6 +108,8 @@ export const gradeMessages = defineMessages({
     attendees: 'deltagere',
     items: 'punkter',
     decisions: 'beslutninger',
+    contradictory:
+      'En afstemning modsiger sig selv. Det giver højst Middel, og de navngivne stemmer offentliggøres ikke.',
     errors: (count) => `Fejl, som højst giver Middel: ${count}.`,
     warnings: (count) => `Advarsler, som kan begrænse vurderingen til God: ${count}.`,
     uncertain: (count, all) => `Usikre oplysninger: ${count} af ${all}.`,

@@ -1,5 +1,6 @@
 // Explains the grade of a document, above the list of what to check.
 import type { ReactNode } from 'react';
+import { cappedExtraction, contradictoryVotes } from '../../../../schemas/contradictory-votes.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { TermBadge } from '../../ui/term.tsx';
@@ -11,8 +12,9 @@ export function GradeSummary(): ReactNode {
   const t = useMessages(gradeMessages);
   const format = useFormat();
   const { record, facts, state } = useWorkspace();
-  const { extraction, meeting, attendance, items, issues, documentKind } = record;
+  const { meeting, attendance, items, issues, documentKind } = record;
   if (state.status === 'reviewed') return null;
+  const extraction = cappedExtraction(record);
   const scored = facts.filter(({ values, confidence }) => values && confidence !== undefined);
   const countOf = (wanted: string): number => issues.filter(({ severity }) => severity === wanted).length;
   const isMinutes = documentKind !== 'agenda';
@@ -28,6 +30,7 @@ export function GradeSummary(): ReactNode {
   const reasons = [
     missing.length > 0 && t.missing(missing.join(', ')),
     errors > 0 && t.errors(errors),
+    contradictoryVotes(record).length > 0 && t.contradictory,
     warnings > 0 && t.warnings(warnings),
     uncertain > 0 && t.uncertain(uncertain, scored.length),
     suggested > 0 && t.suggested(suggested),
