@@ -9,6 +9,8 @@ export type RegionKind = 'history' | 'quotation' | 'roster' | 'consent' | 'form'
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
   readonly kind: RegionKind;
+  /** A history with a label and dated heads. */
+  readonly isSetApart?: boolean;
 }
 
 /** By the tagger's roles. Dissent, elected people and amounts are `detail`. */

@@ -1,9 +1,12 @@
 // Stage: the tagger reads the text and the verdicts of the rules, and scores candidates for every fact.
 import type { Annotated } from '../../extractors/assemble/draft.ts';
+import { withoutHistory } from '../../extractors/resolve/regions/without-history.ts';
+import { resolve } from '../../extractors/resolve/resolve.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
-import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
+import type { Found } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn } from '../../extractors/sources/tagger/decode/candidates.ts';
+import { rescored } from '../../extractors/sources/tagger/rescore/rescore.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import type { Profile } from '../../schemas/profile.ts';
@@ -32,8 +35,20 @@ export const tag: Stage<Carried<Annotated>, Carried<Tagged>> = {
 };
 
 async function find(rules: Annotated, profile: Profile | undefined, context: Context): Promise<Found> {
-  const { configuration, network, signal } = context;
-  if (configuration.tagger === false) return { rules, tagged: [], candidates: [] };
+  if (context.configuration.tagger === false) return { rules, tagged: [], candidates: [] };
+  const whole = await score(rules, profile, context);
+  const abridged = withoutHistory(whole);
+  // A profile's weights were learned on the whole text, so its candidates stay.
+  const candidates =
+    abridged?.restore((await score(abridged.rules, undefined, context)).candidates) ?? whole.candidates;
+  return { ...whole, candidates, tagged: resolve({ rules, candidates }) };
+}
+
+async function score(
+  rules: Annotated,
+  profile: Profile | undefined,
+  { network, signal }: Context,
+): Promise<Omit<Found, 'tagged'>> {
   const verdicts = verdictsOf(rules);
   const adapt = profile && adapterFor(rules, profile);
   const [candidates, adapted]: [Candidate[], Candidate[]] = [[], []];
@@ -44,5 +59,9 @@ async function find(rules: Annotated, profile: Profile | undefined, context: Con
     candidates.push(...own);
     if (adapt) adapted.push(...adapt(scored, own));
   }
-  return foundFrom(rules, candidates, adapt ? adapted : undefined);
+  return {
+    rules,
+    candidates: rescored({ rules, candidates }),
+    adapted: adapt ? rescored({ rules, candidates: adapted }) : undefined,
+  };
 }

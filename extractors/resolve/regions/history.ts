@@ -11,10 +11,11 @@ export function historyRegions(survey: Survey): Region[] {
   return outline.items.flatMap((item) => {
     const passages = historyIn(item, outline, { ...meeting, decisions: survey.decisions });
     const own = spansIn(survey.decisions, item.body).filter((each) => spansIn(passages, each).length === 0);
-    return passages.flatMap((passage) => {
+    return passages.flatMap((passage, i) => {
+      const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);
       const end = passage.isCertain ? passage.end : likelyEnd(passage, own, survey);
       const span = trimmed(outline.layout.text, { start: passage.start, end });
-      return span.start < span.end ? { ...span, kind: 'history' as const } : [];
+      return span.start < span.end ? { ...span, kind: 'history' as const, isSetApart } : [];
     });
   });
 }
