@@ -15,7 +15,8 @@ export interface Region extends Span {
 
 /** By the tagger's roles. Dissent, elected people and amounts are `detail`. */
 const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not: readonly string[] }>> = {
-  history: { only: ['attachment', 'recommendation', 'earlierDecision'] },
+  // The closing time may follow the history of the last item.
+  history: { only: ['attachment', 'endTime', 'recommendation', 'earlierDecision'] },
   quotation: { not: ['attendee', 'decision', 'vote', 'mover', 'seconder', 'detail'] },
   roster: { not: ['decision', 'attachment'] },
   consent: { not: ['date', 'number', 'location', 'startTime'] },

@@ -2,7 +2,7 @@
 
 import type { Item } from '../../schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
-import { itemSpan, overlap } from '../annotations/spans.ts';
+import { itemSpan, overlap, sharedLength } from '../annotations/spans.ts';
 import type { ThisMeeting } from '../parse/history/history.ts';
 import type { Handling } from '../parse/items/handling.ts';
 import { handlingOf } from '../parse/items/handling.ts';
@@ -23,9 +23,12 @@ export function buildItems(outline: Outline, meeting: ThisMeeting, closed?: read
     const [segment, annotation] = [segmented.items[i], headings[i]];
     if (!segment || !annotation) return [];
     const original = originalOf(annotation);
+    const { history, referrals, actions } = handlingOf(segment, segmented, meeting);
+    const earlier = history.flatMap((entry) => entry.evidence);
+    const isOwn = (fact: Pick<Item, 'evidence'>): boolean => sharedLength(fact.evidence, earlier) === 0;
     const item: Item = {
       ...{ ...head, decisions: [], votes: [], attachments: [] },
-      ...handlingOf(segment, segmented, meeting),
+      ...{ history, referrals: referrals.filter(isOwn), actions: actions.filter(isOwn) },
       ...{ recusals: [], presentIds: null, pageStart, pageEnd },
       ...{ confidence: original.values ? confidence : original.confidence, evidence },
     };

@@ -5,7 +5,7 @@ import type { Annotation } from '../annotations/annotation.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
-import { missedFacts, resolve } from '../resolve/resolve.ts';
+import { missedFacts } from '../resolve/resolve.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
 import { withoutHandwriting } from './handwriting.ts';
@@ -14,7 +14,6 @@ import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
 import { withTagged } from './tagger/apply.ts';
 import type { Candidate } from './tagger/decode/candidates.ts';
-import { rescored } from './tagger/rescore/rescore.ts';
 
 /** What is found without a profile's lists or stored inputs. */
 export interface Found {
@@ -24,13 +23,6 @@ export interface Found {
   readonly candidates: readonly Candidate[];
   /** The same under the weights of the document's profile, if it has any. */
   readonly adapted?: readonly Candidate[] | undefined;
-}
-
-/** Takes the candidates of all windows, without and with a profile's weights. */
-export function foundFrom(rules: Annotated, plain: readonly Candidate[], adapted?: readonly Candidate[]): Found {
-  const candidates = rescored({ rules, candidates: plain });
-  const tagged = resolve({ rules, candidates });
-  return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
 }
 
 /** `inputs` are not applied. They only keep the corrected facts on pages of handwriting. */

@@ -34,34 +34,39 @@ export const tag: Stage<Carried<Annotated>, Carried<Tagged>> = {
   },
 };
 
-async function find(rules: Annotated, profile: Profile | undefined, context: Context): Promise<Found> {
-  if (context.configuration.tagger === false) return { rules, tagged: [], candidates: [] };
-  const whole = await score(rules, profile, context);
-  const abridged = withoutHistory(whole);
-  // A profile's weights were learned on the whole text, so its candidates stay.
-  const candidates =
-    abridged?.restore((await score(abridged.rules, undefined, context)).candidates) ?? whole.candidates;
-  return { ...whole, candidates, tagged: resolve({ rules, candidates }) };
+type Runtime = Partial<Pick<Context, 'network' | 'signal'>>;
+
+interface Scored {
+  /** The candidates of all windows, without and with a profile's weights. */
+  readonly plain: readonly Candidate[];
+  readonly adapted?: readonly Candidate[] | undefined;
 }
 
-async function score(
-  rules: Annotated,
-  profile: Profile | undefined,
-  { network, signal }: Context,
-): Promise<Omit<Found, 'tagged'>> {
+async function find(rules: Annotated, profile: Profile | undefined, context: Context): Promise<Found> {
+  if (context.configuration.tagger === false) return { rules, tagged: [], candidates: [] };
+  return foundFrom(rules, await score(rules, context, profile), context);
+}
+
+/** Minutes with a labelled history are scored again without it, except by a profile, which learned on the whole text. */
+export async function foundFrom(rules: Annotated, { plain, adapted }: Scored, runtime: Runtime = {}): Promise<Found> {
+  const whole = rescored({ rules, candidates: plain });
+  const short = withoutHistory({ rules, candidates: whole });
+  const again = short && rescored({ rules: short.rules, candidates: (await score(short.rules, runtime)).plain });
+  const candidates = short && again ? short.restore(again) : whole;
+  const tagged = resolve({ rules, candidates });
+  return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
+}
+
+async function score(rules: Annotated, { network, signal }: Runtime, profile?: Profile): Promise<Scored> {
   const verdicts = verdictsOf(rules);
   const adapt = profile && adapterFor(rules, profile);
-  const [candidates, adapted]: [Candidate[], Candidate[]] = [[], []];
+  const [plain, adapted]: [Candidate[], Candidate[]] = [[], []];
   for (const window of windowsOf(rules)) {
-    signal.throwIfAborted();
+    signal?.throwIfAborted();
     const scored = await (network ?? (await installedNetwork())).run(window);
     const own = candidatesIn(scored, verdicts, rules.segmented.layout.text);
-    candidates.push(...own);
+    plain.push(...own);
     if (adapt) adapted.push(...adapt(scored, own));
   }
-  return {
-    rules,
-    candidates: rescored({ rules, candidates }),
-    adapted: adapt ? rescored({ rules, candidates: adapted }) : undefined,
-  };
+  return { plain, adapted: adapt ? adapted : undefined };
 }

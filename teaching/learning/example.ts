@@ -6,13 +6,14 @@ import type { Compared } from '../../evaluation/findings.ts';
 import { spansIn } from '../../extractors/annotations/spans.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
-import { type Found, foundFrom } from '../../extractors/sources/sources.ts';
+import type { Found } from '../../extractors/sources/sources.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/sources/tagger/labels.ts';
 import { rescored } from '../../extractors/sources/tagger/rescore/rescore.ts';
 import { verdictsOf } from '../../extractors/sources/tagger/verdicts.ts';
 import { windowsOf } from '../../extractors/sources/tagger/windows.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { foundFrom } from '../../pipeline/stages/tag.ts';
 import { installedNetwork } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { Profile } from '../../schemas/profile.ts';
@@ -47,10 +48,7 @@ export async function exampleOf(
     const scored = await (await installedNetwork()).run(window);
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
-  const plain = foundFrom(
-    rules,
-    windows.flatMap(({ candidates }) => candidates),
-  );
+  const plain = await foundFrom(rules, { plain: windows.flatMap(({ candidates }) => candidates) });
   return { gold, rules, plain, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
 }
 

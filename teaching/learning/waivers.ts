@@ -4,6 +4,7 @@ import { type FactAnnotation, passagesOf } from '../../extractors/annotations/an
 import { byStart, overlapIndex, sharedLength } from '../../extractors/annotations/spans.ts';
 import { decisionConventions, resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
 import { headingConventions, resolveHeadings } from '../../extractors/resolve/headings/headings.ts';
+import { admitted, withRegions } from '../../extractors/resolve/regions/admission.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import { type Example, foundIn, isOutside } from './example.ts';
@@ -33,7 +34,8 @@ export function waivedBy(examples: readonly Example[], profile: Profile): string
       }));
     const errorsWithout = (waived: readonly string[]): number =>
       own.reduce((total, { example, context, labels }) => {
-        const found: readonly FactAnnotation[] = resolve({ ...context, waived }).facts;
+        const mapped = { ...context, ...withRegions({ ...context, waived }) };
+        const found = admitted<FactAnnotation>(resolve(mapped), mapped).facts;
         return (
           total +
           errorsIn(

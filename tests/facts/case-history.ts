@@ -1,5 +1,9 @@
 // Adds an invented history, with its own absentees, votes, dissent and decisions, to an item of invented minutes.
-import type { Chance } from '../../fixtures/chance.ts';
+import { hull, spansIn } from '../../extractors/annotations/spans.ts';
+import { type Chance, chanceOf } from '../../fixtures/chance.ts';
+import { parseSource } from '../../training/data/markup.ts';
+import { randomStyle } from '../../training/data/styles.ts';
+import { typeset } from '../../training/data/typeset.ts';
 
 /** Label, two bodies, word for an item, label of absentees, vote, label of a decision, result, dissent. */
 export const wordings: Record<string, string> = {
@@ -16,14 +20,18 @@ export const wordings: Record<string, string> = {
 };
 
 /** Null unless the minutes have a date, and an item with a decision that another item follows. */
-export function withHistory(markup: string, language: string, chance: Chance) {
+export function withHistory(markup: string, name: string, chance: Chance) {
   const [label, first, second, item, absent, vote, decision, result = '', dissent] =
-    wordings[language]?.split('|') ?? [];
+    wordings[name.slice(0, 2)]?.split('|') ?? [];
   const year = Number(/<date (\d{4})/u.exec(markup)?.[1]) - 1;
-  const lines = markup.split('\n');
+  const lines = markup.split('\n').filter((line) => line.trim() !== '');
   const headings = lines.flatMap((line, i) => (line.includes('<h ') ? i : []));
   const ends = headings.filter((at, i) => i > 0 && /<\/[dv]>/u.test(lines[at - 1] ?? '') && !lines[at]?.includes('|'));
   if (!year || ends.length === 0) return null;
+  const end = chance.pick(ends);
+  const start = headings[headings.indexOf(end) - 1] ?? 0;
+  const own = lines.findIndex((line, i) => i > start && i < end && line.replaceAll(/[*_:]/gu, '') === decision);
+  const at = own >= 0 && chance.maybe(0.5) ? own : end;
   const [style, isBold, hasLabel] = [chance.pick([0, 1, 2]), chance.maybe(0.5), chance.maybe(0.5)];
   const entries = [first, second].slice(chance.pick([0, 1])).map((body, i) => {
     const day = `2${i}.03.${year}`;
@@ -37,9 +45,19 @@ export function withHistory(markup: string, language: string, chance: Chance) {
     return { date: `${year}-03-2${i}`, lines: [isBold ? `**${head}**` : head, ...text] };
   });
   const history = [`**${label}**`, ...entries.flatMap((entry) => entry.lines)].join('\n');
-  const end = chance.pick(ends);
-  const start = headings[headings.indexOf(end) - 1] ?? 0;
-  const own = lines.findIndex((line, i) => i > start && i < end && line.replaceAll(/[*_:]/gu, '') === decision);
-  const at = own >= 0 && chance.maybe(0.5) ? own : end;
-  return { markup: lines.toSpliced(at, 0, history).join('\n'), dates: entries.map(({ date }) => date), result };
+  const added = lines.toSpliced(at, 0, history).join('\n');
+  return { ...pagesOf(added, name, at, history.split('\n').length), dates: entries.map(({ date }) => date), result };
+}
+
+/** The pages with and without some lines. All other words keep their place, since page breaks alone move the tagger's scores. */
+function pagesOf(markup: string, name: string, at: number, count: number) {
+  const source = parseSource(markup);
+  const { document: whole, words } = typeset(source, randomStyle(chanceOf(0).fork(name), false));
+  const span = hull(source.lines.slice(at, at + count).flatMap(({ cells }) => cells));
+  const erased = new Set(spansIn(words, span).map(({ page, box }) => [page, ...box].join()));
+  const pages = whole.pages.map((page) => ({
+    ...page,
+    words: page.words.filter(({ box }) => !erased.has([page.number, ...box].join())),
+  }));
+  return { whole, plain: { ...whole, pages } };
 }

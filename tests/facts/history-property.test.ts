@@ -3,13 +3,13 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { chanceOf } from '../../fixtures/chance.ts';
 import { extractDraft } from '../../pipeline/run/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
+import type { ReadDocument } from '../../schemas/pages.ts';
 import { withHistory, wordings } from './case-history.ts';
 
 const perLanguage = 3;
 
-async function read(markup: string, name: string) {
-  const { meeting, attendance, changes, items } = await extractDraft(inventedPages(markup, name, 0).document);
+async function read(document: ReadDocument) {
+  const { meeting, attendance, changes, items } = await extractDraft(document);
   const facts = {
     meeting: [meeting.organization, meeting.body, meeting.date, meeting.startTime, meeting.endTime],
     attendance: attendance.map(({ name, status }) => [name, status]),
@@ -29,19 +29,20 @@ async function read(markup: string, name: string) {
 const samples = Object.keys(wordings).flatMap((language) => {
   const chance = chanceOf(1).fork(language);
   const folder = new URL(`../../training/minutes/${language}/`, import.meta.url);
-  const all = fs
-    .readdirSync(folder)
-    .sort()
+  const names = fs.readdirSync(folder).sort();
+  return chance
+    .take(names, names.length)
+    .values()
     .flatMap((name) => {
-      const plain = fs.readFileSync(new URL(name, folder), 'utf8');
-      const added = withHistory(plain, language, chance.fork(name));
-      return added ? { name, plain, ...added } : [];
-    });
-  return chance.take(all, perLanguage);
+      const added = withHistory(fs.readFileSync(new URL(name, folder), 'utf8'), name, chance.fork(name));
+      return added ? [{ name, ...added }] : [];
+    })
+    .take(perLanguage)
+    .toArray();
 });
 
-it.each(samples)('$name keeps its facts, and lists the history', async ({ name, plain, markup, dates, result }) => {
-  const [before, after] = [await read(plain, name), await read(markup, name)];
+it.each(samples)('$name keeps its facts, and lists the history', async ({ plain, whole, dates, result }) => {
+  const [before, after] = [await read(plain), await read(whole)];
   expect(after.facts).toEqual(before.facts);
   expect(after.history.filter(({ text }) => text.includes(result)).map(({ date }) => date)).toEqual(dates);
 });

@@ -3,7 +3,8 @@ import type { Region } from '../../annotations/regions.ts';
 import { spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type HistoryPassage, historyIn, isOtherBody } from '../../parse/history/history.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { listEntries } from '../../sources/tagger/features/lists.ts';
+import { overlaps, type Span, trimmed } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
 
 export function historyRegions(survey: Survey): Region[] {
@@ -13,11 +14,27 @@ export function historyRegions(survey: Survey): Region[] {
     const own = spansIn(survey.decisions, item.body).filter((each) => spansIn(passages, each).length === 0);
     return passages.flatMap((passage, i) => {
       const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);
-      const end = passage.isCertain ? passage.end : likelyEnd(passage, own, survey);
+      const end = Math.min(
+        passage.isCertain ? passage.end : likelyEnd(passage, own, survey),
+        nextItemAt(passage, survey),
+      );
       const span = trimmed(outline.layout.text, { start: passage.start, end });
       return span.start < span.end ? { ...span, kind: 'history' as const, isSetApart } : [];
     });
   });
+}
+
+/** A history can make the network doubt the heading below it, which still continues the numbers above. */
+function nextItemAt({ text, start }: HistoryPassage, { outline, candidates }: Survey): number {
+  const isHeading = (entry: Span): boolean =>
+    candidates.some((each) => each.role === 'heading' && overlaps(each, entry));
+  const next = spansIn(listEntries(outline), text).find((entry) => {
+    const previous = entry.list[entry.rank - 1];
+    return (
+      previous && previous.start < start && isHeading(previous) && isHeading(entry) && !outcomeIn(outline, [entry])
+    );
+  });
+  return next?.start ?? Infinity;
 }
 
 /** `own` are the decisions of the item outside its history. */
