@@ -1,16 +1,35 @@
 // Maps the history of each case. Where no label ends it, the network says where this meeting resumes.
 import type { Region } from '../../annotations/regions.ts';
-import { spansIn } from '../../annotations/spans.ts';
+import { spanDice, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type HistoryPassage, historyIn, isOtherBody } from '../../parse/history/history.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
+import { wordCount } from '../../text/characters.ts';
 import { overlaps, type Span, trimmed } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
 
+/** The span similarity from which a candidate is a whole section. */
+const minShare = 0.9;
+/** A longer text may be a summary of the case. */
+const maxResultWords = 5;
+
 export function historyRegions(survey: Survey): Region[] {
   const { outline, meeting } = survey;
+  const doubtful = survey.candidates.filter(({ role }) => role === 'decision');
   return outline.items.flatMap((item) => {
-    const passages = historyIn(item, outline, { ...meeting, decisions: survey.decisions });
+    // A label in the history makes the network doubt a result that stands alone above it.
+    const [opening] = item.sections;
+    const alone = opening
+      ? spansIn(doubtful, opening.body).filter(
+          (each) =>
+            spanDice(each, opening.body) > minShare &&
+            wordCount(outline.folded, each.start, each.end) <= maxResultWords,
+        )
+      : [];
+    const passages = historyIn(item, outline, {
+      ...meeting,
+      decisions: alone.length > 0 && !opening?.heading ? alone : survey.decisions,
+    });
     const own = spansIn(survey.decisions, item.body).filter((each) => spansIn(passages, each).length === 0);
     return passages.flatMap((passage, i) => {
       const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);

@@ -63,16 +63,15 @@ function isOfOtherTime(span: Span, survey: Survey): boolean {
 /** Minutes quote their own motions, but not their own votes. */
 function quotedVotes(body: Span, survey: Survey): Span[] {
   const text = survey.outline.layout.text.slice(body.start, body.end);
-  return Array.from(text.matchAll(/(?<=:\s|\n)["“”„«»][^"“”„«»]{20,4000}["“”«»](?!\p{L})/gu)).flatMap(
-    ({ 0: all, index }) => {
-      const quote = { start: body.start + index, end: body.start + index + all.length };
-      const lead = { start: Math.max(body.start, quote.start - sourceReach), end: quote.start };
-      const hasVote = spansIn(survey.votes, quote).some(
-        ({ start, end }) => start >= quote.start && end <= quote.end + 1,
-      );
-      return hasVote && isDecidedOutside(quote, body, survey) && isOfOtherTime(lead, survey) ? quote : [];
-    },
-  );
+  const marks = Array.from(text.matchAll(/["“”„«»]/gu), ({ index }) => index);
+  return marks.flatMap((at, i) => {
+    if (!/(?::\s|\n)$/u.test(text.slice(Math.max(0, at - 2), at))) return [];
+    const quote = { start: body.start + at, end: body.start + (marks[i + 1] ?? at) + 1 };
+    const lead = { start: Math.max(body.start, quote.start - sourceReach), end: quote.start };
+    const isClosed = !/\p{L}/u.test(text.charAt(quote.end - body.start));
+    const hasVote = spansIn(survey.votes, quote).some(({ start, end }) => start >= quote.start && end <= quote.end + 1);
+    return isClosed && hasVote && isDecidedOutside(quote, body, survey) && isOfOtherTime(lead, survey) ? quote : [];
+  });
 }
 
 function isDecidedOutside(span: Span, body: Span, { decisions }: Survey): boolean {
