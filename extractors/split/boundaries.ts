@@ -5,10 +5,11 @@ import { datesIn, isEmphasised, isIndex, isProse, isTitle, mentions, timeIn } fr
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
 import { hasProceedings } from './front-matter.ts';
 import { firstHeader, type Header, headerAt, isItemTitle } from './headers.ts';
+import { withoutInnerHeadings } from './inner-headings.ts';
 import { withRecurring } from './merge.ts';
 import { installedModel } from './model/installed.ts';
 import type { SplitModel } from './model/linear.ts';
-import { isWordedAlike, type LearnedHeader, learnedHeaders, minuteBookEntries } from './openings.ts';
+import { isWordedAlike, type LearnedHeader, learnedHeaders, minuteBookEntries, withFirst } from './openings.ts';
 import { boundaryAbove } from './position.ts';
 import { recurringOpenings } from './recurrence.ts';
 import { foldedText, keyOf, type RowText, rowTextOf, wordsOf } from './rows.ts';
@@ -47,12 +48,7 @@ export function suspectedMeetings(layout: Layout): readonly MeetingStart[] {
 
 /** If the file is an agenda followed only by earlier minutes, their first line. */
 export function enclosedMinutes(layout: Layout): Line | undefined {
-  if (layout.info.slice) return undefined;
-  const { rows, lexicon } = rowTextOf(layout);
-  const namesAgenda = rows.some(
-    ({ folded }) => mentions('agenda', folded, lexicon) && !mentions('minutes', folded, lexicon),
-  );
-  return namesAgenda ? contentsOf(layout).enclosure : undefined;
+  return layout.info.slice ? undefined : contentsOf(layout).enclosure;
 }
 
 /** The index of the row at which the first meeting opens. */
@@ -104,8 +100,10 @@ export function findHeaders(text: RowText, model: SplitModel): Headers {
     : titledMeetings(text, first, learned, t.sureOpening);
   if (found.isPacket) return found;
   const { openings, alike } = recurringOpenings(text, first, learned);
-  const headers = withRecurring(text, found.headers, openings, learned);
+  const headers = withoutInnerHeadings(text, withRecurring(text, found.headers, openings, learned), learned);
   if (headers.length > 1) return { headers, isPacket: false, suspected: [] };
+  const short = shortBook(text, first, learned);
+  if (short) return { headers: short, isPacket: false, suspected: [] };
   const laterFrom = (probability: number): Header[] => {
     if (learned.every((each) => each.probability < probability)) return [];
     const { headers, isPacket } = titledMeetings(text, first, learned, probability);
@@ -120,17 +118,13 @@ export function findHeaders(text: RowText, model: SplitModel): Headers {
   };
 }
 
-/** The meetings of a minute book. Its own heading gives way to the first of them. */
-function withFirst(text: RowText, first: Header, entries: readonly LearnedHeader[]): Header[] {
-  const headers = [first];
-  for (const header of entries) {
-    const current = headers.at(-1) ?? first;
-    if (header.from <= current.title) continue;
-    if (current === first && !header.followsSignatures && !hasProceedings(text, first.title, header.from))
-      headers.pop();
-    headers.push(header);
-  }
-  return headers;
+/** A year of few meetings has too few openings to count as a minute book, unless their dates are in order. */
+function shortBook(text: RowText, first: Header, learned: readonly LearnedHeader[]): readonly Header[] | null {
+  const entries = minuteBookEntries(text, first, learned, t.bookOpenings - 1);
+  if (!entries || listsAttendees(text, first.rows) || entries.some((each) => isAnnounced(text, each))) return null;
+  const headers = withoutInnerHeadings(text, withFirst(text, first, entries), learned);
+  const isInOrder = headers.every((header, i) => !isOlder(header, headers[i - 1] ?? header));
+  return isInOrder && headers.length >= t.bookOpenings ? headers : null;
 }
 
 /**

@@ -104,6 +104,8 @@ export function itemNumber({ folded, printed }: TextRow, lexicon: Lexicon): numb
   const mark = numberMark(folded, lexicon, printed);
   if (mark?.value.length !== 1 || mark.numeral === 'letter') return null;
   if (mark.word === '') {
+    // "I Dag" starts with a preposition.
+    if (folded.startsWith('i ') && lexicon.language.meeting.placeLinks.includes('i')) return null;
     const rest = /^\w{1,4}(?:[.)]-?| §| -)? (\p{L}.{2,60})/u.exec(folded)?.[1];
     if (!rest || findDates(folded, lexicon.calendar)[0]?.start === 0) return null;
     if (startsWithPhrase(meetingMatchers(lexicon).titleWords, rest)?.meaning === 'meeting' && mark.value[0] !== 1)

@@ -5,7 +5,7 @@ import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { jaccardIndex } from '../text/similarity.ts';
 import { isEmphasised, isTitle } from './cues.ts';
 import { rowsAbove } from './model/opening-features.ts';
-import { cuesAt, hasCue, isBroken, type RowDate } from './model/row-cues.ts';
+import { cuesAt, hasCue, isBroken, isSigner, type RowDate } from './model/row-cues.ts';
 import { gapAbove, keyOf, type RowText } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -48,13 +48,18 @@ export function similarity(one: Formula, other: Formula): number {
   return Math.max(jaccardIndex(one.line, other.line), jaccardIndex(one.lead, other.lead));
 }
 
+/** The first rows of an opening, or the heading at `from` above them. */
+export function namesMeeting(text: RowText, { from, row }: { from: number; row: number }): boolean {
+  return [from, row, row + 1, row + 2].some((at) => hasCue(text, at, 'meeting', 'minutes', 'held'));
+}
+
 /** A closing phrase or signatures stand just above the row. */
 export function followsClosing(text: RowText, from: number): boolean {
   const above = rowsAbove(text, from).slice(0, t.edgeRows);
   const { printed = '' } = text.rows[above[0] ?? -1] ?? {};
   if (printed.endsWith(':')) return false;
   const isSentence = printed.length >= t.fullRow && /^\p{Ll}/u.test(printed);
-  return above.some((at) => hasCue(text, at, 'adjourned', 'signatures') || (!isSentence && hasCue(text, at, 'names')));
+  return above.some((at) => hasCue(text, at, 'adjourned', 'signatures') || (!isSentence && isSigner(text, at)));
 }
 
 /** The wording of the text that ends above a row. */

@@ -19,7 +19,7 @@ import {
   mentions,
 } from './cues.ts';
 import { frontMatterEnd } from './front-matter.ts';
-import { cuesAt } from './model/row-cues.ts';
+import { cuesAt, hasCue } from './model/row-cues.ts';
 import { foldedText, gapAbove, keyOf, type RowText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
@@ -73,6 +73,16 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
 export function firstHeader(text: RowText): Header {
   const from = frontMatterEnd(text);
   return headerOf(text, from, titleFrom(text, from), text.rows[from]?.pageEnd ?? 0);
+}
+
+/** A year that was cut from a book at a page break: its first rows neither name a meeting nor list attendees. */
+export function startsWithinMeeting(text: RowText, { from, title }: Header): boolean {
+  return !text.rows
+    .slice(from, title + t.edgeRows)
+    .some(
+      (row, i) =>
+        isEmphasised(row) || hasCue(text, from + i, 'minutes', 'meeting', 'held', 'agenda', 'attendance', 'field'),
+    );
 }
 
 /** The header of a meeting that opens at a row, with any running header or letterhead above it. */

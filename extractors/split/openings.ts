@@ -5,10 +5,12 @@
 //   Møde i Skolen.
 import { diceCoefficient } from '../text/similarity.ts';
 import { isAppendixLabel, isEmphasised } from './cues.ts';
+import { namesMeeting } from './formulas.ts';
+import { hasProceedings } from './front-matter.ts';
 import { type Header, headerFrom } from './headers.ts';
 import type { SplitModel } from './model/linear.ts';
 import { rowsAbove } from './model/opening-features.ts';
-import { cuesAt, hasCue, isSignatureLine } from './model/row-cues.ts';
+import { cuesAt, hasCue, isSignatureLine, isSigner } from './model/row-cues.ts';
 import { candidatesOf, chooseOpenings, type Opening, scoreRows } from './model/sequence.ts';
 import { gapAbove, keyOf, type RowText, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
@@ -26,7 +28,7 @@ export function learnedHeaders(text: RowText, first: Header, model: SplitModel):
     const start = afterSignatures(text, row, first);
     const header = headerFrom(text, start, first);
     const above = rowsAbove(text, header.from).slice(0, t.edgeRows);
-    const followsSignatures = above.some((at) => hasCue(text, at, 'names', 'adjourned', 'signatures'));
+    const followsSignatures = above.some((at) => isSigner(text, at) || hasCue(text, at, 'adjourned', 'signatures'));
     return { ...header, row: start, probability, isChosen, followsSignatures };
   });
 }
@@ -36,30 +38,60 @@ export function minuteBookEntries(
   text: RowText,
   first: Header,
   headers: readonly LearnedHeader[],
+  least: number = t.bookOpenings,
 ): LearnedHeader[] | null {
   const { rows, lexicon } = text;
   const possible = headers.filter(
     ({ from, title }) => !rows.slice(from - 1, title + 1).some((row) => isAppendixLabel(row, lexicon)),
   );
+  const nearOf = (i: number): LearnedHeader[] => [
+    ...possible.slice(Math.max(0, i - t.templates), i),
+    ...possible.slice(i + 1, i + t.templates),
+  ];
+  // The first rows need not show the wording: a year may start within a meeting.
+  const recurs = (each: LearnedHeader, i: number): boolean =>
+    namesMeeting(text, each) && nearOf(i).some((other) => other.isChosen && isWordedAlike(text, each, other));
   const sure = possible.filter(
-    (each) => each.isChosen && (each.probability >= t.sureOpening || isWordedAlike(text, each, first)),
+    (each, i) =>
+      each.isChosen && (each.probability >= t.sureOpening || isWordedAlike(text, each, first) || recurs(each, i)),
   );
-  const entries = sure.filter(({ opensPage, followsSignatures }) => !opensPage && followsSignatures);
-  if (entries.length < Math.max(t.bookOpenings, sure.length * t.midPageShare)) return null;
+  const signed = sure.filter(({ followsSignatures }) => followsSignatures);
+  const clear = sure.filter(
+    (each) => each.followsSignatures || (each.probability >= t.sureOpening && isWordedAlike(text, each, first)),
+  );
+  const midPage = clear.filter(({ opensPage }) => !opensPage).length;
+  // Where the pages break is chance, so an opening at the top of one counts too.
+  if (clear.length < least || midPage < Math.max(least - 1, sure.length * t.midPageShare)) return null;
+  const usual = new Set(
+    possible.filter((each, i) => each.probability >= t.sureOpening || (each.isChosen && recurs(each, i))),
+  );
   const opensDated = ({ row }: LearnedHeader): boolean =>
     [0, 1, 2].some((i) => hasCue(text, row + i, 'date', 'date of other'));
-  const isSigningUsual = sure.filter((each) => each.followsSignatures).length >= t.templateShare * sure.length;
+  const isSigningUsual = signed.length >= t.templateShare * sure.length;
   const isDateUsual = sure.filter(opensDated).length >= t.templateShare * sure.length;
-  return possible.filter((each, i) => {
+  const entries = possible.filter((each, i) => {
     if (![0, 1, 2].some((k) => hasCue(text, each.row + k, 'meeting', 'minutes', 'held', 'body'))) return false;
-    const near = possible.slice(Math.max(0, i - t.templates), i + t.templates);
-    const models = [first, ...near.filter((other) => other !== each && other.probability >= t.sureOpening)];
+    const models = [first, ...nearOf(i).filter((other) => usual.has(other))];
     const isUsual = models.some((other) => isWordedAlike(text, each, other));
     const isDated = opensDated(each) || !isDateUsual;
     if (isSigningUsual && !each.followsSignatures) return each.isChosen && isUsual && isDated;
     if (!isDated) return each.isChosen && isUsual;
     return isUsual ? each.isChosen || each.followsSignatures : each.isChosen && each.probability >= t.sureOpening;
   });
+  return entries.length > 0 ? entries : null;
+}
+
+/** The meetings of a minute book. Its own heading gives way to the first of them. */
+export function withFirst(text: RowText, first: Header, entries: readonly LearnedHeader[]): Header[] {
+  const headers = [first];
+  for (const header of entries) {
+    const current = headers.at(-1) ?? first;
+    if (header.from <= current.title) continue;
+    if (current === first && !header.followsSignatures && !hasProceedings(text, first.title, header.from))
+      headers.pop();
+    headers.push(header);
+  }
+  return headers;
 }
 
 /** Whether the titles or opening rows of two headers have mostly the same words. */

@@ -1,17 +1,18 @@
 // Finds the openings of a book by its own habit: a line that recurs with rising dates. Page breaks play no part.
 import { jaccardIndex } from '../text/similarity.ts';
-import { datesIn, isAppendixLabel, isProse, itemNumber, mentions } from './cues.ts';
+import { datesIn, isAppendixLabel, isEmphasised, isProse, itemNumber, mentions } from './cues.ts';
 import {
   closingAbove,
   type Formula,
   followsClosing,
   formulaAt,
   headingStart,
+  namesMeeting,
   signatureDate,
   similarity,
 } from './formulas.ts';
 import { recordsMeeting } from './front-matter.ts';
-import { type Header, headerOf, isItemTitle } from './headers.ts';
+import { type Header, headerOf, isItemTitle, startsWithinMeeting } from './headers.ts';
 import { rowsAbove } from './model/opening-features.ts';
 import { hasCue, isSignatureLine } from './model/row-cues.ts';
 import { daysAfter } from './model/sequence.ts';
@@ -51,14 +52,24 @@ export function recurringOpenings(text: RowText, first: Header, learned: readonl
     )
     .sort((a, b) => Number(b.opensFile) - Number(a.opensFile) || b.probability - a.probability);
   const [chains, alike, tried] = [[] as Entry[][], [] as Entry[], new Set<Candidate>()];
+  const isFragment = startsWithinMeeting(text, first);
+  const isPlain = !listsAttendees(text, first.rows) && !first.rows.some(isEmphasised);
   let wordings = 0;
   for (const seed of seeds) {
     if (tried.has(seed) || wordings++ >= t.formulas) continue;
     const family = familyOf(seed, candidates);
     for (const each of family) if (similarity(seed, each) >= t.sameFormula) tried.add(each);
-    const entries = entriesOf(text, family).filter((each) => isSupported(each, seed));
+    // Not every book is signed. Its first meeting vouches for the wording, if the file has one.
+    const isUsual = (each: Entry): boolean =>
+      (seed.opensFile || isFragment) &&
+      (each.probability > 0 || isPlain) &&
+      !!each.date &&
+      namesMeeting(text, each) &&
+      similarity(seed, each) >= t.sameFormula;
+    const entries = entriesOf(text, family).filter((each) => isSupported(each, seed) || isUsual(each));
     const chain = risingChain(text, entries);
-    const isOpening = isBook(text, chain) && !isEnclosed(text, first, chain);
+    const isOpening =
+      (isBook(text, chain) || fillsFile(text, chain.filter(isUsual))) && !isEnclosed(text, first, chain);
     if (isOpening) chains.push(chain);
     const isAlike = (each: Entry): boolean =>
       !!daysBetween(seed, each) &&
@@ -68,7 +79,9 @@ export function recurringOpenings(text: RowText, first: Header, learned: readonl
     if (isOpening || seed.opensFile) alike.push(...entries.filter(isAlike));
   }
   const found: Entry[] = [];
-  for (const chain of chains.sort((a, b) => b.length - a.length)) {
+  const weightOf = (chain: readonly Entry[]): number =>
+    chain.reduce((sum, each) => sum + (namesMeeting(text, each) ? t.namedWeight : 1), 0);
+  for (const chain of chains.sort((a, b) => weightOf(b) - weightOf(a))) {
     // A new clerk may bring a new wording. Amid the usual one, a rarer one more often heads a report.
     const rows = found.map(({ row }) => row);
     const [from, to] = [Math.min(...rows), Math.max(...rows)];
@@ -111,7 +124,11 @@ function familyOf(seed: Candidate, candidates: readonly Candidate[]): Candidate[
 function entriesOf(text: RowText, family: readonly Candidate[]): Entry[] {
   const { rows, lexicon } = text;
   const top = family[0]?.opensFile ? family[0].row : 0;
-  const letterhead = new Set(rows.slice(Math.max(0, top - t.letterheadRows), top).map((row) => keyOf(text, row)));
+  const above = Math.max(0, top - t.letterheadRows);
+  // The signatures that end the previous volume's last meeting recur above every opening too.
+  const runsOn = family.some(({ row }) => row - (rows[row]?.pageStart ?? 0) > t.letterheadRows);
+  const isEnding = runsOn && recordsMeeting(text, above, top);
+  const letterhead = new Set(rows.slice(isEnding ? top : above, top).map((row) => keyOf(text, row)));
   const isUndated = family.filter(({ date }) => date).length < family.length / 2;
   return family.flatMap((candidate, i) => {
     const { row, probability, opensFile } = candidate;
@@ -172,7 +189,12 @@ interface Link {
 function risingChain(text: RowText, entries: readonly Entry[]): Entry[] {
   const best = (links: readonly Link[]): Link | undefined => links.toSorted((a, b) => b.total - a.total)[0];
   const links: Link[] = [];
-  for (const entry of entries.filter(({ date }) => date)) {
+  // Of the headings of one day, the first opens the meeting.
+  const isRepeated = (entry: Entry, i: number): boolean =>
+    daysBetween(entries[i - 1], entry) === 0 &&
+    text.rows[entry.from]?.pageStart !== entry.from &&
+    entry.signs <= (entries[i - 1]?.signs ?? 0) + 1;
+  for (const entry of entries.filter((each, i) => each.date && !isRepeated(each, i))) {
     const before = best(links.slice(-t.formulas).filter((link) => daysBetween(link.entry, entry) > 0));
     links.push({ entry, before, total: (before?.total ?? 0) + 1 + (entry.opensFile ? 4 : entry.signs) });
   }
@@ -202,10 +224,6 @@ function isClosedAlike(text: RowText, one: Entry, other: Entry): boolean {
   return jaccardIndex(closingAbove(text, one.from), closingAbove(text, other.from)) >= t.formulaSimilarity;
 }
 
-function namesMeeting(text: RowText, { from, row }: Entry): boolean {
-  return [from, row, row + 1, row + 2].some((at) => hasCue(text, at, 'meeting', 'minutes', 'held'));
-}
-
 /** Lines recur within meetings too, as in the approval of minutes. An opening starts the file, or follows a meeting's end. */
 function isBook(text: RowText, chain: readonly Entry[]): boolean {
   const [first, ...later] = chain;
@@ -216,6 +234,14 @@ function isBook(text: RowText, chain: readonly Entry[]): boolean {
     (namesMeeting(text, entry) &&
       [later[i - 1], later[i + 1]].some((other) => other && isClosedAlike(text, entry, other)));
   return first?.opensFile || later.filter(isLikely).length >= later.length / 2;
+}
+
+/** They start in the first half of the file, and no meeting with a list of attendees precedes them. */
+function fillsFile(text: RowText, chain: readonly Entry[]): boolean {
+  const from = chain[0]?.from ?? 0;
+  return (
+    chain.length >= t.bookOpenings && from < text.rows.length / 2 && !listsAttendees(text, text.rows.slice(0, from))
+  );
 }
 
 /** The file starts with a later meeting, which has received these minutes. */

@@ -69,6 +69,8 @@ export const splitThresholds = {
   faintOpening: 0.02,
   /** So many sure openings in the middle of a page make a file a minute book. */
   bookOpenings: 3,
+  /** A line that names a meeting outweighs so many that only have a date. */
+  namedWeight: 3,
   /** The least share of such openings in a minute book. */
   midPageShare: 1 / 3,
   /** A file that is not split seems to hold several meetings with one likely opening, or so many possible ones. */

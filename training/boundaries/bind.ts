@@ -6,6 +6,7 @@ import type { Chance } from '../../fixtures/chance.ts';
 export interface LabelledVolume {
   readonly set: string;
   readonly organisation: string;
+  readonly isScoredOnly?: true;
   readonly text: RowText;
   /** The first row of each meeting, and its date if that is labelled. */
   readonly meetings: readonly { readonly row: number; readonly date: string | null }[];

@@ -16,6 +16,7 @@ import { randomStyle } from '../data/styles.ts';
 import { typeset } from '../data/typeset.ts';
 import type { Folders } from '../options.ts';
 import type { LabelledVolume } from './bind.ts';
+import { lineByLine } from './line-by-line.ts';
 import openings from './openings.json' with { type: 'json' };
 
 const realSets = ['training/real', 'training/known', 'training/councils', 'series', 'corpus/dev', 'municipal'];
@@ -74,7 +75,7 @@ async function realMeetings({ data, work }: Folders, reader: PageReader): Promis
 
 /** `openings.json` has the line at which each meeting opens. A parish keeps the name that its labelled minutes have. */
 function transcriptions(data: string, parishes: readonly string[]): LabelledVolume[] {
-  return Object.entries(openings).map(([name, numbers]) => {
+  return Object.entries(openings).flatMap(([name, numbers]) => {
     const lines = fs.readFileSync(path.join(data, 'archive', 'text', `${name}.txt`), 'utf8').split('\n');
     const markup = lines.map((line, i) => {
       const plain = line.replaceAll(/[#^<>|*_~]|\/\//gu, ' ').trim();
@@ -89,12 +90,8 @@ function transcriptions(data: string, parishes: readonly string[]): LabelledVolu
       return text.rows.findIndex(({ lines: [line] }) => line.page === word?.page && line.baseline > word.box[1]);
     });
     const organisation = parishes.find((parish) => name.replaceAll('-', '').startsWith(parish)) ?? name;
-    return {
-      set: 'transcribed',
-      organisation,
-      text,
-      meetings: [...new Set([0, ...rows])].map((row) => ({ row, date: null })),
-    };
+    const meetings = [...new Set([0, ...rows])].map((row) => ({ row, date: null }));
+    return [{ set: 'transcribed', organisation, text, meetings }, ...lineByLine(lines, numbers, organisation)];
   });
 }
 

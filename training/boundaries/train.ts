@@ -25,11 +25,12 @@ interface TrainedModels {
 
 /** Writes `extractors/split/model/weights.json`, and returns the cross-validation as a Markdown table. */
 export async function trainBoundaries(folders: Folders, reader: PageReader): Promise<string> {
-  const files = await labelledFiles(folders, reader);
+  const all = await labelledFiles(folders, reader);
+  const files = all.filter(({ isScoredOnly }) => !isScoredOnly);
   const volumes = [...files, ...boundVolumes(files), ...clerksVolumes(files)];
   const { model, heldOut } = trainModels(volumes);
   writeWeights(model);
-  return crossValidationTable(volumes, heldOut);
+  return crossValidationTable([...volumes, ...all.filter(({ isScoredOnly }) => isScoredOnly)], heldOut);
 }
 
 function trainModels(volumes: readonly LabelledVolume[]): TrainedModels {

@@ -44,6 +44,13 @@ export function isSignatureLine(text: RowText, at: number): boolean {
   return isAboveName && hasCue(text, at, 'date') && !hasCue(text, at, 'meeting', 'minutes', 'held');
 }
 
+/** A row of names, or the office below a place, a date and a lone surname. */
+export function isSigner(text: RowText, at: number): boolean {
+  const isWord = (i: number): boolean => /^\p{Lu}\p{Ll}{2,30}[.,]?$/u.test(text.rows[i]?.printed ?? '');
+  const isDateLine = (i: number): boolean => hasCue(text, i, 'date') && !hasCue(text, i, 'meeting', 'minutes', 'held');
+  return hasCue(text, at, 'names') || (isWord(at) && isWord(at - 1) && isDateLine(at - 2));
+}
+
 function readPage(text: RowText, { pageStart, pageEnd }: TextRow): void {
   const { lexicon } = text;
   let page = '';
@@ -64,7 +71,17 @@ function readPage(text: RowText, { pageStart, pageEnd }: TextRow): void {
     const entry = entryAt(date.start);
     if (!entry) continue;
     const [start, end] = [date.start - entry.start, date.end - entry.start];
-    const isOther = claims.some((claim) => claim.end <= date.start && date.start - claim.start < claimReach);
+    // "Read and approved." ends one meeting, and says nothing of the opening below it.
+    const isEnded = (from = entry.at): boolean =>
+      hasCue(text, entry.at, 'meeting', 'held', 'body') &&
+      text.rows
+        .slice(from, entry.at)
+        .some(
+          ({ printed }, i) => /\p{L}{4}\.$/u.test(printed) || (i > 0 && cuesAt(text, from + i).cues.join() === 'names'),
+        );
+    const isOther = claims.some(
+      (claim) => claim.end <= date.start && date.start - claim.start < claimReach && !isEnded(entryAt(claim.start)?.at),
+    );
     const weekday = weekdayBefore(page, date.start, lexicon);
     entry.dates.push({ ...date, start, end, row: entry.at, weekday, isOther });
     entry.cues.push(isOther ? 'date of other' : 'date', ...(date.year === null ? ['no year'] : []));
