@@ -99,7 +99,7 @@ export function findHeaders(text: RowText, model: SplitModel): Headers {
     ? { headers: withFirst(text, first, entries), isPacket: false, suspected: [] }
     : titledMeetings(text, first, learned, t.sureOpening);
   if (found.isPacket) return found;
-  const { openings, alike } = recurringOpenings(text, first, learned);
+  const { openings, alike } = recurringOpenings(text, first, learned, found.headers.length <= t.bookOpenings);
   const headers = withoutInnerHeadings(text, withRecurring(text, found.headers, openings, learned), learned);
   if (headers.length > 1) return { headers, isPacket: false, suspected: [] };
   const short = shortBook(text, first, learned);

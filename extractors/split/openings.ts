@@ -48,9 +48,13 @@ export function minuteBookEntries(
     ...possible.slice(Math.max(0, i - t.templates), i),
     ...possible.slice(i + 1, i + t.templates),
   ];
-  // The first rows need not show the wording: a year may start within a meeting.
+  const isUnsure =
+    possible.filter((each) => each.followsSignatures && each.probability >= t.sureOpening).length < t.bookOpenings;
+  // Failing sure openings, the chosen ones vouch for each other: a year may start within a meeting.
   const recurs = (each: LearnedHeader, i: number): boolean =>
-    namesMeeting(text, each) && nearOf(i).some((other) => other.isChosen && isWordedAlike(text, each, other));
+    isUnsure &&
+    namesMeeting(text, each) &&
+    nearOf(i).some((other) => other.isChosen && isWordedAlike(text, each, other));
   const sure = possible.filter(
     (each, i) =>
       each.isChosen && (each.probability >= t.sureOpening || isWordedAlike(text, each, first) || recurs(each, i)),

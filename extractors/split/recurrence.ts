@@ -43,7 +43,13 @@ export interface Recurrence {
   readonly alike: readonly Header[];
 }
 
-export function recurringOpenings(text: RowText, first: Header, learned: readonly LearnedHeader[]): Recurrence {
+/** `isLenient` lets the wording suffice. It is for a file in which the other searches have found no book. */
+export function recurringOpenings(
+  text: RowText,
+  first: Header,
+  learned: readonly LearnedHeader[],
+  isLenient: boolean,
+): Recurrence {
   const candidates = candidatesOf(text, first, learned);
   const seeds = candidates
     .filter(
@@ -61,12 +67,15 @@ export function recurringOpenings(text: RowText, first: Header, learned: readonl
     for (const each of family) if (similarity(seed, each) >= t.sameFormula) tried.add(each);
     // Not every book is signed. Its first meeting vouches for the wording, if the file has one.
     const isUsual = (each: Entry): boolean =>
+      isLenient &&
       (seed.opensFile || isFragment) &&
       (each.probability > 0 || isPlain) &&
       !!each.date &&
       namesMeeting(text, each) &&
       similarity(seed, each) >= t.sameFormula;
-    const entries = entriesOf(text, family).filter((each) => isSupported(each, seed) || isUsual(each));
+    const all = entriesOf(text, family);
+    const isUnsigned = all.filter((each) => each.followsClosing).length <= all.length / 2;
+    const entries = all.filter((each) => isSupported(each, seed) || (isUnsigned && isUsual(each)));
     const chain = risingChain(text, entries);
     const isOpening =
       (isBook(text, chain) || fillsFile(text, chain.filter(isUsual))) && !isEnclosed(text, first, chain);
