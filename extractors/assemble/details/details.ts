@@ -12,6 +12,7 @@ import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
 import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
+import { earlierHandling } from './referred.ts';
 import { typedAmount, typedDissent, typedElected, typedOperative } from './typed.ts';
 
 /** `origins` has the annotation of each decision by id. */
@@ -50,7 +51,9 @@ function markedOperative(annotation: FactAnnotation | undefined): readonly Span[
 function detailed(place: Place, annotation: FactAnnotation | undefined): Decision {
   const typed = typedValues(annotation);
   const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
-  const moved = operativeOf(place, markedOperative(annotation));
+  // "As the committee recommended" refers to the history, in which the tagger marks nothing.
+  const citesHistory = annotation && originalOf(annotation).source === 'tagger' && earlierHandling(place);
+  const moved = operativeOf(place, citesHistory ? undefined : markedOperative(annotation));
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const sums =
     annotation?.role === 'decision' && !place.decision.typed?.includes('text') ? originalOf(annotation).amounts : [];

@@ -1,17 +1,19 @@
 // Maps the history of each case. Where no label ends it, the network says where this meeting resumes.
 import type { Region } from '../../annotations/regions.ts';
-import { spanDice, spansIn } from '../../annotations/spans.ts';
+import { hull, spanDice, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type HistoryPassage, historyIn, isOtherBody } from '../../parse/history/history.ts';
+import { labelRole } from '../../segment/sections/labels.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
 import { wordCount } from '../../text/characters.ts';
-import { overlaps, type Span, trimmed } from '../../text/span.ts';
+import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** The span similarity from which a candidate is a whole section. */
 const minShare = 0.9;
 /** A longer text may be a summary of the case. */
 const maxResultWords = 5;
+const sureHeading = 0.7;
 
 export function historyRegions(survey: Survey): Region[] {
   const { outline, meeting } = survey;
@@ -43,17 +45,22 @@ export function historyRegions(survey: Survey): Region[] {
   });
 }
 
-/** A history can make the network doubt the heading below it, which still continues the numbers above. */
+/** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
 function nextItemAt({ text, start }: HistoryPassage, { outline, candidates }: Survey): number {
-  const isHeading = (entry: Span): boolean =>
-    candidates.some((each) => each.role === 'heading' && overlaps(each, entry));
-  const next = spansIn(listEntries(outline), text).find((entry) => {
-    const previous = entry.list[entry.rank - 1];
+  const headings = candidates.filter(({ role }) => role === 'heading');
+  const next = spansIn(headings, text).find((heading) => {
+    const [entry] = spansIn(listEntries(outline), heading);
+    const previous = entry?.list[entry.rank - 1];
+    const continues = previous && previous.start < start && spansIn(headings, previous).length > 0;
+    const isLabel = labelRole(sliceOf(outline.folded, heading), outline.lexicon) !== null;
     return (
-      previous && previous.start < start && isHeading(previous) && isHeading(entry) && !outcomeIn(outline, [entry])
+      heading.start > text.start &&
+      (continues || heading.probability >= sureHeading) &&
+      !isLabel &&
+      !outcomeIn(outline, [heading])
     );
   });
-  return next?.start ?? Infinity;
+  return next ? hull(linesIn(outline.layout, next)[0]?.words ?? [next]).start : Infinity;
 }
 
 /** `own` are the decisions of the item outside its history. */
