@@ -16,18 +16,26 @@ import { sliceDocument } from '../../extractors/split/slice.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
-import { evaluateLearning, learnSeries, seriesOf, totalOf } from '../../teaching/series.ts';
+import type { Profile } from '../../schemas/profile.ts';
+import { learnSeries, type Series, seriesOf } from '../../teaching/series.ts';
 import { shared, whereShared } from '../shared.ts';
 
 describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped where ../shared is absent)', () => {
   let reader: PageReader;
   let series: GoldDocument[];
   const cache = new Map<string, ReadDocument>();
+  const profiles = new Map<string, Profile | null>();
 
   async function pagesOf({ pdf }: GoldDocument) {
     const pages = cache.get(pdf) ?? (await reader.read(pdf));
     cache.set(pdf, pages);
     return pages;
+  }
+
+  async function profileOf(own: Series) {
+    const profile = profiles.get(own.folder) ?? (await learnSeries(own, pagesOf));
+    profiles.set(own.folder, profile);
+    return profile;
   }
 
   /** Other tests cover OCR, which would take most of the time. */
@@ -79,9 +87,20 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
   });
 
   it('later minutes after two examples', async () => {
-    const { profile, organizations } = await evaluateLearning(seriesOf(series, 2), pagesOf);
-    expect(profile.overall).toBeGreaterThan(0.87);
-    expect(totalOf(organizations.filter(({ folder }) => isHeldOut(folder))).profile.overall).toBeGreaterThan(0.8);
+    const all: Tallies[] = [];
+    const heldOut: Tallies[] = [];
+    for (const own of seriesOf(series, 2)) {
+      const profile = await profileOf(own);
+      const offer = { profiles: profile ? [profile] : [], force: false };
+      for (const document of own.later) {
+        const { record } = await extractPages(await pagesOf(document), undefined, undefined, offer);
+        const { tallies } = compareRecord(document.gold, record);
+        all.push(tallies);
+        if (isHeldOut(own.folder)) heldOut.push(tallies);
+      }
+    }
+    expect(overall(sum(all))).toBeGreaterThan(0.87);
+    expect(overall(sum(heldOut))).toBeGreaterThan(0.8);
   });
 
   it('gold annotations through the assembler', async () => {
@@ -98,7 +117,7 @@ describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipp
     const layouts = [];
     for (const document of series) layouts.push({ ...document, layout: layOut(await pagesOf(document)) });
     for (const own of seriesOf(series, 2)) {
-      const profile = await learnSeries(own, pagesOf);
+      const profile = await profileOf(own);
       const matched = layouts.filter(({ layout }) => profile && selectProfile(layout, [profile]));
       expect(new Set(matched.map(({ folder }) => folder))).toEqual(new Set([own.folder]));
     }

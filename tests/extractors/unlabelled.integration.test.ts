@@ -28,17 +28,16 @@ describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)'
     return minutesRecord.parse(record);
   }
 
-  it.each(folders)('in %s end as records that are valid and say what they lack', async (folder) => {
-    const files = fs
-      .readdirSync(path.join(corpus, folder))
-      .filter((name) => name.endsWith('.pdf'))
-      .sort();
-    expect(files).not.toEqual([]);
-    for (const name of files) {
+  describe.each(folders)('in %s', (folder) => {
+    const files = fs.globSync('*.pdf', { cwd: path.join(corpus, folder) }).sort();
+
+    it('exist', () => expect(files).not.toEqual([]));
+
+    it.each(files)('%s gives a valid record that says what it lacks', async (name) => {
       const record = await recordOf(path.join(corpus, folder, name));
       const codes = record.issues.map(({ code }) => code);
       if (record.extraction.coverage.characters === 0) expect(codes, name).toContain('PAGE_WITHOUT_TEXT');
       else if (folder === 'not-minutes') expect(['other', 'agenda'], name).toContain(record.documentKind);
-    }
+    });
   });
 });

@@ -19,13 +19,20 @@ const factsOf = ({ meeting, attendance, attendanceChanges, items, attachments }:
 
 const sheet = (pdf: Pdf, { width, height }: PageModel) => pdf.addPage({ size: [width, height], margin: 0 });
 
+async function drawPlainly(folder: string) {
+  const { pages } = await read(fs.readFileSync(path.join(goldenFolder, folder, 'source.pdf')));
+  const plain = await extractDrawn((pdf) => {
+    for (const page of pages) redraw(sheet(pdf, page), page);
+  });
+  return { pages, plain };
+}
+const drawn = new Map<string, Awaited<ReturnType<typeof drawPlainly>>>();
+
 /** Draws synthetic minutes plainly and with a change, and compares their facts. */
 function holds<Change>(changes: fc.Arbitrary<Change>, draw: (pdf: Pdf, page: PageModel, change: Change) => void) {
   const property = fc.asyncProperty(fc.constantFrom(...goldenCases), changes, async ({ folder }, change) => {
-    const { pages } = await read(fs.readFileSync(path.join(goldenFolder, folder, 'source.pdf')));
-    const plain = await extractDrawn((pdf) => {
-      for (const page of pages) redraw(sheet(pdf, page), page);
-    });
+    const { pages, plain } = drawn.get(folder) ?? (await drawPlainly(folder));
+    drawn.set(folder, { pages, plain });
     const changed = await extractDrawn((pdf) => {
       for (const page of pages) draw(pdf, page, change);
     });
