@@ -6,21 +6,30 @@ const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
 const windows = 'tests/**/*.windows.test.ts';
 
-/** Integration tests that start no server and depend on no timing. They are the longest, so they start first. */
-const corpus = [
-  'tests/{architecture,evaluation,extractors,package}/**/*.integration.test.ts',
-  'tests/**/{corpus,layouts,validators}.integration.test.ts',
+/** One watches the product's modules while they load, and the other patches pdf.js as a reader process does. */
+const slowIsolated = 'tests/{architecture/built-patterns,pipeline/sources/revision}.slow.test.ts';
+
+/** Integration tests that keep one core busy with real minutes. .ci/run gives them the time that the serial tests leave. */
+const corpus = ['tests/{evaluation/floors,extractors/evidence,extractors/unlabelled}.integration.test.ts'];
+
+/** Integration tests that depend on no lease or timeout, and change global state or are long enough to start first. */
+const isolated = [
+  'tests/{package,upgrade,exports/push}/**/*.integration.test.ts',
+  'tests/**/{differential,llama,model-reads,native,page-judgements,profiles,s3,s3-access}.integration.test.ts',
 ];
 
-/** Integration tests that run the CLI or start servers, but depend on no lease or timeout. */
-const endToEnd = [
-  'tests/{upgrade,apps/review,exports/pdf,exports/push,exports/site,pipeline/transcriptions}/**/*.integration.test.ts',
-  'tests/**/{archives,assist,differential,llama,model-reads,native,profiles,s3,s3-access,transcriptions}.integration.test.ts',
+/** The other integration tests that depend on no lease or timeout. */
+const shared = [
+  'tests/{architecture,evaluation,extractors,apps/review,exports/pdf,exports/site,pipeline/transcriptions}/**/*.integration.test.ts',
+  'tests/**/{archives,assist,corpus,layouts,transcriptions,validators}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */
 const shortTimeouts = { testTimeout: 60_000, hookTimeout: 60_000 };
-const longTimeouts = { testTimeout: 600_000, hookTimeout: 600_000 };
+const longTimeouts = { testTimeout: 900_000, hookTimeout: 900_000 };
+
+/** A worker loads the modules and the tagger once for all its files, so no test may leave global state behind. */
+const sharedWorkers = { isolate: false, maxWorkers: 2 };
 
 export default defineConfig({
   test: {
@@ -36,30 +45,39 @@ export default defineConfig({
           name: 'fast',
           include: ['tests/**/*.test.ts'],
           exclude: [slow, integration, windows],
-          // Loading modules once per worker halves the time, so no test may leave global state behind.
-          isolate: false,
-          maxWorkers: 2,
+          ...sharedWorkers,
           ...shortTimeouts,
         },
       },
       { test: { name: 'windows', include: [windows], maxWorkers: 1, ...longTimeouts } },
-      { test: { name: 'slow', include: [slow], maxWorkers: 2, ...longTimeouts } },
+      { test: { name: 'slow', include: [slow], exclude: [slowIsolated], ...sharedWorkers, ...longTimeouts } },
+      { test: { name: 'slow-isolated', include: [slowIsolated], maxWorkers: 2, ...longTimeouts } },
       {
         test: {
           name: 'integration',
           include: [integration],
-          exclude: [...corpus, ...endToEnd],
+          exclude: [...corpus, ...isolated, ...shared],
           // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
           sequence: { groupOrder: 1 },
           ...longTimeouts,
         },
       },
-      // These two share their workers, and start in the order of their names.
+      // These start in the order of their names.
       {
         test: {
           name: 'integration-corpus',
           include: corpus,
+          ...sharedWorkers,
+          sequence: { groupOrder: 2 },
+          ...longTimeouts,
+        },
+      },
+      {
+        test: {
+          name: 'integration-isolated',
+          include: isolated,
+          globalSetup: 'tests/apps/review/global-setup.ts',
           maxWorkers: 2,
           sequence: { groupOrder: 2 },
           ...longTimeouts,
@@ -67,10 +85,11 @@ export default defineConfig({
       },
       {
         test: {
-          name: 'integration-e2e',
-          include: endToEnd,
+          name: 'integration-shared',
+          include: shared,
+          exclude: [...corpus, ...isolated],
           globalSetup: 'tests/apps/review/global-setup.ts',
-          maxWorkers: 2,
+          ...sharedWorkers,
           sequence: { groupOrder: 2 },
           ...longTimeouts,
         },

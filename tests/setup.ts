@@ -3,6 +3,9 @@ import module from 'node:module';
 import path from 'node:path';
 import { afterAll } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
+import { removeScratchFolder } from './scratch.ts';
+
+afterAll(removeScratchFolder);
 
 // The cache of the CLI. Its entries are checked against their source, and child processes inherit it.
 process.env.NODE_COMPILE_CACHE ??= path.join(packageRoot, 'node_modules', '.cache', 'minutebook');

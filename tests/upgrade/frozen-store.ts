@@ -1,9 +1,9 @@
 // The frozen store of release 0.1.0 (see fixtures/stores/README.md), and a command line bound to a copy of it.
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, expect } from 'vitest';
+import { expect } from 'vitest';
 import { end, start } from '../apps/command.ts';
+import { scratchFolder } from '../scratch.ts';
 
 export const frozen = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.1.0', 'store');
 export const savedCursor = fs.readFileSync(path.join(frozen, '..', 'cursor.txt'), 'utf8').trim();
@@ -17,10 +17,7 @@ export const ids = {
   scan: 'c97e0ef11f2b29bc092b4cf9cad7fd35975c1a17cb45900924b11d3cb8fb5e64',
 };
 
-const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-upgrade-'));
-afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
-
-export const newFolder = () => fs.mkdtempSync(path.join(scratch, 'f-'));
+export const newFolder = () => fs.mkdtempSync(path.join(scratchFolder(), 'f-'));
 export const pdfOf = (id: string) => path.join(frozen, 'originals', `${id}.pdf`);
 
 export function copyFrozen() {
@@ -37,7 +34,7 @@ export function edit(store: string, key: string, change: (content: string) => st
 }
 
 export function cliFor(store: string, environment: Record<string, string> = {}, launch = start) {
-  const begin = (...args: string[]) => launch([...args, '--store', store], scratch, environment);
+  const begin = (...args: string[]) => launch([...args, '--store', store], scratchFolder(), environment);
   const run = (...args: string[]) => end(begin(...args));
   const exiting = async (code: number, ...args: string[]) => {
     const ended = await run(...args, '--json', '--quiet');
