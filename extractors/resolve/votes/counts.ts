@@ -106,8 +106,9 @@ export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const { segmented, reading } = context.rules;
   const verdict = vote.candidate?.verdict;
   const isRuled = verdict?.vote && isCounted(verdict.vote) && verdict.vote.counts.yes === counts.yes;
+  const isOtherTally = verdict?.vote && isCounted(verdict.vote) && hasBothSides(counts);
   const ruled = (['fail', 'tied', 'pass'] as const).find(
-    (each) => each === verdict?.result && (isRuled || (each !== 'pass' && !context.isAdapted)),
+    (each) => each === verdict?.result && (isRuled || (each !== 'pass' && !context.isAdapted && !isOtherTally)),
   );
   const outcome = outcomeIn(segmented, facts.spans)?.outcome;
   const stated = outcome === undefined ? (vote.result ?? null) : outcome === 'rejected' ? 'fail' : 'pass';

@@ -166,3 +166,9 @@
       knownOutcomes: "-"
     - en: "Holm moved to sell the ferry, seconded by Lund.\nNo vote was taken."
       results: "-"
+- topic: A vote within another motion
+  cases:
+    - en: |-
+        A motion was made by Holm, seconded by Lund, that the ferry be sold. A motion was made by Berg, seconded by Ek, to call the question.
+        The motion to call the question carried 4-0. The main motion failed 1-3.
+      results: pass | fail
