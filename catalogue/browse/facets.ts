@@ -46,7 +46,10 @@ export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
       `${indexed} CROSS JOIN meetings m ON m.id = s.meeting CROSS JOIN bodies b ON b.id = m.body_id`,
     ),
     year: count('substr(s.date, 1, 4) AS value', `${indexed} AND s.date IS NOT NULL`, '1 DESC'),
-    outcome: count('d.outcome AS value', 'decisions d ON d.item = hit.value'),
+    outcome: count(
+      'd.outcome AS value',
+      `${indexed} CROSS JOIN decisions d ON d.item = hit.value AND instr(s.outcomes, ' ' || d.outcome || ' ')`,
+    ),
     dissent: count("'true' AS value", `${indexed} AND ${hasDissent}`),
     keyword: count('k.value', 'items i ON i.id = hit.value CROSS JOIN json_each(i.keywords) k'),
   };

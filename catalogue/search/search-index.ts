@@ -1,5 +1,7 @@
 // Adds items to the search index and removes them.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { textOrNull } from '../links/values.ts';
 import { entriesOfMeetings, isPassages } from './definitions.ts';
 import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item.ts';
@@ -55,8 +57,8 @@ export function openSearchIndex(db: DatabaseSync): SearchIndex {
 }
 
 /** ` adopted rejected `: each between spaces. */
-function outcomesOf({ decisions }: SearchedItem): string {
-  return ['', ...new Set(decisions.map(({ outcome }) => outcome)), ''].join(' ');
+function outcomesOf({ decisions, language }: SearchedItem): string {
+  return ['', ...new Set(standingDecisions(decisions, language).map(({ outcome }) => outcome)), ''].join(' ');
 }
 
 function columnsOf({ title, decisions, text }: IndexedItem): [string, string, string] {

@@ -2,6 +2,7 @@
 
 import { keywordsOf } from '../../catalogue/facets/keywords.ts';
 import { mentionsOf } from '../../catalogue/facets/mentions.ts';
+import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
@@ -87,7 +88,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
     decisions: item.decisions.map(decisionText),
-    outcomes: distinct(item.decisions.map(({ outcome }) => outcome)),
+    outcomes: distinct(standingDecisions(item.decisions, record.language).map(({ outcome }) => outcome)),
     results: distinct(item.votes.map(({ result }) => result)),
     yes: counted?.yes ?? null,
     no: counted?.no ?? null,

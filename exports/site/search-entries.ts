@@ -1,4 +1,5 @@
 // What the site's search finds of a meeting: each item, and the meeting itself with its attendance.
+import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
 import { decisionText } from '../decision-text.ts';
 import type { Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
@@ -54,7 +55,13 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
         ...attachments.map(({ name }) => name),
         caseNumber,
       ],
-      [listed, ...[...new Set(decisions.map(({ outcome }) => outcome))].map((outcome) => ['outcome', outcome])],
+      [
+        listed,
+        ...[...new Set(standingDecisions(decisions, record.language).map(({ outcome }) => outcome))].map((outcome) => [
+          'outcome',
+          outcome,
+        ]),
+      ],
     ),
   );
   const { organization, title, location } = record.meeting;

@@ -76,7 +76,7 @@ export interface HeadingAnnotation extends FactClaim {
 
 export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
-  /** Parsed from the text if omitted. */
+  /** If a source omits it, `resolve` supplies it. */
   readonly outcome?: Outcome | undefined;
   /** The words that state this outcome, and the decision's number. By default, they are looked for in its text. */
   readonly outcomeWords?: Span | undefined;
@@ -85,6 +85,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly operative?: readonly Span[];
   /** Its sums of money, within its item. */
   readonly amounts?: readonly (Span & { readonly kind: AmountKind })[];
+  /** The text on another motion. A vote that is lost there is not this decision's. */
+  readonly rival?: Span;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */
   readonly link?: number | undefined;
 }

@@ -19,10 +19,8 @@ import {
   type VoteAnnotation,
 } from './annotation.ts';
 import { merge, ruleAnnotations } from './merge.ts';
-import { hull, overlap, overlapIndex, sameSpan, sharedLength, spanDice, united } from './spans.ts';
+import { hull, overlap, overlapIndex, sameSpan, sharedLength, united } from './spans.ts';
 
-/** Span similarity from which the lower outcome serves for a text that states none. */
-const sameOutcome = 0.5;
 /** Characters by which two sources may differ on the end of one title. */
 const maxPunctuation = 2;
 
@@ -42,7 +40,7 @@ export function completed(
 }
 
 /** Each with a standing annotation of the same extent, or else the one of the rules that it overlaps most. None serves twice. */
-function paired(
+export function paired(
   own: readonly FactAnnotation[],
   standing: readonly FactAnnotation[],
   ruled: readonly FactAnnotation[],
@@ -65,7 +63,7 @@ function paired(
   return pairs;
 }
 
-function hasExtent(span: Span, annotation: FactAnnotation): boolean {
+export function hasExtent(span: Span, annotation: FactAnnotation): boolean {
   return sameSpan(span, annotation) || sameSpan(span, hull(passagesOf(annotation)));
 }
 
@@ -120,13 +118,11 @@ function decision(
 ): DecisionAnnotation {
   const isKept = isSame && !own.passages;
   const stated = isKept ? null : outcomeIn(segmented, passagesOf(own));
-  const outcome =
-    own.outcome ?? stated?.outcome ?? (isKept || spanDice(own, lower) >= sameOutcome ? lower.outcome : undefined);
+  const { outcome } = own;
   const { under, number, link, passages, operative, outcomeWords } = lower;
   return {
     ...{ under, number, link, ...(isKept && { passages }), ...(isSame && operative && { operative }) },
     ...own,
-    outcome,
     ...(outcome === lower.outcome && outcome !== stated?.outcome && { outcomeWords }),
   };
 }

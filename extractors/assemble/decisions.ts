@@ -9,7 +9,6 @@ import { partsIn } from '../parse/decisions/parts.ts';
 import type { Span } from '../text/span.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
 import type { Builder } from './build.ts';
-import { isLostElection } from './details/lost-election.ts';
 import { valuesOf } from './typed-values.ts';
 
 export function decisionBuilder(scope: Scope): Builder<'decision', Decision> {
@@ -33,8 +32,7 @@ function decisionAt(annotation: DecisionAnnotation, scope: Scope): Decision {
   const passages = passagesOf(annotation);
   const printed = (span: Span | null | undefined): string | null => (span ? sliceOf(layout.text, span) : null);
   const stated = outcomeIn(segmented, passages);
-  const outcome = markedOutcome(annotation, scope) ?? stated?.outcome ?? 'unknown';
-  const located = outcome === annotation.outcome ? annotation.outcomeWords : null;
+  const { outcome = 'unknown', outcomeWords } = annotation;
   const parts = partsIn(segmented, passages);
   return {
     id: '',
@@ -42,18 +40,11 @@ function decisionAt(annotation: DecisionAnnotation, scope: Scope): Decision {
     text: passages.map(printed).join(' '),
     ...(parts.length > 0 && { parts }),
     outcome,
-    outcomeVerbatim: printed(located ?? (stated?.outcome === outcome ? stated.span : null)),
+    outcomeVerbatim: printed(outcomeWords ?? (stated?.outcome === outcome ? stated.span : null)),
     votes: [],
     dissent: [],
     amounts: [],
     confidence: annotation.confidence,
     evidence: passages.flatMap((span) => evidenceOf(layout, span, ruleOf(annotation))),
   };
-}
-
-/** The tagger takes the wording of an election for its success. Outcomes from people and language models stand. */
-function markedOutcome(annotation: DecisionAnnotation, scope: Scope): Decision['outcome'] | undefined {
-  const { source, outcome, passages = [annotation] } = annotation;
-  const isPredicted = (source === 'tagger' || source === 'profile') && (outcome === 'elected' || outcome === 'adopted');
-  return isPredicted && isLostElection(passages, scope) ? 'rejected' : outcome;
 }

@@ -8,7 +8,7 @@ import type {
   VoteAnnotation,
 } from '../annotations/annotation.ts';
 import { originalOf } from '../annotations/annotation.ts';
-import { factSpan, firstOffset, itemIndexAt, lastHeadingAt } from '../annotations/spans.ts';
+import { factSpan, firstOffset, itemIndexAt, lastHeadingAt, overlap } from '../annotations/spans.ts';
 import type { Segmented } from '../segment/model.ts';
 import { type Span, startOf } from '../text/span.ts';
 import type { Built } from './build.ts';
@@ -134,10 +134,15 @@ function ownersOf(
   votes: readonly Placed<Vote>[],
   decisions: readonly Placed<Decision>[],
 ): Map<Placed<Vote>, Placed<Decision> | undefined> {
-  const owners = votes.map((vote) => decisions.find(({ link }) => link !== undefined && link === vote.link));
+  const possible = (vote: Placed<Vote>): Placed<Decision>[] =>
+    decisions.filter(({ annotation }) => {
+      const rival = annotation.role === 'decision' && annotation.rival;
+      return !rival || vote.fact.result !== 'fail' || overlap(rival, vote.annotation) === 0;
+    });
+  const owners = votes.map((vote) => possible(vote).find(({ link }) => link !== undefined && link === vote.link));
   for (const [i, vote] of votes.entries()) {
     const distance = ({ fact }: Placed<Decision>): number => voteDistance(factSpan(fact), factSpan(vote.fact));
-    owners[i] ??= decisions
+    owners[i] ??= possible(vote)
       .filter((decision) => !(decision.isRuled && vote.isRuled) && !owners.includes(decision))
       .filter((decision) => distance(decision) <= maxLinkDistance)
       .sort((a, b) => distance(a) - distance(b))[0];

@@ -1,4 +1,5 @@
 // Describes the attributes of a candidate, such as `outcome adopted (adopted 0.81, then noted 0.12)`.
+import type { FactAnnotation } from '../annotations/annotation.ts';
 import { type Attribute, attributeNames, attributes } from '../sources/tagger/labels.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Entry } from './entries.ts';
@@ -22,11 +23,16 @@ export function describeAttributes({ annotation, candidate, constraints }: Entry
       second && second.probability >= minRunnerUp ? `, then ${second.value} ${second.probability.toFixed(2)}` : '';
     described.set(name, `${value} (${first}${runnerUp})`);
   }
-  const typed = annotation && annotation.role !== 'closed' ? Object.entries(annotation.values ?? {}) : [];
+  const typed = annotation && annotation.role !== 'closed' ? typedIn(annotation) : [];
   for (const [name, value] of typed)
     described.set(name, quote(typeof value === 'string' ? value : String(JSON.stringify(value))));
   if (constraints) described.set('decided by', constraints.join(', '));
   return [...described].map(([name, value]) => `${name} ${value}`);
+}
+
+/** With the values of the corrections that it amends, the latest last. */
+function typedIn({ amends, values = {} }: FactAnnotation): [string, unknown][] {
+  return [...(amends ? typedIn(amends) : []), ...Object.entries(values)];
 }
 
 function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): Stated {
@@ -39,7 +45,7 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
       return { outcome: annotation.outcome, passages: passages > 1 ? passages : null };
     }
     case 'vote': {
-      const { result, parts = {} } = annotation;
+      const { result, parts = {} } = { ...annotation, ...annotation.settled };
       const marked = Object.fromEntries(Object.entries(parts).map(([name, span]) => [name, quoted(span)]));
       return { result, ...marked };
     }

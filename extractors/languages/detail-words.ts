@@ -67,6 +67,23 @@ export const detailWords = z.strictObject({
   notElected: phrases,
   /** Words that say that a candidate lost. */
   defeated: phrases,
+  /** What is chosen without being elected: "site", "option". */
+  things: phrases,
+  /** Words before the name of a place. */
+  places: phrases,
+  /** A matter did not come to a vote. */
+  unvoted: phrases,
+  /** Verbs of deciding that may as well open a refusal: "resolved to". */
+  deciding: phrases,
+  /** No decision was taken. */
+  undecided: phrases,
+  /** "[No] minutes to approve", and "No minutes [to approve]". */
+  nothing: phrases,
+  awaiting: phrases,
+  /** What is lacking if a matter is approved: "No [objections] to approving it". */
+  objections: phrases,
+  /** Motions to take back a decision that was just made: "to reconsider". */
+  undoing: phrases,
   /** Offices, and bodies to which people are elected. */
   offices: phrases,
   /** Occupations and ranks that old minutes put before a name, without a full stop. */

@@ -11,6 +11,7 @@ import type { Annotated, Draft } from '../assemble/draft.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
 import { attachmentValues } from '../parse/attachments/values.ts';
 import { voteAt } from '../parse/votes/vote-text.ts';
+import { withOutcomes } from '../resolve/decisions/final.ts';
 import { withoutRepeats } from './mentions.ts';
 import { strayHeadings } from './stray-headings.ts';
 
@@ -24,7 +25,7 @@ export function withSource(
   const earlier = lower.notes.earlier?.below === source ? lower.notes.earlier : { ...accessIn(lower), below: source };
   const own =
     source === 'correction' ? annotations : withClosedAttachments(lower, source, withoutRepeats(lower, annotations));
-  const all = [...lower.annotations, ...completed(own, lower.annotations, lower.segmented)];
+  const all = [...lower.annotations, ...completed(withOutcomes(own, lower), lower.annotations, lower.segmented)];
   return {
     ...lower,
     annotations: source === 'correction' ? all : [...all, ...strayHeadings(lower, all, source, earlier.withheld)],

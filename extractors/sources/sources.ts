@@ -1,4 +1,5 @@
 // The sources above the rules, in rising order of precedence. Those that edit facts see a draft of the lower ones.
+
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
@@ -6,6 +7,7 @@ import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts } from '../resolve/resolve.ts';
+import { withFinalOutcomes } from '../resolve/decisions/final.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
 import { withoutHandwriting } from './handwriting.ts';
@@ -33,7 +35,7 @@ export function annotateFound(
   range: MeetingRange | null = null,
 ): Annotated {
   const all = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
-  const annotated = withoutHandwriting(all, inputs, range);
+  const annotated = withoutHandwriting(withFinalOutcomes(all), inputs, range);
   const candidates = found.adapted ?? found.candidates;
   const tagging = { rules: found.rules, candidates };
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };

@@ -75,3 +75,23 @@ othersAfter: [(foreslået|indstillet|opstillet) af, i stedet for, efter, afløse
   '(hans|hendes) sted for', i steden for]
 othersBefore: [(foreslog|foreslår|indstillede|indstiller|udpegede|valgte|takkede|konstaterede|oplyste|bød),
   'fik # stemme*']
+unvoted: ['ikke [*] (til|under) afstemning',
+  'ikke (foretaget|afholdt|holdt|gennemført|begæret|krævet) [nogen] afstemning', (ingen|ikke) afstemning,
+  afstemning* (fandt|blev|var) ikke (sted|foretaget|afholdt|gennemført|nødvendig|begæret), ikke stemt(.| om),
+  (stemte|stemtes) ikke om, 'afstemning: ingen']
+undecided: ['ikke (truffet|taget) [nogen|endelig] (beslutning|afgørelse|stilling|bestemmelse)',
+  '(traf|tog) ikke [nogen|endelig] (beslutning|afgørelse|stilling)', ingen (beslutning|afgørelse),
+  (beslutning|afgørelse|bestemmelse) blev ikke (truffet|taget), 'intet [blev] (besluttet|vedtaget)',
+  (forelå ikke|ikke klar*) til godkendelse]
+nothing: [ingen, intet, ikke (noget|nogen|nogle)]
+awaiting: [at (godkende|vedtage|behandle|beslutte|underskrive),
+  til (godkendelse|vedtagelse|behandling|beslutning|underskrift)]
+undoing: [at (genoptage|genbehandle|genoverveje|omgøre|omstøde), om (genoptagelse|genbehandling|omgørelse),
+  '(foreslog|forslag*) [,] … (genoptages|genoptaget|omgøres|omgjort)',
+  (ophæve|annullere|ophævelse af) (beslutningen|vedtagelsen|afstemningen), 'beslutningen [blev] (ophæve*|annullere*)',
+  omafstemning, om (ny|fornyet) (afstemning|behandling)]
+things: ['*placering*', '*model', '*modellen', scenari*, '*løsning*', alternativ, areal*, grunden, '*leverandør*',
+  tilbud*, linjeføring*, '*form', '*system', '*materiale*', dato*, farve*]
+places: [ved, på, i]
+objections: [indvend*, indsigelse*, bemærkning*, kommentar*, imod, hinder]
+deciding: [beslut*, '(vedt*|enig*|enedes) [*] [,] at']

@@ -58,3 +58,17 @@ respectively: [bzw., beziehungsweise]
 prepositions: [für, bei, in, im, aus, zum, zur, des]
 othersAfter: [(antrag|vorschlag) von, vorgeschlagen von, anstelle von, nachfolger* von, für den ausgeschiedenen]
 othersBefore: [(schlägt|schlug|beantragt|dankt|dankte|eröffnet|eröffnete|fragt)]
+unvoted: ['abstimmung [*] (fand|findet|erfolgt*|wurde|wird|war|ist) [daher|heute] nicht',
+  auf (eine|die) abstimmung … verzichtet, (keine|keiner) abstimmung, 'nicht [mehr] (abgestimmt|zur abstimmung)',
+  abgestimmt (wird|wurde) nicht, abstimmung (entfällt|entfiel|unterbleibt|unterblieb)]
+undecided: ['(beschluss|entscheidung|beschlussfassung) (wird|wurde|ist|war) [*] nicht (gefasst|gefaßt|getroffen|erforderlich)',
+  beschlussfassung (erfolgt*|fand|findet) nicht,
+  (kein|keinen|keine|ohne) (beschluss|beschlüsse|beschlussfassung|entscheidung)]
+nothing: [kein, keine, nichts]
+awaiting: [zur (genehmigung|beschlussfassung|entscheidung), zu (genehmigen|beschließen|entscheiden)]
+undoing: [rückkommen*, wiedererwägung*, auf (wiederaufnahme|erneute (abstimmung|beratung)|wiederholung der abstimmung),
+  aufhebung (des|dieses) beschlusses, 'beschluss [wieder] aufzuheben']
+things: ['*standort*', '*variante*', alternative, '*modell*', '*entwurf*', angebot*, '*grundstück*', trasse*, termin*]
+places: [am, im, an der, in]
+objections: [einw*, bedenken, anmerkung*, änderung*]
+deciding: [beschließ*, beschloss, 'beschlossen(,|:)']

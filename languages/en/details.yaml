@@ -101,3 +101,27 @@ othersAfter: [
 othersBefore: [
   '[then|also] (moved|moves|motioned|proposed|proposes|seconded|seconds|nominated|nominates|supported|appointed|appoints|recommended|asked|called|declared|announced|reported|said|stated|noted|explained|opened|abstained|abstaining|opposed|voted (against|no))',
   (made|makes) (a|the) (motion|nomination)]
+unvoted: ['no [formal|final|official|roll call|further] (vote|voting|roll call|ballot|poll) [was|is|being|will be|has been] (taken|held|called|conducted|required|needed|necessary|occurred|took place|followed|requested|sought|on|at this|tonight)',
+  'no votes [were] (taken|held)', '(took|held|called|there was|with|requires|required) no [formal] vote(.|,| on| at)',
+  (vote|voting|roll call) (was|is|did) not (taken|held|called|conducted|required|needed|necessary|occur|take place),
+  '(council|board|committee|commission|meeting|the members|trustees) (did not|does not|declined to|chose not to) vote(.|,| on| at| tonight)',
+  '(not|never) (put|brought|come|came|go|went|proceed*|taken|submitted|called) [up] (to|for) (a|the) vote',
+  (not|never) voted(.| on| upon), not (take|hold|call|require) a vote, there was not a vote,
+  (refrained from|without) voting, '(vote|roll call): (none|n/a|not taken)']
+undecided: ['no [formal|final|official] (action|decision*|motion*|appointment*|election|resolution) [was|were|is] (taken|made|reached|offered|held|passed)',
+  '(took|made|reached|came to) no [formal|final|official] (action|decision)',
+  '(did not|declined to) (take [any] action|act on|(make|reach) a decision)', not (acted (on|upon)|decided),
+  nothing was (decided|approved|adopted|resolved),
+  'not [yet] (ready|available|presented|submitted) for (approval|adoption)']
+nothing: ['no', none, nothing, not any]
+awaiting: ['(to|for) [be] (approv*|adopt*|accept*|ratif*|confirm*|consider*|decide*|vote*|authori*|sign*)',
+  (require*|need*|await*) approval, (was|were) (presented|submitted|available)]
+undoing: [reconsider*, re-consider*, revote, re-vote,
+  'to (rescind|repeal|revoke|reverse|overturn|annul|undo|vacate|reopen|re-open|revisit|set aside)(.|,| it| failed| was)',
+  '(rescind*|repeal*|revok*|revers*|overturn*|annul*|undo|vacate|reopen*|re-open*|revisit*|set aside) (the|that|this|its) [*] (vote|decision|motion|approval|adoption|action|resolution|ordinance|matter|item|question|award)',
+  (decision|vote|motion|approval|resolution) be (rescinded|revoked|reversed|overturned|annulled|set aside), rescission]
+things: [site*, location*, option*, alternative*, scenario*, model, design, route, layout, venue, date, colo*r, logo,
+  bid, tender, quote, quotation, supplier, vendor, system, area]
+places: [at, near, in, 'on']
+objections: [object*, opposition, correction*, change*, amendment*, comment*, question*, against]
+deciding: [decid*, resolve*, '(agree*|voted) [*] (to|that)']

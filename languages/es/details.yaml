@@ -56,3 +56,13 @@ prepositions: [de, del, para, en]
 othersAfter: [(propuesto|propuesta|secundado|secundada) por, (propuesta|sustitución|lugar|reemplazo) (de|del),
   sustituye a]
 othersBefore: [(propone|propuso|secunda|agradece), '(obtiene|obtuvo) # voto*']
+unvoted: [no (llegó|llega) a (votarse|someterse), 'no (se|fue|es) (somet*|proced*|pas*) a [la] votación',
+  'no se (realiz*|celebr*|efect*|produ*) [la|ninguna] votación', no (hubo|hay) votación, no se (vota|votó)]
+undecided: ['no se (adopt*|tom*) [ningún|ninguna] (acuerdo|decisión)', 'sin adoptar* [ningún] acuerdo']
+nothing: [no (hay|hubo|existen), ningún, ninguna, nada]
+awaiting: [(que|para|por) aprobar, '(para|de) [su] aprobación']
+undoing: [reconsider*, (revocar|anular|dejar sin efecto) (el|la) (acuerdo|votación|decisión), repetir la votación]
+things: [ubicación, emplazamiento, parcela, opción, alternativa, modelo, oferta, trazado]
+places: [calle, en]
+objections: [objeci*, observaci*, inconveniente*]
+deciding: [acuerda, acord*, decid*, resuelve]

@@ -58,3 +58,14 @@ prepositions: [de, du, des, pour, à, au, en, chez, société]
 othersAfter: [(proposé|proposée|appuyé|appuyée|secondé|secondée) par,
   (proposition|remplacement|place|démission) (de|d'), remplace, remplacer]
 othersBefore: [(propose|appuie|seconde|remercie|demande|ouvre), '(obtient|a obtenu) # voix']
+unvoted: ['pas (l''objet d''un|l''objet de|lieu à [un]|procédé (au|à un)|[eu] de) vote(.|,| sur)',
+  'pas [été] (mis*|soumis*) (aux voix|au vote)', aucun vote n'*, 'vote n''a pas [eu] lieu']
+undecided: [(aucune|pas de|pas pris de) (décision|délibération)]
+nothing: [aucun, aucune, rien, pas de]
+awaiting: [à (approuver|adopter|valider|voter|l'approbation)]
+undoing: [réexam*, reconsidér*, (seconde|nouvelle) délibération,
+  (annuler|abroger|rapporter|revenir sur) (la|le|cette|ce) (décision|délibération|vote)]
+things: [site, l'emplacement, emplacement, terrain, variante, scénario, l'option, l'offre, devis, tracé]
+places: [rue, à]
+objections: [objection*, observation*, remarque*, opposition, s'oppose]
+deciding: [décid*]

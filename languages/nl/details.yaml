@@ -53,3 +53,13 @@ prepositions: [van, voor, in, bij, uit]
 othersAfter: [(voorgedragen|voorgesteld) door, in plaats van, (opvolger|voordracht|voorstel|vertrek) van, vanuit,
   vervangt]
 othersBefore: [(stelt voor|draagt|dankt|bedankt|opent), '(krijgt|kreeg) # stem*']
+unvoted: ['niet [over] gestemd', geen stemming, 'niet (in|tot [een]) stemming', stemming (vindt|vond) niet plaats,
+  van stemming … afgezien]
+undecided: [geen (besluit|besluiten|beslissing|besluitvorming)]
+nothing: [geen, niets]
+awaiting: [(vast te stellen|goed te keuren), ter (vaststelling|goedkeuring)]
+undoing: [heroverweg*, '(om|tot) [een] herstemming', besluit (in te trekken|te herroepen|terug te draaien)]
+things: ['*locatie*', '*variant*', optie, scenario*, '*model', '*ontwerp', offerte*, leverancier*]
+places: [aan de, bij, in]
+objections: [bezwa*, opmerking*]
+deciding: [besluit, besloot, besloten]

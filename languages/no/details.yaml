@@ -59,3 +59,18 @@ respectively: [henholdsvis, hhv.]
 prepositions: [av, for, i, på, hos, til]
 othersAfter: [(foreslått|innstilt|nominert) av, i stedet for, etter, erstatter, sammen med, fra, frå]
 othersBefore: [(foreslo|foreslår|nominerer|nominerte|takket|orienterte), 'fikk # stemme*']
+unvoted: [ikke (stemt|votert)(.| over), ikkje røysta(.| over),
+  '(ikke|ikkje) [*] [opp] (til|under) (votering|avstemning|avstemming|røysting)',
+  'ikke (foretatt|holdt|gjennomført) [noen] (votering|avstemning)', ingen (votering|avstemning),
+  (votering|avstemning) (fant|ble) ikke]
+undecided: ['(ikke|ikkje) (fattet|fatta|gjort|truffet) [noe|noko] vedtak', '(fattet|gjorde) ikke [noe] vedtak',
+  (ingen|intet) vedtak, vedtak ble ikke fattet]
+nothing: [ingen, intet, ingenting, ikke (noe|noen)]
+awaiting: [å (godkjenne|vedta|behandle), til (godkjenning|godkjennelse|behandling)]
+undoing: [å (gjenoppta|omgjøre), om (gjenopptakelse|omgjøring), (oppheve|gjøre om) vedtaket,
+  om ny (votering|avstemning|behandling), ta (opp saken|saken opp) (igjen|på nytt)]
+things: ['*plassering*', '*tomt', '*tomta', '*tomten', alternativ*, '*modell*', '*løsning*', '*leverandør*', tilbud*,
+  trasé*]
+places: [ved, på, i]
+objections: [innvend*, merknad*, kommentar*, imot]
+deciding: [beslut*, '(vedt*|enig*) [*] (å|at)']

@@ -48,3 +48,13 @@ prepositions: [de, do, da, para, em, 'no', na]
 othersAfter: [(proposto|proposta|indicado|indicada) (por|pelo|pela), '(substituição|lugar) (a|ao|à|de|do|da) [*]',
   proposta (de|do|da)]
 othersBefore: [(propôs|propõe|indicou|nomeou|agradeceu), '(obteve|recebeu) # voto*']
+unvoted: [não (chegou a ser|foi) votad*, não foi (submetid*|post*|colocad*|sujeit*) (a|à) votação,
+  'não (houve|se procedeu (a|à)|se realizou [a]) votação']
+undecided: ['não (foi tomada|houve) [qualquer|nenhuma] (deliberação|decisão)', nenhuma (deliberação|decisão)]
+nothing: [não (há|houve|havia), nenhum, nenhuma, nada]
+awaiting: [(a|para|por) aprovar, para aprovação]
+undoing: [reconsider*, reapreci*, (revogar|anular) a (deliberação|votação|decisão), repetir a votação]
+things: [localização, o local, terreno, opção, alternativa, modelo, traçado]
+places: [rua, em]
+objections: [objeç*, observaç*, opor, obsta]
+deciding: [deliber*, decid*]

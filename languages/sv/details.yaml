@@ -57,3 +57,14 @@ othersAfter: [(föreslagen|nominerad|nominerade|föreslås) av, i stället för,
   jämte, tillsammans med, entlediga]
 othersBefore: [(föreslår|föreslog|nominerar|nominerade|yrkar|yrkade|valde|utsåg|tackade|öppnade|förklarade),
   'fick # röst*']
+unvoted: [ingen (omröstning|votering), (omröstning|votering) (hölls|genomfördes|begärdes|begärs|skedde|ägde) (inte|ej),
+  '(inte|ej) [upp] till (omröstning|votering)', (röstade|röstades) inte om]
+undecided: [beslut (fattades|fattas|togs|tas) (inte|ej), (inget|inga|inte något) beslut]
+nothing: [inga, inget, ingen, ingenting, inte (något|några)]
+awaiting: [att (godkänna|anta|behandla|besluta|justera|fastställa), (för|till) (godkännande|beslut)]
+undoing: [ompröv*, (riva upp|upphäva) beslutet, 'beslutet [ska|skulle] (rivs|rivas|upphäv*)',
+  'om [en] ny (omröstning|votering)']
+things: [platsen, av plats, '*placering*', '*tomt*', alternativ*, '*modell*', '*lösning*', '*leverantör*', anbud*]
+places: [vid, på, i]
+objections: [invänd*, erinr*, synpunkt*, emot]
+deciding: [beslut*, beslöt*, enades]

@@ -1,11 +1,13 @@
 // Reads who was elected to what.
 //
 //   Ann Ek was elected chair.        Treasurer: Bo Lund        Ek and Lund stood. Both were elected.
+
 import type { DecisionPart, ElectedPerson } from '../../../schemas/record.ts';
-import { hull } from '../../annotations/spans.ts';
+import { factSpan, hull } from '../../annotations/spans.ts';
 import { isElection as isElectionItem } from '../../parse/items/elections.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
+import { choosesThing } from './choices.ts';
 import { namesIn } from './names.ts';
 import { labelOf, officeCues, officesIn } from './offices.ts';
 import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
@@ -32,6 +34,14 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
   const referred = operative.flatMap(({ evidence }) => passagesOf(segmented.layout, evidence));
   const named = own.length > 0 ? own : candidatesIn(rowsOf(referred, place), place);
   const candidates = named.length > 0 || !elects(place) ? named : nearby(place);
+  if (candidates.length === 0) return [];
+  const choice = {
+    titles: [place.segment.title],
+    lead: surroundings(place).before,
+    votes: place.item.votes.map(factSpan),
+  };
+  if (decision.outcome !== 'elected' && choosesThing({ ...choice, passages: [...passages, ...referred] }, place))
+    return [];
   const titled = officeCues(place.segment.title, place);
   // A later sentence may give only the surname.
   const fullName = ({ name }: Candidate): string => {

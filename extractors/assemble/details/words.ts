@@ -5,7 +5,7 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { findPhrases, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
 
-export const detailWords = perLexicon(({ language: { decisions, details, results } }: Lexicon) => ({
+export const detailWords = perLexicon(({ language: { decisions, details, results, votes } }: Lexicon) => ({
   recommendations: listMatcher(details.recommendations),
   motions: listMatcher(details.motions),
   following: listMatcher(details.following),
@@ -33,6 +33,10 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   nominating: listMatcher(details.nominating),
   notElected: listMatcher(details.notElected),
   defeated: listMatcher(details.defeated),
+  deciding: listMatcher(details.deciding),
+  options: listMatcher(votes.options.flatMap(([, phrases]) => phrases)),
+  things: listMatcher(details.things),
+  places: listMatcher(details.places),
   occupations: listMatcher(details.occupations),
   offices: listMatcher(details.offices),
   respectively: listMatcher(details.respectively),

@@ -8,6 +8,14 @@ import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.
 import { resultMatchers } from './rulings.ts';
 
 const procedural = perLexicon(({ language }) => listMatcher(language.results.procedural));
+const undoing = perLexicon(({ language }) => listMatcher(language.details.undoing));
+
+interface Decided {
+  readonly text: string;
+  readonly outcome: string;
+}
+
+const lexiconOf = (code: string): Lexicon => lexicons.find(({ language }) => language.code === code) ?? fallbackLexicon;
 
 /** "… approved the plan with the amendment" is about the plan, so an amendment must open its clause. */
 const opensClause = /(?:^|[,;:.] )(?:\S{1,20} ){0,3}$/u;
@@ -25,15 +33,24 @@ export function isOnAnother(motion: string, sentence: string, lexicon: Lexicon):
   return isMain && isSubsidiary(sentence, lexicon);
 }
 
-/** All of them, if none is on a main motion. */
-export function mainDecisions<D extends { readonly text: string; readonly outcome: string }>(
-  decisions: readonly D[],
-  language: string,
-): readonly D[] {
+/** A motion to reconsider or rescind that was not carried. */
+export function isFailedUndoing(folded: string, outcome: string, lexicon: Lexicon): boolean {
+  return ['rejected', 'withdrawn', 'no-decision', 'unknown'].includes(outcome) && hasPhrase(undoing(lexicon), folded);
+}
+
+/** An item's decisions without the failed attempts to undo an earlier one. */
+export function standingDecisions<D extends Decided>(decisions: readonly D[], language: string): D[] {
+  return decisions.filter(
+    ({ text, outcome }, i) => i === 0 || !isFailedUndoing(fold(text), outcome, lexiconOf(language)),
+  );
+}
+
+/** All that stand, if none is on a main motion. */
+export function mainDecisions<D extends Decided>(all: readonly D[], language: string): readonly D[] {
+  const decisions = standingDecisions(all, language);
   if (decisions.length < 2) return decisions;
-  const lexicon = lexicons.find((each) => each.language.code === language) ?? fallbackLexicon;
   const main = decisions.filter(
-    ({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexicon),
+    ({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexiconOf(language)),
   );
   return main.length > 0 ? main : decisions;
 }

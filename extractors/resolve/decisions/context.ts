@@ -1,9 +1,17 @@
 // What the constraints on decisions know of the document.
+import type { Outcome } from '../../../schemas/record.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
+import type { Scope } from '../../parse/context.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
+import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import type { Segmented } from '../../segment/model.ts';
 import type { Outlined } from '../../sources/tagger/decode/choice.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -11,10 +19,23 @@ export interface DecisionContext extends Outlined {
   readonly votes: readonly VoteAnnotation[];
 }
 
+/** What surrounds one decision, whatever its source. */
+export interface Setting extends Scope {
+  /** Of its item, and of that item's parent. */
+  readonly titles: readonly Span[];
+  /** The item's text before it. */
+  readonly lead: Span;
+  /** The decision before it in its item. */
+  readonly previous: Span | undefined;
+  /** Where the next decision or item starts, and the votes up to there. */
+  readonly end: number;
+  readonly votes: readonly VoteAnnotation[];
+}
+
 export type Decision = Reading<DecisionAnnotation>;
 
 /** The item in which a span starts, with its heading. */
-export function itemAround({ start }: Span, { headings }: Outlined): Span {
+export function itemAround({ start }: Span, { headings }: Pick<Outlined, 'headings'>): Span {
   const next = indexAfter(headings, start);
   const at = (headings[next]?.from ?? Infinity) <= start ? next : next - 1;
   return { start: headings[at]?.from ?? 0, end: headings[at + 1]?.from ?? Number.MAX_SAFE_INTEGER };
@@ -48,4 +69,19 @@ export function withinItems(context: DecisionContext): DecisionContext {
     return isElsewhere ? { ...each, verdict: undefined, agreement: 0 } : each;
   });
   return { ...context, candidates };
+}
+
+export function isMoved({ start, end }: Span, { folded, lexicon }: Segmented, reach = 0): boolean {
+  const words = folded.slice(Math.max(0, start - reach), end);
+  const { moving } = voteMatchers(lexicon);
+  return [decisionMatchers(lexicon).proposing, moving].some((each) => hasPhrase(each, words));
+}
+
+/** The outcome that a sentence reports ("was approved"), and not one that it only words ("to approve"). */
+export function reportedOutcome(sentence: Span, segmented: Segmented): Outcome | undefined {
+  const words = sliceOf(segmented.folded, sentence);
+  const { formal, soft, bare, fragments } = decisionMatchers(segmented.lexicon);
+  const [{ wordings }, keys] = [voteMatchers(segmented.lexicon), wordKeys(words)];
+  const reports = [formal, soft, bare, fragments].some((each) => matchesExcept(each, wordings, words, keys).length > 0);
+  return reports ? outcomeIn(segmented, [sentence])?.outcome : undefined;
 }

@@ -16,9 +16,9 @@ import {
   rulesGiveEdges,
 } from './extents.ts';
 import {
+  adviceIsNotOutcome,
   bareResultLeads,
   dittoRepeats,
-  lostRivalIsNotOutcome,
   outcomeAgreesWithVote,
   outcomeFollowsEffect,
   rareOutcomeHasGrounds,
@@ -64,9 +64,9 @@ const onText = {
 
 const onOutcome = {
   rulesFollowMotion,
-  lostRivalIsNotOutcome,
   rareOutcomeHasGrounds,
   bareResultLeads,
+  adviceIsNotOutcome,
   outcomeFollowsEffect,
   outcomeAgreesWithVote,
   adoptionIsNotNegated,

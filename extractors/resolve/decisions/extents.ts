@@ -6,18 +6,19 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround } from './context.ts';
+import { type Decision, type DecisionContext, isAboutAnother, isFormal, isMoved, itemAround } from './context.ts';
 import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
 const maxResultLength = 80;
 /** Characters before the words of a motion in which it is said to be moved. */
 const moverReach = 30;
+/** Characters of punctuation between two passages. */
+const maxGap = 3;
 /** The share of words from which a candidate stands for the whole text under a label. */
 const minShared = 0.6;
 /** The probability from which a passage continues the decision before it. */
@@ -94,7 +95,13 @@ export function resultIsStatedOnce(decisions: readonly Decision[], context: Deci
     const words = sliceOf(folded, result);
     if (motion.outcome !== result.outcome || isFormal(result) || words.length > maxResultLength) return null;
     const refersBack = lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);
-    return isProposed(motion, context.rules.segmented) &&
+    // "That the plan be adopted. CARRIED"
+    const gap = { start: motion.end, end: result.start };
+    const isEcho =
+      lacksSubject(words, lexicon) &&
+      !lacksSubject(sliceOf(folded, motion), lexicon) &&
+      gap.end - gap.start - sharedLength(spansIn(context.votes, gap), [gap]) <= maxGap;
+    return (isEcho || isMoved(motion, context.rules.segmented, moverReach)) &&
       refersBack &&
       spansIn(context.votes, hull([motion, result])).length < 2
       ? withPassage(motion, result)
@@ -152,7 +159,7 @@ function isResultOf(motion: Decision, next: Decision, segmented: Segmented): boo
   if (verdict && verdict === nextVerdict)
     return dropped.has(verdict.outcome) || sharedLength(verdict.related ?? [], [next]) > 0;
   if (next.end - next.start > maxResultLength || dropped.has(motion.outcome)) return false;
-  const isMoved = isProposed(motion, segmented);
+  const isMotion = isMoved(motion, segmented, moverReach);
   const isAdjacent = !/\p{L}/u.test(layout.text.slice(motion.end, next.start));
   if ((verdict?.outcome ?? 'unknown') !== 'unknown') return false;
   const isBare =
@@ -160,11 +167,6 @@ function isResultOf(motion: Decision, next: Decision, segmented: Segmented): boo
     lacksSubject(sliceOf(folded, next), lexicon) &&
     !lacksSubject(sliceOf(folded, motion), lexicon);
   return isBare
-    ? isMoved || (isAdjacent && !nextVerdict?.rule.includes('label'))
-    : isMoved && isAdjacent && dropped.has(next.outcome);
-}
-
-function isProposed({ start, end }: Decision, { folded, lexicon }: Segmented): boolean {
-  const lead = folded.slice(Math.max(0, start - moverReach), end);
-  return hasPhrase(decisionMatchers(lexicon).proposing, lead) || hasPhrase(voteMatchers(lexicon).moving, lead);
+    ? isMotion || (isAdjacent && !nextVerdict?.rule.includes('label'))
+    : isMotion && isAdjacent && dropped.has(next.outcome);
 }

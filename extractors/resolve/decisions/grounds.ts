@@ -3,23 +3,27 @@
 import type { Outcome } from '../../../schemas/record.ts';
 import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
+import { detailWords, hasCue } from '../../assemble/details/words.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { bestValue } from '../../sources/tagger/decode/candidates.ts';
-import { attributes } from '../../sources/tagger/labels.ts';
 import { wordCount } from '../../text/characters.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, itemAround, votesOn } from './context.ts';
-import { carried, dropped, likelyOutcome } from './outcomes.ts';
-
-/** Words in a sentence that only states an outcome: "Godkendt." */
-const maxBareWords = 2;
+import {
+  type Decision,
+  type DecisionContext,
+  isAboutAnother,
+  isMoved,
+  itemAround,
+  reportedOutcome,
+  votesOn,
+} from './context.ts';
+import { approves, carried, dropped, likelyOutcome, probabilityOf, withOutcome } from './outcomes.ts';
 
 /** Words of deciding before what is decided: "Sogneraadet vedtog enstemmigt". */
 const maxLeadWords = 4;
@@ -27,11 +31,14 @@ const maxLeadWords = 4;
 /** The probability from which the network may give an outcome that no known word states. */
 const minUnstated = 0.8;
 
-const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
+/** Multiplies the confidence of such an outcome. */
+const ungroundedFactor = 0.7;
 
-function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision {
-  return outcome && outcome !== decision.outcome ? { ...decision, outcome, outcomeWords: undefined } : decision;
-}
+/** A won vote adopts its motion, unless these outcomes together have this probability. */
+const otherEffects: ReadonlySet<string | undefined> = new Set([...dropped, 'referred', 'returned', 'recommended']);
+const maxOther = 0.45;
+
+const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed', 'elected']);
 
 /** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
 export function rulesFollowMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
@@ -60,40 +67,7 @@ function isOpenMotion(ruled: DecisionAnnotation, { rules: { segmented } }: Decis
   return (isMoved && !has(soft)) || [negations, disagreement].some(has);
 }
 
-/** "Godkendt. Forslaget fra Ø faldt.", "An amendment was lost. The plan was approved.": the defeat is another proposal's. */
-export function lostRivalIsNotOutcome(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { segmented } = context.rules;
-  const { layout, lexicon } = segmented;
-  return decisions.map((decision) => {
-    const ruled = decision.candidate?.verdict?.annotation;
-    if (
-      ruled?.role !== 'decision' ||
-      !carried.has(ruled.outcome) ||
-      !(dropped.has(decision.outcome) || decision.outcome === 'unknown')
-    )
-      return decision;
-    const [first, second, ...more] = sentencesIn(
-      layout.text,
-      ruled.rule === 'decision-label' ? ruled : decision,
-      lexicon,
-    );
-    if (!first || !second) return decision;
-    const results = spansIn(context.votes, ruled).map(({ result }) => result);
-    if (results.includes('fail') && results.at(-1) === 'pass' && spansIn(decisions, ruled).at(-1) === decision)
-      return withOutcome(decision, ruled.outcome);
-    const isBare =
-      wordCount(sliceOf(layout.text, first)) <= maxBareWords &&
-      outcomeIn(segmented, [first])?.outcome === ruled.outcome;
-    const isLastWord =
-      outcomeIn(segmented, [more.at(-1) ?? second])?.outcome === ruled.outcome &&
-      outcomeIn(segmented, [{ start: first.start, end: (more.at(-1) ?? second).start }])?.outcome === 'rejected';
-    return isBare || isLastWord || isAboutAnother(first, second, context)
-      ? withOutcome(decision, ruled.outcome)
-      : decision;
-  });
-}
-
-/** "The council supports the application." is no refusal, whatever the network says: no word or vote says so. */
+/** An outcome that no known word or vote states needs a confident network, and no approval in the text. */
 export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
   return decisions.flatMap((decision, i) => {
@@ -107,13 +81,18 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
       (each === 'rejected' && votes.some(({ result }) => result === 'fail' || result === 'tied')) ||
       hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
     if (!candidate || isGrounded(outcome)) return decision;
+    const isApproved = approves(passagesOf(decision), segmented);
+    if (outcome !== 'elected' && !isApproved && probabilityOf(new Set([outcome]), candidate) >= minUnstated)
+      return { ...decision, confidence: decision.confidence * ungroundedFactor };
     const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
     const stated = [candidate.verdict?.outcome, outcomeIn(segmented, texts)?.outcome];
     const isWon = votes.some(({ result }) => result === 'pass');
     // Names alone look like an election, and are no decision.
     if (outcome === 'elected' && !stated.some(Boolean) && (!isWon || spansIn(decisions, item).length > 1)) return [];
     const isSupported = rare.has(next) || stated.includes(next) || (next === 'adopted' && isWon);
-    return withOutcome(decision, isSupported ? next : 'unknown');
+    const isOpposite =
+      dropped.has(outcome) !== dropped.has(next) && !(isApproved && reportedOutcome(decision, segmented));
+    return withOutcome(decision, isSupported && !isOpposite ? next : 'unknown');
   });
 }
 
@@ -149,9 +128,14 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
     const { verdict } = decision.candidate ?? {};
     const isOpen = decision.outcome === 'unknown';
     if (results.size !== 1) return decision;
-    const { value } = bestValue(attributes.outcome.values, decision.candidate?.values.outcome);
-    if (results.has('pass'))
-      return isOpen && !dropped.has(value) ? withOutcome(decision, carried.has(value) ? value : 'adopted') : decision;
+    if (results.has('pass')) {
+      if (!isOpen) return decision;
+      // A motion to refuse or to postpone may pass as well.
+      const { segmented } = context.rules;
+      const isCarried =
+        approves(passagesOf(decision), segmented) || probabilityOf(otherEffects, decision.candidate) < maxOther;
+      return isCarried ? withOutcome(decision, 'adopted') : decision;
+    }
     // The rules have tied this outcome to another vote, so the lost one was on an amendment.
     const isConfirmed = verdict?.outcome === decision.outcome && (verdict?.related ?? []).length > 0;
     return results.has('fail') && (isOpen || carried.has(decision.outcome)) && !isConfirmed
@@ -169,6 +153,26 @@ export function bareResultLeads(decisions: readonly Decision[], { rules: { segme
     return isOpen && lacksSubject(sliceOf(folded, first), lexicon)
       ? withOutcome(decision, outcomeIn(segmented, [first])?.outcome)
       : decision;
+  });
+}
+
+/** "The committee grants the permit. It recommends keeping the tree.": advice to no higher body leaves the decision made. */
+export function adviceIsNotOutcome(
+  decisions: readonly Decision[],
+  { rules: { segmented } }: DecisionContext,
+): Decision[] {
+  const { layout, folded, lexicon } = segmented;
+  const { recommending } = decisionMatchers(lexicon);
+  const { superiors, recommendations } = detailWords(lexicon);
+  return decisions.map((decision) => {
+    if (decision.outcome !== 'recommended' && decision.outcome !== 'unknown') return decision;
+    const [first, ...rest] = sentencesIn(layout.text, decision, lexicon);
+    const advice = rest.find(
+      (each) => hasCue(recommending, folded, each) && !lacksSubject(sliceOf(folded, each), lexicon),
+    );
+    if (!first || !advice || hasCue(superiors, folded, decision) || isMoved(first, segmented)) return decision;
+    const isOwn = !hasCue(recommending, folded, first) && !hasCue(recommendations, folded, first);
+    return isOwn && approves([first], segmented) ? withOutcome(decision, 'adopted') : decision;
   });
 }
 

@@ -1,10 +1,14 @@
 // Reads the likeliest outcome of a candidate from the network's probabilities and the words of its text.
+
 import type { Outcome } from '../../../schemas/record.ts';
+import { hull } from '../../annotations/spans.ts';
+import { detailWords } from '../../assemble/details/words.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { bestValue, type Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { sourced } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { Decision } from './context.ts';
 
@@ -17,6 +21,22 @@ const statedOdds = 6;
 const minProbability = 0.4;
 /** So is an adoption or election, if the motion was dropped with a higher probability than this. */
 const maxDropped = 0.3;
+/** So is one that no word supports, if its odds against the next are lower than this. */
+const minLead = 1.25;
+/** Characters after a verb in which the clause that it governs starts. */
+const clauseReach = 20;
+
+export function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision {
+  return outcome && outcome !== decision.outcome ? { ...decision, outcome, outcomeWords: undefined } : decision;
+}
+
+/** The network's probability that a candidate has one of these outcomes. */
+export function probabilityOf(outcomes: ReadonlySet<string | undefined>, candidate: Candidate | undefined): number {
+  return (candidate?.values.outcome ?? []).reduce(
+    (sum, each, i) => sum + (outcomes.has(attributes.outcome.values[i]) ? each : 0),
+    0,
+  );
+}
 
 export function decisionAt(candidate: Candidate, segmented: Segmented): Decision {
   return {
@@ -29,21 +49,37 @@ export function decisionAt(candidate: Candidate, segmented: Segmented): Decision
 
 /** The likeliest of the outcomes that are allowed, or `unknown` if none is likely. */
 export function likelyOutcome(
-  { values, verdict }: Candidate,
+  candidate: Candidate,
   passages: readonly Span[],
   segmented: Segmented,
   isAllowed: (outcome: Outcome) => boolean = () => true,
 ): Outcome {
+  const { values, verdict } = candidate;
   const outcomes = attributes.outcome.values;
   const stated = outcomeIn(segmented, passages)?.outcome;
-  // "Agreed to defer" has a word of adoption, so that says little.
+  // "Agreed to defer" has a word of adoption, so that says little. Nor can an adoption that the rules assume outweigh a refusal.
+  const best = Math.max(...(values.outcome ?? []));
+  const close = outcomes.filter((_, i) => (values.outcome?.[i] ?? 0) * minLead > best);
+  const isDoubted = probabilityOf(dropped, candidate) > maxDropped || (close.length > 1 && !stated);
+  const isAssumed = verdict?.outcome === 'adopted' && isDoubted && !approves(passages, segmented);
   const support = (outcome: Outcome): number =>
-    Number(outcome === stated && outcome !== 'adopted') + Number(outcome === verdict?.outcome);
+    Number(outcome === stated && outcome !== 'adopted') + Number(outcome === verdict?.outcome && !isAssumed);
   const odds = outcomes.map((each, i) =>
     isAllowed(each) ? (values.outcome?.[i] ?? 0) * statedOdds ** support(each) : 0,
   );
   const { value = 'unknown', probability } = bestValue(outcomes, odds);
   const total = odds.reduce((a, b) => a + b, 0);
   const against = odds.reduce((sum, each, i) => sum + (carried.has(value) && dropped.has(outcomes[i]) ? each : 0), 0);
-  return probability > minProbability * total && against <= maxDropped * total ? value : 'unknown';
+  if (probability <= minProbability * total || against > maxDropped * total) return 'unknown';
+  if (close.filter(isAllowed).length < 2 || support(value) > 0) return value;
+  return close.every((each) => carried.has(each)) ? 'adopted' : 'unknown';
+}
+
+/** "It was approved", unlike "It was decided to …", which leaves open what. */
+export function approves(passages: readonly Span[], segmented: Segmented): boolean {
+  const stated = outcomeIn(segmented, passages);
+  if (!stated || !carried.has(stated.outcome)) return false;
+  const { start, end } = stated.span;
+  const words = segmented.folded.slice(start, Math.min(end + clauseReach, hull(passages).end));
+  return !hasPhrase(detailWords(segmented.lexicon).deciding, words);
 }

@@ -20,7 +20,7 @@ import { withTagged } from '../tagger/apply.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
 import { annotateAttachments } from './annotators/attachments.ts';
 import { annotateAttendees } from './annotators/attendees.ts';
-import { annotateDecisions, withLostVotes } from './annotators/decisions.ts';
+import { annotateDecisions } from './annotators/decisions.ts';
 import { annotateFields } from './annotators/fields.ts';
 import { annotateHeadings } from './annotators/headings.ts';
 import { annotateVotes } from './annotators/votes.ts';
@@ -121,7 +121,7 @@ function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates
     ...stated,
     ...listedAttendees(draft, profile),
     ...withLabelled(attendees, ruled('attendee'), listLabels, segmented),
-    ...withLostVotes(decisions, votes, segmented),
+    ...decisions,
     ...votes,
     ...disjoint(withLabelled(attachments, ruled('attachment'), labels.attachments, segmented)),
   ];

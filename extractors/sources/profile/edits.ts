@@ -77,7 +77,7 @@ export function withListedOutcomes(
     ];
     const contradicted =
       (stated && overlap(stated.span, phrase) === 0) || rest.some((span) => isNegated(segmented, span));
-    return contradicted ? decision : { ...decision, outcome: phrase.meaning };
+    return contradicted ? decision : { ...decision, outcome: phrase.meaning, constraints: ['listedOutcome'] };
   });
 }
 

@@ -5,6 +5,7 @@ import { ruleAnnotations } from '../../annotations/merge.ts';
 import { itemIndexAt, itemSpan, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
+import { withFinalOutcomes } from '../../resolve/decisions/final.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { attachmentAnnotations } from './attachments/attachments.ts';
@@ -33,10 +34,8 @@ export function readFurther(before: Segmented, input: Annotated, judged: (role: 
   const { outline, isChanged, found } = change;
   const attachments = attachmentAnnotations(outline).filter(({ start }) => isChanged[itemIndexAt(outline, start)]);
   const added = [...found, ...attachments].filter((each) => sharedLength(passagesOf(each), judged(each.role)) === 0);
-  return withMore(
-    input,
-    added.map((each) => ({ ...each, inOrder: false })),
-  );
+  const placed = added.map((each) => ({ ...each, inOrder: false }));
+  return withFinalOutcomes(withMore(input, placed), placed);
 }
 
 /** The rules' decisions, votes and attachments. */

@@ -1,9 +1,8 @@
 // Finds decisions and their outcomes with a profile's models.
 import { outcome } from '../../../../schemas/decision.ts';
-import type { DecisionAnnotation, VoteAnnotation } from '../../../annotations/annotation.ts';
+import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
-import { maxLinkDistance, voteDistance } from '../../../assemble/placement.ts';
 import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -24,23 +23,6 @@ export function annotateDecisions(facts: MinutesFacts, models: Models): Decision
     source: 'profile',
     outcome: classify(models['decision.outcome'], outcomeRow(facts, span), outcome.options) ?? 'unknown',
   }));
-}
-
-/** The result decides the outcome: a decision whose votes were all lost is rejected, unless later words decide. */
-export function withLostVotes(
-  decisions: readonly DecisionAnnotation[],
-  votes: readonly VoteAnnotation[],
-  segmented: Segmented,
-): DecisionAnnotation[] {
-  if (!votes.some(({ result }) => result === 'fail')) return [...decisions];
-  return decisions.map((decision, i) => {
-    const end = Math.min(decisions[i + 1]?.start ?? Infinity, itemAt(segmented, decision.start)?.body.end ?? Infinity);
-    const own = votes.filter((vote) => vote.end > decision.start && vote.start < end);
-    const last = own.findLast((vote) => voteDistance(decision, vote) < maxLinkDistance);
-    if (!last || own.some(({ result }) => result !== 'fail')) return decision;
-    const later = last.end < decision.end && outcomeIn(segmented, [{ start: last.end, end: decision.end }]);
-    return later || decision.outcome === 'withdrawn' ? decision : { ...decision, outcome: 'rejected' };
-  });
 }
 
 function decisionSequence(facts: MinutesFacts): Sequence {

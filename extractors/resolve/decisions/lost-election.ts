@@ -3,12 +3,12 @@
 //   Ek was nominated as Treasurer. Ek was not elected.        Holm fik ikke stemmer nok til at blive valgt.
 
 import { hull, sharedLength } from '../../annotations/spans.ts';
+import { sentencesOf } from '../../assemble/details/place.ts';
+import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
 import type { Scope } from '../../parse/context.ts';
 import { isTitle } from '../../parse/votes/names.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { sentencesOf } from './place.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Characters after a nomination in which its result is looked for. */
 const maxDistance = 200;

@@ -1,0 +1,67 @@
+// Constraints on an outcome that the text or the vote contradicts.
+
+import { passagesOf } from '../../annotations/annotation.ts';
+import { choosesThing } from '../../assemble/details/choices.ts';
+import { sentencesOf } from '../../assemble/details/place.ts';
+import { hasCue } from '../../assemble/details/words.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
+import { inactionIn } from '../../parse/decisions/inaction.ts';
+import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
+import { rulingIn } from '../../parse/decisions/rulings.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Decision, isMoved, reportedOutcome, type Setting } from './context.ts';
+import { isLostElection } from './lost-election.ts';
+import { carried, withOutcome } from './outcomes.ts';
+
+const inconclusive: ReadonlySet<string | undefined> = new Set(['noted', 'no-decision', undefined]);
+
+/** A profile's own word for an outcome means what the profile says. */
+const isListed = ({ constraints }: Decision): boolean => constraints?.includes('listedOutcome') === true;
+
+/** A profile finds decisions and votes separately. One whose votes were all lost is rejected, unless later words decide. */
+export function lostVoteRejects(decision: Decision, { votes, segmented }: Setting): Decision {
+  const last = votes.findLast(({ start }) => start - decision.end < maxLinkDistance);
+  if (decision.source !== 'profile' || !last || votes.some(({ result }) => result !== 'fail')) return decision;
+  const later = last.end < decision.end && outcomeIn(segmented, [{ start: last.end, end: decision.end }]);
+  return later || decision.outcome === 'withdrawn' ? decision : withOutcome(decision, 'rejected');
+}
+
+/** "No minutes to approve.", "Ek moved to sell. It never came to a vote.", unless another clause decides. */
+export function inactionDecidesNothing(decision: Decision, setting: Setting): Decision {
+  const { segmented, votes } = setting;
+  const { folded, lexicon } = segmented;
+  const isOpen = carried.has(decision.outcome) || decision.outcome === 'rejected' || decision.outcome === 'unknown';
+  if (!isOpen || isListed(decision) || votes.some(({ result }) => result)) return decision;
+  const isMotion = isMoved(decision, segmented) || hasCue(voteMatchers(lexicon).motions, folded, decision);
+  const after = { start: decision.end, end: Math.min(setting.end, decision.end + maxLinkDistance) };
+  const sentences = sentencesOf(setting, [...passagesOf(decision), ...(isMotion ? [after] : [])]);
+  const denials = sentences.map((sentence) => {
+    const found = inactionIn(sliceOf(folded, sentence), lexicon);
+    return found && { start: sentence.start + found.start, end: sentence.start + found.end };
+  });
+  const settles = (span: Span): boolean =>
+    !inconclusive.has(reportedOutcome(span, segmented)) || rulingIn(sliceOf(folded, span), lexicon) !== null;
+  const decides = ({ start, end }: Span, i: number): boolean => {
+    const denial = denials[i];
+    if (denial) return settles({ start, end: denial.start }) || settles({ start: denial.end, end });
+    const orders = !isMotion && outcomeIn(segmented, [{ start, end }])?.outcome !== 'noted';
+    return settles({ start, end }) || (orders && isOperative(segmented, [{ start, end }]));
+  };
+  const outcomeWords = denials.find(Boolean);
+  return !outcomeWords || sentences.some(decides) ? decision : { ...decision, outcome: 'no-decision', outcomeWords };
+}
+
+/** "Bo Holm was not elected." */
+export function electionHasWinner(decision: Decision, setting: Setting): Decision {
+  const isWon = decision.outcome === 'elected' || decision.outcome === 'adopted';
+  return isWon && isLostElection(passagesOf(decision), setting) ? withOutcome(decision, 'rejected') : decision;
+}
+
+/** "The committee chose the site on Mill Lane." */
+export function electionHasPerson(decision: Decision, setting: Setting): Decision {
+  if (decision.outcome !== 'elected' || isListed(decision)) return decision;
+  return choosesThing({ ...setting, passages: passagesOf(decision) }, setting)
+    ? withOutcome(decision, 'adopted')
+    : decision;
+}

@@ -1,0 +1,80 @@
+// Settles the outcome of each decision, whatever its source. Afterwards only a person's typed value changes one.
+import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
+import { hasExtent, paired } from '../../annotations/completion.ts';
+import { merge, ruleAnnotations } from '../../annotations/merge.ts';
+import { byStart, indexAfter, spanDice, spansIn } from '../../annotations/spans.ts';
+import type { Annotated } from '../../assemble/draft.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { constrained } from '../constraints.ts';
+import { itemAround, type Setting } from './context.ts';
+import { electionHasPerson, electionHasWinner, inactionDecidesNothing, lostVoteRejects } from './contradictions.ts';
+import { failedUndoingChangesNothing, lostRivalIsNotOutcome } from './rivals.ts';
+
+/** Span similarity from which a lower source's outcome serves for a text that states none. */
+const sameOutcome = 0.5;
+
+/** They read only the text and the votes. Null drops a decision. */
+const constraints: Record<string, (decision: DecisionAnnotation, setting: Setting) => DecisionAnnotation | null> = {
+  lostVoteRejects,
+  lostRivalIsNotOutcome,
+  failedUndoingChangesNothing,
+  inactionDecidesNothing,
+  electionHasWinner,
+  electionHasPerson,
+};
+
+/** Checks the standing decisions among `found`: those of the rules, the tagger or a profile. */
+export function withFinalOutcomes(input: Annotated, found: readonly Annotation[] = input.annotations): Annotated {
+  const { annotations, segmented, reading } = input;
+  const [headings, votes] = [merge(annotations, 'heading').sort(byStart), merge(annotations, 'vote').sort(byStart)];
+  const decisions = merge(annotations, 'decision').sort(byStart);
+  const open = new Set(found);
+  const settled = new Map<Annotation, Annotation[]>();
+  for (const [i, decision] of decisions.entries()) {
+    if (!open.has(decision)) continue;
+    const item = itemAround(decision, { headings });
+    const at = indexAfter(headings, item.start);
+    const heading = headings[at]?.from === item.start ? headings[at] : undefined;
+    const parent = heading && heading.level > 1 && headings.findLast(({ level }, j) => j < at && level < heading.level);
+    const end = Math.min(decisions[i + 1]?.start ?? Infinity, item.end, segmented.layout.bodyEnd);
+    const previous = (decisions[i - 1]?.start ?? -1) >= item.start ? decisions[i - 1] : undefined;
+    const setting: Setting = {
+      ...{ segmented, context: reading.context, previous, end: Math.max(end, decision.end) },
+      titles: [heading, parent].flatMap((each) => (each ? (each.title ?? each) : [])),
+      lead: { start: Math.min(heading?.end ?? item.start, decision.start), end: decision.start },
+      votes: spansIn(votes, { start: decision.start, end }),
+    };
+    const { facts, dropped } = constrained([decision], onEach, setting);
+    if (facts[0]?.constraints !== decision.constraints || dropped.length > 0)
+      settled.set(decision, [...facts, ...dropped]);
+  }
+  return settled.size === 0
+    ? input
+    : { ...input, annotations: annotations.flatMap((each) => settled.get(each) ?? each) };
+}
+
+const onEach = Object.fromEntries(
+  Object.entries(constraints).map(([name, constraint]) => [
+    name,
+    (decisions: readonly DecisionAnnotation[], setting: Setting) =>
+      decisions.flatMap((each) => constraint(each, setting) ?? []),
+  ]),
+);
+
+/** A decision that is only marked keeps the outcome that a lower source gave its text, or takes the one that it states. */
+export function withOutcomes(
+  added: readonly Annotation[],
+  { annotations, segmented }: Annotated,
+): readonly Annotation[] {
+  const own = added.filter((each) => each.role === 'decision');
+  if (own.every(({ outcome }) => outcome)) return added;
+  const pairs = paired(own, merge(annotations, 'decision'), ruleAnnotations(annotations, 'decision'));
+  return added.map((each) => {
+    if (each.role !== 'decision' || each.outcome) return each;
+    const lower = pairs.get(each);
+    const isKept = lower && !each.passages && hasExtent(each, lower);
+    const stated = isKept ? undefined : outcomeIn(segmented, passagesOf(each))?.outcome;
+    const isAlike = lower?.role === 'decision' && (isKept || spanDice(each, lower) >= sameOutcome);
+    return { ...each, outcome: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' };
+  });
+}
