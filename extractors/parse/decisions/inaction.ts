@@ -5,17 +5,12 @@ import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 
-const matchers = perLexicon(({ language: { details, votes } }) => ({
-  unvoted: listMatcher([...votes.unvoted, ...details.unvoted]),
+const matchers = perLexicon(({ language: { details } }) => ({
   undecided: listMatcher([...details.unvoted, ...details.undecided]),
   nothing: listMatcher(details.nothing),
   awaiting: listMatcher(details.awaiting),
   objections: listMatcher(details.objections),
 }));
-
-export function deniesVote(folded: string, lexicon: Lexicon): boolean {
-  return hasPhrase(matchers(lexicon).unvoted, folded);
-}
 
 /** Where a folded sentence says so. Its other clauses may still decide something. */
 export function inactionIn(folded: string, lexicon: Lexicon): Span | null {

@@ -2,11 +2,11 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 
-export const voteMatchers = perLexicon(({ language: { votes, results } }: Lexicon) => ({
+export const voteMatchers = perLexicon(({ language: { details, votes, results } }: Lexicon) => ({
   motions: listMatcher(votes.motions),
   moving: listMatcher(votes.moving),
   dropped: listMatcher(votes.dropped),
-  unvoted: listMatcher(votes.unvoted),
+  unvoted: listMatcher([...votes.unvoted, ...details.unvoted]),
   noMotions: listMatcher(votes.noMotions),
   moverBefore: listMatcher(votes.moverBefore),
   moverAfter: listMatcher(votes.moverAfter),

@@ -67,9 +67,6 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
-    // "No vote was taken" negates the vote, not the matter.
-    const isUnvoted = decision.outcome === 'rejected' && hasPhrase(voteMatchers(lexicon).unvoted, unit.folded);
-    if (isUnvoted && outcomeIn(segmented, [unit])?.outcome !== 'rejected') return false;
     if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
     if (decision.outcome === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
       return true;
