@@ -42,12 +42,19 @@ const rare: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn', 'postponed'
 
 /** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
 export function rulesFollowMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
   return decisions.map((decision, i) => {
     const ruled = decision.candidate?.verdict?.annotation;
     const related = decision.candidate?.verdict?.related ?? [];
     if (ruled?.role !== 'decision' || related.some((each) => isAboutAnother(each, decision, context))) return decision;
     const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
-    if (ruled.outcome === 'rejected' || (!isWon && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed')))
+    // "1. Noted. 2. Postponed.": the later words are on another point.
+    const isSettled =
+      isWon || (!isMoved(decision, segmented) && reportedOutcome(decision, segmented) === decision.outcome);
+    if (
+      ruled.outcome === 'rejected' ||
+      (!isSettled && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed'))
+    )
       return withOutcome(decision, ruled.outcome);
     const isSure = Math.max(...(decision.candidate?.values.outcome ?? [])) >= minUnstated;
     const isUnsettled = ruled.outcome === 'unknown' && !isWon && (!isSure || isOpenMotion(ruled, context));

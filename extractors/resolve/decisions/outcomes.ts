@@ -10,7 +10,7 @@ import { sourced } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import type { Decision } from './context.ts';
+import { type Decision, reportedOutcome } from './context.ts';
 
 export const carried: ReadonlySet<string | undefined> = new Set(['adopted', 'adopted-amended', 'elected']);
 export const dropped: ReadonlySet<string | undefined> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
@@ -57,13 +57,15 @@ export function likelyOutcome(
   const { values, verdict } = candidate;
   const outcomes = attributes.outcome.values;
   const stated = outcomeIn(segmented, passages)?.outcome;
-  // "Agreed to defer" has a word of adoption, so that says little. Nor can an adoption that the rules assume outweigh a refusal.
+  // "Agreed to defer" has a word of adoption, and "to receive a fee" one of noting, so those say little.
+  const isWeak = stated === 'adopted' || (stated === 'noted' && !reportedOutcome(hull(passages), segmented));
   const best = Math.max(...(values.outcome ?? []));
   const close = outcomes.filter((_, i) => (values.outcome?.[i] ?? 0) * minLead > best);
+  // An adoption that the rules only assume cannot outweigh the network's doubt.
   const isDoubted = probabilityOf(dropped, candidate) > maxDropped || (close.length > 1 && !stated);
   const isAssumed = verdict?.outcome === 'adopted' && isDoubted && !approves(passages, segmented);
   const support = (outcome: Outcome): number =>
-    Number(outcome === stated && outcome !== 'adopted') + Number(outcome === verdict?.outcome && !isAssumed);
+    Number(outcome === stated && !isWeak) + Number(outcome === verdict?.outcome && !isAssumed);
   const odds = outcomes.map((each, i) =>
     isAllowed(each) ? (values.outcome?.[i] ?? 0) * statedOdds ** support(each) : 0,
   );
