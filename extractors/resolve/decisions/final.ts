@@ -45,6 +45,10 @@ export function withFinalOutcomes(input: Annotated, found: readonly Annotation[]
       votes: spansIn(votes, { start: decision.start, end }),
     };
     const { facts, dropped } = constrained([decision], onEach, setting);
+    // The lost vote of a dropped motion must not pass to the decision before it.
+    const [kept] = previous && dropped.length > 0 && open.has(previous) ? (settled.get(previous) ?? [previous]) : [];
+    if (previous && kept?.role === 'decision')
+      settled.set(previous, [{ ...kept, rival: { start: kept.rival?.start ?? decision.start, end } }]);
     if (facts[0]?.constraints !== decision.constraints || dropped.length > 0)
       settled.set(decision, [...facts, ...dropped]);
   }

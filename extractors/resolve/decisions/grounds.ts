@@ -74,6 +74,13 @@ function isOpenMotion(ruled: DecisionAnnotation, { rules: { segmented } }: Decis
   return (isMoved && !has(soft)) || [negations, disagreement].some(has);
 }
 
+/** Its vote was won after an amendment, whose defeat the network may take for its own. */
+function survivesAmendment(decision: Decision, votes: DecisionContext['votes'], context: DecisionContext): boolean {
+  const [{ folded, lexicon }, last] = [context.rules.segmented, votes.at(-1)];
+  const { start } = itemAround(decision, context);
+  return last?.result === 'pass' && hasCue(detailWords(lexicon).amendments, folded, { start, end: last.start });
+}
+
 /** An outcome that no known word or vote states needs a confident network, and no approval in the text. */
 export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
@@ -88,6 +95,7 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
       (each === 'rejected' && votes.some(({ result }) => result === 'fail' || result === 'tied')) ||
       hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
     if (!candidate || isGrounded(outcome)) return decision;
+    if (outcome === 'rejected' && survivesAmendment(decision, votes, context)) return withOutcome(decision, 'adopted');
     const isApproved = approves(passagesOf(decision), segmented);
     if (outcome !== 'elected' && !isApproved && probabilityOf(new Set([outcome]), candidate) >= minUnstated)
       return { ...decision, confidence: decision.confidence * ungroundedFactor };
@@ -131,7 +139,8 @@ export function outcomeFollowsEffect(
 /** A motion is not carried if all its votes were lost, and it is if its vote was won and no word says otherwise. */
 export function outcomeAgreesWithVote(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return decisions.map((decision, i) => {
-    const results = new Set(votesOn(decision, decisions[i + 1], context).map(({ result }) => result));
+    const votes = votesOn(decision, decisions[i + 1], context);
+    const results = new Set(votes.map(({ result }) => result));
     const { verdict } = decision.candidate ?? {};
     const isOpen = decision.outcome === 'unknown';
     if (results.size !== 1) return decision;
@@ -140,7 +149,9 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
       // A motion to refuse or to postpone may pass as well.
       const { segmented } = context.rules;
       const isCarried =
-        approves(passagesOf(decision), segmented) || probabilityOf(otherEffects, decision.candidate) < maxOther;
+        survivesAmendment(decision, votes, context) ||
+        approves(passagesOf(decision), segmented) ||
+        probabilityOf(otherEffects, decision.candidate) < maxOther;
       return isCarried ? withOutcome(decision, 'adopted') : decision;
     }
     // The rules have tied this outcome to another vote, so the lost one was on an amendment.

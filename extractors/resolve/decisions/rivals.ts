@@ -31,7 +31,13 @@ export function lostRivalIsNotOutcome(decision: Decision, setting: Setting): Dec
   );
   const result = mainResult([...sentences, ...next.slice(0, 1)], defeat, setting);
   const won = votes.filter(({ result }) => result === 'pass');
-  if (!result && !(isAmendment && won.some(({ start }) => start >= defeat.end && start < decision.end)))
+  if (
+    !result &&
+    !(
+      isAmendment &&
+      won.some(({ start }) => start >= defeat.end && (start < decision.end || decision.outcome === 'adopted'))
+    )
+  )
     return decision;
   const isAmended =
     won.length > 1 || sentences.some((each) => each !== result && carried.has(reportedOutcome(each, segmented)));
