@@ -42,6 +42,8 @@ export function mainMotionCounts(decisions: readonly Decision[], context: Decisi
       (each) => each.start >= decision.end && each.end <= end && carried.has(each.outcome),
     );
     if (!main || !isAboutAnother(decision, main, context)) return decision;
+    // The main motion is already a decision.
+    if (decisions[i - 1]?.candidate?.verdict?.related?.some((each) => overlap(each, main) > 0)) return [];
     return {
       ...hull([main]),
       source: 'tagger',

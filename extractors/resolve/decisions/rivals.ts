@@ -4,6 +4,7 @@ import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { detailWords, hasCue } from '../../assemble/details/words.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
 import { isFailedUndoing, isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isDefeat, rulingIn } from '../../parse/decisions/rulings.ts';
@@ -18,7 +19,12 @@ const passing: ReadonlySet<string | undefined> = new Set([...carried, 'recommend
 export function lostRivalIsNotOutcome(decision: Decision, setting: Setting): Decision {
   const { segmented, votes } = setting;
   const { folded, lexicon } = segmented;
-  const sentences = sentencesOf(setting, [hull([decision])]);
+  // An open motion may be settled after an amendment to it.
+  const isOpen =
+    decision.outcome === 'unknown' &&
+    hasCue(detailWords(lexicon).amendments, folded, { start: decision.end, end: setting.end });
+  const end = isOpen ? Math.min(setting.end, decision.end + maxLinkDistance) : decision.end;
+  const sentences = sentencesOf(setting, [{ start: decision.start, end }]);
   const lost = votes.filter(({ result }) => result === 'fail');
   const defeat = sentences.findLast((each) => reportsDefeat(each, lost, setting)) ?? lost.at(-1);
   if (!defeat || lost.some(({ start }) => start >= decision.end && start > defeat.end)) return decision;

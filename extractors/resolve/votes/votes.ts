@@ -7,7 +7,7 @@ import { accepted, sameVerdict, sourced } from '../../sources/tagger/decode/choi
 import { attributes } from '../../sources/tagger/labels.ts';
 import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { type Constraint, constrained, type Resolved } from '../constraints.ts';
-import { isAboutAnother, itemAround } from '../decisions/context.ts';
+import { isAboutAnother } from '../decisions/context.ts';
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
   figuresFitBody,
@@ -63,15 +63,12 @@ function isCertain({ vote, result }: Verdict): boolean {
 }
 
 export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
-  const proposed = accepted(context, 'vote', isCertain).map((candidate, i, all): Vote => {
+  const proposed = accepted(context, 'vote', isCertain).map((candidate): Vote => {
     const { value = 'unstated' } = bestValue(attributes.result.values, candidate.values.result);
     const result = value === 'unstated' ? null : value;
     const { verdict } = candidate;
     // The rules may have joined it to a lost amendment before it.
-    const { yes, no } = verdict?.vote?.counts ?? {};
-    const isSecond = (yes ?? 0) > (no ?? Infinity) && (all[i - 1]?.start ?? -1) >= itemAround(candidate, context).start;
-    const joined = verdict?.result === 'fail' ? [verdict, ...((isSecond && verdict.related) || [])] : [];
-    if (result === 'pass' && joined.some((each) => isAboutAnother(each, candidate, context)))
+    if (result === 'pass' && verdict?.result === 'fail' && isAboutAnother(verdict, candidate, context))
       return { ...sourced(candidate), passages: [hull([candidate])], role: 'vote', result };
     return { ...sourced(candidate, sameVerdict(candidate)?.entry), candidate, role: 'vote', result };
   });
