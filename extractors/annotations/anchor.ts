@@ -2,6 +2,7 @@
 import type { Anchor } from '../../schemas/anchor.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
+import { memoised } from '../memoised.ts';
 import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import { wordsIn } from '../text/word-changes.ts';
@@ -112,11 +113,7 @@ interface Words {
   readonly byPage: ReadonlyMap<number, PlacedSpan[]>;
 }
 
-const cache = new WeakMap<Layout, Words>();
-
-function wordsOf(layout: Layout): Words {
-  const cached = cache.get(layout);
-  if (cached) return cached;
+const wordsOf = memoised((layout: Layout): Words => {
   const all = layout.lines.flatMap(({ page, words }) =>
     words.map(({ start, end, word }) => ({
       start,
@@ -125,10 +122,8 @@ function wordsOf(layout: Layout): Words {
       box: displayedBox(layout, page, word.box),
     })),
   );
-  const words = { all, byPage: Map.groupBy(all, ({ page }) => page) };
-  cache.set(layout, words);
-  return words;
-}
+  return { all, byPage: Map.groupBy(all, ({ page }) => page) };
+});
 
 /** The Dice coefficient of the letter pairs, 0..1. Case, spacing and punctuation are ignored. */
 export function bigramDice(one: string, other: string): number {

@@ -1,5 +1,6 @@
 // Finds quoted text in a document despite differences in case, accents, punctuation and OCR errors.
 import type { Layout } from '../layout/model.ts';
+import { memoised } from '../memoised.ts';
 import { withoutDiacritics } from '../text/normalisation.ts';
 import type { Span } from '../text/span.ts';
 
@@ -36,13 +37,7 @@ export function textKey(text: string): string {
     .join(' ');
 }
 
-const cache = new WeakMap<Layout, readonly Token[]>();
-
-export function tokensOf(layout: Layout): readonly Token[] {
-  const tokens = cache.get(layout) ?? tokenize(layout.text);
-  cache.set(layout, tokens);
-  return tokens;
-}
+export const tokensOf = memoised((layout: Layout): readonly Token[] => tokenize(layout.text));
 
 interface Path {
   readonly score: number;

@@ -3,6 +3,7 @@
 //   Det  vedtoges   at   yde        ← handwriting
 //   Det vedtoges at yde             ← layer, before it is stretched: "at" lands on bare paper
 import type { Box, PageModel, Word } from '../../schemas/pages.ts';
+import { runsOf } from '../runs.ts';
 import { around } from './pictures.ts';
 import { scanLayer } from './scan-layer.ts';
 import { judgementThresholds as t } from './thresholds.ts';
@@ -56,13 +57,7 @@ export function withEstimatedBoxes(page: PageModel): PageModel {
 
 /** `words` are in painting order. */
 function linesOf(words: readonly Word[]): Word[][] {
-  const lines: Word[][] = [];
-  for (const word of words) {
-    const before = lines.at(-1)?.at(-1);
-    if (before && follows(word, before)) lines.at(-1)?.push(word);
-    else lines.push([word]);
-  }
-  return lines;
+  return runsOf(words, (before, word) => follows(word, before));
 }
 
 function follows({ box, baseline }: Word, before: Word): boolean {

@@ -1,6 +1,7 @@
 // Detects the language of a text by counting function words.
 
 import type { Layout } from '../layout/model.ts';
+import { memoised } from '../memoised.ts';
 import { letterRuns } from '../text/characters.ts';
 import type { Lexicon } from './lexicon.ts';
 
@@ -23,19 +24,13 @@ interface FunctionWords {
   readonly longest: number;
 }
 
-const cache = new WeakMap<readonly Lexicon[], FunctionWords>();
-
 /** Maps each function word to the indices of the languages that have it. */
-function functionWords(lexicons: readonly Lexicon[]): FunctionWords {
-  const before = cache.get(lexicons);
-  if (before) return before;
+const functionWords = memoised((lexicons: readonly Lexicon[]): FunctionWords => {
   const words = new Map<string, number[]>();
   for (const [i, { language }] of lexicons.entries())
     for (const word of language.general.functionWords) words.set(word, [...(words.get(word) ?? []), i]);
-  const index = { places: words, longest: Math.max(0, ...[...words.keys()].map(({ length }) => length)) };
-  cache.set(lexicons, index);
-  return index;
-}
+  return { places: words, longest: Math.max(0, ...[...words.keys()].map(({ length }) => length)) };
+});
 
 /** Given folded text and the known languages, returns the likeliest one, or null where none fits. */
 export function detectLanguage(folded: string, lexicons: readonly Lexicon[]): LanguageGuess | null {

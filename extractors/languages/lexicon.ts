@@ -1,4 +1,6 @@
 // A language's data → its lexicon: the data, its calendar and what the rooms compile from it, once a process.
+
+import { memoised } from '../memoised.ts';
 import { type Calendar, calendarOf } from '../text/dates.ts';
 import { type NumberWords, numberWordsOf } from '../text/number-words.ts';
 import { ordinalDaysOf } from '../text/ordinal-days.ts';
@@ -48,12 +50,5 @@ export function lexiconOf(language: Language): Lexicon {
  * then `matcher(lexicon)`. Compiled on first use, kept as long as the lexicon lives.
  */
 export function perLexicon<T>(compile: (lexicon: Lexicon) => T): (lexicon: Lexicon) => T {
-  const kept = new WeakMap<Lexicon, { value: T }>();
-  return (lexicon) => {
-    const known = kept.get(lexicon);
-    if (known) return known.value;
-    const made = { value: compile(lexicon) };
-    kept.set(lexicon, made);
-    return made.value;
-  };
+  return memoised(compile);
 }

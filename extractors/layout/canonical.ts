@@ -1,7 +1,7 @@
 // Blocks and furniture → one canonical text, in which every word knows its place.
 import { lexicons } from '../languages/languages.ts';
 import { isWordAt } from '../text/characters.ts';
-import type { Block, Furniture, Line } from './model.ts';
+import { type Block, type Furniture, type Line, sameRow } from './model.ts';
 import { endsBroken, repeatsMark } from './word-breaks.ts';
 
 export interface CanonicalText {
@@ -15,7 +15,7 @@ export function writeCanonical(blocks: readonly Block[], furniture: readonly Fur
   const writer = new CanonicalWriter(blocks);
   blocks.forEach((block, i) => {
     const before = blocks[i - 1];
-    if (before) writer.separate(sameRow(before, block) ? '\t' : '\n');
+    if (before) writer.separate(sameRow(before, block) && before.cell?.column !== block.cell?.column ? '\t' : '\n');
     block.start = writer.length;
     for (const line of block.lines) writer.line(line);
     block.end = writer.length;
@@ -26,16 +26,6 @@ export function writeCanonical(blocks: readonly Block[], furniture: readonly Fur
     writer.line(line);
   });
   return { text: writer.text, bodyEnd, lines: writer.lines };
-}
-
-function sameRow(a: Block, b: Block): boolean {
-  return (
-    a.cell !== null &&
-    b.cell !== null &&
-    a.cell.table === b.cell.table &&
-    a.cell.row === b.cell.row &&
-    a.cell.column !== b.cell.column
-  );
 }
 
 /** Words that stand whole inside a line, lower case: they decide how a word broken at a line's end is joined. */

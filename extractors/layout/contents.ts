@@ -2,8 +2,9 @@
 //
 //   Godkendelse af dagsorden ............ 3
 
+import { runsOf } from '../runs.ts';
 import { pageWords } from './furniture/page-labels.ts';
-import { type Block, firstLine, type Line, lastLine } from './model.ts';
+import { type Block, firstLine, type Line, lastLine, sameRow } from './model.ts';
 
 const t = {
   /** A line of a contents list ends in at least this many leader dots. */
@@ -153,14 +154,7 @@ interface PageCell {
 }
 
 function rowsOfCells(blocks: readonly Block[]): Block[][] {
-  const rows: Block[][] = [];
-  for (const block of blocks) {
-    const row = rows.at(-1);
-    const cell = row?.[0]?.cell;
-    if (row && cell && block.cell && cell.table === block.cell.table && cell.row === block.cell.row) row.push(block);
-    else rows.push([block]);
-  }
-  return rows;
+  return runsOf(blocks, sameRow);
 }
 
 /** `12`, `Page 12`, and `Page --` where the item was not reached. */

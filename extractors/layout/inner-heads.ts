@@ -3,6 +3,7 @@
 //   … and thanked all. **REPORTS.** **Letter 12/20, of the mayor:** Sends the accounts.      ← minutes set without a break
 //   The letter was noted. **Motion 7/20:** Asks for a bridge.
 import type { PageModel, Word } from '../../schemas/pages.ts';
+import { runsOf } from '../runs.ts';
 import { lineOf } from './lines.ts';
 import type { Block, Line } from './model.ts';
 import { isBelowFullStop, isRunIn } from './paragraphs.ts';
@@ -136,11 +137,8 @@ function partsOf(pages: readonly PageModel[], block: Block, starts: readonly Wor
 
 /** The words of a line, parted before each heading. */
 function piecesOf({ words }: Line, heads: ReadonlySet<Word>): Word[][] {
-  const pieces: Word[][] = [];
-  for (const { word } of words) {
-    const piece = pieces.at(-1);
-    if (piece && !heads.has(word)) piece.push(word);
-    else pieces.push([word]);
-  }
-  return pieces;
+  return runsOf(
+    words.map(({ word }) => word),
+    (_, word) => !heads.has(word),
+  );
 }

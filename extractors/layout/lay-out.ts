@@ -1,6 +1,7 @@
 // Pages of words → the laid-out document: furniture apart, blocks in reading order, one canonical text.
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
+import { memoised } from '../memoised.ts';
 import { type BodyPart, blocksOf, isTranscription } from './blocks.ts';
 import { writeCanonical } from './canonical.ts';
 import { captionParts } from './columns/margin-captions.ts';
@@ -39,7 +40,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
       .map((page, i) => levelled(page, logical.origins[i]?.slope))
       .map(withSuperscripts),
   );
-  const visibleOn = perPage(readWords);
+  const visibleOn = memoised(readWords);
   const margins = marginsOf(pages, visibleOn);
   const overlays = overlaysOf(pages, visibleOn, margins).map((own, i) => {
     const [page, origin] = [pages[i], logical.origins[i]];
@@ -48,7 +49,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   });
   const found = findBlocks(
     pages,
-    perPage((page) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
+    memoised((page: PageModel) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
     logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
     margins,
   );
@@ -60,7 +61,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   );
   const blocks = withRecurringHeadings(partedAtHeads(pages, withoutFillers(pages, kept)));
   markContents(blocks, pages.length);
-  const hidden = hiddenWords(pdfPages, perPage(readWords));
+  const hidden = hiddenWords(pdfPages, memoised(readWords));
   return {
     info,
     pdfPages,
@@ -87,8 +88,8 @@ function findBlocks(
   margins: readonly Margin[],
 ): Pick<Layout, 'blocks' | 'furniture'> {
   const numbers = lineNumbers(pages, wordsOn);
-  const textWords = perPage((page) => without(wordsOn(page), numbers.get(page.number)));
-  const uprightWords = perPage((page) => textWords(page).filter((word) => !word.turned));
+  const textWords = memoised((page: PageModel) => without(wordsOn(page), numbers.get(page.number)));
+  const uprightWords = memoised((page: PageModel) => textWords(page).filter((word) => !word.turned));
   const parallel = parallelText(pages, uprightWords);
   const columns = parallel?.parts ?? printColumns(pages, uprightWords);
   const printed = new Map(columns.size > 0 ? columns : captionParts(pages, uprightWords));
@@ -178,16 +179,6 @@ function volumeFurniture(
         return stamp ? [[line, stamp.kind]] : [];
       });
   });
-}
-
-/** Several rules ask for the same words of a page. */
-function perPage(wordsOf: (page: PageModel) => readonly Word[]): (page: PageModel) => readonly Word[] {
-  const known = new Map<PageModel, readonly Word[]>();
-  return (page) => {
-    const words = known.get(page) ?? wordsOf(page);
-    known.set(page, words);
-    return words;
-  };
 }
 
 function without(words: readonly Word[], others: ReadonlySet<Word> | undefined): readonly Word[] {

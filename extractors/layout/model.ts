@@ -198,3 +198,7 @@ export function enclosing(boxes: readonly Box[]): Box {
 export function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
+
+export function sameRow(a: Block, b: Block): boolean {
+  return a.cell !== null && b.cell !== null && a.cell.table === b.cell.table && a.cell.row === b.cell.row;
+}

@@ -1,6 +1,7 @@
 // Finds a masked quote on the pages: also where it wraps in a table cell, and where OCR may have misread it.
 import { hull } from '../annotations/spans.ts';
-import { enclosing, type Layout, type Line, type PlacedWord, right } from '../layout/model.ts';
+import { enclosing, type Layout, type Line, right } from '../layout/model.ts';
+import { runsOf } from '../runs.ts';
 import { linesIn, type Span } from '../text/span.ts';
 import { matchesIn, type Searchable, searchable } from './matches.ts';
 import type { Match } from './person-names.ts';
@@ -69,12 +70,7 @@ function stacksOf(layout: Layout): { stacked: Searchable; pieces: Piece[] } {
 type Cell = Span & Pick<Line, 'box'> & { readonly line: Line };
 
 function cellsOf(line: Line): Cell[] {
-  const runs: PlacedWord[][] = [];
-  for (const placed of line.words) {
-    const last = runs.at(-1)?.at(-1);
-    if (last && placed.word.box[0] - right(last.word.box) < minCellGap * line.size) runs.at(-1)?.push(placed);
-    else runs.push([placed]);
-  }
+  const runs = runsOf(line.words, (last, { word }) => word.box[0] - right(last.word.box) < minCellGap * line.size);
   return runs.map((words) => ({ ...hull(words), line, box: enclosing(words.map(({ word }) => word.box)) }));
 }
 

@@ -4,7 +4,7 @@ import { hasWord, isLowercaseAt, isSpaceAt } from './characters.ts';
 import type { Calendar } from './dates.ts';
 import { fold } from './folding.ts';
 import { isSuffix } from './names/name-suffixes.ts';
-import { type Span, spanKey } from './span.ts';
+import { type Span, spanKey, trimmed } from './span.ts';
 
 /** What a language adds to the splitting. */
 export interface SentenceWords {
@@ -44,7 +44,7 @@ function split(text: string, span: Span, words: SentenceWords): Span[] {
   const sentences: Span[] = [];
   let start = span.start;
   const close = (end: number) => {
-    if (hasWord(text, start, end)) sentences.push(tightened(text, start, end));
+    if (hasWord(text, start, end)) sentences.push(trimmed(text, { start, end }));
     start = end;
   };
   for (let i = span.start; i < span.end; i++) {
@@ -56,12 +56,6 @@ function split(text: string, span: Span, words: SentenceWords): Span[] {
   }
   close(span.end);
   return sentences;
-}
-
-function tightened(text: string, start: number, end: number): Span {
-  while (start < end && isSpaceAt(text, start)) start++;
-  while (end > start && isSpaceAt(text, end - 1)) end--;
-  return { start, end };
 }
 
 /** Characters after a full stop that belong to its sentence. */

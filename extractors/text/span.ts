@@ -12,6 +12,11 @@ export function overlaps(a: Span, b: Span): boolean {
   return a.start < b.end && b.start < a.end;
 }
 
+/** A match within a sentence, as a span of the text. */
+export function placedIn({ start, end }: Span, sentence: Span): Span {
+  return { start: sentence.start + start, end: sentence.start + end };
+}
+
 /** More than any text has characters. */
 const mostCharacters = 2 ** 26;
 

@@ -12,6 +12,7 @@
 //   Rents in 2032   and agreed to it.                         ← or have numbers
 
 import type { PageModel, Word } from '../../../schemas/pages.ts';
+import { runsOf } from '../../runs.ts';
 import { extentOf, rowsBy, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
@@ -201,13 +202,7 @@ function areCaptions(captions: readonly Caption[], rows: readonly Beside[]): boo
 
 /** Lines set as close as one heading. */
 function groupsOf(lines: readonly Line[]): Line[][] {
-  const groups: Line[][] = [];
-  for (const line of lines) {
-    const above = groups.at(-1)?.at(-1);
-    if (above && line.baseline - above.baseline < t.pitchEm * line.size) groups.at(-1)?.push(line);
-    else groups.push([line]);
-  }
-  return groups;
+  return runsOf(lines, (above, line) => line.baseline - above.baseline < t.pitchEm * line.size);
 }
 
 /** The text above the first caption, then each caption before the text from its first line on. */

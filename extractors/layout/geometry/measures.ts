@@ -1,5 +1,6 @@
 // Measures of words, lines and printed rules that several parts of layout share.
 import type { Rule, Word } from '../../../schemas/pages.ts';
+import { runsOf } from '../../runs.ts';
 import { type Line, right } from '../model.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 
@@ -22,12 +23,10 @@ export function extentOf(words: readonly Word[]): { from: number; to: number; wi
 
 /** Rows from top to bottom, each from left to right. `reach` is how far (points) a row extends below its highest word. */
 export function rowsBy(words: readonly Word[], reach: (highest: Word) => number): Word[][] {
-  const rows: Word[][] = [];
-  for (const word of words.toSorted((a, b) => a.baseline - b.baseline)) {
-    const row = rows.at(-1);
-    if (row?.[0] && word.baseline - row[0].baseline < reach(row[0])) row.push(word);
-    else rows.push([word]);
-  }
+  const rows = runsOf(
+    words.toSorted((a, b) => a.baseline - b.baseline),
+    (_, word, [highest]) => word.baseline - highest.baseline < reach(highest),
+  );
   return rows.map((row) => row.sort((a, b) => a.box[0] - b.box[0]));
 }
 

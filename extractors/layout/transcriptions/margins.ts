@@ -6,6 +6,7 @@
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lexicons } from '../../languages/languages.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
+import { runsOf } from '../../runs.ts';
 import { fold } from '../../text/folding.ts';
 import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { enclosing, type Line, right } from '../model.ts';
@@ -122,15 +123,10 @@ function notesOn(page: PageModel, words: readonly Word[]): { notes: Note[]; body
 
 /** One region may hold all the notes of a page. */
 function groupsOf(lines: readonly Line[]): Line[][] {
-  const groups: Line[][] = [];
-  for (const [i, line] of lines.entries()) {
-    const above = lines[i - 1];
-    const isNear = above && line.baseline - above.baseline < t.pitchEm * line.size;
-    if (isNear && !(opensNumbered(line.text) && opensNumbered(groups.at(-1)?.[0]?.text ?? '')))
-      groups.at(-1)?.push(line);
-    else groups.push([line]);
-  }
-  return groups;
+  return runsOf(lines, (above, line, [first]) => {
+    const isNear = line.baseline - above.baseline < t.pitchEm * line.size;
+    return isNear && !(opensNumbered(line.text) && opensNumbered(first.text));
+  });
 }
 
 /** Where the text numbers its items, only a note beside a number is a heading, and follows that number. */

@@ -1,4 +1,6 @@
 // Lines of one column or cell of a transcription → paragraphs: runs of lines that look alike, split by their words.
+
+import { runsOf } from '../../runs.ts';
 import { isFilledUp, opensFilled } from '../furniture/line-fillers.ts';
 import type { Line } from '../model.ts';
 import { isOneWeight, lowMedian, numberedLines, usualPitch } from '../paragraphs.ts';
@@ -36,16 +38,6 @@ function wrapPitch(lines: readonly Line[]): number | undefined {
     return above?.page === line.page && isWrap(above, line) ? [line.baseline - above.baseline] : [];
   });
   return steps.length > 0 ? lowMedian(steps) : undefined;
-}
-
-function runsOf(lines: readonly Line[], belongs: (above: Line, line: Line) => boolean): Line[][] {
-  const runs: Line[][] = [];
-  lines.forEach((line, i) => {
-    const above = lines[i - 1];
-    if (above && belongs(above, line)) runs.at(-1)?.push(line);
-    else runs.push([line]);
-  });
-  return runs;
 }
 
 /** Nothing in their print separates two lines of a transcription. Text laid over handwriting has a size for each line. */

@@ -21,7 +21,6 @@ export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon
   closings: listMatcher(decisions.closings),
   elected: listMatcher(decisions.elected),
   resolutions: listMatcher(decisions.resolutions),
-  clauses: listMatcher(decisions.clauses),
   void: listMatcher(decisions.void),
   reported: listMatcher(decisions.reported),
   proposing: listMatcher(decisions.proposing),

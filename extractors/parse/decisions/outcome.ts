@@ -9,8 +9,7 @@ import type { Segmented } from '../../segment/model.ts';
 import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
-import { overlaps } from '../../text/span.ts';
+import { overlaps, placedIn, type Span } from '../../text/span.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';
 import { decisionThresholds as t } from './thresholds.ts';
@@ -40,7 +39,7 @@ export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOu
 /** "The committee recommends to the council that …": what follows is the other body's to decide. */
 function recommendationIn(folded: string, sentence: Span, lexicon: Lexicon): FoundOutcome | null {
   const match = firstPhrase(resultMatchers(lexicon).addressed, folded.slice(sentence.start, sentence.end));
-  return match && match.start < t.outcomeReach ? { outcome: 'recommended', span: spanOf(match, sentence) } : null;
+  return match && match.start < t.outcomeReach ? { outcome: 'recommended', span: placedIn(match, sentence) } : null;
 }
 
 function endsOpen(text: string, { end }: Span): boolean {
@@ -96,7 +95,7 @@ function outcomeOfSentence(folded: string, sentence: Span, lexicon: Lexicon): Fo
     matches.find(
       (match) => match.start < t.outcomeReach || trailingOutcomes.has(match.meaning) || always.has(match.phrase),
     ) ?? matches[0];
-  return first ? { outcome: first.meaning, span: spanOf(first, sentence) } : null;
+  return first ? { outcome: first.meaning, span: placedIn(first, sentence) } : null;
 }
 
 /**
@@ -109,10 +108,6 @@ function saysWho(match: Span, dissent: Span): boolean {
 
 /** Outcomes that also count at the end of a long motion: "… as amended". */
 const trailingOutcomes: ReadonlySet<Outcome> = new Set(['adopted-amended', 'rejected', 'postponed']);
-
-function spanOf(match: Span, sentence: Span): Span {
-  return { start: sentence.start + match.start, end: sentence.start + match.end };
-}
 
 /** "could not agree", "godkendes ikke": an approval with a negation directly after it or at most two words before. */
 function isNegated(match: PhraseMatch<Outcome>, negations: readonly Span[], folded: string): boolean {

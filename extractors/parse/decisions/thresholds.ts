@@ -51,8 +51,6 @@ export const decisionThresholds = {
   entries: 40,
   /** Words of a short line that is read whole with the outcome it begins with. */
   lineWords: 30,
-  /** Characters of a quoted motion. */
-  quote: 4_000,
   /** Maximum statements in the wording that follows a line of movers. */
   motionStatements: 3,
   /** Leading words of a sentence searched for an anaphor. */

@@ -5,6 +5,7 @@
 import type { Action } from '../../../schemas/record.ts';
 import type { ActionLabel } from '../../languages/handling-words.ts';
 import type { Block } from '../../layout/model.ts';
+import { memoised } from '../../memoised.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
 import { nextDayAfter } from '../../text/dates.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
@@ -48,14 +49,10 @@ function blocksIn({ layout }: Segmented, span: Span): Block[] {
   return layout.blocks.filter((block) => block.end > span.start && block.start < span.end);
 }
 
-const knownCells = new WeakMap<Segmented, readonly Block[]>();
-
 /** The cells of all tables: most sections have none. */
-function cellsOf(segmented: Segmented): readonly Block[] {
-  const cells = knownCells.get(segmented) ?? segmented.layout.blocks.filter((block) => block.cell !== null);
-  knownCells.set(segmented, cells);
-  return cells;
-}
+const cellsOf = memoised(({ layout }: Segmented): readonly Block[] =>
+  layout.blocks.filter(({ cell }) => cell !== null),
+);
 
 /** Tables with a column of tasks and one of persons. */
 function inTables(span: Span, segmented: Segmented, meetingDate: string | null): Action[] {

@@ -3,6 +3,8 @@
 //   EMN-2023-009832                    ← a line of nothing but a number
 //   Sagsnr.: 11/15813   Dok.nr. 4711   ← labelled
 //   Design Review PLN13-0060           ← in the title
+
+import { memoised } from '../../memoised.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf } from '../../text/span.ts';
@@ -156,18 +158,14 @@ function closingNumber(title: string): string[] {
 function numberAbove(segmented: Segmented, item: ItemSegment): string[] {
   const own = lineAbove(segmented, item);
   if (own.length === 0) return [];
-  const share = knownShares.get(segmented) ?? shareNumbered(segmented);
-  knownShares.set(segmented, share);
-  return share >= t.aboveShare ? own : [];
+  return shareNumbered(segmented) >= t.aboveShare ? own : [];
 }
-
-const knownShares = new WeakMap<Segmented, number>();
 
 /** 0..1: items of the document with a number above the title. */
-function shareNumbered(segmented: Segmented): number {
+const shareNumbered = memoised((segmented: Segmented): number => {
   const { items } = segmented;
   return items.filter((item) => lineAbove(segmented, item).length > 0).length / Math.max(1, items.length);
-}
+});
 
 function lineAbove(segmented: Segmented, item: ItemSegment): string[] {
   const line = linesIn(segmented.layout, {

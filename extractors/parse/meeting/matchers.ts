@@ -92,3 +92,8 @@ function weekdaysOf(code: string): ReadonlyMap<string, number> {
   }
   return days;
 }
+
+/** The nouns that name a body that meets. */
+export const bodyNames = perLexicon(({ language: { meeting } }) =>
+  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
+);

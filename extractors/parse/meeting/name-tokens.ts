@@ -3,6 +3,7 @@
 //   MINUTES OF THE | BOARD OF DIRECTORS OF ACORN TRUST | May 3, 2024      (title words, dates and line ends part the chunks)
 
 import type { NameRole } from '../../languages/meeting-words.ts';
+import { runsOf } from '../../runs.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
@@ -52,13 +53,7 @@ export function nameChunksOf(segmented: Segmented, lines: readonly ZoneLine[]): 
 
 /** Lines printed one below the other, without other text in between. */
 function groupsOf(lines: readonly ZoneLine[]): ZoneLine[][] {
-  const groups: ZoneLine[][] = [];
-  for (const line of lines) {
-    const last = groups.at(-1)?.at(-1);
-    if (last && !line.running && !last.running && line.span.start - last.span.end <= 2) groups.at(-1)?.push(line);
-    else groups.push([line]);
-  }
-  return groups;
+  return runsOf(lines, (last, line) => !line.running && !last.running && line.span.start - last.span.end <= 2);
 }
 
 function chunksOfGroup(segmented: Segmented, lines: readonly ZoneLine[]): NameChunk[] {

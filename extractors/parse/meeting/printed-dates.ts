@@ -2,6 +2,7 @@
 //
 //   onsdag den 27. august 2025  ·  12 – 15 September 1995  ·  090901  ·  28/2 2022  ·  tirsdag 9. februar
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { memoised } from '../../memoised.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
 import { findAllDates } from '../../text/old-dates.ts';
@@ -119,17 +120,8 @@ export function weekdayBefore(folded: string, start: number, lexicon: Lexicon): 
   return null;
 }
 
-const american = new WeakMap<Segmented, boolean>();
-
-/** Asked at every date that can be read two ways, told once a document. */
-function monthsFirst(segmented: Segmented): boolean {
-  const first = american.get(segmented) ?? printsMonthsFirst(segmented);
-  american.set(segmented, first);
-  return first;
-}
-
 /** Paper of American size, or a date of this document that can only be read so, says that the month is printed first. */
-function printsMonthsFirst({ folded, layout }: Segmented): boolean {
+const monthsFirst = memoised(({ folded, layout }: Segmented): boolean => {
   let [days, months] = [0, 0];
   for (const [, first, second] of folded
     .slice(0, 200_000)
@@ -140,7 +132,7 @@ function printsMonthsFirst({ folded, layout }: Segmented): boolean {
   if (days !== months) return months > days;
   const page = layout.pages[0];
   return page !== undefined && Math.abs(Math.min(page.width, page.height) - 612) < 4;
-}
+});
 
 function turnedDate<T extends PrintedDate>(date: T): T {
   return { ...date, day: date.month, month: date.day };

@@ -1,23 +1,19 @@
 // Finds the paragraphs that may contain a phrase of an index.
 import type { Block } from '../../layout/model.ts';
+import { memoised } from '../../memoised.ts';
 import type { Segmented } from '../../segment/model.ts';
 import type { PhraseIndex } from '../../text/phrases/phrase-index.ts';
 import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 
-/** Cached word keys of a document's paragraphs, shared by several rules. */
-const keysOf = new WeakMap<Segmented, ReadonlyMap<Block, WordKeys>>();
-
 /** Returns the candidate paragraphs, excluding printed agendas and tables of contents. */
 export function candidateBlocks(segmented: Segmented, index: PhraseIndex): Block[] {
-  const keys = keysOf.get(segmented) ?? cacheKeys(segmented);
-  return [...keys].flatMap(([block, own]) => (index.hasCandidate(own) ? block : []));
+  return [...keysOf(segmented)].flatMap(([block, own]) => (index.hasCandidate(own) ? block : []));
 }
 
-function cacheKeys(segmented: Segmented): ReadonlyMap<Block, WordKeys> {
+/** Cached word keys of a document's paragraphs, shared by several rules. */
+const keysOf = memoised((segmented: Segmented): ReadonlyMap<Block, WordKeys> => {
   const { layout, folded, announced } = segmented;
   const apart = new Set(announced);
   const blocks = layout.blocks.filter((block) => block.start < layout.bodyEnd && !apart.has(block));
-  const keys = new Map(blocks.map((block) => [block, wordKeysWithin(folded, block.start, block.end)]));
-  keysOf.set(segmented, keys);
-  return keys;
-}
+  return new Map(blocks.map((block) => [block, wordKeysWithin(folded, block.start, block.end)]));
+});

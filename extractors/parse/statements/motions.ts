@@ -6,7 +6,7 @@
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+import { overlaps, placedIn, type Span } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { voteMatchers } from '../votes/matchers.ts';
@@ -170,8 +170,4 @@ function contentWords({ layout: { text }, folded, lexicon }: Segmented, { unit, 
   const verbs = [moverBefore, seconderBefore].flatMap((matcher) => findPhrases(matcher, unit.folded, unit.keys));
   const isVerb = (word: Span) => verbs.some((verb) => overlaps(placedIn(verb, unit), word));
   return own.every(isVerb) ? [] : own;
-}
-
-function placedIn({ start, end }: Span, unit: Span): Span {
-  return { start: unit.start + start, end: unit.start + end };
 }

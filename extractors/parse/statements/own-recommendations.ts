@@ -3,15 +3,16 @@
 //   Kommunstyrelsens förslag till kommunfullmäktige      Innstilling til kommunestyret      Vedtak: Kommunestyret vedtar …
 //   by the body that met, to another                     to another body                    another body is to decide
 import type { Outcome } from '../../languages/decision-words.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
 import type { SectionSegment, Segmented } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
+import { bodyNames } from '../meeting/matchers.ts';
 import type { Unit } from './units.ts';
 
 /**
@@ -19,10 +20,6 @@ import type { Unit } from './units.ts';
  * Null: the recommendation is from someone else or addressed to this body.
  */
 export type OwnRecommendation = 'addressed' | 'own';
-
-const bodyNames = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
-);
 
 /** Given a section headed as a recommendation, returns whose it is. */
 export function ownRecommendation(

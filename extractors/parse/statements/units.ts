@@ -6,7 +6,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { isLowercaseAt, wordCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
-import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { linesIn, type Span } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
@@ -30,8 +30,6 @@ export interface Unit extends Span {
   readonly labelled: boolean;
   /** It follows a bullet, number or letter of a list. */
   readonly listed: boolean;
-  /** It opens with a word that numbers it: "Primero.", "Artikel 1". */
-  readonly clause: boolean;
   /** Start offset including its number or letter, but not a bullet. */
   readonly numbered: number;
   /** The speaker in a transcript: "Councillor Ek: …". */
@@ -64,12 +62,10 @@ function unitAt(
 ): Unit {
   const keys = wordKeysWithin(segmented.folded, span.start, span.end);
   const { folded } = keys;
-  const clause = traits.first && startsWithPhrase(decisionMatchers(segmented.lexicon).clauses, folded) !== null;
   const last = /^[ ]{0,3}(?:[\n\t]|$)/u.test(segmented.layout.text.slice(span.end, span.end + 4));
   return {
     ...span,
     ...traits,
-    clause,
     folded,
     keys,
     last,

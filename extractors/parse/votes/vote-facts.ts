@@ -3,7 +3,7 @@ import type { Lexicon } from '../../languages/lexicon.ts';
 import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/vote-words.ts';
 import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+import { overlaps, placedIn, type Span } from '../../text/span.ts';
 import type { NamedVote, Tally } from './ballots.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
@@ -84,7 +84,7 @@ export function voteFactsIn(
     listed.length > 0 ||
     hasNumbers(counts);
   const printed = [reported, majority, method, ...findPhrases(matchers.verdicts, inside, keys)];
-  const within = printed.flatMap((match) => (match && !match.phrase.includes('…') ? [placed(match, sentence)] : []));
+  const within = printed.flatMap((match) => (match && !match.phrase.includes('…') ? [placedIn(match, sentence)] : []));
   const movers = reading.movers ? moversIn(text, folded, sentence, lexicon, keys) : nobody;
   return {
     mover: movers.mover,
@@ -94,7 +94,7 @@ export function voteFactsIn(
     spans: [...(held ? [sentence] : movers.spans), ...reading.tallies.map((tally) => tally.span)],
     held,
     result: reported?.meaning ?? null,
-    resultSpan: reported ? placed(reported, sentence) : null,
+    resultSpan: reported ? placedIn(reported, sentence) : null,
     majority: majority?.meaning ?? null,
     method: method?.meaning ?? null,
     counts,
@@ -119,11 +119,6 @@ function withUnlisted(
   );
   const sides = Map.groupBy(free, ({ option }) => countedAs(option));
   return [...listed, ...[...sides].flatMap(([key, votes]) => (key && counts[key] === votes.length ? votes : []))];
-}
-
-/** A match within a sentence, as a span of the text. */
-function placed({ start, end }: Span, sentence: Span): Span {
-  return { start: sentence.start + start, end: sentence.start + end };
 }
 
 /** Voters named before the words of a vote, and after them; a name read twice counts once. */

@@ -6,14 +6,11 @@
 //   Adopted.
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
+import { bodyNames } from '../../parse/meeting/matchers.ts';
 import { hasWord } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-
-const bodyMatcher = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
-);
 
 /** Words allowed between the body and the date, and after the date: "i mødet den", "kl." */
 const besideDay = perLexicon(({ language: { meeting } }: Lexicon) =>
@@ -39,7 +36,7 @@ function mayNameDay(layout: Layout, { contents, lines, start, end }: Block): boo
 function isBodyDay(text: string, lexicon: Lexicon): boolean {
   const [date, another] = findDates(text, lexicon.calendar);
   if (!date?.iso || another || !isOnlyLinks(text.slice(date.end), lexicon)) return false;
-  const name = findPhrases(bodyMatcher(lexicon), text).findLast(({ end }) => end <= date.start);
+  const name = findPhrases(bodyNames(lexicon), text).findLast(({ end }) => end <= date.start);
   if (!name || text.slice(0, name.start).split(' ').length > t.bodyDayWords) return false;
   return isOnlyLinks(text.slice(name.end, date.start), lexicon);
 }

@@ -1,13 +1,20 @@
 // Finds and scores item heading candidates.
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, type Line, lastLine, type PrintColumn } from '../../layout/model.ts';
+import {
+  type Block,
+  firstLine,
+  type Layout,
+  type Line,
+  lastLine,
+  type PrintColumn,
+  sameRow,
+} from '../../layout/model.ts';
 import { casedLetters } from '../../text/characters.ts';
 import { phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
-import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';
 import { isSubjectCode, titleBlock } from '../titles/title-block.ts';

@@ -4,9 +4,10 @@
 //   CLOSED AGENDA
 //   1-22-74-11-24              ← number of the case below
 //   8. The site of the ambulances
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { bodyNames } from '../../parse/meeting/matchers.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Heading } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -43,9 +44,5 @@ function isNumber({ text }: Layout, block: Block | undefined): boolean {
 
 /** True where a folded text begins with the name of a body. */
 export function bodyNameAt(text: string, lexicon: Lexicon): boolean {
-  return findPhrases(bodies(lexicon), text).some(({ start }) => start === 0);
+  return findPhrases(bodyNames(lexicon), text).some(({ start }) => start === 0);
 }
-
-const bodies = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
-);

@@ -4,7 +4,7 @@
 //   Åben sag                        Public comments were heard.
 //   Sagsfremstilling
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, lastLine } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout, lastLine, sameRow } from '../../layout/model.ts';
 import { partCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
@@ -15,7 +15,6 @@ import { headsPeople } from '../headings/header-labels.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { sectionsOf } from '../sections/sections.ts';
-import { sameRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { hasDecisionCue } from './decision-cues.ts';
 

@@ -6,7 +6,7 @@
 //   A. Holm        16/12
 //   Godkjenning av møtebok                            ← title
 import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Block, Layout } from '../../layout/model.ts';
+import { type Block, type Layout, sameRow } from '../../layout/model.ts';
 import { partCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import type { Span } from '../../text/span.ts';
@@ -15,7 +15,7 @@ import { type NumberMark, numberMark } from '../numbering/marks.ts';
 import { bodyNameAt } from '../outline/lead-lines.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { headingPoints, segmentThresholds as t } from '../thresholds.ts';
-import { isAloneInRow, sameRow } from './lone-cells.ts';
+import { isAloneInRow } from './lone-cells.ts';
 
 interface DocketRow {
   /** Block index range; the end is exclusive. */

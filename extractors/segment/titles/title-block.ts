@@ -3,12 +3,12 @@
 //   § 46      Dnr BMN 2024-000118          A. PC 22-061   Minutes of 9 May
 //   The new clinic
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
+import { type Block, firstLine, type Layout, sameRow } from '../../layout/model.ts';
 import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { isWorded } from '../headings/heading.ts';
 import { type NumberMark, numberMark } from '../numbering/marks.ts';
-import { isAloneInRow, sameRow } from '../tables/lone-cells.ts';
+import { isAloneInRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { isAccessPrefix } from './titles.ts';
 

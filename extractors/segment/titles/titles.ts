@@ -5,6 +5,7 @@
 //   Dam Committee – Bo Lund submitted …     → Dam Committee     (lead set apart by bold or underline)
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout, type Line } from '../../layout/model.ts';
+import { memoised } from '../../memoised.ts';
 import { partCount, spacePartCount } from '../../text/characters.ts';
 import { fold } from '../../text/folding.ts';
 import { listMatcher } from '../../text/phrases/matcher.ts';
@@ -106,24 +107,14 @@ type Style = (typeof styles)[number];
 
 /** Bold, italic or underlined from its first to its last word, in a document whose text is not: the heading is the whole block. */
 function isStyledThroughout(layout: Layout, block: Block, style: Style): boolean {
-  return block.lines.every((line) => line[style]) && isMostlyPlain(layout, style);
+  return block.lines.every((line) => line[style]) && rareStyles(layout).includes(style);
 }
 
-const plainTexts: Readonly<Record<Style, WeakMap<Layout, boolean>>> = {
-  bold: new WeakMap(),
-  italic: new WeakMap(),
-  underlined: new WeakMap(),
-};
-
-/** Most of the text does not have the style. */
-function isMostlyPlain(layout: Layout, style: Style): boolean {
-  const known = plainTexts[style].get(layout);
-  if (known !== undefined) return known;
-  const lines = layout.blocks.flatMap((block) => block.lines);
-  const plain = lines.reduce((sum, line) => sum + (line[style] ? -line.text.length : line.text.length), 0) > 0;
-  plainTexts[style].set(layout, plain);
-  return plain;
-}
+/** The styles that most of the text does not have. */
+const rareStyles = memoised(({ blocks }: Layout): readonly Style[] => {
+  const lines = blocks.flatMap((block) => block.lines);
+  return styles.filter((style) => lines.reduce((sum, line) => sum + (line[style] ? -1 : 1) * line.text.length, 0) > 0);
+});
 
 /** `Closed session: The lease`: an open/closed marker before the title. */
 const accessPrefix = perLexicon(({ language }: Lexicon) => {

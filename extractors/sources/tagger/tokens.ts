@@ -2,6 +2,7 @@
 
 import type { TextStyle } from '../../../schemas/pages.ts';
 import { type Block, type FurnitureKind, type Layout, type Line, right } from '../../layout/model.ts';
+import { runsOf } from '../../runs.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { wordCount } from '../../text/characters.ts';
 import { sentencesIn } from '../../text/sentences.ts';
@@ -50,12 +51,10 @@ export function paragraphsOf({ blocks, furniture }: Layout): Paragraph[] {
 
 export function sentencesOf(paragraph: Paragraph, { layout, lexicon }: Segmented): Sentence[] {
   const starts = new Set(sentencesIn(layout.text, paragraph, lexicon).map(({ start }) => start));
-  const runs: Token[][] = [];
-  for (const token of tokensIn(paragraph, layout)) {
-    const run = runs.at(-1);
-    if (run && !starts.has(token.start) && !isSetOff(token, run, layout.text)) run.push(token);
-    else runs.push([token]);
-  }
+  const runs = runsOf(
+    tokensIn(paragraph, layout),
+    (_, token, run) => !starts.has(token.start) && !isSetOff(token, run, layout.text),
+  );
   return runs.map((tokens) => ({ paragraph, tokens, start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 }));
 }
 

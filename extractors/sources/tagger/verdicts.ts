@@ -5,6 +5,7 @@ import { passagesOf, ruleOf } from '../../annotations/annotation.ts';
 import { hull } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
+import { memoised } from '../../memoised.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
@@ -23,25 +24,17 @@ export interface Verdict extends Label {
   readonly entry: Span;
   /** What the parser reads in a vote, and the movers that the rules located. */
   readonly vote?: Pick<VoteAnnotation, 'parts'> & Pick<VoteFacts, 'counts' | 'ballots'>;
-  /** For a decision: no formal word states its outcome, so that is only assumed. */
-  readonly isAssumed?: boolean;
   /** For a decision, where its votes and its outcome are printed. For a vote, where its decision is. */
   readonly related?: readonly Span[];
 }
 
-const cache = new WeakMap<Annotated, readonly Verdict[]>();
-
-export function verdictsOf(rules: Annotated): readonly Verdict[] {
-  const cached = cache.get(rules);
-  if (cached) return cached;
+export const verdictsOf = memoised((rules: Annotated): readonly Verdict[] => {
   const own = rules.annotations.filter((each) => each.role !== 'not-fact' && each.role !== 'closed');
   const byLink = Map.groupBy(own, (each) => ('link' in each ? each.link : undefined));
   const related = ({ link, role }: DecisionAnnotation | VoteAnnotation): Span[] =>
     link === undefined ? [] : (byLink.get(link) ?? []).filter((each) => each.role !== role).flatMap(passagesOf);
-  const verdicts = own.flatMap((each) => verdictsAt(each, related, rules)).filter(({ start, end }) => start < end);
-  cache.set(rules, verdicts);
-  return verdicts;
-}
+  return own.flatMap((each) => verdictsAt(each, related, rules)).filter(({ start, end }) => start < end);
+});
 
 function verdictsAt(
   annotation: FactAnnotation,
@@ -69,7 +62,7 @@ function verdictsAt(
     case 'decision': {
       const words = outcomeAfter(annotation);
       const { outcome = 'unknown' } = annotation;
-      return [{ ...whole, outcome, isAssumed: isAssumed(annotation), related: [...related(annotation), ...words] }];
+      return [{ ...whole, outcome, related: [...related(annotation), ...words] }];
     }
     case 'vote': {
       const { result = null, parts = {} } = annotation;
@@ -92,9 +85,4 @@ function verdictsAt(
 /** The words that state the outcome of a motion, if they follow its text. */
 function outcomeAfter({ end, outcomeWords: words }: DecisionAnnotation): Span[] {
   return words && words.start >= end && words.end <= end + maxLinkDistance ? [words] : [];
-}
-
-/** "It was agreed to …" and a bare label say that something was decided, but not that it was adopted. */
-function isAssumed({ outcomeWords, rule }: DecisionAnnotation): boolean {
-  return rule === 'decision-soft' || (rule === 'decision-label' && !outcomeWords);
 }

@@ -23,12 +23,8 @@ export function listMatcher(phrases: readonly string[]): PhraseMatcher<true> {
 }
 
 /** The phrases that the text may contain. */
-export function candidatePhrases<T>(
-  matcher: PhraseMatcher<T>,
-  folded: string,
-  keys = wordKeys(folded),
-): readonly Phrase<T>[] {
-  return matcher.candidates(keys);
+export function candidatePhrases<T>(matcher: PhraseMatcher<T>, folded: string): readonly Phrase<T>[] {
+  return matcher.candidates(wordKeys(folded));
 }
 
 /** All matches, ordered by phrase and then by offset. */

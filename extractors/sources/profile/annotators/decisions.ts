@@ -10,7 +10,7 @@ import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 import { itemAt, titleWords } from '../features/context.ts';
 import { itemRows } from '../features/item-features.ts';
-import { decisionsAt } from '../features/rule-facts.ts';
+import { decisionIndex } from '../features/rule-facts.ts';
 import { describedUnits, stemsIn, vocabularyOf } from '../features/unit-features.ts';
 import { classify, features, type Models, type Row } from '../models/linear.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -37,7 +37,7 @@ function decisionSequence(facts: MinutesFacts): Sequence {
   );
   const rows = itemRows(facts).map((row, i) => {
     const unit = units[i];
-    const opened = unit && verdicts[i]?.includes('rule first') && decisionsAt(facts, unit)[0]?.fact;
+    const opened = unit && verdicts[i]?.includes('rule first') && decisionIndex(facts)(unit)[0]?.fact;
     const kind = opened && `rule kind=${opened.evidence[0]?.rule}`;
     return [features(...(verdicts[i] ?? []), ...(votes[i] ?? []), kind), ...row];
   });
@@ -51,7 +51,7 @@ export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span):
 function outcomeRow(facts: MinutesFacts, span: Span): Row {
   const { segmented } = facts;
   const { layout } = segmented;
-  const ruled = decisionsAt(facts, span).sort((a, b) => spanDice(b, span) - spanDice(a, span))[0]?.fact;
+  const ruled = decisionIndex(facts)(span).sort((a, b) => spanDice(b, span) - spanDice(a, span))[0]?.fact;
   const stated = outcomeIn(segmented, [span]);
   const verdict = features(
     'bias',

@@ -5,7 +5,7 @@ import type { Segmented } from '../../../segment/model.ts';
 import { numberMark } from '../../../segment/numbering/marks.ts';
 import type { Span } from '../../../text/span.ts';
 import { zoneOf } from '../features/context.ts';
-import { headingsAt } from '../features/rule-facts.ts';
+import { headingIndex } from '../features/rule-facts.ts';
 import { type DescribedUnit, describedUnits } from '../features/unit-features.ts';
 import { classify, features, type Models, type Row } from '../models/linear.ts';
 import { type FoundSpan, findSpans, rangeFeatures, type Sequence } from './ranges.ts';
@@ -62,7 +62,7 @@ function headingSequence(segmented: Segmented): Sequence {
 function levelRow(segmented: Segmented, title: Span): Row {
   const units = describedUnits(segmented);
   const unit = units[indexAfter(units, title.start)];
-  const level = headingsAt(segmented, title)[0]?.fact.level;
+  const level = headingIndex(segmented)(title)[0]?.fact.level;
   return [
     features('bias', `rule=${level && Math.min(2, level)}`, `first=${unit?.stems[0]}`),
     unit?.appearance ?? features(),

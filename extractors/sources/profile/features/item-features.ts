@@ -1,6 +1,7 @@
 // Describes each unit by its place in its item and the deciding or voting words that the language knows in it.
 import { overlap } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
+import { memoised } from '../../../memoised.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { voteMatchers } from '../../../parse/votes/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
@@ -12,16 +13,8 @@ import { profileThresholds as t } from '../thresholds.ts';
 import { itemAt, titleWords, zoneOf } from './context.ts';
 import { describedUnits } from './unit-features.ts';
 
-const cache = new WeakMap<MinutesFacts, readonly Row[]>();
-
 /** The features that the decision and vote models share, one row per unit. */
-export function itemRows(facts: MinutesFacts): readonly Row[] {
-  const rows = cache.get(facts) ?? describe(facts);
-  cache.set(facts, rows);
-  return rows;
-}
-
-function describe({ segmented, items }: MinutesFacts): Row[] {
+export const itemRows = memoised(({ segmented, items }: MinutesFacts): readonly Row[] => {
   const units = describedUnits(segmented);
   const owners = units.map(({ end }) => itemAt(segmented, end - 1));
   const found = new Map(items.map((item) => [item.id, item]));
@@ -50,7 +43,7 @@ function describe({ segmented, items }: MinutesFacts): Row[] {
     const appearance = { ...unit.appearance, value: t.factAppearance };
     return [structure, appearance, unit.wording, unit.vocabulary, titleWords(segmented.layout, item)];
   });
-}
+});
 
 function knownWords({ folded, lexicon }: Segmented, { start, end }: Span): string[] {
   const keys = wordKeysWithin(folded, start, end);

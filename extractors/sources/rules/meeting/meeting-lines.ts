@@ -3,11 +3,12 @@
 //   Sivistyslautakunta 20.8.2013 § 55     ← what follows is of the 20th of August
 //   Päätös: Asia jätettiin pöydälle.
 //   Sivistyslautakunta 24.9.2013 § 66     ← of this meeting
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
+import type { Lexicon } from '../../../languages/lexicon.ts';
+import { bodyNames } from '../../../parse/meeting/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findDates } from '../../../text/dates.ts';
 import { fold } from '../../../text/folding.ts';
-import { hasPhrase, phraseMatcher } from '../../../text/phrases/matcher.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
 
 /** A line that names a meeting: its body and its day. */
@@ -16,10 +17,6 @@ export interface MeetingLine {
   readonly date: Span;
   readonly iso: string;
 }
-
-const bodyNames = perLexicon(({ language: { meeting } }: Lexicon) =>
-  phraseMatcher(meeting.names.filter(([role]) => role === 'body' || role === 'organ' || role === 'both')),
-);
 
 /** "Kunnanhallitus, § 105, 11.04.2016": does a line only name a meeting and the item there? */
 export function isMeetingLine({ start, end }: Span, segmented: Segmented, bodies: readonly string[]): boolean {
@@ -30,13 +27,13 @@ export function isMeetingLine({ start, end }: Span, segmented: Segmented, bodies
 export function latestMeetingLine(segmented: Segmented): MeetingLine | null {
   const lines = segmented.items.flatMap(({ body, sections }) => {
     const decided = sections.findLast(({ role, heading }) => role === 'decision' && heading !== null);
-    return decided ? meetingLinesIn({ start: body.start, end: decided.body.start }, segmented, []) : [];
+    return decided ? meetingLinesIn({ start: body.start, end: decided.body.start }, segmented) : [];
   });
   return lines.reduce<MeetingLine | null>((last, line) => (last && last.iso >= line.iso ? last : line), null);
 }
 
-/** Given a part of the text and the names of the body that met, returns its lines that name a meeting, in printed order. */
-function meetingLinesIn({ start, end }: Span, segmented: Segmented, bodies: readonly string[]): MeetingLine[] {
+/** Given a part of the text, returns its lines that name a meeting, in printed order. */
+function meetingLinesIn({ start, end }: Span, segmented: Segmented): MeetingLine[] {
   let at = start;
   return segmented.layout.text
     .slice(start, end)
@@ -44,7 +41,7 @@ function meetingLinesIn({ start, end }: Span, segmented: Segmented, bodies: read
     .flatMap((line) => {
       const from = at;
       at += line.length + 1;
-      return meetingLineAt(line, from, segmented, bodies);
+      return meetingLineAt(line, from, segmented, []);
     });
 }
 

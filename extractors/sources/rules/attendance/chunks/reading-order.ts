@@ -5,6 +5,7 @@
 //   Absent:    None
 import { firstLine } from '../../../../layout/model.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
+import { runsOf } from '../../../../runs.ts';
 import type { ZoneBlock } from './zone.ts';
 
 /** Given paragraphs in text order, returns them with each table sorted by page, row and column. */
@@ -25,14 +26,10 @@ function sorted(table: readonly ZoneBlock[]): ZoneBlock[] {
   const byHeight = table.toSorted(
     (a, b) => pageOf(a) - pageOf(b) || baselineOf(a) - baselineOf(b) || leftOf(a) - leftOf(b),
   );
-  const rows: ZoneBlock[][] = [];
-  for (const block of byHeight) {
-    const row = rows.at(-1);
-    const first = row?.[0];
-    if (row && first && pageOf(first) === pageOf(block) && baselineOf(block) - baselineOf(first) <= t.rowTolerancePt)
-      row.push(block);
-    else rows.push([block]);
-  }
+  const rows = runsOf(
+    byHeight,
+    (_, block, [first]) => pageOf(first) === pageOf(block) && baselineOf(block) - baselineOf(first) <= t.rowTolerancePt,
+  );
   return rows.flatMap((row) => row.sort((a, b) => leftOf(a) - leftOf(b)));
 }
 

@@ -1,7 +1,7 @@
 // Merges the mentions from all rules into people, each with one status and role.
 import type { AttendanceRole, AttendanceStatus } from '../../../../../schemas/record.ts';
 import type { Mention } from '../../../../parse/people/mentions.ts';
-import { fits, type NameKey, nameKey, nameMatchRank } from '../../../../parse/people/person-match.ts';
+import { bestFit, type NameKey, nameKey } from '../../../../parse/people/person-match.ts';
 import { rolePrecedence } from '../../../../parse/people/roles.ts';
 import { attendanceConfidence } from '../../../../parse/people/thresholds.ts';
 
@@ -74,15 +74,9 @@ export function findPerson(
   key: NameKey,
   isOpen: (person: Person) => boolean,
 ): Person | null {
-  let best: number = fits.not;
-  let found: Person | null = null;
-  for (const person of people) {
-    const score = isOpen(person) ? nameMatchRank(person.key, key) : fits.not;
-    if (score === fits.not || score < best) continue;
-    found = score > best ? person : null;
-    best = score;
-  }
-  return found;
+  const open = people.filter(isOpen);
+  const keys = open.map((person) => person.key);
+  return open[bestFit(keys, key) ?? -1] ?? null;
 }
 
 /**

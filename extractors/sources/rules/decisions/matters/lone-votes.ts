@@ -12,6 +12,7 @@ import type { Span } from '../../../../text/span.ts';
 import type { Zones } from '../zones/zones.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';
+import { hasVoteDetails } from './pending-matters.ts';
 import { roundsOf } from './rounds.ts';
 import { withoutLabel } from './section-matters.ts';
 
@@ -85,7 +86,7 @@ const nonVoteKinds: ReadonlySet<Matter['kind']> = new Set(['other', 'soft', 'mot
 export function withLoneVote(candidates: readonly DecisionCandidate[], lone: LoneVote): DecisionCandidate[] {
   const { span, vote, earlier } = lone;
   const same = candidates.filter(({ matter }) => vote.ballots.length > 0 && isSameVoteWithoutNames(matter.vote, vote));
-  const free = same.length ? same : candidates.filter(({ matter: { vote: own } }) => !own.held || isUncounted(own));
+  const free = same.length ? same : candidates.filter(({ matter: { vote: own } }) => !own.held || !hasVoteDetails(own));
   if (free.length === 0) return candidates.map((candidate) => withEarlier(candidate, candidates, lone));
   const labelled = free.filter((candidate) => candidate.labelled);
   const [owner] = (labelled.length > 0 ? labelled : free).toSorted((a, b) => distance(a, span) - distance(b, span));
@@ -119,10 +120,6 @@ function withEarlier(
   if (candidate !== first || stated || !(isCounted(vote) || isSeparate)) return candidate;
   const { matter } = candidate;
   return { ...candidate, matter: { ...matter, earlier: [...earlier, vote, ...matter.earlier] } };
-}
-
-function isUncounted({ counts, ballots, majority }: VoteFacts): boolean {
-  return counts.yes === null && counts.no === null && ballots.length === 0 && majority === null;
 }
 
 /** Characters between a decision and a vote, whichever comes first. */

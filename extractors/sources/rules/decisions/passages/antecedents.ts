@@ -10,6 +10,7 @@ import { decisionThresholds as t } from '../../../../parse/decisions/thresholds.
 import { entriesAbove } from '../../../../parse/statements/lists.ts';
 import type { Passage, Statement } from '../../../../parse/statements/statements.ts';
 import type { Segmented } from '../../../../segment/model.ts';
+import { wordCount } from '../../../../text/characters.ts';
 import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../../../text/phrases/matcher.ts';
 import type { Span } from '../../../../text/span.ts';
 
@@ -59,10 +60,6 @@ function refersBack({ lexicon }: Segmented, { unit }: Statement): boolean {
   const early = unit.folded.split(' ').slice(0, t.anaphorWindow).join(' ');
   const found = findPhrases(decisionMatchers(lexicon).leaning, early, unit.keys);
   return found.some(({ end }) => wordCount(unit.folded.slice(end)) <= t.wordsAfterAnaphor);
-}
-
-function wordCount(text: string): number {
-  return text.match(/[\p{L}\p{N}]+/gu)?.length ?? 0;
 }
 
 /** "Valgt ved akklamasjon", on a line below the sentence that says who: nothing of its own. */
