@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { minimize } from '../../evaluation/minimize.ts';
-import { marginalsOf } from '../../extractors/sources/profile/models/chain.ts';
+import { marginalsOf } from '../../extractors/sources/profile/legacy/chain.ts';
 import { addGradient, type Design, residualOf } from '../../extractors/sources/profile/residual/design.ts';
 import { spanLoss, valueLoss } from '../../teaching/learning/losses.ts';
 
@@ -38,7 +38,8 @@ it.each([
 });
 
 it('the chain sums over all 13 ways to mark spans in three units', () => {
-  expect(Math.exp(marginalsOf([[], [], []]).logTotal)).toBeCloseTo(13);
+  const inside = marginalsOf([[], [], []]).map(([probability]) => probability);
+  expect(inside).toEqual([8, 9, 8].map((ways) => expect.closeTo(ways / 13, 6)));
 });
 
 it('finds the minimum of a badly scaled function', () => {

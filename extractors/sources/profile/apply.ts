@@ -1,6 +1,6 @@
 // Annotates a document with a profile: first the headings, then the facts under them.
 
-import type { Profile, ProfileGroup } from '../../../schemas/profile.ts';
+import type { Profile } from '../../../schemas/profile.ts';
 import type { AnnotationOf, Role } from '../../annotations/annotation.ts';
 import {
   type Annotation,
@@ -18,15 +18,9 @@ import { withSource } from '../contribution.ts';
 import { reread } from '../rules/reread.ts';
 import { withTagged } from '../tagger/apply.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
-import { annotateAttachments } from './annotators/attachments.ts';
-import { annotateAttendees } from './annotators/attendees.ts';
-import { annotateDecisions } from './annotators/decisions.ts';
-import { annotateFields } from './annotators/fields.ts';
-import { annotateHeadings } from './annotators/headings.ts';
-import { annotateVotes } from './annotators/votes.ts';
 import { disagreement } from './disagreement.ts';
 import { listedAttendees, listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
-import type { Models } from './models/linear.ts';
+import { legacyAnnotators } from './legacy/legacy.ts';
 import { type Adapted, adaptedAnnotations } from './residual/annotate.ts';
 import { withVocabulary } from './vocabulary.ts';
 
@@ -50,7 +44,7 @@ export function withProfile(found: Tagged, profile: Profile): Annotated {
   // The month names of a profile give a date that the tagger may have rejected.
   const isNewDate =
     rules.reading.context.meetingDate !== found.rules.reading.context.meetingDate &&
-    !modelsFor('meeting', profile)['meeting.date'];
+    !legacyAnnotators(profile).choosesDate;
   const dates = isNewDate ? ruleAnnotations(rules.annotations, 'date').map(asOwn) : [];
   const annotated = withSource(draft.input, source, factAnnotations(draft, profile, adapted, dates));
   const score = profile.learned?.score ?? null;
@@ -69,10 +63,6 @@ function keepingClosed(input: Annotated, plain: Draft): Draft {
   });
 }
 
-function modelsFor(group: ProfileGroup, { useRules, learned }: Profile): Models {
-  return useRules?.includes(group) ? {} : (learned?.models ?? {});
-}
-
 function asOwn<A extends FactAnnotation>(lower: A): A {
   return { ...lower, source, rule: ruleOf(originalOf(lower)), inOrder: false };
 }
@@ -82,32 +72,24 @@ function standing<R extends Role>({ annotations }: Annotated, role: R): Annotati
 }
 
 function headingAnnotations({ segmented, input }: Draft, profile: Profile, adapted: Adapted): Annotation[] {
-  const found =
-    adapted('heading') ?? annotateHeadings(segmented, modelsFor('items', profile)) ?? standing(input, 'heading');
+  const found = adapted('heading') ?? legacyAnnotators(profile).headings(segmented) ?? standing(input, 'heading');
   return [rejectOthers('heading', source), ...withListedHeadings(found, segmented, profile)];
 }
 
 /** A group without a model keeps the facts of the draft. */
 function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates: readonly Annotation[]): Annotation[] {
   const { segmented, input } = draft;
-  const { labels = {}, roster = [], attachmentNames = [] } = profile;
+  const { labels = {} } = profile;
+  const legacy = legacyAnnotators(profile);
   const ruled = <R extends Role>(role: R) => ruleAnnotations(input.annotations, role).map(asOwn);
   // The resolutions that an agenda prints are drafts.
   const decided: Adapted = (role) => (draft.kind === 'agenda' ? undefined : adapted(role));
-  const attendees =
-    adapted('attendee') ??
-    annotateAttendees(draft, roster, modelsFor('attendance', profile)) ??
-    standing(input, 'attendee');
-  const attachments =
-    adapted('attachment') ??
-    annotateAttachments(draft, attachmentNames, modelsFor('attachments', profile)) ??
-    standing(input, 'attachment');
-  const found =
-    decided('decision') ?? annotateDecisions(draft, modelsFor('decisions', profile)) ?? standing(input, 'decision');
+  const attendees = adapted('attendee') ?? legacy.attendees(draft) ?? standing(input, 'attendee');
+  const attachments = adapted('attachment') ?? legacy.attachments(draft) ?? standing(input, 'attachment');
+  const found = decided('decision') ?? legacy.decisions(draft) ?? standing(input, 'decision');
   const labelled = withLabelled(found, ruled('decision'), labels.decision, segmented);
   const decisions = withListedOutcomes(labelled, segmented, profile);
-  const votes =
-    decided('vote') ?? annotateVotes(draft, decisions, modelsFor('votes', profile)) ?? standing(input, 'vote');
+  const votes = decided('vote') ?? legacy.votes(draft, decisions) ?? standing(input, 'vote');
   const stated = [...dates, ...listedFields(segmented, profile)];
   const fields = meetingFields.flatMap((role): Annotation[] => {
     const own = stated.some((each) => each.role === role) ? undefined : adapted(role);
@@ -116,7 +98,7 @@ function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates
   const listLabels = [labels.present, labels.absent, labels.excused].flatMap((list) => list ?? []);
   return [
     ...(['attendee', 'decision', 'vote', 'attachment'] as const).map((role) => rejectOthers(role, source)),
-    ...annotateFields(draft, profile, modelsFor('meeting', profile)),
+    ...legacy.fields(draft),
     ...fields,
     ...stated,
     ...listedAttendees(draft, profile),

@@ -13,11 +13,11 @@ import type { MinutesFacts } from '../../assemble/facts.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { isNegated } from './annotators/decisions.ts';
-import { namesFor, printedNames } from './annotators/fields.ts';
-import { headingAt } from './annotators/headings.ts';
-import { occurrences, zoneOf } from './features/context.ts';
+import { isNegated, zoneOf } from './features/context.ts';
+import { headingAt } from './features/heading.ts';
+import { namesFor, occurrences, printedNames } from './features/listed.ts';
 import { describedUnits } from './features/unit-features.ts';
+import { legacyAnnotators } from './legacy/legacy.ts';
 
 /** Of a fact that a list of the profile states. */
 const confidence = 0.9;
@@ -25,15 +25,16 @@ const confidence = 0.9;
 export function withListedHeadings(
   found: readonly HeadingAnnotation[],
   segmented: Segmented,
-  { headings = [], notHeadings = [], learned }: Profile,
+  profile: Profile,
 ): HeadingAnnotation[] {
+  const { headings = [], notHeadings = [] } = profile;
   const keyOf = (span: Span): string => textKey(sliceOf(segmented.layout.text, span));
   const [always, never] = [new Set(headings.map(textKey)), new Set(notHeadings.map(textKey))];
   const added = (always.size > 0 ? describedUnits(segmented) : [])
     .filter(({ block }) => !segmented.announced.includes(block))
     .map(({ textStart, end, stop }) => ({ start: textStart, end: stop === ':' ? end - 1 : end, confidence }))
     .filter((span) => always.has(keyOf(span)) && !found.some((heading) => overlap(heading, span) > 0))
-    .map((span) => headingAt(span, segmented, learned?.models ?? {}));
+    .map((span) => headingAt(span, segmented, legacyAnnotators(profile).level(span, segmented)));
   return [...found, ...added].filter((heading) => !never.has(keyOf(heading)));
 }
 

@@ -1,11 +1,13 @@
 // Describes a short span, such as a name, number or date, by the words around it and its place in the document.
-import { textKey, tokensOf } from '../../../annotations/quotes.ts';
+import { tokensOf } from '../../../annotations/quotes.ts';
 import { indexAfter } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
+import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import type { ItemSegment, Segmented } from '../../../segment/model.ts';
+import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
-import { bag, type FeatureSet, features, type Row } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
+import { bag, type FeatureSet, features, type Row } from './linear.ts';
 import { describedUnits, shapeOf, stemOf, stemsIn } from './unit-features.ts';
 
 /** Words on each side that count as near. */
@@ -83,17 +85,6 @@ export function titleWords(layout: Layout, item: ItemSegment | undefined): Featu
   return words;
 }
 
-/** Every place where one of the phrases is printed, ignoring case, accents and punctuation. */
-export function occurrences(layout: Layout, phrases: readonly string[] = []): Span[] {
-  if (phrases.length === 0) return [];
-  const tokens = tokensOf(layout);
-  const byFirst = Map.groupBy(
-    [...new Set(phrases.map(textKey))].map((key) => key.split(' ')),
-    ([first]) => first,
-  );
-  return tokens.flatMap(({ key, start }, at) =>
-    (byFirst.get(key) ?? [])
-      .filter((words) => words.every((word, i) => word === tokens[at + i]?.key))
-      .map((words) => ({ start, end: tokens[at + words.length - 1]?.end ?? start })),
-  );
+export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
+  return hasPhrase(attachmentMatchers(lexicon).negations, folded.slice(start, end));
 }

@@ -4,8 +4,8 @@ import { spansIn } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
-import { bag, type FeatureSet, features } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
+import { bag, type FeatureSet, features } from './linear.ts';
 import { type Unit, unitsOf } from './units.ts';
 
 interface Summary extends Unit {

@@ -5,8 +5,7 @@ import type { Layout } from '../../../layout/model.ts';
 import type { Span } from '../../../text/span.ts';
 import type { BagName } from '../../tagger/features/bags.ts';
 import { tokenRange, type Window } from '../../tagger/windows.ts';
-import { printedNames } from '../annotators/fields.ts';
-import { occurrences } from '../features/context.ts';
+import { occurrences, printedNames } from '../features/listed.ts';
 import type { Design, SparseRow } from './design.ts';
 
 export type Names = Pick<Profile, 'organizations' | 'bodies' | 'locations' | 'roster' | 'attachmentNames'>;

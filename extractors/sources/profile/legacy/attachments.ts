@@ -7,9 +7,10 @@ import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import { findPhrases } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { contextOf, itemAt, occurrences } from '../features/context.ts';
+import { contextOf, itemAt } from '../features/context.ts';
+import { type Candidate, classify, features, type Models, probabilityOf } from '../features/linear.ts';
+import { occurrences } from '../features/listed.ts';
 import { describedUnits, stemsIn } from '../features/unit-features.ts';
-import { type Candidate, classify, features, type Models, probabilityOf } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
 
 const attachmentScopes = ['item', 'document'] as const;

@@ -15,10 +15,10 @@ import { countAt } from '../../../parse/votes/vote-text.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { parseVote } from '../../contribution.ts';
 import { itemAt, neighbours } from '../features/context.ts';
-import { itemRows } from '../features/item-features.ts';
-import { nameCandidates } from '../features/names.ts';
+import { type Candidate, choose, classify, features, type Models, type Row } from '../features/linear.ts';
 import { describedUnits, magnitude, stemsIn, vocabularyOf } from '../features/unit-features.ts';
-import { type Candidate, choose, classify, features, type Models, type Row } from '../models/linear.ts';
+import { itemRows } from './item-features.ts';
+import { nameCandidates } from './names.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
 
 const voteResults = ['pass', 'fail', 'tied'] as const;

@@ -8,10 +8,10 @@ import type { Segmented } from '../../../segment/model.ts';
 import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
 import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
 import type { Span } from '../../../text/span.ts';
-import { features, type Row } from '../models/linear.ts';
+import { itemAt, titleWords, zoneOf } from '../features/context.ts';
+import { features, type Row } from '../features/linear.ts';
+import { describedUnits } from '../features/unit-features.ts';
 import { profileThresholds as t } from '../thresholds.ts';
-import { itemAt, titleWords, zoneOf } from './context.ts';
-import { describedUnits } from './unit-features.ts';
 
 /** The features that the decision and vote models share, one row per unit. */
 export const itemRows = memoised(({ segmented, items }: MinutesFacts): readonly Row[] => {

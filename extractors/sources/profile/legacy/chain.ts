@@ -9,26 +9,21 @@ export interface UnitRange {
   readonly last: number;
 }
 
-export interface Marginals {
-  /** The logarithm of the partition function. */
-  readonly logTotal: number;
-  /** Per unit, the probability of each part that it can play: inside, first, join, last and after. */
-  readonly probabilities: number[][];
-}
+/** Per unit, the probability of each part that it can play: inside, first, join, last and after. */
+type Marginals = number[][];
 
 /** Keeps the odds finite whatever weights a profile holds. */
 const maxScore = 60;
 
 /** The forward-backward algorithm, scaled at each unit. A span is either open or closed after each unit. */
 export function marginalsOf(scores: readonly (readonly number[])[]): Marginals {
-  let [outside, inside, logTotal, closing] = [1, 0, 0, 1];
+  let [outside, inside, closing] = [1, 0, 1];
   const steps = scores.map(([own = 0, first = 0, join = 0, last = 0, after = 0]) => {
     const [open, extend, close] = [odds(own + first), odds(own + join), closing * odds(after)];
     const free = outside + inside * close;
     const scale = free + free * open + inside * extend;
     const step = { open, extend, close, free, inside, scale };
     [outside, inside, closing] = [free / scale, (free * open + inside * extend) / scale, odds(last)];
-    logTotal += Math.log(scale);
     return step;
   });
   const total = outside + inside * closing;
@@ -42,7 +37,7 @@ export function marginalsOf(scores: readonly (readonly number[])[]): Marginals {
     last = after;
     return row;
   });
-  return { logTotal: logTotal + Math.log(total), probabilities: probabilities.reverse() };
+  return probabilities.reverse();
 }
 
 function odds(score: number): number {
@@ -53,7 +48,7 @@ function odds(score: number): number {
  * The runs of units whose probability reaches `threshold`, split where a new span more likely starts than not. The
  * confidence is the mean probability of a span's two ends.
  */
-export function decodeRanges({ probabilities }: Marginals, threshold: number): (UnitRange & { confidence: number })[] {
+export function decodeRanges(probabilities: Marginals, threshold: number): (UnitRange & { confidence: number })[] {
   const ranges: { first: number; last: number }[] = [];
   for (const [i, [inside = 0, first = 0, join = 0]] of probabilities.entries()) {
     if (inside < threshold) continue;

@@ -4,10 +4,10 @@ import { indexAfter } from '../../../annotations/spans.ts';
 import type { Layout } from '../../../layout/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { neighbours } from '../features/context.ts';
+import { type Candidate, choose, features, type Models, type Row, scoresOf } from '../features/linear.ts';
 import type { Unit } from '../features/units.ts';
-import { decodeRanges, marginalsOf, type UnitRange } from '../models/chain.ts';
-import { type Candidate, choose, features, type Models, type Row, scoresOf } from '../models/linear.ts';
 import { profileThresholds as t } from '../thresholds.ts';
+import { decodeRanges, marginalsOf, type UnitRange } from './chain.ts';
 
 export interface Sequence {
   readonly layout: Layout;

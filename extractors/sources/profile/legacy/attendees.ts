@@ -5,10 +5,11 @@ import { textKey } from '../../../annotations/quotes.ts';
 import { disjoint, factSpan, overlap, spansIn } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { contextOf, occurrences } from '../features/context.ts';
-import { nameCandidates } from '../features/names.ts';
-import { type Candidate, classify, features, type Models, probabilityOf, type Row } from '../models/linear.ts';
+import { contextOf } from '../features/context.ts';
+import { type Candidate, classify, features, type Models, probabilityOf, type Row } from '../features/linear.ts';
+import { occurrences } from '../features/listed.ts';
 import { profileThresholds as t } from '../thresholds.ts';
+import { nameCandidates } from './names.ts';
 
 export interface PersonCandidate extends Candidate, Span {
   readonly key: string;

@@ -2,24 +2,21 @@
 import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
 import { headingSpan, indexAfter, overlapIndex } from '../../../annotations/spans.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { numberMark } from '../../../segment/numbering/marks.ts';
 import type { Span } from '../../../text/span.ts';
 import { zoneOf } from '../features/context.ts';
-import { headingIndex } from '../features/rule-facts.ts';
+import { headingAt } from '../features/heading.ts';
+import { classify, features, type Models } from '../features/linear.ts';
 import { type DescribedUnit, describedUnits } from '../features/unit-features.ts';
-import { classify, features, type Models, type Row } from '../models/linear.ts';
-import { type FoundSpan, findSpans, rangeFeatures, type Sequence } from './ranges.ts';
+import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
+import { headingIndex } from './rule-facts.ts';
 
 const levels = ['1', '2'] as const;
-
-/** Characters that the keyword and number before a title may take. */
-const maxPrefixLength = 30;
 
 export function annotateHeadings(segmented: Segmented, models: Models): HeadingAnnotation[] | null {
   if (!models.heading) return null;
   const spans = findSpans(headingSequence(segmented), models.heading, models, 'heading');
   // Without items every decision would be lost too.
-  return spans.length === 0 ? null : spans.map((span) => headingAt(span, segmented, models));
+  return spans.length === 0 ? null : spans.map((span) => headingAt(span, segmented, levelOf(span, segmented, models)));
 }
 
 function headingSequence(segmented: Segmented): Sequence {
@@ -59,44 +56,13 @@ function headingSequence(segmented: Segmented): Sequence {
   return { layout, units, rows, ruled: overlapIndex(ruled) };
 }
 
-function levelRow(segmented: Segmented, title: Span): Row {
+export function levelOf(title: Span, segmented: Segmented, models: Models): number {
   const units = describedUnits(segmented);
   const unit = units[indexAfter(units, title.start)];
   const level = headingIndex(segmented)(title)[0]?.fact.level;
-  return [
+  const row = [
     features('bias', `rule=${level && Math.min(2, level)}`, `first=${unit?.stems[0]}`),
     unit?.appearance ?? features(),
   ];
-}
-
-export function headingAt(title: FoundSpan, segmented: Segmented, models: Models): HeadingAnnotation {
-  const units = describedUnits(segmented);
-  const index = indexAfter(units, title.start);
-  const start = units[index]?.start ?? title.start;
-  const prefix = { start: title.start - start <= maxPrefixLength ? start : title.start, end: title.start };
-  const previous = units[index - 1];
-  const own = numberIn(prefix, segmented);
-  const above = !own && previous && isNumberLine(previous, segmented) ? previous : null;
-  return {
-    ...title,
-    role: 'heading',
-    source: 'profile',
-    from: (above ?? prefix).start,
-    number: above ? numberIn(above, segmented) : own,
-    level: Number(classify(models['heading.level'], levelRow(segmented, title), levels) ?? 1),
-  };
-}
-
-/** `§ 12` above the title, or `Matter 12:` before it. */
-function isNumberLine({ start, end, boundary }: DescribedUnit, { layout }: Segmented): boolean {
-  const pattern = /^(?:§ ?\d{1,4}|\d{1,4}\.|\p{L}{1,14}\.? \d[\d./-]{0,10}(?=[: \t]))/u;
-  const length = pattern.exec(layout.text.slice(start, end + 1))?.[0].length;
-  return boundary === 'block' && length !== undefined && start + length + 1 >= end;
-}
-
-function numberIn({ start, end }: Span, { folded, lexicon, layout }: Segmented): Span | null {
-  const mark = numberMark(folded.slice(start, end), lexicon, layout.text.slice(start, end));
-  if (mark) return { start: start + mark.numberStart, end: start + mark.numberEnd };
-  const digits = /\d(?:[\d./-]{0,12}\d)?/u.exec(folded.slice(start, end));
-  return digits && { start: start + digits.index, end: start + digits.index + digits[0].length };
+  return Number(classify(models['heading.level'], row, levels) ?? 1);
 }

@@ -3,17 +3,15 @@ import { outcome } from '../../../../schemas/decision.ts';
 import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
-import { attachmentMatchers } from '../../../parse/attachments/matchers.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
 import type { Segmented } from '../../../segment/model.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
 import type { Span } from '../../../text/span.ts';
-import { itemAt, titleWords } from '../features/context.ts';
-import { itemRows } from '../features/item-features.ts';
-import { decisionIndex } from '../features/rule-facts.ts';
+import { isNegated, itemAt, titleWords } from '../features/context.ts';
+import { classify, features, type Models, type Row } from '../features/linear.ts';
 import { describedUnits, stemsIn, vocabularyOf } from '../features/unit-features.ts';
-import { classify, features, type Models, type Row } from '../models/linear.ts';
+import { itemRows } from './item-features.ts';
 import { findSpans, rangeFeatures, type Sequence } from './ranges.ts';
+import { decisionIndex } from './rule-facts.ts';
 
 export function annotateDecisions(facts: MinutesFacts, models: Models): DecisionAnnotation[] | null {
   if (!models.decision) return null;
@@ -42,10 +40,6 @@ function decisionSequence(facts: MinutesFacts): Sequence {
     return [features(...(verdicts[i] ?? []), ...(votes[i] ?? []), kind), ...row];
   });
   return { layout: facts.segmented.layout, units, rows, ruled: overlapIndex(ruled) };
-}
-
-export function isNegated({ folded, lexicon }: Segmented, { start, end }: Span): boolean {
-  return hasPhrase(attachmentMatchers(lexicon).negations, folded.slice(start, end));
 }
 
 function outcomeRow(facts: MinutesFacts, span: Span): Row {

@@ -4,7 +4,7 @@ import { spansIn } from '../../../annotations/spans.ts';
 import { nameParticles } from '../../../languages/international.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
-import { describedUnits } from './unit-features.ts';
+import { describedUnits } from '../features/unit-features.ts';
 
 const maxNameWords = 5;
 

@@ -1,18 +1,15 @@
 // Chooses the value of each header field with a profile's models.
-import type { Profile } from '../../../../schemas/profile.ts';
 import { type Annotation, type MeetingField, meetingFields, rejectOthers } from '../../../annotations/annotation.ts';
-import { findQuote, textKey, tokensOf } from '../../../annotations/quotes.ts';
-import { byStart, disjoint, hull, indexAfter, spansIn } from '../../../annotations/spans.ts';
+import { textKey } from '../../../annotations/quotes.ts';
+import { hull, indexAfter, spansIn } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
-import type { Layout } from '../../../layout/model.ts';
 import { currentValue, isTextField, valuesIn } from '../../../parse/meeting/field-values.ts';
 import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
-import { contextOf, occurrences, zoneOf } from '../features/context.ts';
+import { contextOf, zoneOf } from '../features/context.ts';
+import { type Candidate, choose, features, type Models } from '../features/linear.ts';
+import { headerLength, type KnownNames, namesFor, printedNames } from '../features/listed.ts';
 import { describedUnits, magnitude } from '../features/unit-features.ts';
-import { type Candidate, choose, features, type Models } from '../models/linear.ts';
-
-export type KnownNames = Pick<Profile, 'organizations' | 'bodies' | 'locations'>;
 
 export interface FieldOption extends Candidate {
   /** Null if the field stays empty. */
@@ -20,11 +17,7 @@ export interface FieldOption extends Candidate {
   readonly value: string | null;
 }
 
-/** Characters at the start of the text that may hold header fields. */
-const headerLength = 1500;
 const maxValueWords = 16;
-/** Similarity from which a known name counts as printed, despite OCR errors. */
-const minNameSimilarity = 0.8;
 
 export function annotateFields(facts: MinutesFacts, names: KnownNames, models: Models): Annotation[] {
   return meetingFields.flatMap((role): Annotation[] => {
@@ -34,25 +27,6 @@ export function annotateFields(facts: MinutesFacts, names: KnownNames, models: M
     if (!best.span) return [rejectOthers(role, 'profile')];
     return [{ start: best.span.start, end: best.span.end, role, source: 'profile', confidence: best.confidence }];
   });
-}
-
-export function namesFor(field: MeetingField, { organizations, bodies, locations }: KnownNames): readonly string[] {
-  const lists: Partial<Record<MeetingField, readonly string[] | undefined>> = {
-    organization: organizations,
-    body: bodies,
-    location: locations,
-  };
-  return lists[field] ?? [];
-}
-
-/** The first place of each name, allowing for OCR errors in the header. The longest of overlapping names wins. */
-export function printedNames(layout: Layout, names: readonly string[]): Span[] {
-  const header = spansIn(tokensOf(layout), { start: 0, end: headerLength });
-  const places = names.flatMap((name) => {
-    const [near] = findQuote(header, name, minNameSimilarity).sort((a, b) => b.similarity - a.similarity);
-    return near ?? occurrences(layout, [name])[0] ?? [];
-  });
-  return disjoint(places.sort((a, b) => b.end - b.start - (a.end - a.start))).sort(byStart);
 }
 
 function fieldOptions(field: MeetingField, { segmented, meeting }: MinutesFacts, names: KnownNames): FieldOption[] {
