@@ -3,6 +3,7 @@ import type { Region } from '../../annotations/regions.ts';
 import { hull, spanDice, spansIn } from '../../annotations/spans.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type HistoryPassage, historyIn, isOtherBody } from '../../parse/history/history.ts';
+import type { ItemSegment } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
 import { wordCount } from '../../text/characters.ts';
@@ -16,22 +17,9 @@ const maxResultWords = 5;
 const sureHeading = 0.7;
 
 export function historyRegions(survey: Survey): Region[] {
-  const { outline, meeting } = survey;
-  const doubtful = survey.candidates.filter(({ role }) => role === 'decision');
+  const { outline } = survey;
   return outline.items.flatMap((item) => {
-    // A label in the history makes the network doubt a result that stands alone above it.
-    const [opening] = item.sections;
-    const alone = opening
-      ? spansIn(doubtful, opening.body).filter(
-          (each) =>
-            spanDice(each, opening.body) > minShare &&
-            wordCount(outline.folded, each.start, each.end) <= maxResultWords,
-        )
-      : [];
-    const passages = historyIn(item, outline, {
-      ...meeting,
-      decisions: alone.length > 0 && !opening?.heading ? alone : survey.decisions,
-    });
+    const passages = passagesIn(item, survey);
     const own = spansIn(survey.decisions, item.body).filter((each) => spansIn(passages, each).length === 0);
     return passages.flatMap((passage, i) => {
       const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);
@@ -43,6 +31,24 @@ export function historyRegions(survey: Survey): Region[] {
       return span.start < span.end ? { ...span, kind: 'history' as const, isSetApart } : [];
     });
   });
+}
+
+/**
+ * A decision label in the last entry makes the network doubt an unlabelled decision above. The label is still that
+ * entry's if a bare result opens the item, or if the entry before has one too.
+ */
+function passagesIn(item: ItemSegment, { outline, meeting, decisions, candidates }: Survey): readonly HistoryPassage[] {
+  const passages = historyIn(item, outline, { ...meeting, decisions });
+  const [opening] = item.sections;
+  const [previous, last] = [passages.at(-2), passages.at(-1)];
+  if (!opening || opening.heading || !previous || !last?.isLabelled) return passages;
+  const { body } = opening;
+  const labels = item.sections.flatMap(({ role, heading }) => (role === 'decision' && heading) || []);
+  const isRepeated = spansIn(labels, previous.text).length > spansIn(labels, last).length;
+  const isResult =
+    wordCount(outline.folded, body.start, body.end) <= maxResultWords &&
+    candidates.some((each) => each.role === 'decision' && spanDice(each, body) > minShare);
+  return isRepeated || isResult ? historyIn(item, outline, { ...meeting, decisions: [body] }) : passages;
 }
 
 /** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
