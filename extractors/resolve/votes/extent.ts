@@ -74,6 +74,24 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
   return [...free, ...tallied];
 }
 
+/** "For: 1. Against: 3. The amendment was lost. … For: 3. Against: 1.": the defeat is that of the first tally. */
+export function defeatFollowsItsTally(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const { layout, lexicon } = context.rules.segmented;
+  const margin = (vote: Vote): number => {
+    const { yes, no } = read(vote, context).counts;
+    return yes === null || no === null ? 0 : yes - no;
+  };
+  return votes.map((vote, i) => {
+    const previous = votes[i - 1];
+    if (!previous || /\p{L}/u.test(layout.text.slice(previous.end, vote.start)) || margin(previous) >= 0) return vote;
+    const [, ...sentences] = textOf(vote).flatMap((span) => sentencesIn(layout.text, span, lexicon));
+    if (sentences.length === 0 || read(vote, context).facts.result !== 'fail') return vote;
+    const passages = united(sentences);
+    const rest: Vote = { ...vote, ...hull(passages), passages, candidate: undefined, link: undefined, result: 'pass' };
+    return margin(rest) > 0 && read(rest, context).facts.result !== 'fail' ? rest : vote;
+  });
+}
+
 /** "Present: 15" directly above or below "For: 3⏎Against: 12" is a row of that tally, and no vote of its own. */
 export function rowIsPartOfTally(votes: readonly Vote[], context: VoteContext): Vote[] {
   const { text } = context.rules.segmented.layout;

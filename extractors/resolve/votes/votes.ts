@@ -20,6 +20,7 @@ import {
   wordsStateResult,
 } from './counts.ts';
 import {
+  defeatFollowsItsTally,
   earlierMeetingIsNotThis,
   oneVotePerMotion,
   oneVotePerTally,
@@ -35,6 +36,7 @@ type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 const constraints: Constraints = {
   oneVotePerMotion,
   oneVotePerTally,
+  defeatFollowsItsTally,
   rowIsPartOfTally,
   voteEndsBeforeLabel,
   earlierMeetingIsNotThis,
