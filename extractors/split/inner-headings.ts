@@ -53,7 +53,7 @@ function continues(text: RowText, header: Header, previous: Header | undefined, 
   const { rows, lexicon } = text;
   const [time, earlier] = [header, previous].map(({ title }) => timeIn(rows.slice(title, title + 2), lexicon));
   if (time !== null && time !== earlier) return false;
-  const words = rows[header.title]?.folded.match(/\p{L}{1,40}/gu) ?? [];
+  const words: string[] = rows[header.title]?.folded.match(/\p{L}{1,40}/gu) ?? [];
   if (lexicon.language.general.continued.some((word) => words.includes(word.replace('.', '')))) return true;
   const isClosed = rowsAbove(text, header.from)
     .slice(0, t.edgeRows)

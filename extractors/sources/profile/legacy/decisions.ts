@@ -4,7 +4,6 @@ import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { factSpan, overlapIndex, spanDice } from '../../../annotations/spans.ts';
 import type { MinutesFacts } from '../../../assemble/facts.ts';
 import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import type { Segmented } from '../../../segment/model.ts';
 import type { Span } from '../../../text/span.ts';
 import { isNegated, itemAt, titleWords } from '../features/context.ts';
 import { classify, features, type Models, type Row } from '../features/linear.ts';
