@@ -4,6 +4,7 @@ import { errorTable } from '../pipeline/errors.ts';
 import { readFailure, readRecord, readText } from '../pipeline/records/repository.ts';
 import { orCorruption } from '../pipeline/store/faults.ts';
 import type { Store } from '../pipeline/store/store.ts';
+import { cappedExtraction } from '../schemas/contradictory-votes.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
@@ -43,7 +44,8 @@ interface Parts {
   readonly passages: readonly PassageRow[];
 }
 
-function allParts(record: MinutesRecord, text: string | null): Parts {
+export function allParts(stored: MinutesRecord, text: string | null): Parts {
+  const record = { ...stored, extraction: cappedExtraction(stored) };
   if (text === null) return { record, passages: [] };
   const passages = passageRows(record, text, linesOutsideItems(record, text));
   return { record, passages: [...passages, ...marginPassages(record, text, passages.length)] };

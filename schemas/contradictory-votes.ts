@@ -9,11 +9,18 @@ const isParty = ({ name, party }: Ballot): boolean => name === party;
 
 /** A party may split its votes, and two voters on one side of a tally that adds up may share a name. */
 export function repeatedBallots({ ballots, reconciliation }: Vote): Ballot[] {
+  const partyless = new Set(ballots.filter(({ party }) => !party).map(({ name }) => name));
   const keyOf = ({ person, name, party, option }: Ballot): string =>
-    person ?? `${name} ${party} ${name === party ? option : ''}`;
+    person ?? `${name} ${partyless.has(name) ? '' : party} ${name === party ? option : ''}`;
   const areNamesakes = (same: readonly Ballot[]): boolean =>
     reconciliation.status === 'consistent' && same.every(({ person, option }) => !person && option === same[0]?.option);
   return [...Map.groupBy(ballots, keyOf).values()].flatMap((same) => (areNamesakes(same) ? [] : same.slice(1)));
+}
+
+/** A correction of only the mover, for example, says nothing of the tally. */
+function isCorrected({ evidence, typed }: Vote): boolean {
+  const isOfTally = typed?.some((key) => key !== 'mover' && key !== 'seconder') ?? true;
+  return isOfTally && evidence.some(({ rule }) => rule.startsWith('correction-'));
 }
 
 /** Without those that a person has reviewed or corrected, or whose warnings are dismissed. */
@@ -24,7 +31,7 @@ export function contradictoryVotes({ items, issues, review }: MinutesRecord): Vo
     votes.filter((vote, k) => {
       const isOpen = (code: IssueCode): boolean | undefined =>
         byVote.get(`${code} /items/${i}/votes/${k}`)?.some(({ dismissed }) => !dismissed);
-      if (vote.evidence.some(({ rule }) => rule.startsWith('correction-'))) return false;
+      if (isCorrected(vote)) return false;
       if (repeatedBallots(vote).length > 0 && (isOpen('VOTER_TWICE') ?? true)) return true;
       // Earlier releases compared the number of parties with the number of votes.
       if (vote.reconciliation.notes?.endsWith(' named') && vote.ballots.some(isParty)) return false;

@@ -4,7 +4,6 @@ import { isCleared } from '../../pipeline/public/clearance.ts';
 import { isWithheld } from '../../pipeline/public/view.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
 import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
-import { cappedExtraction } from '../../schemas/contradictory-votes.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
@@ -52,8 +51,7 @@ const unknown = {
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
 export function documentRow(record: MinutesRecord, version: string, sha256: string): DocumentRow {
-  const { file, supplied } = record;
-  const extraction = cappedExtraction(record);
+  const { file, extraction, supplied } = record;
   const { coverage } = extraction;
   return {
     id: record.id,

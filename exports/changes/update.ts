@@ -4,6 +4,7 @@ import { needsReextraction } from '../../pipeline/public/outdated.ts';
 import { currentRecords, type RecordRef, readRecord, storedRecord } from '../../pipeline/records/repository.ts';
 import { orCorruption } from '../../pipeline/store/faults.ts';
 import type { Store } from '../../pipeline/store/store.ts';
+import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { exportLimits } from '../limits.ts';
 import { itemHashes } from './content-hash.ts';
@@ -106,7 +107,9 @@ async function itemChanges(
 ): Promise<ItemChanges> {
   const { version = null, items = 0 } = before ?? {};
   const old = version === null ? null : await orCorruption(storedRecord(store, record.id, version));
-  const hashes = old === null || old instanceof Error || (await needsReextraction(store, old)) ? null : itemHashes(old);
+  // An earlier release may have published more of the old record than its public view shows now.
+  const isUnknown = old === null || old instanceof Error || contradictoryVotes(old).length > 0;
+  const hashes = isUnknown || (await needsReextraction(store, old)) ? null : itemHashes(old);
   const now = itemHashes(record);
   return {
     changed: [...now]

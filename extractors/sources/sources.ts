@@ -6,6 +6,7 @@ import type { Annotation } from '../annotations/annotation.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { withFinalOutcomes } from '../resolve/decisions/final.ts';
+import { unwaived } from '../resolve/regions/admission.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts } from '../resolve/resolve.ts';
 import { withCorrections } from './corrections/apply.ts';
@@ -14,6 +15,7 @@ import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
+import { waivedIn } from './profile/residual/targets.ts';
 import { withTagged } from './tagger/apply.ts';
 import type { Candidate } from './tagger/decode/candidates.ts';
 
@@ -39,7 +41,8 @@ export function annotateFound(
   const candidates = found.adapted ?? found.candidates;
   const tagging = { rules: found.rules, candidates };
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
-  return { ...annotated, notes: { ...annotated.notes, ...missed, regions: regionsOf(tagging) } };
+  const regions = unwaived(regionsOf(tagging), profile && waivedIn(profile));
+  return { ...annotated, notes: { ...annotated.notes, ...missed, regions } };
 }
 
 /** `range` is null unless the meeting is part of a volume. */

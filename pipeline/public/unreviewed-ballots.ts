@@ -22,12 +22,14 @@ export function withoutUnreviewedBallots(record: MinutesRecord): MinutesRecord {
 function withoutBallots(vote: Vote): Vote {
   if (vote.ballots.length === 0) return vote;
   const counts = { ...vote.counts };
-  for (const key of ['yes', 'no', 'abstain'] as const) {
+  for (const key of ['yes', 'no', 'abstain', 'absent'] as const) {
     const { length } = vote.ballots.filter(({ option }) => (option === 'blank' ? 'abstain' : option) === key);
     if (length > 0 && counts[key] === length) counts[key] = null;
   }
+  const isDerived = !vote.resultVerbatim && (counts.yes !== vote.counts.yes || counts.no !== vote.counts.no);
+  const result = isDerived ? null : vote.result;
   const notes = 'the ballots are withheld until the vote is reviewed';
-  return { ...vote, counts, ballots: [], reconciliation: { status: 'mismatch', notes } };
+  return { ...vote, counts, result, ballots: [], reconciliation: { status: 'mismatch', notes } };
 }
 
 /** Dissent that was entered by a reviewer, or is recorded in a sentence of its own, stays. */

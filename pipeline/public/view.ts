@@ -1,10 +1,12 @@
 // The public view of a record, shared by exports, search and the HTTP API. See docs/publishing.md#the-public-view.
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
+
 import { closedTextTest, isClosedDocument } from '../../extractors/access/closed-text.ts';
 import { closuresOf } from '../../extractors/access/closures.ts';
 import { isUncheckedDocument, pagesOf, uncheckedPages, unpublishedItems } from '../../extractors/access/unchecked.ts';
 import type { Reason } from '../../extractors/access/withheld.ts';
 import { recordFacts } from '../../extractors/assemble/record-facts.ts';
+import { overlaps } from '../../extractors/text/span.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
@@ -162,7 +164,11 @@ function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClo
       ballots: vote.ballots.filter(({ basis, person }) => basis === 'explicit' || !closedPeople.has(person ?? '')),
     })),
     attachments: openAttachments(item.attachments, isClosed),
-    history: openFacts(item.history, isClosed),
+    history: openFacts(
+      item.history,
+      (span) =>
+        isClosed(span) || closedAttachments.some(({ evidence }) => evidence.some((each) => overlaps(each, span))),
+    ),
     referrals: openFacts(item.referrals, isClosed),
     actions: openFacts(item.actions, isClosed),
   };

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { factsOf } from '../../apps/review/document/facts/facts.ts';
+import { allParts } from '../../catalogue/document-source.ts';
 import { documentRow } from '../../catalogue/rows/document-rows.ts';
+import { markCorrected } from '../../extractors/assemble/typed-values.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
@@ -29,7 +31,21 @@ describe.each([
     expect(record.extraction.grade).toBe('fair');
     expect(record.issues.filter(({ severity }) => severity === 'error')).toEqual([]);
     const stored: MinutesRecord = { ...record, extraction: { ...record.extraction, grade: 'good', quality: 0.8 } };
-    expect([documentRow(stored, '', '').grade, publicView(stored).record?.extraction.grade]).toEqual(['fair', 'fair']);
+    const grades = (each: MinutesRecord) =>
+      [allParts(each, null), publicView(each)].map((view) => view.record && documentRow(view.record, '', '').grade);
+    expect(grades(stored)).toEqual(['fair', 'fair']);
+    expect(grades({ ...stored, review: { ...review, status: 'reviewed' } })).toEqual(['good', 'good']);
+  });
+
+  it('stays withheld after a correction of its mover alone', () => {
+    const corrected = (changed: object): MinutesRecord => ({
+      ...record,
+      items: record.items.map((item) => ({
+        ...item,
+        votes: item.votes.map((vote) => markCorrected(vote, 'vote', changed)),
+      })),
+    });
+    expect([shown(corrected({ mover: 'Ek' })).ballots, shown(corrected({ ballots: [] })).ballots]).toEqual([0, 4]);
   });
 
   it('has no public ballots or dissent, even if cleared', () => {

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { transcribedBy } from '../../../pipeline/transcriptions/machine-label.ts';
+import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
@@ -34,7 +35,7 @@ export function Toolbar(): ReactNode {
         <h1 className="truncate">{title}</h1>
         <p className="truncate muted">{joined(meeting.organization, supplied?.shelfMark, file.name)}</p>
       </div>
-      {state.status !== 'reviewed' && <TermBadge kind="grade" value={record.extraction.grade} />}
+      {state.status !== 'reviewed' && <TermBadge kind="grade" value={cappedExtraction(record).grade} />}
       {state.status !== 'unreviewed' && (
         <Badge tone={state.status === 'reviewed' ? 'success' : 'info'}>{t[state.status]}</Badge>
       )}

@@ -1,14 +1,20 @@
 // Holds every role to the map of regions: its candidates before it is resolved, and its facts afterwards.
 import { type FactAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { barredBy } from '../../annotations/regions.ts';
+import { barredBy, type Region } from '../../annotations/regions.ts';
 import { hull } from '../../annotations/spans.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { outside, overlaps, type Span } from '../../text/span.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { regionsOf } from './regions.ts';
 
-/** The key by which a profile lets decisions stand in the history of a case. */
+/** The key by which a profile lets decisions and their votes stand in the history of a case. */
 export const historyConvention = 'earlierMeetingIsNotThis';
+
+export function unwaived(regions: readonly Region[], waived: readonly string[] = []): readonly Region[] {
+  return waived.includes(historyConvention)
+    ? regions.filter(({ kind }) => kind !== 'history' && kind !== 'quotation')
+    : regions;
+}
 
 /** With its regions, and only the candidates that they admit. */
 export function withRegions(given: Tagging): Tagging {
@@ -38,11 +44,8 @@ function admittedParts(
   spans: readonly Span[],
   { regions = [], waived, rules }: Tagging,
 ): Span[] | undefined {
-  const isWaived = role === 'decision' && waived?.includes(historyConvention);
-  const near = regions.filter(
-    (region) =>
-      spans.some((span) => overlaps(region, span)) && !(isWaived && ['history', 'quotation'].includes(region.kind)),
-  );
+  const binding = ['attendee', 'heading'].includes(role) ? regions : unwaived(regions, waived);
+  const near = binding.filter((region) => spans.some((span) => overlaps(region, span)));
   const cuts = ['decision', 'vote', 'operative'].includes(role) ? near.filter(({ kind }) => kind === 'history') : [];
   const parts = spans.flatMap((span) => outside(span, cuts, rules.segmented.layout.text));
   if (

@@ -30,9 +30,10 @@ export function withDismissals(record: MinutesRecord, dismissals: readonly Dismi
     if (own.length === 0 || !isDismissible(issue)) return false;
     const { spans, path } = placeOf(issue, record);
     const passages = own.flatMap((each) => each.passages);
-    return spans.length === 0
-      ? own.some((each) => each.path === path)
-      : spans.every((span) => passages.some(({ start, end }) => start < span.end && span.start < end));
+    if (spans.length === 0) return own.some((each) => each.path === path);
+    const isCovered = (span: Span): boolean => passages.some(({ start, end }) => start < span.end && span.start < end);
+    // Earlier releases reported each unmatched name of a vote by itself.
+    return issue.code === 'NAME_UNRESOLVED' ? spans.some(isCovered) : spans.every(isCovered);
   };
   const issues = record.issues.map(
     (issue): Issue => (isDismissed(issue) ? { ...issue, severity: 'info', dismissed: true } : issue),
