@@ -75,6 +75,8 @@ export const detailWords = z.strictObject({
   unvoted: phrases,
   /** Verbs of deciding that may as well open a refusal: "resolved to". */
   deciding: phrases,
+  /** Polite refusals, which rule out an adoption: "unable to accede". */
+  withholding: phrases,
   /** No decision was taken. */
   undecided: phrases,
   /** "[No] minutes to approve", and "No minutes [to approve]". */

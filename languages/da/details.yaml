@@ -91,7 +91,8 @@ undoing: [at (genoptage|genbehandle|genoverveje|omgøre|omstøde), om (genoptage
   (ophæve|annullere|ophævelse af) (beslutningen|vedtagelsen|afstemningen), 'beslutningen [blev] (ophæve*|annullere*)',
   omafstemning, om (ny|fornyet) (afstemning|behandling)]
 things: ['*placering*', '*model', '*modellen', scenari*, '*løsning*', alternativ, areal*, grunden, '*leverandør*',
-  tilbud*, linjeføring*, '*form', '*system', '*materiale*', dato*, farve*]
+  tilbud*, linjeføring*, '*form', '*system', '*materiale*', dato*, farve*, navnet, af navn]
 places: [ved, på, i]
 objections: [indvend*, indsigelse*, bemærkning*, kommentar*, imod, hinder]
+withholding: ['ikke [at|kan|kunne] (imødekom*|efterkom*)', ser sig ikke i stand til]
 deciding: [beslut*, '(vedt*|enig*|enedes) [*] [,] at']

@@ -60,7 +60,9 @@ othersAfter: [(antrag|vorschlag) von, vorgeschlagen von, anstelle von, nachfolge
 othersBefore: [(schlägt|schlug|beantragt|dankt|dankte|eröffnet|eröffnete|fragt)]
 unvoted: ['abstimmung [*] (fand|findet|erfolgt*|wurde|wird|war|ist) [daher|heute] nicht',
   auf (eine|die) abstimmung … verzichtet, (keine|keiner) abstimmung, 'nicht [mehr] (abgestimmt|zur abstimmung)',
-  abgestimmt (wird|wurde) nicht, abstimmung (entfällt|entfiel|unterbleibt|unterblieb)]
+  abgestimmt (wird|wurde) nicht, abstimmung (entfällt|entfiel|unterbleibt|unterblieb),
+  'abstimmung (kommt|kam) es [*] nicht', 'von (einer|der) abstimmung (wird|wurde) [*] abgesehen',
+  nicht zu einer abstimmung]
 undecided: ['(beschluss|entscheidung|beschlussfassung) (wird|wurde|ist|war) [*] nicht (gefasst|gefaßt|getroffen|erforderlich)',
   beschlussfassung (erfolgt*|fand|findet) nicht,
   (kein|keinen|keine|ohne) (beschluss|beschlüsse|beschlussfassung|entscheidung)]
@@ -68,7 +70,9 @@ nothing: [kein, keine, nichts]
 awaiting: [zur (genehmigung|beschlussfassung|entscheidung), zu (genehmigen|beschließen|entscheiden)]
 undoing: [rückkommen*, wiedererwägung*, auf (wiederaufnahme|erneute (abstimmung|beratung)|wiederholung der abstimmung),
   aufhebung (des|dieses) beschlusses, 'beschluss [wieder] aufzuheben']
-things: ['*standort*', '*variante*', alternative, '*modell*', '*entwurf*', angebot*, '*grundstück*', trasse*, termin*]
+things: ['*standort*', '*variante*', alternative, '*modell*', '*entwurf*', angebot*, '*grundstück*', trasse*, termin*,
+  den namen]
 places: [am, im, an der, in]
 objections: [einw*, bedenken, anmerkung*, änderung*]
+withholding: [nicht (entsprochen|stattgegeben|nähergetreten), (wird|wurde) versagt]
 deciding: [beschließ*, beschloss, 'beschlossen(,|:)']

@@ -1,5 +1,6 @@
 # English: details of decisions. Keys: extractors/languages/detail-words.ts.
-recommendations: [recommendation*, as (recommended|proposed|outlined|set out|detailed), recommended (action*|motion)]
+recommendations: [recommendation*, as (recommended|proposed|outlined|set out|detailed), recommended (action*|motion),
+  'recommends:']
 motions: [motion, motions, proposal, proposition, resolution, the amendment]
 following: [following, below]
 moving: [moved, moves, motioned, '(made|makes|make|offered|put forward) [a|the] motion', motion (to|that|by|from|for),
@@ -107,7 +108,8 @@ unvoted: ['no [formal|final|official|roll call|further] (vote|voting|roll call|b
   '(council|board|committee|commission|meeting|the members|trustees) (did not|does not|declined to|chose not to) vote(.|,| on| at| tonight)',
   '(not|never) (put|brought|come|came|go|went|proceed*|taken|submitted|called) [up] (to|for) (a|the) vote',
   (not|never) voted(.| on| upon), not (take|hold|call|require) a vote, there was not a vote,
-  (refrained from|without) voting, '(vote|roll call): (none|n/a|not taken)']
+  (not|never) (call*|ask*) for (a|the) (vote|ayes|yeas|roll|show of hands),
+  (refrained from|stopped short of|without) voting, '(vote|roll call): (none|n/a|not taken)']
 undecided: ['no [formal|final|official] (action|decision*|motion*|appointment*|election|resolution) [was|were|is] (taken|made|reached|offered|held|passed)',
   '(took|made|reached|came to) no [formal|final|official] (action|decision)',
   '(did not|declined to) (take [any] action|act on|(make|reach) a decision)', not (acted (on|upon)|decided),
@@ -121,7 +123,10 @@ undoing: [reconsider*, re-consider*, revote, re-vote,
   '(rescind*|repeal*|revok*|revers*|overturn*|annul*|undo|vacate|reopen*|re-open*|revisit*|set aside) (the|that|this|its) [*] (vote|decision|motion|approval|adoption|action|resolution|ordinance|matter|item|question|award)',
   (decision|vote|motion|approval|resolution) be (rescinded|revoked|reversed|overturned|annulled|set aside), rescission]
 things: [site*, location*, option*, alternative*, scenario*, model, design, route, layout, venue, date, colo*r, logo,
-  bid, tender, quote, quotation, supplier, vendor, system, area]
+  bid, tender, quote, quotation, supplier, vendor, system, area, (choice of|new) name]
 places: [at, near, in, 'on']
 objections: [object*, opposition, correction*, change*, amendment*, comment*, question*, against]
+withholding: ['(consent|permission|approval|support) [should|shall] (be|is|was) withheld',
+  'withh(old|olds|eld) [its] (consent|permission|approval|support)',
+  '(unable|not|cannot) [able|minded|prepared|in a position] [to] [be] (acced*|entertain*|oblige|assist|countenance*)']
 deciding: [decid*, resolve*, '(agree*|voted) [*] (to|that)']

@@ -65,4 +65,5 @@ undoing: [reconsider*, (revocar|anular|dejar sin efecto) (el|la) (acuerdo|votaci
 things: [ubicación, emplazamiento, parcela, opción, alternativa, modelo, oferta, trazado]
 places: [calle, en]
 objections: [objeci*, observaci*, inconveniente*]
+withholding: [no (acceder a lo|ha lugar)]
 deciding: [acuerda, acord*, decid*, resuelve]

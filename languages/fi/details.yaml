@@ -56,4 +56,5 @@ undoing: [uudelleenkäsittel*, uudelleen käsit*, päätöksen (kumoami*|purkami
 things: [vaihtoeh*, '*sijain*', '*paikaksi', tont*, '*mallin', '*toimittaja*', tarjou*]
 places: []
 objections: [huomaut*]
+withholding: [ei (suostuta|suostu)]
 deciding: [päätt*, päätet*]

@@ -68,4 +68,5 @@ undoing: [réexam*, reconsidér*, (seconde|nouvelle) délibération,
 things: [site, l'emplacement, emplacement, terrain, variante, scénario, l'option, l'offre, devis, tracé]
 places: [rue, à]
 objections: [objection*, observation*, remarque*, opposition, s'oppose]
+withholding: ['pas (donner [une] suite|accéder à (la|cette) demande)']
 deciding: [décid*]

@@ -62,4 +62,5 @@ undoing: [heroverweg*, '(om|tot) [een] herstemming', besluit (in te trekken|te h
 things: ['*locatie*', '*variant*', optie, scenario*, '*model', '*ontwerp', offerte*, leverancier*]
 places: [aan de, bij, in]
 objections: [bezwa*, opmerking*]
+withholding: ['niet [te] (ingewilligd|gehonoreerd|honoreren|tegemoet*)']
 deciding: [besluit, besloot, besloten]

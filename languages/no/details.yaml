@@ -70,7 +70,8 @@ awaiting: [å (godkjenne|vedta|behandle), til (godkjenning|godkjennelse|behandli
 undoing: [å (gjenoppta|omgjøre), om (gjenopptakelse|omgjøring), (oppheve|gjøre om) vedtaket,
   om ny (votering|avstemning|behandling), ta (opp saken|saken opp) (igjen|på nytt)]
 things: ['*plassering*', '*tomt', '*tomta', '*tomten', alternativ*, '*modell*', '*løsning*', '*leverandør*', tilbud*,
-  trasé*]
+  trasé*, navnet, av navn]
 places: [ved, på, i]
 objections: [innvend*, merknad*, kommentar*, imot]
+withholding: ['ikke [å|kan] (imøtekom*|etterkom*)', ser seg ikke i stand til]
 deciding: [beslut*, '(vedt*|enig*) [*] (å|at)']

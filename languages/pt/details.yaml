@@ -57,4 +57,5 @@ undoing: [reconsider*, reapreci*, (revogar|anular) a (deliberação|votação|de
 things: [localização, o local, terreno, opção, alternativa, modelo, traçado]
 places: [rua, em]
 objections: [objeç*, observaç*, opor, obsta]
+withholding: [não (dar provimento|atender ao pedido)]
 deciding: [deliber*, decid*]

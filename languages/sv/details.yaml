@@ -64,7 +64,9 @@ nothing: [inga, inget, ingen, ingenting, inte (något|några)]
 awaiting: [att (godkänna|anta|behandla|besluta|justera|fastställa), (för|till) (godkännande|beslut)]
 undoing: [ompröv*, (riva upp|upphäva) beslutet, 'beslutet [ska|skulle] (rivs|rivas|upphäv*)',
   'om [en] ny (omröstning|votering)']
-things: [platsen, av plats, '*placering*', '*tomt*', alternativ*, '*modell*', '*lösning*', '*leverantör*', anbud*]
+things: [platsen, av plats, '*placering*', '*tomt*', alternativ*, '*modell*', '*lösning*', '*leverantör*', anbud*,
+  namnet, av namn]
 places: [vid, på, i]
 objections: [invänd*, erinr*, synpunkt*, emot]
+withholding: ['inte [att|kan] (tillmötesgå*|hörsamma*)', utan (bifall|avseende)]
 deciding: [beslut*, beslöt*, enades]

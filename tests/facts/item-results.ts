@@ -27,6 +27,8 @@ export const itemResults: readonly (readonly [topic: string, allowed: string[], 
       ['de', 'Eine Abstimmung fand nicht statt.'],
       ['de', '!Beschluss:\nEin Beschluss wurde nicht gefasst.'],
       ['de', 'Auf eine Abstimmung wird verzichtet.'],
+      ['de', 'Herr Lund beantragt den Verkauf. Zu einer Abstimmung kam es heute nicht.'],
+      ['en', 'The Mayor did not ask for the yeas and nays.'],
       ['sv', 'Något beslut fattades inte.'],
       ['no', 'Det ble ikke stemt over forslaget.'],
       ['nl', 'Over het voorstel wordt niet gestemd.'],
@@ -158,9 +160,23 @@ export const itemResults: readonly (readonly [topic: string, allowed: string[], 
     ],
   ],
   [
+    'a resolution refuses politely',
+    ['rejected', 'unknown'],
+    [
+      ['en', 'RESOLVED that permission be withheld.'],
+      ['en', 'RESOLVED that the Board is not in a position to assist.'],
+    ],
+  ],
+  [
+    'a resolution only recommends',
+    ['recommended'],
+    [['en', 'Therefore be it resolved that the Board recommends:\nA. Approval of the new roof.']],
+  ],
+  [
     'a thing is chosen',
     ['adopted'],
     [
+      ['da', '!Beslutning\nUdvalget valgte navnet Store Terne.'],
       ['da', '!Beslutning\nUdvalget valgte model B.', 'Valg af model for madordning'],
       [
         'da',

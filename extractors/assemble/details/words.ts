@@ -33,6 +33,7 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   nominating: listMatcher(details.nominating),
   notElected: listMatcher(details.notElected),
   defeated: listMatcher(details.defeated),
+  withholding: listMatcher(details.withholding),
   deciding: listMatcher(details.deciding),
   options: listMatcher(votes.options.flatMap(([, phrases]) => phrases)),
   things: listMatcher(details.things),

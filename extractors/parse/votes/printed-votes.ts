@@ -7,10 +7,11 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { Scope } from '../context.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
-import type { StatementKind } from '../statements/statements.ts';
+import type { Statement, StatementKind } from '../statements/statements.ts';
 import { statementsIn } from '../statements/text-statements.ts';
 import { voteMatchers } from './matchers.ts';
 import { joinedFacts, type VoteFacts } from './vote-facts.ts';
+import { factsIn } from './vote-text.ts';
 
 export interface PrintedVote extends Span {
   readonly facts: VoteFacts;
@@ -22,7 +23,8 @@ const reporting: ReadonlySet<StatementKind> = new Set(['tally', 'result', 'verdi
 export function printedVotesIn(span: Span, { segmented, context }: Scope): PrintedVote[] {
   const votes: VoteFacts[] = [];
   let isOpen = false;
-  for (const { kind, unit, vote } of statementsIn(span, segmented, context)) {
+  for (const statement of statementsIn(span, segmented, context)) {
+    const { kind, unit, vote } = asRow(statement, { segmented, context });
     const last = votes.at(-1);
     // "Played 8, won 5, for 22, against 18" has no word of voting.
     const opens = vote.held && (kind !== 'other' || hasPhrase(voteMatchers(segmented.lexicon).held, unit.folded));
@@ -32,6 +34,16 @@ export function printedVotesIn(span: Span, { segmented, context }: Scope): Print
     isOpen = opens || continues || (isOpen && (kind === 'tally' || (unit.labelled && unit.words <= t.mereMover)));
   }
   return votes.filter(hasFigures).map((facts) => ({ ...hull(facts.spans), facts }));
+}
+
+/** "Against: 8 votes (Ek, Holm, …)" is a row of a tally, however long, if it names as many voters as it counts. */
+function asRow(statement: Statement, scope: Scope): Statement {
+  const { kind, unit, vote } = statement;
+  if (kind !== 'other' || vote.held || !/^[\p{L} ]{2,25}: \d/u.test(unit.folded)) return statement;
+  const facts = factsIn([unit], scope);
+  const { yes, no, abstain } = facts.counts;
+  const isRow = facts.ballots.length > 0 && facts.ballots.length === (yes ?? no ?? abstain);
+  return isRow ? { ...statement, kind: 'tally', vote: { ...facts, held: true, spans: [unit] } } : statement;
 }
 
 function hasFigures({ counts, ballots }: VoteFacts): boolean {

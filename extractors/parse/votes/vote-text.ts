@@ -97,8 +97,11 @@ function withSurroundings(
   const later = all.filter(({ unit }) => unit.start >= span.end);
   const end = later.findIndex(({ kind }) => kind !== 'tally' && kind !== 'seconding');
   const after = end < 0 ? later : later.slice(0, end);
-  const tallies = joined(after.filter(({ kind }) => kind === 'tally'));
-  const stated = joinedFacts(factsIn(passages, scope), tallies);
+  const [own, below] = [factsIn(passages, scope), joined(after.filter(({ kind }) => kind === 'tally'))];
+  // Another count in favour opens the next vote.
+  const isNext = hasBothSides(own.counts) && !own.sided && (below.counts.yes ?? own.counts.yes) !== own.counts.yes;
+  const tallies = isNext && own.ballots.length > 0 ? noVote : below;
+  const stated = joinedFacts(own, tallies);
   const { mover, seconder } = joined([...inside, ...lead, ...touched, ...after]);
   const near = joined(touched);
   const found = {

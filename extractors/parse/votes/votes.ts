@@ -131,7 +131,7 @@ function withoutNumbers(facts: VoteFacts, { layout, folded, lexicon }: Segmented
 const maxTitleLength = 24;
 
 function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): Ballot {
-  const name = sliceOf(segmented.layout.text, vote.name);
+  const name = sliceOf(segmented.layout.text, vote.name).replaceAll('\n', ' ');
   const evidence = evidenceOf(segmented.layout, vote.name, 'ballot');
   const named = context.personId(name);
   // "Holm (P.)", "Holm (Per)": the bracket distinguishes namesakes. A bare letter is a party.

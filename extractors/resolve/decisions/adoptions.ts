@@ -2,16 +2,17 @@
 
 import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
+import { detailWords, hasCue } from '../../assemble/details/words.ts';
 import { eraOf } from '../../assemble/era.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, itemAround } from './context.ts';
-import { carried } from './outcomes.ts';
+import { approves, carried, withOutcome } from './outcomes.ts';
 
 /** Characters of a sentence that only states a result. */
 const maxResultLength = 80;
@@ -41,6 +42,26 @@ export function adoptionIsNotNegated(
     return isDenied
       ? { ...decision, outcome: stated ?? (isDefeated ? 'rejected' : 'unknown'), outcomeWords: undefined }
       : decision;
+  });
+}
+
+/** "Resolved that consent be withheld.", "Resolved that the board recommends: …": the formula itself adopts nothing. */
+export function formulaIsNoApproval(
+  decisions: readonly Decision[],
+  { rules: { segmented }, isAdapted }: DecisionContext,
+): Decision[] {
+  const { layout, folded, lexicon } = segmented;
+  const { resolutions } = decisionMatchers(lexicon);
+  const { recommendations, withholding } = detailWords(lexicon);
+  return decisions.map((decision) => {
+    if (decision.outcome !== 'adopted' || isAdapted) return decision;
+    const words = sliceOf(folded, decision);
+    const [formula, advice] = [firstPhrase(resolutions, words), firstPhrase(recommendations, words)];
+    const lead = /^[^:]{1,80}:/u.exec(words)?.[0].length ?? 0;
+    if (formula?.start === 0 && advice?.end === lead) return withOutcome(decision, 'recommended');
+    const [first = decision] = sentencesIn(layout.text, decision, lexicon);
+    const isWithheld = hasCue(withholding, folded, first) && !approves([first], segmented);
+    return isWithheld ? withOutcome(decision, 'unknown') : decision;
   });
 }
 

@@ -35,10 +35,13 @@ export interface Setting extends Scope {
 export type Decision = Reading<DecisionAnnotation>;
 
 /** The item in which a span starts, with its heading. */
-export function itemAround({ start }: Span, { headings }: Pick<Outlined, 'headings'>): Span {
+export function itemAround(
+  { start }: Span,
+  { headings, rules }: Pick<Outlined, 'headings'> & { readonly rules: Pick<Scope, 'segmented'> },
+): Span {
   const next = indexAfter(headings, start);
   const at = (headings[next]?.from ?? Infinity) <= start ? next : next - 1;
-  return { start: headings[at]?.from ?? 0, end: headings[at + 1]?.from ?? Number.MAX_SAFE_INTEGER };
+  return { start: headings[at]?.from ?? 0, end: headings[at + 1]?.from ?? rules.segmented.layout.text.length };
 }
 
 /** The votes in a decision, and those that follow it in its item before the next decision. */

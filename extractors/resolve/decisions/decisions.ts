@@ -4,7 +4,7 @@ import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { historyConvention } from '../regions/admission.ts';
-import { adoptionHasGrounds, adoptionIsNotNegated, amendmentAmends } from './adoptions.ts';
+import { adoptionHasGrounds, adoptionIsNotNegated, amendmentAmends, formulaIsNoApproval } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
   clausesJoin,
@@ -69,6 +69,7 @@ const onOutcome = {
   adviceIsNotOutcome,
   outcomeFollowsEffect,
   outcomeAgreesWithVote,
+  formulaIsNoApproval,
   adoptionIsNotNegated,
   resultIsStatedOnce,
   amendmentAmends,

@@ -32,7 +32,7 @@ export function withFinalOutcomes(input: Annotated, found: readonly Annotation[]
   const settled = new Map<Annotation, Annotation[]>();
   for (const [i, decision] of decisions.entries()) {
     if (!open.has(decision)) continue;
-    const item = itemAround(decision, { headings });
+    const item = itemAround(decision, { headings, rules: input });
     const at = indexAfter(headings, item.start);
     const heading = headings[at]?.from === item.start ? headings[at] : undefined;
     const parent = heading && heading.level > 1 && headings.findLast(({ level }, j) => j < at && level < heading.level);

@@ -53,6 +53,28 @@ export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
     : vote;
 }
 
+/** "Ek, Ulla⏎Brink, Holm": a page break cuts a name in two, which shows as one voter too many or as an attendee. */
+export function brokenNameIsOneVoter(vote: Vote, context: VoteContext): Vote {
+  const { facts, printed } = read(vote, context);
+  const { text } = context.rules.segmented.layout;
+  const ballots = [...facts.ballots];
+  for (const option of countedOptions) {
+    const side = ballots.filter((each) => each.option === option);
+    const [cut, another] = side.flatMap((tail, i) => {
+      const head = side[i - 1];
+      return head && text.slice(head.name.end, tail.name.start) === '\n' ? { head, tail } : [];
+    });
+    if (!cut || another) continue;
+    const name = hull([cut.head.name, cut.tail.name]);
+    const key = textKey(sliceOf(text, name));
+    const isAttendee = context.attendees.some((each) => textKey(sliceOf(text, each)).includes(key));
+    const hasLoneWord = [cut.head, cut.tail].some((each) => !sliceOf(text, each.name).includes(' '));
+    if (isAttendee || (hasLoneWord && side.length > 2 && printed[option] === side.length - 1))
+      ballots.splice(ballots.indexOf(cut.head), 2, { ...cut.tail, name });
+  }
+  return ballots.length < facts.ballots.length ? { ...vote, ballots } : vote;
+}
+
 /** "For stemte: Venstre, Dansk Folkeparti": names that are mostly those of parties, or not of attendees, give no count. */
 export function partiesAreNoHeads(vote: Vote, context: VoteContext): Vote {
   const { countable } = read(vote, context);

@@ -59,7 +59,9 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
       const own = marked.filter((vote) => sharedLength(textOf(vote), [tally]) > 0 && free.delete(vote));
       const [best] = own.toSorted((a, b) => (b.candidate?.agreement ?? 0) - (a.candidate?.agreement ?? 0));
       const others = printed.filter((other) => isCounted(other.facts) && differ(other.facts.counts, facts.counts));
-      const passages = united([tally, ...own.flatMap(textOf).flatMap((span) => outside(span, others))]);
+      const next = others.find((other) => other.start >= tally.end)?.start ?? Infinity;
+      const around = own.flatMap(textOf).flatMap((span) => outside(span, others));
+      const passages = united([tally, ...around.filter((span) => span.start < next)]);
       const isWhole = own.length === 1 && JSON.stringify(passages) === JSON.stringify(united(own.flatMap(textOf)));
       if (best) return [isWhole ? best : { ...best, ...hull(passages), passages }];
       // "Carried 4-2." and, further down, the same counts with the names.

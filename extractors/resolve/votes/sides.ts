@@ -1,5 +1,5 @@
 // Constraints for text that mentions the sides of a vote without counting them.
-import { hull, sharedLength } from '../../annotations/spans.ts';
+import { hull, sharedLength, united } from '../../annotations/spans.ts';
 import { yesOrNo } from '../../languages/international.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
@@ -8,7 +8,7 @@ import { hasBothSides } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { itemAround } from '../decisions/context.ts';
+import { itemAround, reportedOutcome } from '../decisions/context.ts';
 import {
   isCounted,
   outside,
@@ -117,5 +117,25 @@ export function oppositionIsNoPass(vote: Vote, context: VoteContext): Vote {
     hasPhrase(resultMatchers(lexicon).negations, words) ||
     words.split(/\P{L}/u).some((word) => lexicon.language.general.none.includes(word));
   const isAgainst = sides.length > 0 && sides.every(({ meaning }) => meaning === 'no') && !isNegated;
+  const rest = words.slice(sides[0]?.end).replace(/[ .:-]/gu, '');
+  if (isAgainst && sides[0]?.start === 0 && lexicon.language.decisions.everybody.includes(rest))
+    return { ...vote, result: 'fail' };
   return isAgainst && /^(?:\S{1,30} ){0,3}\S{1,30}$/u.test(words) ? { ...vote, result: null } : vote;
+}
+
+/** "For: 4. Against: 4. It was adopted on the chair's casting vote." */
+export function castingVoteBreaksTie(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  if (vote.result !== 'tied') return vote;
+  const { segmented } = context.rules;
+  const casting = statementsAround(vote, context).find(
+    ({ unit }) =>
+      unit.end > vote.start &&
+      unit.start < vote.end + restReach &&
+      firstPhrase(voteMatchers(segmented.lexicon).majorities, unit.folded)?.meaning === 'casting-vote',
+  )?.unit;
+  if (!casting || votes.some(({ start }) => start >= vote.end && start < casting.end)) return vote;
+  const outcome = reportedOutcome(casting, segmented);
+  if (outcome !== 'adopted' && outcome !== 'rejected') return vote;
+  const passages = united([...textOf(vote), hull([casting])]);
+  return { ...vote, ...hull(passages), passages, result: outcome === 'adopted' ? 'pass' : 'fail' };
 }

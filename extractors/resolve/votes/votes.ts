@@ -10,6 +10,7 @@ import { type Constraint, constrained, type Resolved } from '../constraints.ts';
 import { isAboutAnother } from '../decisions/context.ts';
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
+  brokenNameIsOneVoter,
   figuresFitBody,
   namesFitCounts,
   networkAssignsCounts,
@@ -28,7 +29,7 @@ import {
   voteEndsBeforeLabel,
   voteWasHeld,
 } from './extent.ts';
-import { keyIsNoVote, oppositionIsNoPass, restIsOtherSide } from './sides.ts';
+import { castingVoteBreaksTie, keyIsNoVote, oppositionIsNoPass, restIsOtherSide } from './sides.ts';
 
 type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
@@ -43,7 +44,8 @@ const constraints: Constraints = {
   keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
-  ...onEach({ networkAssignsCounts, partiesAreNoHeads, tallyAddsUp, wordsStateResult, resultHasGrounds }),
+  ...onEach({ brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
+  ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
   ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
 };
 

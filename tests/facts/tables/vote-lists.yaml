@@ -163,7 +163,8 @@
       results: pass | pass
       outcomes: adopted | adopted
     - en: "Holm moved to sell the ferry, seconded by Lund.\nNays All"
-      knownOutcomes: "-"
+      results: fail
+      outcomes: rejected
     - en: "Holm moved to sell the ferry, seconded by Lund.\nNo vote was taken."
       results: "-"
 - topic: A vote within another motion
@@ -172,3 +173,12 @@
         A motion was made by Holm, seconded by Lund, that the ferry be sold. A motion was made by Berg, seconded by Ek, to call the question.
         The motion to call the question carried 4-0. The main motion failed 1-3.
       results: pass | fail
+- topic: Long and broken rows of a tally
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl
+  cases:
+    - da: "For stemte 1 (Anna Holm (A)).\nImod stemte 3 (Peter Lund (V), Ida\nBerg (V) og Bo Falk (C)).\nForslaget blev forkastet."
+      counts: 1 yes, 3 no
+    - "no": "!Votering\nFor: 1 stemme (Anna Holm (H))\nMot: 6 stemmer (Peter Lund (Ap), Ida Berg (Ap), Bo Falk (Ap), Clara Dahl (Sp), Per Ole Vik (Sp) og Liv Moe (SV))\nForslaget falt.\nInnstillingen:\nFor: 6 stemmer (Peter Lund (Ap), Ida Berg (Ap), Bo Falk (Ap), Clara Dahl (Sp), Per Ole Vik (Sp) og Liv Moe (SV))\nMot: 1 stemme (Anna Holm (H))"
+      results: fail | pass
+    - "no": "!Votering\nFor forslaget: 2 stemmer\nMot forslaget: 2 stemmer\nDermed ble forslaget vedtatt, med leders dobbeltstemme."
+      results: pass
