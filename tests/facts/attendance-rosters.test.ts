@@ -117,10 +117,28 @@ testFacts(import.meta.filename, 0, [
     ['Peter Winter was absent for the vote.', roll],
     ['Motion carried 2-0. Peter Winter was absent.', roll],
     ['Peter Winter abstained because he was not present on 4 April.', roll],
+    ['Peter Winter, who was not present at the time, abstained.', roll],
     ['Bo Ek was excused at the April meeting.', roll],
     ['Peter Winter was excused from the budget workshop.', roll],
     ['Peter Winter arrived late at the previous meeting.', roll],
     ['Peter Winter was not present for this vote.', roll],
+  ]),
+  ...rows('groups', reader('de', inColumns, statuses), [
+    ['Anwesend:/Anna Holm/Bo Ek//Öffentlicher Teil', 'Anna Holm present; Bo Ek present'],
+    [
+      'Anwesend:/Gemeinderat|Anna Holm/Verwaltung|Bo Ek//Es fehlen entschuldigt:/Gemeinderat|Carla Dam/Jugendbeirat|Dan Friis/Verwaltung|Eva Gram',
+      'Anna Holm present; Bo Ek present; Carla Dam excused; Dan Friis excused; Eva Gram excused',
+    ],
+    [
+      'Anwesend: die Herren Holm, Brandt und Winter/Entschuldigt: die Damen Friis und Gram',
+      'Brandt present; Friis excused; Gram excused; Holm present; Winter present',
+    ],
+  ]),
+  ...rows('joined', reader('fr', asAttendance, names), [
+    [
+      'Le conseil s’est réuni à la mairie, sous la présidence de Monsieur Paul MERLE, Maire.\n\nPrésents : M. MERLE, Mme ROCHE, M. VIDAL',
+      'Paul MERLE; ROCHE; VIDAL',
+    ],
   ]),
   ...rows('da', reader('da', inFirstItem, statuses), [
     ['Peter Winter var fraværende på sidste møde.', roll],

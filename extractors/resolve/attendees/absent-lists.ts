@@ -1,9 +1,10 @@
 // The names below a label such as "Absent:" have its status, also where remarks keep the rules from reading the list.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
-import { labelOf } from '../../parse/people/labels.ts';
+import { labelOf, statesPresence } from '../../parse/people/labels.ts';
 import { isInBracket } from '../../parse/people/name-ends.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
@@ -90,4 +91,43 @@ export function groupEndsAbsence(readings: readonly Attendee[], { rules: { segme
       );
     return followsAbsentee && present.size > 0 && !present.has(group) ? { ...each, status: 'present' } : each;
   });
+}
+
+/** A table below "Absent:" is governed by it as far as it repeats the groups of those present: "Staff ⇥ ~Bo Ek~". */
+export function absenceGovernsGroups(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const {
+    layout: { text },
+    folded,
+    lexicon,
+  } = segmented;
+  const groups = new Set<string>();
+  const changed = new Map<Attendee, Attendee>();
+  let status: Attendee['status'] | undefined;
+  let pending: Attendee[] = [];
+  let group = '';
+  for (const [i, each] of readings.entries()) {
+    const line = withinLine(text, each, labelReach).start;
+    const [, ...between] = text
+      .slice(readings[i - 1]?.end ?? line, line)
+      .split('\n')
+      .slice(0, -1);
+    // A second name in a row may be the substitute.
+    if ((readings[i - 1]?.end ?? 0) > line) continue;
+    const cell = text[each.start - 1] === '\t' ? folded.slice(line, each.start - 1) : '';
+    if (between.length > 0) {
+      const label = labelOf(fold(between.at(-1) ?? ''), lexicon, true);
+      const away =
+        cell && label?.kind === 'list' && (label.status === 'absent' || label.status === 'excused') && label.status;
+      [status, pending, group] = [away || undefined, [], ''];
+    }
+    if (statesPresence(cell, lexicon) || (!cell && line < each.start)) status = undefined;
+    group = cell || group;
+    if (!status) {
+      if (/^\p{L}{3}/u.test(cell)) groups.add(cell);
+      continue;
+    }
+    if (each.status === 'present' && !each.substituteFor) pending.push(each);
+    if (groups.has(group)) for (const row of pending.splice(0)) changed.set(row, { ...row, status });
+  }
+  return readings.map((each) => changed.get(each) ?? each);
 }

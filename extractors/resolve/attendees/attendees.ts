@@ -5,7 +5,7 @@ import { bestValue, type Candidate } from '../../sources/tagger/decode/candidate
 import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
-import { absenceLabelHolds, absentListRunsOn, groupEndsAbsence } from './absent-lists.ts';
+import { absenceGovernsGroups, absenceLabelHolds, absentListRunsOn, groupEndsAbsence } from './absent-lists.ts';
 import {
   chairHasGrounds,
   labelIsNoPerson,
@@ -15,10 +15,16 @@ import {
   onlyPeople,
   wardIsNoPerson,
 } from './names.ts';
-import { attendanceOpensMinutes, enumerationSharesStatus, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
-import { rollHasLastWord, rowSharesStatus } from './roll.ts';
+import {
+  attendanceOpensMinutes,
+  enumerationSharesStatus,
+  listHasNoGaps,
+  majorityGivesStatus,
+  mentionIsNoAttendance,
+} from './places.ts';
+import { asideKeepsRoll, rollHasLastWord, rowSharesStatus } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
-import { surnamesAreSeparate } from './surnames.ts';
+import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
 
 const constraints = {
@@ -33,10 +39,14 @@ const constraints = {
   labelIsNoPerson,
   wardIsNoPerson,
   namedOnce,
+  surnameJoinsName,
   rollHasLastWord,
+  asideKeepsRoll,
+  majorityGivesStatus,
   rowSharesStatus,
   absentListRunsOn,
   absenceLabelHolds,
+  absenceGovernsGroups,
   groupEndsAbsence,
   officeFollowsName,
   chairHasGrounds,

@@ -12,7 +12,7 @@ import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
 import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
-import { hasPhrase, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -25,6 +25,10 @@ const officeWords = perLexicon(({ language }) =>
   phraseMatcher(
     language.attendance.offices.filter(([office]) => !['member', 'staff', 'guest', 'substitute'].includes(office)),
   ),
+);
+
+const partHeadings = perLexicon(({ language: { items } }) =>
+  listMatcher([...items.open, ...items.closed, ...items.agenda, ...items.contents]),
 );
 
 /** Its words, without particles. */
@@ -86,7 +90,7 @@ export function namedOnce(readings: readonly Attendee[], { rules: { segmented } 
   return named.filter((name) => name.reading.entry || !isRepeated(name)).map(({ reading }) => reading);
 }
 
-/** "Absent:" above "Background", and the party in "Ann Holm / MDB; Bo Ek / PT", even where the rules took them for entries. */
+/** "Absent:" above "Background" or "Open Session", and the party in "Ann Holm / MDB; Bo Ek / PT", even where the rules took them for entries. */
 export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
   const { layout, folded, lexicon } = segmented;
   return readings.filter((each, i) => {
@@ -96,6 +100,7 @@ export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmen
       nameLength(sliceOf(layout.text, before)) > 1 &&
       /^ ?\/ ?\p{Lu}{1,6}$/u.test(layout.text.slice(before.end, each.end));
     const words = sliceOf(folded, each);
+    if (wholeIn(partHeadings(lexicon), words)) return false;
     const isGroup = !each.entry && folded[each.end] === ':' && readings[i + 1]?.start === each.end + 2;
     return !isParty && (words.includes(' ') || !(isGroup || labelRole(words, lexicon)));
   });

@@ -3,6 +3,7 @@
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
+import { remarksIn } from '../../parse/people/remarks.ts';
 import { accepted, isAccepted, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -10,6 +11,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** The probability that a name needs if it continues a list. */
 const minListed = 0.2;
+/** The share of an enumeration that gives the rest its status. */
+const minMajority = 2 / 3;
 
 /** "Resolved that ~Ann Holm~ and ~Bo Ek~ be a committee": only the meeting's own officers attend by being chosen. */
 export function mentionIsNoAttendance(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
@@ -63,5 +66,25 @@ export function enumerationSharesStatus(readings: readonly Attendee[], { rules: 
     return lexicon.language.general.and.includes(folded.slice(before.end, each.start).trim())
       ? { ...each, status: before.status }
       : each;
+  });
+}
+
+/** "Holm (A), ~Ek~ (B), Lund (A)": inside an enumeration, a name without a remark has the status of the majority. */
+export function majorityGivesStatus(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const {
+    layout: { text },
+    lexicon,
+  } = segmented;
+  const runs: Attendee[][] = [[]];
+  for (const [i, each] of readings.entries()) {
+    const gap = { start: each.end, end: readings[i + 1]?.start ?? each.end };
+    const isPlain = /^(?: \(\p{Lu}[^():]{0,30}\))?, $/u.test(text.slice(gap.start, gap.end));
+    if (isPlain && !each.entry && remarksIn(text, gap, lexicon).length === 0) runs.at(-1)?.push(each);
+    else runs.push([each], []);
+  }
+  return runs.flatMap((run) => {
+    const [status] =
+      [...Map.groupBy(run, (each) => each.status)].find(([, { length }]) => length > minMajority * run.length) ?? [];
+    return run.map((each) => (status && status !== each.status ? { ...each, status } : each));
   });
 }

@@ -2,22 +2,30 @@
 //
 //   Messrs Holm, Ek & Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, overlap, overlapIndex, sameSpan, spansIn } from '../../annotations/spans.ts';
+import { hull, overlap, overlapIndex, sameSpan, spansIn, withinLine } from '../../annotations/spans.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
+import { nameOf } from '../../parse/people/entries.ts';
+import { labelOf } from '../../parse/people/labels.ts';
 import type { Segmented } from '../../segment/model.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
 import { type NameSpan, namesIn } from '../../text/names/names.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
+/** Characters before the names in which their label and title are sought. */
+const labelReach = 60;
+
 const word = String.raw`\p{Lu}[\p{L}'’-]{1,30}`;
 const surname = String.raw`(?:\p{Lu}\. ){0,2}(?:v[ao]n |de[nr]? ){0,2}${word}`;
+/** Forms of address that the name parser takes for a given name. */
+const address = /^(?:Herren|Damen|Frauen|Heren|Dames|Herrerne|Herrar|Herrarna) /u;
 const patternOf = perLexicon(({ language }) => {
   const and = ['&', ...language.general.and.filter((each) => /^\p{L}{1,8}$/u.test(each))].join('|');
   return new RegExp(
-    String.raw`(?:${word}\.? )?${surname}(?:(?:,|,? (?:${and})) ${surname}){1,40}(?![\p{L}'’-]| \p{Lu})`,
+    String.raw`(?:${word}\.? )?${surname}(?:(?:,|,? (?:${and})) ${surname}){1,40}(?![\p{L}'’-]| (?!${word}:)\p{Lu})`,
     'gu',
   );
 });
@@ -32,23 +40,55 @@ export function surnamesAreSeparate(readings: readonly Attendee[], { rules, cand
   for (const people of [...named].flatMap((block) => enumerationsIn(block, segmented))) {
     const names = people.map(({ nameSpan }) => nameSpan);
     const found = all.filter((each) => overlap(each, hull(names)) > 0);
-    const isPlural = people[0]?.titles.some((title) =>
-      /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u.test(sliceOf(text, title)),
-    );
+    const before = text.slice(withinLine(text, hull(names), labelReach).start, hull(names).start);
+    const isPlural =
+      address.test(before.split(' ').slice(-2).join(' ')) ||
+      people[0]?.titles.some((title) => /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u.test(sliceOf(text, title)));
     const hasAnd = / (?:&|\p{Ll}{1,8}) /u.test(sliceOf(text, hull(names)));
     const isScored = hasAnd && names.length > 2 && names.every((name) => scoredAt(name).length > 0);
-    const [first] = found;
+    const [, printed = ''] = /(\p{L}{3,30}): [\p{L}. ]{0,20}$/u.exec(before) ?? [];
+    const label = labelOf(fold(printed), segmented.lexicon, false);
+    const away = label?.kind === 'list' && (label.status === 'absent' || label.status === 'excused') && label.status;
+    const above = readings.findLast((each) => !each.entry && each.end < hull(names).start);
+    const first = found[0] ?? (away && above && { ...above, candidate: undefined });
     if (!first || found.some(({ entry }) => entry) || !(isPlural || isScored)) continue;
     const separate = names.map(
       (name): Attendee => found.find((each) => sameSpan(each, name)) ?? { ...first, ...name, office: 'member' },
     );
-    all = [...all.filter((each) => !found.includes(each)), ...separate];
+    all = [
+      ...all.filter((each) => !found.includes(each)),
+      ...separate.map((each) => (away && each.status === 'present' ? { ...each, status: away } : each)),
+    ];
   }
   return all;
 }
 
 function enumerationsIn({ start, end }: Span, { layout: { text }, lexicon }: Segmented): NameSpan[][] {
   return [...text.slice(start, end).matchAll(patternOf(lexicon))]
-    .map(({ index, 0: { length } }) => namesIn(text, { start: start + index, end: start + index + length }, lexicon))
+    .map(({ index, 0: run }) => ({
+      start: start + index + (address.exec(run)?.[0].length ?? 0),
+      end: start + index + run.length,
+    }))
+    .map((run) => namesIn(text, run, lexicon))
     .filter((people) => people.length > 1 && people.every(({ name }) => !/\p{Lu}\p{L}{1,30} /u.test(name)));
+}
+
+/** "Holm" in a roll call is the only Ann Holm named above it. The roll call gives her status. */
+export function surnameJoinsName(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const named = readings.map((each) => ({ each, words: fold(nameOf(each, segmented)).split(' ') }));
+  const joined = new Map<Attendee, Attendee[]>();
+  for (const [full, bare, third] of Map.groupBy(named, ({ words }) => words.at(-1)).values()) {
+    if (!full || !bare?.each.entry || third || full.each.entry || full.words.length < 2 || bare.words.length > 1)
+      continue;
+    const pair = [full.each, bare.each];
+    const areMembers = pair.every(
+      ({ office, status }) =>
+        ['member', 'chair', 'vice-chair'].includes(office) && ['present', 'partial'].includes(status),
+    );
+    const { office } = bare.each.office === 'member' ? full.each : bare.each;
+    const isOneList = !/[.:]\n/u.test(segmented.layout.text.slice(full.each.end, bare.each.start));
+    if (areMembers && !isOneList)
+      joined.set(bare.each, []).set(full.each, [{ ...full.each, status: bare.each.status, office }]);
+  }
+  return readings.flatMap((each) => joined.get(each) ?? each);
 }
