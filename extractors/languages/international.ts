@@ -96,3 +96,13 @@ export const partitives: ReadonlySet<string> = new Set([
 
 /** The two answers of a ballot, as opposed to "for" and "against". */
 export const yesOrNo = /(?<!\p{L})(?:jaa?|kyllä|yes|aye|yea|oui|sí|sim|ne[eij]n?|ei|non?|nay|não)(?!\p{L})/u;
+
+/** "Dr. med.", "Dipl.-Kfm. (FH)", "cand.jur.", "M.Sc.", outside brackets and before any remark with a number. */
+export const degree =
+  /(?<=^|[ ,])(?<!\([^)]{0,80})(?:(?:\p{L}{1,6}\.-?){1,3}\p{L}\p{Ll}{1,9}\.?|\p{L}\p{Ll}{1,4}\.(?!$)|(?<=,[^,]{2,40}, )(?:\p{Lu}{1,2}\.){2,3}$|(?<=\. )\p{L}\p{Ll}{2,4}\.|Dr\.|Prof\.|Mag\.|Ing\.|\p{Lu}\p{Ll}\p{Lu}{1,2})(?: \(\p{L}{2,4}\.?\))?(?=$|,| \D)/gu;
+
+/** Forms of address that the name parser takes for a given name. */
+export const pluralAddress = /^(?:Herren|Damen|Frauen|Heren|Dames|Herrerne|Herrar|Herrarna) /u;
+
+/** A title before several surnames: "Messrs", "Mmes". */
+export const pluralTitle = /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u;

@@ -3,6 +3,7 @@
 //   Messrs Holm, Ek & Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { hull, overlap, overlapIndex, sameSpan, spansIn, withinLine } from '../../annotations/spans.ts';
+import { pluralAddress, pluralTitle } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import { labelOf } from '../../parse/people/labels.ts';
@@ -20,8 +21,6 @@ const labelReach = 60;
 
 const word = String.raw`\p{Lu}[\p{L}'’-]{1,30}`;
 const surname = String.raw`(?:\p{Lu}\. ){0,2}(?:v[ao]n |de[nr]? ){0,2}${word}`;
-/** Forms of address that the name parser takes for a given name. */
-const address = /^(?:Herren|Damen|Frauen|Heren|Dames|Herrerne|Herrar|Herrarna) /u;
 const patternOf = perLexicon(({ language }) => {
   const and = ['&', ...language.general.and.filter((each) => /^\p{L}{1,8}$/u.test(each))].join('|');
   return new RegExp(
@@ -42,8 +41,8 @@ export function surnamesAreSeparate(readings: readonly Attendee[], { rules, cand
     const found = all.filter((each) => overlap(each, hull(names)) > 0);
     const before = text.slice(withinLine(text, hull(names), labelReach).start, hull(names).start);
     const isPlural =
-      address.test(before.split(' ').slice(-2).join(' ')) ||
-      people[0]?.titles.some((title) => /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u.test(sliceOf(text, title)));
+      pluralAddress.test(before.split(' ').slice(-2).join(' ')) ||
+      people[0]?.titles.some((title) => pluralTitle.test(sliceOf(text, title)));
     const hasAnd = / (?:&|\p{Ll}{1,8}) /u.test(sliceOf(text, hull(names)));
     const isScored = hasAnd && names.length > 2 && names.every((name) => scoredAt(name).length > 0);
     const [, printed = ''] = /(\p{L}{3,30}): [\p{L}. ]{0,20}$/u.exec(before) ?? [];
@@ -66,7 +65,7 @@ export function surnamesAreSeparate(readings: readonly Attendee[], { rules, cand
 function enumerationsIn({ start, end }: Span, { layout: { text }, lexicon }: Segmented): NameSpan[][] {
   return [...text.slice(start, end).matchAll(patternOf(lexicon))]
     .map(({ index, 0: run }) => ({
-      start: start + index + (address.exec(run)?.[0].length ?? 0),
+      start: start + index + (pluralAddress.exec(run)?.[0].length ?? 0),
       end: start + index + run.length,
     }))
     .map((run) => namesIn(text, run, lexicon))

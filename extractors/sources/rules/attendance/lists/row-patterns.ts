@@ -3,7 +3,7 @@
 //   Holm, Dr. Anna (chair)        Bo Ek, Senator Ann Holm;
 //   Ek, Bo                        Ida Lund, Council Member Per Dam;
 
-import { nameParticles } from '../../../../languages/international.ts';
+import { degree, nameParticles } from '../../../../languages/international.ts';
 import { officeOf } from '../../../../parse/people/roles.ts';
 import { attendanceThresholds as t } from '../../../../parse/people/thresholds.ts';
 import type { Segmented } from '../../../../segment/model.ts';
@@ -97,10 +97,6 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
     hasTail: third !== undefined && !(/^\p{Lu}{2,4}$/u.test(third.name) && /\p{Ll}/u.test(given.name)),
   };
 }
-
-/** "Dr. med.", "Dipl.-Kfm. (FH)", "cand.jur.", "M.Sc.", outside brackets and before any remark with a number. */
-const degree =
-  /(?<=^|[ ,])(?<!\([^)]{0,80})(?:(?:\p{L}{1,6}\.-?){1,3}\p{L}\p{Ll}{1,9}\.?|\p{L}\p{Ll}{1,4}\.(?!$)|(?<=,[^,]{2,40}, )(?:\p{Lu}{1,2}\.){2,3}$|(?<=\. )\p{L}\p{Ll}{2,4}\.|Dr\.|Prof\.|Mag\.|Ing\.|\p{Lu}\p{Ll}\p{Lu}{1,2})(?: \(\p{L}{2,4}\.?\))?(?=$|,| \D)/gu;
 
 const blank = (printed: string): string => ' '.repeat(printed.length);
 
