@@ -106,3 +106,6 @@ export const pluralAddress = /^(?:Herren|Damen|Frauen|Heren|Dames|Herrerne|Herra
 
 /** A title before several surnames: "Messrs", "Mmes". */
 export const pluralTitle = /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u;
+
+/** The source of a pattern for a particle before a bare surname. */
+export const surnameParticle = '(?:v[ao]n |de[nr]? )';

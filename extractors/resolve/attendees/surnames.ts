@@ -3,7 +3,7 @@
 //   Messrs Holm, Ek & Lund
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { hull, overlap, overlapIndex, sameSpan, spansIn, withinLine } from '../../annotations/spans.ts';
-import { pluralAddress, pluralTitle } from '../../languages/international.ts';
+import { pluralAddress, pluralTitle, surnameParticle } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import { labelOf } from '../../parse/people/labels.ts';
@@ -20,7 +20,7 @@ type Attendee = Reading<AttendeeAnnotation>;
 const labelReach = 60;
 
 const word = String.raw`\p{Lu}[\p{L}'’-]{1,30}`;
-const surname = String.raw`(?:\p{Lu}\. ){0,2}(?:v[ao]n |de[nr]? ){0,2}${word}`;
+const surname = String.raw`(?:\p{Lu}\. ){0,2}${surnameParticle}{0,2}${word}`;
 const patternOf = perLexicon(({ language }) => {
   const and = ['&', ...language.general.and.filter((each) => /^\p{L}{1,8}$/u.test(each))].join('|');
   return new RegExp(
