@@ -1,4 +1,4 @@
-// Property: a case's history changes no fact of the meeting that prints it.
+// Property: a case's history changes no fact of the meeting that prints it. Set FUZZ_SEED and FUZZ_CASES for other runs.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { chanceOf } from '../../fixtures/chance.ts';
@@ -6,7 +6,8 @@ import { extractDraft } from '../../pipeline/run/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { withHistory, wordings } from './case-history.ts';
 
-const perLanguage = 3;
+const [seed, cases] = [Number(process.env.FUZZ_SEED ?? 1), Number(process.env.FUZZ_CASES ?? 30)];
+const languages = Object.keys(wordings);
 
 async function read(document: ReadDocument) {
   const { meeting, attendance, changes, items } = await extractDraft(document);
@@ -26,8 +27,8 @@ async function read(document: ReadDocument) {
   return { facts, history: items.flatMap(({ history }) => history) };
 }
 
-const samples = Object.keys(wordings).flatMap((language) => {
-  const chance = chanceOf(1).fork(language);
+const samples = languages.flatMap((language, i) => {
+  const chance = chanceOf(seed).fork(language);
   const folder = new URL(`../../training/minutes/${language}/`, import.meta.url);
   const names = fs.readdirSync(folder).sort();
   return chance
@@ -37,7 +38,7 @@ const samples = Object.keys(wordings).flatMap((language) => {
       const added = withHistory(fs.readFileSync(new URL(name, folder), 'utf8'), name, chance.fork(name));
       return added ? [{ name, ...added }] : [];
     })
-    .take(perLanguage)
+    .take(Math.ceil((cases - i) / languages.length))
     .toArray();
 });
 

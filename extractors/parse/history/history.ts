@@ -7,7 +7,8 @@
 import type { HistoryEntry, SectionRole } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, spansIn } from '../../annotations/spans.ts';
-import type { ItemSegment, SectionSegment, Segmented } from '../../segment/model.ts';
+import { memoised } from '../../memoised.ts';
+import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, pageEvidenceOf, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import type { FactContext } from '../context.ts';
@@ -49,7 +50,7 @@ const cache = new WeakMap<ItemSegment, { readonly key: string; readonly passages
 
 /** In printed order. */
 export function historyIn(item: ItemSegment, segmented: Segmented, meeting: ThisMeeting): readonly HistoryPassage[] {
-  const decidedAt = unlabelledDecisionAt(item, segmented, meeting);
+  const decidedAt = decisionOffsets(item, segmented, meeting);
   const [key, known] = [[decidedAt, meeting.meetingDate, ...meeting.bodies].join(), cache.get(item)];
   const passages =
     known?.key === key ? known.passages : passagesOf(stepsOf(item, segmented, meeting), decidedAt, segmented);
@@ -57,18 +58,36 @@ export function historyIn(item: ItemSegment, segmented: Segmented, meeting: This
   return passages;
 }
 
-/** In minutes that do not label their decisions, a label below the history is part of it. */
-function unlabelledDecisionAt(item: ItemSegment, { items }: Segmented, { decisions = [] }: ThisMeeting): number {
-  if (!item.sections.some(({ role }) => role === 'history')) return Infinity;
-  const isPlain = ({ role }: SectionSegment): boolean => role === 'other' || role === 'discussion';
-  const others = items.filter((other) => other !== item);
-  const labelled = others.filter(({ sections }) => sections.some(({ role }) => role === 'decision'));
-  const [opening] = item.sections;
-  if (opening && isPlain(opening) && others.length > 1 && labelled.length === 0) return item.body.start;
-  const stated = spansIn(decisions, itemSpan(item)).find((span) =>
-    item.sections.every((section) => isPlain(section) || !overlaps(section.body, span)),
+const labelledItems = memoised((items: readonly ItemSegment[]) =>
+  items.filter(({ sections }) => sections.some(({ role }) => role === 'decision')),
+);
+
+/** Whether the item's last decision label shares a line with its text. */
+export function hasRunInLabel({ sections }: ItemSegment, { layout }: Segmented): boolean {
+  const label = sections.findLast(({ role }) => role === 'decision')?.heading;
+  return label ? layout.text[label.end] !== '\n' : false;
+}
+
+/** Where the item is decided, whatever its labels say. A label in a history below is part of that history. */
+function decisionOffsets(
+  item: ItemSegment,
+  segmented: Segmented,
+  { decisions = [], meetingDate }: ThisMeeting,
+): number[] {
+  if (!item.sections.some(({ role }) => role === 'history')) return [];
+  const { items } = segmented;
+  const plain = ['other', 'discussion'];
+  const isUnlabelled =
+    items.length > (items.includes(item) ? 2 : 1) && labelledItems(items).every((each) => each === item);
+  const opening = isUnlabelled && plain.includes(item.sections[0]?.role ?? '') ? [item.body] : [];
+  // A proposal may read like a decision, so it does not outweigh a label on a line of its own.
+  const roles = hasRunInLabel(item, segmented) ? proceedings : plain;
+  const isResumed = ({ start }: Span, { start: end }: Span): boolean =>
+    meetingHeads({ start, end }, segmented).some(({ date, isFormal }) => isFormal && date && date === meetingDate);
+  const stated = spansIn(decisions, itemSpan(item)).filter((span) =>
+    item.sections.every(({ role, body }) => roles.includes(role) || !overlaps(body, span) || isResumed(body, span)),
   );
-  return stated?.start ?? Infinity;
+  return [...opening, ...stated].map(({ start }) => start);
 }
 
 /** The dated passages, for the record. */
@@ -135,8 +154,7 @@ function stepsOf({ body, sections, title }: ItemSegment, segmented: Segmented, m
   }));
 }
 
-/** `decidedAt` is the offset of a decision without a label. */
-function passagesOf(steps: readonly Step[], decidedAt: number, segmented: Segmented): HistoryPassage[] {
+function passagesOf(steps: readonly Step[], decidedAt: readonly number[], segmented: Segmented): HistoryPassage[] {
   const { folded, layout, lexicon } = segmented;
   const own: Step[] = [];
   const runs: { first: Step; text: Span; next: Step | undefined; isDecided: boolean }[] = [];
@@ -149,8 +167,9 @@ function passagesOf(steps: readonly Step[], decidedAt: number, segmented: Segmen
       isDecided ||= isDecision && (first.role !== 'own' || outcomeIn(segmented, [first.text]) !== null);
       continue;
     }
+    const [from, to] = [runs.at(-1)?.text.end ?? -1, first.start];
     isDecided ||=
-      runs.length === 0 && first.isLabelled && decidedAt < first.start && Boolean(first.head ?? steps[i + 1]?.head);
+      first.isLabelled && decidedAt.some((at) => from < at && at < to) && Boolean(first.head ?? steps[i + 1]?.head);
     i += labelsWithin(first, steps.slice(i + 1), isDecided, segmented);
     const text = trimmed(layout.text, { start: first.end, end: steps[i]?.text.end ?? first.end });
     runs.push({ first, text, next: steps[i + 1], isDecided });

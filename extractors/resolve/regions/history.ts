@@ -1,8 +1,9 @@
 // Maps the history of each case. Where no label ends it, the network says where this meeting resumes.
 import type { Region } from '../../annotations/regions.ts';
-import { hull, spanDice, spansIn } from '../../annotations/spans.ts';
+import { hull, spanDice, spansIn, united } from '../../annotations/spans.ts';
+import { memoised } from '../../memoised.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type HistoryPassage, historyIn, isOtherBody } from '../../parse/history/history.ts';
+import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '../../parse/history/history.ts';
 import type { ItemSegment } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
 import { listEntries } from '../../sources/tagger/features/lists.ts';
@@ -15,6 +16,8 @@ const minShare = 0.9;
 /** A longer text may be a summary of the case. */
 const maxResultWords = 5;
 const sureHeading = 0.7;
+
+const headingsOf = memoised((candidates: Survey['candidates']) => candidates.filter(({ role }) => role === 'heading'));
 
 export function historyRegions(survey: Survey): Region[] {
   const { outline } = survey;
@@ -37,8 +40,9 @@ export function historyRegions(survey: Survey): Region[] {
  * A decision label in the last entry makes the network doubt an unlabelled decision above. The label is still that
  * entry's if a bare result opens the item, or if the entry before has one too.
  */
-function passagesIn(item: ItemSegment, { outline, meeting, decisions, candidates }: Survey): readonly HistoryPassage[] {
-  const passages = historyIn(item, outline, { ...meeting, decisions });
+function passagesIn(item: ItemSegment, survey: Survey): readonly HistoryPassage[] {
+  const { outline, meeting, candidates } = survey;
+  const passages = historyIn(item, outline, { ...meeting, decisions: signsOfDecision(item, survey) });
   const [opening] = item.sections;
   const [previous, last] = [passages.at(-2), passages.at(-1)];
   if (!opening || opening.heading || !previous || !last?.isLabelled) return passages;
@@ -51,9 +55,22 @@ function passagesIn(item: ItemSegment, { outline, meeting, decisions, candidates
   return isRepeated || isResult ? historyIn(item, outline, { ...meeting, decisions: [body] }) : passages;
 }
 
+/** A vote is enough if other items are decided, and none has the decision label of this one. */
+function signsOfDecision(item: ItemSegment, { outline, meeting, decisions, votes }: Survey): readonly Span[] {
+  const last = historyIn(item, outline, { ...meeting, decisions }).at(-1);
+  if (!last?.head || !hasRunInLabel(item, outline)) return decisions;
+  const labelsOf = ({ sections }: ItemSegment): string[] =>
+    sections.flatMap(({ role, heading }) => (role === 'decision' && heading ? sliceOf(outline.folded, heading) : []));
+  const label = labelsOf(item).at(-1) ?? '';
+  const isForeign =
+    spansIn(decisions, item.body).length < decisions.length &&
+    !outline.items.some((other) => other !== item && labelsOf(other).includes(label));
+  return isForeign ? united([...decisions, ...votes]) : decisions;
+}
+
 /** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
 function nextItemAt({ text, start }: HistoryPassage, { outline, candidates }: Survey): number {
-  const headings = candidates.filter(({ role }) => role === 'heading');
+  const headings = headingsOf(candidates);
   const next = spansIn(headings, text).find((heading) => {
     const [entry] = spansIn(listEntries(outline), heading);
     const previous = entry?.list[entry.rank - 1];

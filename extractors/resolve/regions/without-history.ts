@@ -26,8 +26,9 @@ export function withoutHistory(whole: Tagging): Abridged | null {
   const verdictsAt = overlapIndex(verdictsOf(whole.rules));
   const moved = (each: Candidate): Candidate => {
     const ruled = original(each.verdict ?? each);
+    // A heading takes its title from the verdict, which the rules may end elsewhere in the whole text.
     const [verdict] = (each.verdict ? verdictsAt(ruled) : [])
-      .filter(({ role }) => role === each.role)
+      .filter(({ role, end }) => role === each.role && (role !== 'heading' || end === ruled.end))
       .sort((a, b) => overlap(b, ruled) - overlap(a, ruled));
     const { start, end } = original(each);
     const cut = spansIn(hidden, { start, end }).find((span) => span.start > start);
