@@ -89,7 +89,7 @@ async function scoreDocument(
   };
 }
 
-export function totalOf(parts: readonly SeriesScores[]): SeriesScores {
+function totalOf(parts: readonly SeriesScores[]): SeriesScores {
   return {
     documents: parts.reduce((total, { documents }) => total + documents, 0),
     matched: parts.reduce((total, { matched }) => total + matched, 0),

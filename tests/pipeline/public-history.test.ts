@@ -8,7 +8,13 @@ it('withholds an entry of the history that names a closed attachment', async () 
   const { record } = await extractPages(itemMinutes('en', `RESOLVED to sell the ferry.\nAttachments\n${line}`));
   const items = record.items.map((item) => ({
     ...item,
-    history: item.attachments.map(({ evidence }) => ({ body: null, date: null, text: line, evidence })),
+    history: item.attachments.map(({ evidence }) => ({
+      body: null,
+      date: null,
+      itemNumber: null,
+      text: line,
+      evidence,
+    })),
   }));
   expect(items.flatMap(({ history }) => history)).toHaveLength(1);
   expect(publicView({ ...record, items }).record?.items.flatMap(({ history }) => history)).toEqual([]);
