@@ -29,7 +29,10 @@ function modelsOf(examples: readonly Example[]): Record<string, LinearModel> {
   const described = examples.flatMap((example) => {
     // Like a new document, an example sees only the people, places and attachments of the others.
     const others = examples.filter((other) => other !== example);
-    const namesAt = namesIn(example.rules.segmented.layout, { ...namesOf(others, {}), organizations, bodies });
+    const names = { ...namesOf(others, {}), organizations, bodies };
+    // Otherwise an example that omits its place would teach that a known place is none.
+    const locations = example.gold.meeting?.location ? names.locations : [];
+    const namesAt = namesIn(example.rules.segmented.layout, { ...names, locations });
     return example.windows.map((window) => ({ example, window, design: designOf(window, namesAt, ids) }));
   });
   const features = [...ids.keys()];
