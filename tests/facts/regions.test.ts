@@ -100,6 +100,13 @@ const shapes: [string, keyof typeof frames, string, number[], string[]][] = [
     ['06-03'],
   ],
   [
+    'two histories, the last with its own decision label',
+    'de',
+    '!Beschlusshistorie|Bauausschuss, 27.05.2025, TOP 2|Vertagt.|!Sachverhalt|Die Brücke ist alt.|!Beratung|Der Gemeinderat beschließt den Neubau mit 2 Ja-Stimmen.|!Bisherige Beschlüsse|Hafenausschuss, 03.06.2025, TOP 7|Beschluss: Der Antrag wird abgelehnt.',
+    [2],
+    ['05-27', '06-03'],
+  ],
+  [
     'a vote in the background',
     'de',
     '!Sachverhalt|Der Bauausschuss hat den Plan am 03.06.2025 beraten. Der Antrag wurde mit 3 zu 4 Stimmen abgelehnt.|!Beschluss|Der Plan wird genehmigt.|Ja: 2 Nein: 0',

@@ -2,7 +2,9 @@
 import { type FactAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { barredBy, type Region } from '../../annotations/regions.ts';
 import { hull } from '../../annotations/spans.ts';
+import { memoised } from '../../memoised.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import type { Verdict } from '../../sources/tagger/verdicts.ts';
 import { outside, overlaps, type Span } from '../../text/span.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { regionsOf } from './regions.ts';
@@ -19,11 +21,29 @@ export function unwaived(regions: readonly Region[], waived: readonly string[] =
 /** With its regions, and only the candidates that they admit. */
 export function withRegions(given: Tagging): Tagging {
   const tagging = { ...given, regions: regionsOf(given) };
-  const candidates = given.candidates.flatMap((each) => {
+  const histories = unwaived(tagging.regions, given.waived).filter(({ kind }) => kind === 'history');
+  // Candidates that share a verdict must still share one.
+  const own = memoised((verdict: Verdict) => ownVerdict(verdict, histories));
+  const candidates = given.candidates.flatMap((candidate) => {
+    const verdict = candidate.verdict && own(candidate.verdict);
+    const each =
+      verdict === candidate.verdict
+        ? candidate
+        : { ...candidate, verdict, agreement: verdict ? candidate.agreement : 0 };
     const parts = admittedParts(each.role, [each], tagging);
     return parts ? parts.slice(0, 1).map((part) => ({ ...each, ...part })) : each;
   });
   return { ...tagging, candidates };
+}
+
+/** The rules may have missed a history, and taken an outcome, a count or a linked fact from it. */
+function ownVerdict(verdict: Verdict, histories: readonly Span[]): Verdict | undefined {
+  if (!verdict.related) return verdict;
+  const isEarlier = (span: Span): boolean => histories.some((history) => overlaps(history, span));
+  const words = verdict.annotation.role === 'decision' && verdict.annotation.outcomeWords;
+  if ((words ? [words] : verdict.passages).some(isEarlier)) return undefined;
+  if (!verdict.related.some(isEarlier)) return verdict;
+  return { ...verdict, related: verdict.related.filter((span) => !isEarlier(span)) };
 }
 
 /** Constraints also add and extend facts. */

@@ -3,6 +3,7 @@ import type { Region } from '../../annotations/regions.ts';
 import { hull, spanDice, spansIn, united } from '../../annotations/spans.ts';
 import { memoised } from '../../memoised.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { meetingHeads } from '../../parse/history/heads.ts';
 import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '../../parse/history/history.ts';
 import type { ItemSegment } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
@@ -27,7 +28,7 @@ export function historyRegions(survey: Survey): Region[] {
     return passages.flatMap((passage, i) => {
       const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);
       const end = Math.min(
-        passage.isCertain ? passage.end : likelyEnd(passage, own, survey),
+        serialEnd(passage, item, survey) ?? (passage.isCertain ? passage.end : likelyEnd(passage, own, survey)),
         nextItemAt(passage, survey),
       );
       const span = trimmed(outline.layout.text, { start: passage.start, end });
@@ -55,9 +56,13 @@ function passagesIn(item: ItemSegment, survey: Survey): readonly HistoryPassage[
   return isRepeated || isResult ? historyIn(item, outline, { ...meeting, decisions: [body] }) : passages;
 }
 
-/** A vote is enough if other items are decided, and none has the decision label of this one. */
+/**
+ * A vote is enough if other items are decided and none has the decision label of this one, or if the last entry,
+ * unlike those before, would have no text without that label.
+ */
 function signsOfDecision(item: ItemSegment, { outline, meeting, decisions, votes }: Survey): readonly Span[] {
-  const last = historyIn(item, outline, { ...meeting, decisions }).at(-1);
+  const passages = historyIn(item, outline, { ...meeting, decisions });
+  const last = passages.at(-1);
   if (!last?.head || !hasRunInLabel(item, outline)) return decisions;
   const labelsOf = ({ sections }: ItemSegment): string[] =>
     sections.flatMap(({ role, heading }) => (role === 'decision' && heading ? sliceOf(outline.folded, heading) : []));
@@ -65,7 +70,21 @@ function signsOfDecision(item: ItemSegment, { outline, meeting, decisions, votes
   const isForeign =
     spansIn(decisions, item.body).length < decisions.length &&
     !outline.items.some((other) => other !== item && labelsOf(other).includes(label));
-  return isForeign ? united([...decisions, ...votes]) : decisions;
+  const entries = passages.filter(({ head }) => head);
+  const lacksResult = entries.length > 1 && entries.find(({ text }) => text.start >= text.end) === last;
+  return isForeign || lacksResult ? united([...decisions, ...votes]) : decisions;
+}
+
+/** In a case printed meeting by meeting, a short result may share a paragraph with the next head, and seem part of it. */
+function serialEnd({ head }: HistoryPassage, { body, sections }: ItemSegment, survey: Survey): number | undefined {
+  const { outline, meeting, decisions } = survey;
+  if (!head?.isFormal) return undefined;
+  const heads = meetingHeads({ start: head.end, end: body.end }, outline);
+  const [next, own] = [heads[0], heads.find(({ date, isFormal }) => isFormal && date && date === meeting.meetingDate)];
+  if (!next?.body || !own || spansIn(decisions, { start: own.end, end: body.end }).length === 0) return undefined;
+  const end = linesIn(outline.layout, next.body)[0]?.words[0]?.start ?? next.start;
+  const isResult = sections.some((each) => each.role === 'decision' && each.body.start === next.start);
+  return isResult && end > next.start ? end : undefined;
 }
 
 /** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
