@@ -14,6 +14,7 @@ import {
   resultIsStatedOnce,
   resultJoinsMotion,
   rulesGiveEdges,
+  sentenceIsWhole,
 } from './extents.ts';
 import {
   adviceIsNotOutcome,
@@ -74,6 +75,7 @@ const onOutcome = {
   resultIsStatedOnce,
   amendmentAmends,
   dittoRepeats,
+  sentenceIsWhole,
 };
 
 /** Those that a profile may waive. The others keep closed text out of a decision, and a lost motion from passing. */

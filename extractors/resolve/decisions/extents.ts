@@ -8,7 +8,8 @@ import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { sameVerdict } from '../../sources/tagger/decode/choice.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, isMoved, itemAround } from './context.ts';
 import { dropped, likelyOutcome } from './outcomes.ts';
@@ -41,6 +42,24 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
     if (own.start < end) return [];
     end = own.end;
     return sameSpan(own, decision) ? decision : { ...decision, start: own.start, end };
+  });
+}
+
+/** "On motion of Ek, the board sold the boat.": a decision is the whole sentence, if the rules read that as one. */
+export function sentenceIsWhole(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
+  const { layout, lexicon } = context.rules.segmented;
+  if (context.isAdapted) return decisions;
+  return decisions.map((decision) => {
+    const { verdict, agreement } = decision.candidate ?? {};
+    if (!verdict || !agreement || isFormal(decision)) return decision;
+    const lead = { start: verdict.start, end: decision.start };
+    if (lead.start >= lead.end || lead.start < itemAround(decision, context).start) return decision;
+    if (spansIn(decisions, lead).length > 0 || spansIn(context.headings, lead).length > 0) return decision;
+    const [first, second] = sentencesIn(layout.text, hull([lead, decision]), lexicon);
+    const isOne = first && (first.end > lead.end || (layout.text[first.end - 1] === ';' && second?.start === lead.end));
+    if (!isOne || lead.end - lead.start > maxResultLength) return decision;
+    const passages = decision.passages?.map((each, i) => (i === 0 ? hull([lead, each]) : each));
+    return { ...decision, start: lead.start, ...(passages && { passages }) };
   });
 }
 
@@ -81,7 +100,9 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
     if (!verdict || !agreement || isFormal(decision) || verdict.start < from || verdict.end > decision.end + 1)
       return decision;
     const addsSentence = /[.\n]/u.test(context.rules.segmented.layout.text.slice(verdict.start, decision.start));
-    return addsSentence && lacksSubject(sliceOf(folded, decision), lexicon)
+    const words = sliceOf(folded, decision);
+    const isOfProposal = words.length <= maxResultLength && openingOf(decisionMatchers(lexicon).proposed, words);
+    return addsSentence && (isOfProposal || lacksSubject(words, lexicon))
       ? { ...decision, ...verdict.entry, passages: verdict.passages }
       : decision;
   });

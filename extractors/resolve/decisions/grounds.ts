@@ -18,6 +18,7 @@ import {
   type Decision,
   type DecisionContext,
   isAboutAnother,
+  isFormal,
   isMoved,
   itemAround,
   reportedOutcome,
@@ -58,7 +59,8 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
       return withOutcome(decision, ruled.outcome);
     const isSure = Math.max(...(decision.candidate?.values.outcome ?? [])) >= minUnstated;
     const isUnsettled = ruled.outcome === 'unknown' && !isWon && (!isSure || isOpenMotion(ruled, context));
-    return isUnsettled && carried.has(decision.outcome) ? withOutcome(decision, 'unknown') : decision;
+    const isGuess = dropped.has(decision.outcome) && !isSure && !outcomeIn(segmented, passagesOf(decision));
+    return isUnsettled && (isGuess || carried.has(decision.outcome)) ? withOutcome(decision, 'unknown') : decision;
   });
 }
 
@@ -94,6 +96,10 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
       each === candidate?.verdict?.outcome ||
       (each === 'rejected' && votes.some(({ result }) => result === 'fail' || result === 'tied')) ||
       hasGrounds(each, each === 'elected' && title ? [...texts, title] : texts, segmented);
+    // A name and an office below the item's labelled decision are a signature.
+    const isExtra = outcome === 'elected' && !candidate?.verdict && spansIn(decisions, item).some(isFormal);
+    const isOfElection = title && hasGrounds('elected', [title], segmented);
+    if (isExtra && !isOfElection && votes.length === 0 && !outcomeIn(segmented, texts)) return [];
     if (!candidate || isGrounded(outcome)) return decision;
     if (outcome === 'rejected' && survivesAmendment(decision, votes, context)) return withOutcome(decision, 'adopted');
     const isApproved = approves(passagesOf(decision), segmented);
@@ -122,7 +128,8 @@ export function outcomeFollowsEffect(
     const [sentence = decision, more] = sentencesIn(layout.text, decision, lexicon);
     const words = sliceOf(folded, sentence);
     const stated = outcomeIn(segmented, [decision])?.outcome;
-    if (decision.outcome === 'rejected')
+    const isOpen = decision.outcome === 'unknown' || decision.outcome === 'no-decision';
+    if (decision.outcome === 'rejected' || (isOpen && decision.candidate?.verdict?.outcome === 'adopted'))
       return !more &&
         stated !== 'rejected' &&
         decision.candidate?.verdict?.outcome !== 'rejected' &&
@@ -168,9 +175,10 @@ export function bareResultLeads(decisions: readonly Decision[], { rules: { segme
   return decisions.map((decision) => {
     const [first, second] = sentencesIn(layout.text, decision, lexicon);
     const isOpen = first && second && ['unknown', 'postponed'].includes(decision.outcome ?? '');
-    return isOpen && lacksSubject(sliceOf(folded, first), lexicon)
-      ? withOutcome(decision, outcomeIn(segmented, [first])?.outcome)
-      : decision;
+    if (!isOpen || !lacksSubject(sliceOf(folded, first), lexicon)) return decision;
+    const stated = outcomeIn(segmented, [first])?.outcome;
+    // "Item 4 is withdrawn. Agenda approved.": only a part was withdrawn.
+    return withOutcome(decision, stated === 'withdrawn' && approves([second], segmented) ? 'adopted' : stated);
   });
 }
 

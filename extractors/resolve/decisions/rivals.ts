@@ -35,16 +35,13 @@ export function lostRivalIsNotOutcome(decision: Decision, setting: Setting): Dec
   const next = sentencesOf(setting, after).filter(
     (each) => each.end - each.start > 1 && !reportsDefeat(each, lost, setting),
   );
-  const result = mainResult([...sentences, ...next.slice(0, 1)], defeat, setting);
   const won = votes.filter(({ result }) => result === 'pass');
-  if (
-    !result &&
-    !(
-      isAmendment &&
-      won.some(({ start }) => start >= defeat.end && (start < decision.end || decision.outcome === 'adopted'))
-    )
-  )
-    return decision;
+  const later = isAmendment ? won.filter(({ start }) => start >= defeat.end) : [];
+  // "The recommendation was then put to the vote.": only the tally gives its result.
+  const put = next.slice(0, 1).find((each) => hasCue(detailWords(lexicon).recommendations, folded, each));
+  const tally = put && later.find(({ start, end }) => start <= put.end + 1 && end >= put.end);
+  const result = mainResult([...sentences, ...next.slice(0, 1)], defeat, setting) ?? (tally && put);
+  if (!result && !later.some(({ start }) => start < decision.end || decision.outcome === 'adopted')) return decision;
   const isAmended =
     won.length > 1 || sentences.some((each) => each !== result && carried.has(reportedOutcome(each, segmented)));
   if (decision.outcome === 'adopted-amended' ? isAmended : passing.has(decision.outcome)) return { ...decision, rival };

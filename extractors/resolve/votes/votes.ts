@@ -1,7 +1,7 @@
 // Chooses the votes. The network and the rules say where they are; their counts come from the parsers.
 
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
-import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
+import { hull, indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
 import { bestValue } from '../../sources/tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
@@ -58,11 +58,11 @@ function onEach(checks: Record<string, (vote: Vote, context: VoteContext, all: r
   );
 }
 
-/** The rules have read counts, or a motion with its mover, seconder and result. */
+/** The rules have read counts, or a motion with its mover and either its defeat or a seconder and result. */
 function isCertain({ vote, result }: Verdict): boolean {
   return (
     vote !== undefined &&
-    (isCounted(vote) || Boolean(vote.parts?.mover && vote.parts.seconder && result !== 'unstated'))
+    (isCounted(vote) || Boolean(vote.parts?.mover && (vote.parts.seconder ? result !== 'unstated' : result === 'fail')))
   );
 }
 
@@ -90,6 +90,7 @@ function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[]
     const ruled = vote.candidate?.agreement ? vote.candidate.verdict?.vote?.parts : undefined;
     const parts = named.flatMap(({ part, spans }) => {
       const span = spansIn(spans, since).at(-1);
+      if (span && ruled?.mover && overlap(span, ruled.mover) > 0) return [];
       return span && span.end <= next && !ruled?.[part] ? [[part, { start: span.start, end: span.end }] as const] : [];
     });
     return parts.length > 0 ? { ...vote, parts: Object.fromEntries(parts) } : vote;
