@@ -103,7 +103,9 @@ export function rareOutcomeHasGrounds(decisions: readonly Decision[], context: D
     if (!candidate || isGrounded(outcome)) return decision;
     if (outcome === 'rejected' && survivesAmendment(decision, votes, context)) return withOutcome(decision, 'adopted');
     const isApproved = approves(passagesOf(decision), segmented);
-    if (outcome !== 'elected' && !isApproved && probabilityOf(new Set([outcome]), candidate) >= minUnstated)
+    // The network takes plain remarks for postponements.
+    const needsWords = outcome === 'elected' || (outcome === 'postponed' && !candidate.verdict && !context.isAdapted);
+    if (!needsWords && !isApproved && probabilityOf(new Set([outcome]), candidate) >= minUnstated)
       return { ...decision, confidence: decision.confidence * ungroundedFactor };
     const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
     const stated = [candidate.verdict?.outcome, outcomeIn(segmented, texts)?.outcome];
@@ -143,6 +145,15 @@ export function outcomeFollowsEffect(
   });
 }
 
+/** "The bridge came next.": a doubtful postponement that nobody moved and no word states. */
+function isGuessedDelay(decision: Decision, { rules: { segmented } }: DecisionContext): boolean {
+  const { outcome, candidate } = decision;
+  if (outcome !== 'postponed' || !candidate || candidate.verdict) return false;
+  const paragraph = hull(spansIn(segmented.layout.blocks, decision));
+  const isStated = isMoved(paragraph, segmented) || outcomeIn(segmented, passagesOf(decision));
+  return !isStated && probabilityOf(new Set([outcome]), candidate) < minUnstated;
+}
+
 /** A motion is not carried if all its votes were lost, and it is if its vote was won and no word says otherwise. */
 export function outcomeAgreesWithVote(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   return decisions.map((decision, i) => {
@@ -152,7 +163,7 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
     const isOpen = decision.outcome === 'unknown';
     if (results.size !== 1) return decision;
     if (results.has('pass')) {
-      if (!isOpen) return decision;
+      if (!isOpen) return isGuessedDelay(decision, context) ? withOutcome(decision, 'adopted') : decision;
       // A motion to refuse or to postpone may pass as well.
       const { segmented } = context.rules;
       const isCarried =

@@ -11,7 +11,7 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { SectionSegment } from '../../segment/model.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { hasPhrase, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround, votesOn } from './context.ts';
 import { carried } from './outcomes.ts';
@@ -25,6 +25,8 @@ const maxStampWords = 1;
 const minutesWords = perLexicon(({ language }: Lexicon) =>
   phraseMatcher(language.items.kinds.filter(([kind]) => kind === 'minutes')),
 );
+
+const nothing = perLexicon(({ language }: Lexicon) => listMatcher(language.details.nothing));
 
 const liesIn = (decision: Span, span: Span): boolean => 2 * overlap(decision, span) > decision.end - decision.start;
 
@@ -68,6 +70,9 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
     if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
+    // "No apologies were received."
+    if (decision.outcome === 'noted' && !unit.folded.includes(',') && openingOf(nothing(lexicon), unit.folded))
+      return false;
     if (decision.outcome === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
       return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
