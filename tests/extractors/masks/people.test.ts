@@ -74,10 +74,10 @@ it('tells the first word of a sentence from the given name of someone else', () 
 });
 
 it.each([
-  ['Una Pike', ['Una          Hire of the hall   12.00', 'Pike         in March'], ['Una', 'Pike']],
-  ['Una Pike', ['Hire of the hall   Pike,      12.00', 'in March           Una'], ['Pike,', 'Una']],
+  ['Una Pike', ['Una          Hire of the hall   12.00', 'Pike         in March'], ['Una\nPike']],
+  ['Una Pike', ['Hire of the hall   Pike,      12.00', 'in March           Una'], ['Pike, Una']],
   ['Una Pike', ['Una      Hire of    12.00', 'Mary     the', 'Pike     hall'], ['Una', 'Mary', 'Pike']],
-  ['12 Heron Lane', ['Hire of the hall   12 Heron     12.00', 'in March           Lane'], ['12 Heron', 'Lane']],
+  ['12 Heron Lane', ['Hire of the hall   12 Heron     12.00', 'in March           Lane'], ['12 Heron\nLane']],
   ['Una Pike', ['Una Holt     12.00', 'Edna Pike    14.00'], []],
 ])('follows %j down a table cell', (quote, rows, expected) => {
   const layout = layOut(documentOf(['Payments were approved as follows.', '', ...rows]));
