@@ -1,16 +1,19 @@
 // Chooses the fields of the meeting.
 import { type FieldAnnotation, meetingFields } from '../annotations/annotation.ts';
 import { withinLine } from '../annotations/spans.ts';
+import { perLexicon } from '../languages/lexicon.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Candidate } from '../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
-import { hasPhrase } from '../text/phrases/matcher.ts';
+import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
+/** From this probability a location needs no supporting words. */
+const likelyPlace = 0.5;
 
 /** "Next meeting on 5 April" ends the minutes, where the date of old ones stands too. */
 function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boolean {
@@ -26,11 +29,26 @@ function withoutArticle(place: Span, { layout, lexicon }: Segmented): Span {
     : place;
 }
 
+const placeWords = perLexicon(({ language: { meeting } }) =>
+  phraseMatcher([['place', [...meeting.places, ...meeting.media]]]),
+);
+
+/** "We must ~talk about the arrears~": doubtful words within a sentence, which neither name a place nor follow "in" or "at". */
+function isProse(place: Candidate, { layout, folded, lexicon }: Segmented): boolean {
+  if (place.probability >= likelyPlace || !/\p{Ll}/u.test(layout.text.charAt(place.start))) return false;
+  const { placeLinks } = meetingMatchers(lexicon);
+  const before = folded.slice(withinLine(layout.text, place, labelReach).start, place.start);
+  const words = before + folded.slice(place.start, place.end);
+  const isPlaced = hasPhrase(placeWords(lexicon), words) || words.split(' ').some((word) => placeLinks.has(word));
+  return /\p{L} $/u.test(before) && !isPlaced;
+}
+
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (candidate.verdict) return true;
+      if (role === 'location' && isProse(candidate, segmented)) return false;
       if (role !== 'number' && !isTextField(role) && isOtherMeeting(candidate, segmented)) return false;
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
       return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
