@@ -112,13 +112,17 @@ export function chairHasGrounds(
   { rules: { segmented }, isAdapted }: Tagging,
 ): Attendee[] {
   const { layout, folded, lexicon } = segmented;
-  return readings.map((each) => {
-    const ruled = each.candidate?.verdict?.annotation;
-    if (isAdapted || each.office !== 'chair' || !each.entry || ruled?.role !== 'attendee' || ruled.office === 'chair')
-      return each;
+  return readings.map((each, i) => {
+    if (isAdapted || each.office !== 'chair') return each;
+    const [ruled, next] = [each.candidate?.verdict?.annotation, readings[i + 1]];
+    const opensList =
+      next && layout.text.endsWith(': ', each.start) && layout.text.slice(each.end, next.start) === ', ';
+    const office =
+      ruled?.role === 'attendee' ? each.entry && ruled.office : opensList && next.office === 'member' && next.office;
+    if (!office || office === 'chair') return each;
     const near = folded.slice(Math.max(0, each.start - officeReach), each.end + officeReach);
-    const isNamedAgain = layout.text.split(each.entry.name.split(' ').at(-1) ?? '', 3).length > 2;
-    return isNamedAgain || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office: ruled.office };
+    const isNamedAgain = layout.text.split(nameOf(each, segmented).split(' ').at(-1) ?? '', 3).length > 2;
+    return isNamedAgain || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office };
   });
 }
 
@@ -127,7 +131,9 @@ export function wardIsNoPerson(readings: readonly Attendee[], { rules: { segment
   const { layout, folded, lexicon } = segmented;
   const kinds = readings.map((each, i) => {
     const isInRow = i > 0 && !each.entry && !layout.text.slice(readings[i - 1]?.start, each.start).includes('\n');
-    const words = isInRow ? sliceOf(folded, each).split(' ') : [];
+    // The network may stop short of the last word in the brackets.
+    const rest = /^ \p{L}{1,20}(?=\))/u.exec(folded.slice(each.end, each.end + officeReach))?.[0] ?? '';
+    const words = isInRow ? (sliceOf(folded, each) + rest).split(' ') : [];
     return words.find((word) => columnKindOf(word, lexicon) === 'detail');
   });
   return readings.filter((_, i) => !kinds[i] || kinds.indexOf(kinds[i]) === kinds.lastIndexOf(kinds[i]));

@@ -3,7 +3,7 @@
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { constrained, type Resolved } from '../constraints.ts';
-import { attachmentIsNoItem, headerIsNoItem } from './lists.ts';
+import { attachmentIsNoItem, headerIsNoItem, loneBulletIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { levelFollowsNumber, missingNumber, sequenceStartsAtOne, tabIsNoNumber } from './numbers.ts';
 import { decisionHasHeading, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
@@ -47,6 +47,7 @@ const constraints = {
   agendaIsNoItem,
   levelFollowsNumber,
   oneMatter,
+  loneBulletIsNoItem,
 };
 
 /** Those that a profile may waive. */

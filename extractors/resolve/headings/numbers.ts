@@ -73,6 +73,7 @@ export function levelFollowsNumber(headings: readonly Heading[], { entryOf, comp
   const listOf = (heading: Heading): unknown => entryOf(heading)?.list ?? heading;
   const lists = Map.groupBy(headings, listOf);
   const restarts = [...lists.values()].filter(([first]) => entryOf(first)?.value === 1).length > 1;
+  const levels = new Map<unknown, number>();
   const isBelow = (heading: Heading, parent: Heading): boolean => {
     const [inner = [], outer = []] = [heading, parent].map((each) => entryOf(each)?.mark.value);
     const [own = [], rank] = [lists.get(listOf(heading)), compare(parent, heading)];
@@ -81,14 +82,22 @@ export function levelFollowsNumber(headings: readonly Heading[], { entryOf, comp
     const isEnclosed = parent.number
       ? lists.get(listOf(parent))?.at(-1) !== parent
       : restarts && heading.from <= parent.end + maxMarkGap;
+    // "a." below the last item, like the "a." below an earlier one.
+    const [mark, above] = [entryOf(heading)?.mark, entryOf(parent)?.mark];
+    const hasPrecedent =
+      rank === 0 &&
+      mark?.text === 'a' &&
+      above !== undefined &&
+      above.numeral !== mark.numeral &&
+      headings.some((each) => levels.get(listOf(each)) === 2 && entryOf(each)?.mark.text === mark.text);
     return (
       rank > 0 ||
+      hasPrecedent ||
       (inner.length > outer.length && inner[0] === outer[0]) ||
       (rank === 0 && inner[0] === 1 && isEnclosed) ||
       2 * own.filter(({ level }) => level > 1).length > own.length
     );
   };
-  const levels = new Map<unknown, number>();
   let parent: Heading | undefined;
   return headings.map((heading) => {
     const level = levels.get(listOf(heading)) ?? (parent && isBelow(heading, parent) ? 2 : 1);
