@@ -15,6 +15,10 @@ const roll = 'Karen Skov present; Maria Brandt present; Peter Winter present';
 testFacts(import.meta.filename, 0, [
   ...rows('en', reader('en', inColumns, statuses), [
     [
+      'Present: A. Holm, B. Ek, C. Dam; D. Friis, E. Gram;/F. Lund, G. Berg; H. Moss, I. Pike',
+      'A. Holm present; B. Ek present; C. Dam present; D. Friis present; E. Gram present; F. Lund present; G. Berg present; H. Moss present; I. Pike present',
+    ],
+    [
       '!PRESENT/Councillors/Anna Holm/Bo Ek/Officers/Carla Dam//!APOLOGIES/Councillors/Dan Friis/Officers/Eva Gram',
       'Anna Holm present; Bo Ek present; Carla Dam present; Dan Friis excused; Eva Gram excused',
     ],

@@ -76,6 +76,8 @@ function invertedIn(row: Span, { layout: { text }, lexicon }: Segmented): Omit<R
   const parts = partsAt(particles ? bare.replace(lead, blank) : bare, row.start, lexicon);
   const [surname, given, third] = peopleOf(parts);
   if (!surname || !given || parts[0]?.kind !== 'person') return none;
+  // "A. Holm, B. Ek" are two people.
+  if (/^\p{Lu}\./u.test(surname.name)) return none;
   if (third && third.span.start < third.nameSpan.start) return none;
   const isComma = (from: number, to: number): boolean =>
     /^ {0,30},[ ,]{0,40}$/u.test(bare.slice(from - row.start, to - row.start));
