@@ -59,7 +59,9 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
       return withOutcome(decision, ruled.outcome);
     const isSure = Math.max(...(decision.candidate?.values.outcome ?? [])) >= minUnstated;
     const isUnsettled = ruled.outcome === 'unknown' && !isWon && (!isSure || isOpenMotion(ruled, context));
-    const isGuess = dropped.has(decision.outcome) && !isSure && !outcomeIn(segmented, passagesOf(decision));
+    const { candidate } = decision;
+    const isLost = isSure || (candidate && isFormal(decision) && probabilityOf(dropped, candidate) >= minUnstated);
+    const isGuess = dropped.has(decision.outcome) && !isLost && !outcomeIn(segmented, passagesOf(decision));
     return isUnsettled && (isGuess || carried.has(decision.outcome)) ? withOutcome(decision, 'unknown') : decision;
   });
 }
