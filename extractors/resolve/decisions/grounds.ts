@@ -60,7 +60,9 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const isSure = Math.max(...(decision.candidate?.values.outcome ?? [])) >= minUnstated;
     const isUnsettled = ruled.outcome === 'unknown' && !isWon && (!isSure || isOpenMotion(ruled, context));
     const { candidate } = decision;
-    const isLost = isSure || (candidate && isFormal(decision) && probabilityOf(dropped, candidate) >= minUnstated);
+    const isOnMotion =
+      isUnsettled && isFormal(decision) && isMoved({ ...itemAround(decision, context), end: decision.end }, segmented);
+    const isLost = isSure || (candidate && isOnMotion && probabilityOf(dropped, candidate) >= minUnstated);
     const isGuess = dropped.has(decision.outcome) && !isLost && !outcomeIn(segmented, passagesOf(decision));
     return isUnsettled && (isGuess || carried.has(decision.outcome)) ? withOutcome(decision, 'unknown') : decision;
   });
