@@ -13,6 +13,7 @@ import { wordCount } from '../../text/characters.ts';
 import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { linesIn, type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
+import { outcomeIn } from '../decisions/outcome.ts';
 import { handlingMatchers } from '../items/matchers.ts';
 import { handlingThresholds as t } from '../items/thresholds.ts';
 import { zoneLinesOf } from '../meeting/head-zone.ts';
@@ -30,7 +31,14 @@ export interface MeetingHead extends Span {
 
 /** In printed order. A line with only a date and some words is included: it is a head under a history label. */
 export function meetingHeads(range: Span, segmented: Segmented): MeetingHead[] {
-  const lines = openings(range, segmented).flatMap((line) => lineHead(line, segmented) ?? []);
+  const all = openings(range, segmented).flatMap((line) => lineHead(line, segmented) ?? []);
+  // The short result of one meeting may share a paragraph with the head of the next.
+  const startsWithResult = ({ start, end }: Span): boolean =>
+    all.some(
+      (next) =>
+        next.body && start < next.start && next.start < end && outcomeIn(segmented, [{ start, end: next.start }]),
+    );
+  const lines = all.filter((head) => !startsWithResult(head));
   return disjoint([...fieldHeads(range, segmented), ...lines.filter(({ number }) => number), ...lines]).sort(byStart);
 }
 

@@ -3,7 +3,6 @@ import type { Region } from '../../annotations/regions.ts';
 import { hull, spanDice, spansIn, united } from '../../annotations/spans.ts';
 import { memoised } from '../../memoised.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { meetingHeads } from '../../parse/history/heads.ts';
 import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '../../parse/history/history.ts';
 import type { ItemSegment } from '../../segment/model.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
@@ -28,7 +27,7 @@ export function historyRegions(survey: Survey): Region[] {
     return passages.flatMap((passage, i) => {
       const isSetApart = passage.isLabelled && Boolean(passage.head ?? passages[i + 1]?.head);
       const end = Math.min(
-        serialEnd(passage, item, survey) ?? (passage.isCertain ? passage.end : likelyEnd(passage, own, survey)),
+        passage.isCertain ? passage.end : likelyEnd(passage, own, survey),
         nextItemAt(passage, survey),
       );
       const span = trimmed(outline.layout.text, { start: passage.start, end });
@@ -73,18 +72,6 @@ function signsOfDecision(item: ItemSegment, { outline, meeting, decisions, votes
   const entries = passages.filter(({ head }) => head);
   const lacksResult = entries.length > 1 && entries.find(({ text }) => text.start >= text.end) === last;
   return isForeign || lacksResult ? united([...decisions, ...votes]) : decisions;
-}
-
-/** In a case printed meeting by meeting, a short result may share a paragraph with the next head, and seem part of it. */
-function serialEnd({ head }: HistoryPassage, { body, sections }: ItemSegment, survey: Survey): number | undefined {
-  const { outline, meeting, decisions } = survey;
-  if (!head?.isFormal) return undefined;
-  const heads = meetingHeads({ start: head.end, end: body.end }, outline);
-  const [next, own] = [heads[0], heads.find(({ date, isFormal }) => isFormal && date && date === meeting.meetingDate)];
-  if (!next?.body || !own || spansIn(decisions, { start: own.end, end: body.end }).length === 0) return undefined;
-  const end = linesIn(outline.layout, next.body)[0]?.words[0]?.start ?? next.start;
-  const isResult = sections.some((each) => each.role === 'decision' && each.body.start === next.start);
-  return isResult && end > next.start ? end : undefined;
 }
 
 /** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
