@@ -29,9 +29,6 @@ interface Options extends Sources {
   readonly fresh?: true;
 }
 
-/** The teachers continue the base and are then averaged, so they get this share of the epochs. */
-const teacherShare = 0.6;
-
 async function train(options: Options): Promise<void> {
   const { gold, work, python, epochs, seed, out } = options;
   const own = await listOwnGold(gold);
@@ -81,11 +78,10 @@ function trainNetwork(run: string, name: string, { python, epochs, seed }: Optio
 async function distil(run: string, documents: readonly TrainingDocument[], options: Options): Promise<Fitted> {
   const cores = new PQueue({ concurrency: os.availableParallelism() });
   await trainNetwork(run, 'base', options);
-  const epochs = String(Math.ceil(teacherShare * Number(options.epochs)));
   const teachers = await cores.addAll(
     Array.from({ length: folds }, (_, fold) => async (): Promise<Network> => {
       const [name, folder] = [`teacher-${fold}`, path.join(run, `teacher-${fold}`)];
-      await trainNetwork(run, name, { ...options, epochs });
+      await trainNetwork(run, name, options);
       await runPython(options.python, 'export.py', run, folder, name);
       return networkIn(folder);
     }),
@@ -110,7 +106,7 @@ await runCommand(
   commandWithSources('npm run train --')
     .option('--out <folder>', 'write the model there, and leave the installed one as it is')
     .option('--python <program>', 'a Python with training/network/requirements.txt installed', 'python3')
-    .option('--epochs <count>', 'passes over the documents; the teachers take 60% as many', atLeast(1), '10')
+    .option('--epochs <count>', 'passes over the documents', atLeast(1), '10')
     .option('--seed <number>', 'seed of the weights and of the order of documents', atLeast(0), '0')
     .option('--fresh', 'start again, as needed after a change to the rules, the features or the minutes')
     .action(train),
