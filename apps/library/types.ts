@@ -5,6 +5,7 @@ import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
 import type { CorrectionState, Edit } from '../../schemas/correction.ts';
+import type { DecisionSummary } from '../../schemas/decision-summary.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { MaskSuggestion } from '../../schemas/masks.ts';
 import type { Box } from '../../schemas/pages.ts';
@@ -161,6 +162,8 @@ export interface SearchHit {
   readonly closed: boolean;
   readonly caseNumber: string | null;
   readonly outcomes: readonly string[];
+  /** In printed order, each with its tally, opponents and amounts. */
+  readonly decisions: readonly DecisionSummary[];
   /** Position of the item's heading. */
   readonly page: number;
   readonly box: Box | null;

@@ -1,11 +1,12 @@
 // A page of search results, each with a link target at its evidence.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { decisionSummary } from '../../schemas/decision-summary.ts';
 import { textOrNull } from '../links/values.ts';
 import { isPassages } from '../search/definitions.ts';
 import { searchLimits } from '../search/limits.ts';
 import { type Hit, hitReader, search } from '../search/search.ts';
-import { fullDecision } from '../search/texts.ts';
+import { excerpt, fullDecision } from '../search/texts.ts';
 import { filtersOf, itemsQuery, matchingItems } from './matching-items.ts';
 import { optionalText, pageSize } from './parameters.ts';
 
@@ -32,6 +33,7 @@ const result = z.object({
   caseId: optionalText,
   caseNumber: optionalText,
   outcomes: z.array(z.string()).readonly(),
+  decisions: z.array(decisionSummary).readonly(),
   page: z.int(),
   snippet: markedText
     .extend({
@@ -96,14 +98,10 @@ function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
     const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box));
     const snippet = passage && {
       ...passage,
-      text: text ?? excerpt(String(passage.text)),
+      text: text ?? excerpt(String(passage.text), excerptLength),
       highlights,
       fact: `/items/${Number(item?.position) - 1}/${passage.kind}s/${Number(passage.position) - 1}`,
     };
     return result.parse({ ...hit, caseId: textOrNull(item?.case_id), snippet: snippet ?? null });
   };
-}
-
-function excerpt(text: string): string {
-  return text.length <= excerptLength ? text : `${text.slice(0, excerptLength).replace(/\s\S{0,40}$/, '')} …`;
 }

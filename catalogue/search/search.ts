@@ -1,8 +1,10 @@
 // Runs a search and returns ranked items with snippets and page locations.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
+import type { DecisionSummary } from '../../schemas/decision-summary.ts';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
+import { summaryReader } from './decision-summaries.ts';
 import { isPassages, passagesSuffix } from './definitions.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
@@ -24,6 +26,8 @@ export interface Hit {
   readonly closed: boolean;
   readonly caseNumber: string | null;
   readonly outcomes: readonly string[];
+  /** In printed order, each with its tally, opponents and amounts. */
+  readonly decisions: readonly DecisionSummary[];
   /** Of the heading: page, and [x, y, width, height] on it. */
   readonly page: number;
   readonly box: Box | null;
@@ -179,6 +183,7 @@ export function hitReader(
       JOIN documents d ON d.id = m.id WHERE i.id = ?`,
   );
   const passagesOf = passageReader(db);
+  const decisionsOf = summaryReader(db);
   return (item, byCompound) => {
     const row =
       (isPassages(item) ? db.prepare(documentHead).get(item.slice(0, -passagesSuffix.length)) : head.get(item)) ?? {};
@@ -195,6 +200,7 @@ export function hitReader(
       closed: row.closed === 1,
       caseNumber: textOrNull(row.case_number),
       outcomes: passages.flatMap(({ kind, label }) => (kind === 'decision' && label !== null ? [label] : [])),
+      decisions: decisionsOf(item, (text) => marked(text, wanted, language).highlights.length > 0),
       page: Number(row.page_start),
       box: row.box === null ? null : boxSchema.parse(JSON.parse(String(row.box))),
       snippet: snippetOf(passages, wanted, language),

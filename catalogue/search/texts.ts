@@ -40,3 +40,7 @@ export function passageReader(db: DatabaseSync): (item: string) => Passage[] {
           ...sections.all(item).map((row) => passageOf('section', row)),
         ];
 }
+
+export function excerpt(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, length).replace(/\s\S{0,40}$/, '')} …`;
+}

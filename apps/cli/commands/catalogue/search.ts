@@ -35,7 +35,12 @@ export function addSearch(program: Command): void {
     .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
     .option('--to <date>', 'latest year, month or day (inclusive)')
     .addOption(new Option('--until <date>', 'the same as --to').conflicts('to'))
-    .addOption(new Option('--outcome <outcome>', 'only items with a decision of this outcome').choices(outcome.options))
+    .addOption(
+      new Option(
+        '--outcome <outcome>',
+        'only items with a decision of this outcome; a failed motion to reconsider is ignored',
+      ).choices(outcome.options),
+    )
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
     .option('--all-versions', 'include superseded drafts and copies')

@@ -1,0 +1,46 @@
+// What a search result says of a decision: its tally, opponents and amounts.
+import * as z from 'zod';
+import { amount, amountKind, outcome, type Vote, vote, voteCounts } from './decision.ts';
+
+export const decisionSummary = z.object({
+  id: z.string().describe('document id, a full stop, and the id in the record'),
+  outcome,
+  text: z.string().describe('the start of its operative text, or else of its own'),
+  page: z.int().nullable(),
+  matched: z.boolean().describe('true if it has a word of the query'),
+  vote: z
+    .object({
+      ...voteCounts.omit({ absent: true }).shape,
+      result: vote.shape.result,
+      unanimous: z.boolean(),
+      against: z.array(z.string()).describe('the people and parties that voted against the motion'),
+      doubtful: z.boolean().describe('true if counts and names disagree, or a person votes twice'),
+    })
+    .nullable()
+    .describe('null unless one vote is known to have decided it'),
+  dissent: z.array(z.string()).describe('who else recorded dissent'),
+  amounts: z.array(
+    z.object({
+      value: amount.shape.value,
+      currency: amount.shape.currency,
+      kind: amountKind.nullable(),
+      counted: z.boolean().describe('true if it belongs in a sum of adopted expenditure'),
+    }),
+  ),
+});
+export type DecisionSummary = z.infer<typeof decisionSummary>;
+
+/**
+ * Picks among the votes linked to a decision. A lost vote under a decision that was carried is on an amendment or a
+ * rival motion. Of several others, none is known to be the deciding one.
+ */
+export function decidingVote<V extends Pick<Vote, 'result' | 'counts'>>(
+  decided: string,
+  votes: readonly V[],
+): V | null {
+  const mayBeLost = ['rejected', 'no-decision', 'unknown'].includes(decided);
+  const isLost = ({ result, counts: { yes, no } }: V): boolean =>
+    result === null ? yes !== null && no !== null && yes < no : result === 'fail';
+  const [only = null, other] = votes.filter((each) => mayBeLost || !isLost(each));
+  return other ? null : only;
+}
