@@ -1,4 +1,4 @@
-// Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/corrections.md.
+// Corrections: the edits that a client sends, and the anchored form in which they are stored. See docs/review.md.
 
 import * as z from 'zod';
 import { anchor } from './anchor.ts';

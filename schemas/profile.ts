@@ -1,4 +1,4 @@
-// A profile: what is known about one template of minutes. Fields are explained in docs/teaching.md.
+// A profile: what is known about one template of minutes. Fields are explained in docs/assist.md.
 import * as z from 'zod';
 import { outcome } from './decision.ts';
 import { template } from './template.ts';

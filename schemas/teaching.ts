@@ -1,4 +1,4 @@
-// The review queue, and the jobs that learn, apply and roll back a profile. See docs/teaching.md.
+// The review queue, and the jobs that learn, apply and roll back a profile. See docs/assist.md.
 import * as z from 'zod';
 import { factSummary } from './correction.ts';
 import { profileGroup } from './profile.ts';

@@ -1,4 +1,4 @@
-// The part of a profile by which its documents are identified. docs/teaching.md#selection explains the method.
+// The part of a profile by which its documents are identified. docs/assist.md#selection explains the method.
 import * as z from 'zod';
 
 export const templateLimits = {

@@ -5,7 +5,7 @@ import { resolveLimits } from '../../pipeline/config/limit-overrides.ts';
 export const limitOption = (): Option =>
   new Option(
     '--limit <name=value>',
-    'change a resource limit, such as totalSeconds=600 or memoryBytes=2GB; repeatable (see docs/configuration.md)',
+    'change a resource limit, such as totalSeconds=600 or memoryBytes=2GB; repeatable (see docs/installation.md)',
   ).argParser(addLimit);
 
 function addLimit(text: string, earlier: Readonly<Record<string, string>> = {}): Record<string, string> {

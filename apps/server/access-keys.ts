@@ -8,7 +8,7 @@ import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { errnoOf } from '../../pipeline/store/faults.ts';
 
-/** docs/server.md lists what each allows. `review` includes `read`. */
+/** docs/operating.md lists what each allows. `review` includes `read`. */
 export const scopes = ['read', 'public', 'write', 'review', 'events', 'metrics', 'admin'] as const;
 export type Scope = (typeof scopes)[number];
 

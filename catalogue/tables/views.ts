@@ -80,7 +80,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'expenditure_years',
-    note: '[Adopted expenditure](linking.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents.',
+    note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents.',
     sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency, sum(x.value) AS total,
       count(DISTINCT x.decision) AS decisions, count(DISTINCT x.decision) FILTER (WHERE x.reviewed) AS reviewed
       FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted GROUP BY x.body_id, year, x.currency`,
@@ -154,7 +154,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'open_matters',
-    note: 'Postponed, referred and returned items that [never came back](linking.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then.',
+    note: 'Postponed, referred and returned items that [never came back](questions.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then.',
     sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
       (SELECT count(DISTINCT l.meeting_key) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns}
       FROM decisions x ${throughItem}

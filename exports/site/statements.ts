@@ -2,7 +2,7 @@
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
-/** Measured in docs/publishing.md#outcomes-and-titles. Review and correction give a fact confidence 1. */
+/** Measured in docs/accuracy.md#published-outcomes. Review and correction give a fact confidence 1. */
 const minConfidence = 0.5;
 
 /** Characters. A longer title is a paragraph, as in old minutes, which have no headings. */

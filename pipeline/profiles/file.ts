@@ -19,7 +19,7 @@ const maxBytes = maxMegabytes * 1024 * 1024;
 /** Schema violations that one error lists. */
 const maxIssues = 5;
 
-const createAdvice = '`minutebook learn` creates a profile, and docs/teaching.md describes the format.';
+const createAdvice = '`minutebook learn` creates a profile, and docs/assist.md describes the format.';
 
 /** Throws `bad_args` for an unreadable or invalid file, and `upgrade_required` for a newer format. */
 export async function readProfile(file: string): Promise<Profile> {

@@ -44,7 +44,7 @@ it.each(pages)('%s has no broken link', (page) => {
 });
 
 it('detects a missing file and a missing anchor', () => {
-  const links = ['docs/missing.md', 'docs/configuration.md#missing', '#missing', '#limits'];
+  const links = ['docs/missing.md', 'docs/installation.md#missing', '#missing', '#limits'];
   expect(links.filter((link) => resolves('README.md', link))).toEqual(['#limits']);
 });
 
@@ -78,7 +78,7 @@ it('links every page from the README', () => {
 });
 
 it('documents every limit with its default', () => {
-  const rows = prose('docs/configuration.md').matchAll(/^\| `([\w.]+)` \| (\d\w*) \|/gm);
+  const rows = prose('docs/installation.md').matchAll(/^\| `([\w.]+)` \| (\d\w*) \|/gm);
   const documented = Object.fromEntries(Array.from(rows, ([, name, value]) => [name, value]));
   expect(Object.keys(documented)).toEqual([...limitDefaults.keys()]);
   expect(resolveLimits(documented)).toEqual({ limits: {} });

@@ -6,7 +6,6 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { views } from '../../catalogue/tables/views.ts';
-import { questions, questionsPage } from '../../docs/questions.ts';
 import { minutebook } from '../apps/command.ts';
 import { rowsOf } from './archive.ts';
 import { importTown } from './town.ts';
@@ -18,6 +17,12 @@ const catalogue = path.join(store, 'catalogue.sqlite');
 const finalMinutes = createHash('sha256')
   .update(await readFile(path.join(folder, 'pdfs', '2023-03-27-byraadet.pdf')))
   .digest('hex');
+
+const page = await readFile(path.join(import.meta.dirname, '..', '..', 'docs', 'questions.md'), 'utf8');
+const questions = Array.from(page.matchAll(/^### ([^\n]+\?)$.*?^```sql$(.*?)^```$/gms), ([, asks = '', sql = '']) => ({
+  asks,
+  sql: sql.trim(),
+}));
 
 const cyclePath = expect.stringMatching(/der bevilges 2\.400\.000 kr\. til en cykelsti langs Søndergade\.?$/);
 
@@ -95,9 +100,8 @@ describe('the example queries', () => {
     expect(rowsOf(catalogue, sql).map(Object.values)).toEqual(answer);
   });
 
-  it('are documented with their results (npx node docs/questions.ts --write)', async () => {
-    const page = await readFile(path.join(import.meta.dirname, '..', '..', 'docs', 'questions.md'), 'utf8');
-    expect(page).toBe(questionsPage(catalogue));
+  it('are all in the manual', () => {
+    expect(questions).toHaveLength(answers.length);
   });
 });
 

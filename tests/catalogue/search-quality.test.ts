@@ -1,4 +1,4 @@
-// Measures what folding, stems and compounds are worth on invented titles and questions; see docs/accuracy.md.
+// Measures what folding, stems and compounds are worth on invented titles and questions; see docs/architecture.md.
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

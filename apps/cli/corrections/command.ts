@@ -102,7 +102,7 @@ export function addCorrections(program: Command): void {
     .command('corrections')
     .summary('correct records and export them as gold')
     .description(
-      'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. See docs/corrections.md.',
+      'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. See docs/review.md.',
     )
     .addOption(storeOption())
     .option('--author <name>', 'name to save corrections under (default: your user name)')

@@ -37,10 +37,7 @@ export function parseRequest(value: unknown): Request {
     typeof value === 'object' && value !== null && 'edits' in value ? value : { edits: [value].flat() },
   );
   if (parsed.success) return parsed.data;
-  throw new MinutebookError(
-    'bad_args',
-    `The edit is not valid; see docs/corrections.md.\n${z.prettifyError(parsed.error)}`,
-  );
+  throw new MinutebookError('bad_args', `The edit is not valid; see docs/review.md.\n${z.prettifyError(parsed.error)}`);
 }
 
 /** `-` is standard input. */

@@ -7,6 +7,21 @@ import { HttpError } from '../http-errors.ts';
 
 const folder = path.join(packageRoot, 'docs');
 
+/** Pages of earlier releases, which may be bookmarked, and the pages that have their contents now. */
+const moved = new Map([
+  ['configuration.md', 'installation.md'],
+  ['corrections.md', 'review.md'],
+  ['extraction.md', 'architecture.md'],
+  ['glossary.md', 'record.md'],
+  ['labelling.md', 'accuracy.md'],
+  ['linking.md', 'questions.md'],
+  ['reading.md', 'importing.md'],
+  ['server.md', 'operating.md'],
+  ['store.md', 'operating.md'],
+  ['teaching.md', 'assist.md'],
+  ['walkthrough.md', 'publishing.md'],
+]);
+
 const style = `body { max-width: 50rem; margin: 2rem auto; padding: 0 1rem; color: #20262a; font: 1rem/1.55 system-ui, sans-serif }
 a { color: #1d5c63 }
 nav { margin-top: 2rem; padding-top: 1rem; border-top: 1px solid #e1dfd9 }
@@ -19,6 +34,8 @@ export function addHelp(app: FastifyInstance): void {
   const options = { schema: { hide: true } };
   app.get('/help/style.css', options, async (_request, reply) => reply.type('text/css').send(style));
   app.get<{ Params: { page: string } }>('/help/:page', options, async ({ params: { page } }, reply) => {
+    const successor = moved.get(page);
+    if (successor) return reply.redirect(successor);
     const pages = (await readdir(folder)).filter((name) => name.endsWith('.md')).sort();
     if (!pages.includes(page)) throw new HttpError('not_found', 'The manual has no such page.');
     const links = pages.map((name) => `<a href="${name}">${path.parse(name).name}</a>`).join(' · ');

@@ -1,4 +1,4 @@
-// Turns a meeting's corrections into annotations. See docs/corrections.md.
+// Turns a meeting's corrections into annotations. See docs/review.md.
 
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';

@@ -52,6 +52,8 @@ it('leads from a typing error to a case, a person and the open matters', async (
   await help.getByRole('link', { name: 'public view' }).first().click();
   await help.locator('h2:target', { hasText: 'The public view' }).waitFor();
   expect((await help.goto('/help/missing.md'))?.status()).toBe(404);
+  await help.goto('/help/store.md');
+  await help.getByRole('heading', { name: 'The store' }).waitFor();
   await help.close();
 
   await page.getByRole('link', { name: 'People' }).click();

@@ -21,7 +21,7 @@ beforeAll(async () => {
   };
 });
 
-/** The policy in docs/store.md. */
+/** The policy in docs/operating.md. */
 const policy = JSON.stringify({
   Version: '2012-10-17',
   Statement: [

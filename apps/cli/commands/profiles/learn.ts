@@ -42,7 +42,7 @@ export function addLearn(program: Command): void {
     .description(
       'Learns a profile for each template with reviewed documents in the store, and previews what it changes. ' +
         'With --gold, learns one profile from labelled files instead. Reports the leave-one-out score. ' +
-        'Groups of facts that it harms are left to the tagger. docs/labelling.md shows how to label minutes.',
+        'Groups of facts that it harms are left to the tagger. docs/accuracy.md shows how to label minutes.',
     )
     .addOption(storeOption().conflicts(fileOptions))
     .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))

@@ -2,7 +2,7 @@
 import { hashDigits, type Template, templateLimits } from '../../../../schemas/template.ts';
 import { type Fingerprint, fingerprintSimilarity } from './fingerprint.ts';
 
-/** Above what real minutes of different organisations reach; see docs/accuracy.md. */
+/** Above what real minutes of different organisations reach; see bench/templates.ts. */
 export const defaultMinSimilarity = 0.08;
 
 /** Needs at least one fingerprint; their order does not matter. Of very many, the most varied are kept. */
