@@ -31,6 +31,9 @@ const longTimeouts = { testTimeout: 900_000, hookTimeout: 900_000 };
 /** A worker loads the modules and the tagger once for all its files, so no test may leave global state behind. */
 const sharedWorkers = { isolate: false, maxWorkers: 2 };
 
+/** These tests kill and count processes, so they borrow none from tests/warm/hosts.ts. */
+const ownProcesses = { env: { MINUTEBOOK_TEST_HOSTS: '' } };
+
 export default defineConfig({
   test: {
     // Node loads the code as it does for users.
@@ -49,7 +52,7 @@ export default defineConfig({
           ...shortTimeouts,
         },
       },
-      { test: { name: 'windows', include: [windows], maxWorkers: 1, ...longTimeouts } },
+      { test: { name: 'windows', include: [windows], maxWorkers: 1, ...ownProcesses, ...longTimeouts } },
       { test: { name: 'slow', include: [slow], exclude: [slowIsolated], ...sharedWorkers, ...longTimeouts } },
       { test: { name: 'slow-isolated', include: [slowIsolated], maxWorkers: 2, ...longTimeouts } },
       {
@@ -60,6 +63,7 @@ export default defineConfig({
           // Each file starts its own servers and workers, and some depend on leases and timeouts.
           maxWorkers: 1,
           sequence: { groupOrder: 1 },
+          ...ownProcesses,
           ...longTimeouts,
         },
       },

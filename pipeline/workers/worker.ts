@@ -46,7 +46,7 @@ const methods: WorkerMethods = {
 };
 
 // A shutdown lets the running documents end as `stopped`, so that nothing partial is left in the store.
-serve(methods, { gracePeriod, onClose });
+serve({ ...methods, reset }, { gracePeriod, onClose });
 
 function heartbeat(): void {
   if (performance.now() - lastHeartbeat < heartbeatInterval.min) return;
@@ -121,6 +121,12 @@ async function openWorker({
       return processTask({ ...task, inputs, explain }, { ...context, recognise, signal });
     },
   };
+}
+
+/** Lets another `start` follow, with the tagger and the rules still loaded. The tests share workers this way. */
+async function reset(): Promise<void> {
+  await onClose();
+  worker = null;
 }
 
 async function onClose(): Promise<void> {

@@ -7,6 +7,7 @@ import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import PDFDocument from 'pdfkit';
+import { hostsFolder } from '../warm/hosts.ts';
 
 export const program = path.join(import.meta.dirname, '..', '..', 'bin', 'minutebook.mjs');
 
@@ -34,8 +35,21 @@ export function starter(...[file = '', ...before]: readonly string[]) {
   };
 }
 
-/** Starts `minutebook ...args`. */
-export const start = starter(process.execPath, program);
+/** Starts `minutebook ...args` with new workers. */
+export const startCold = starter(process.execPath, program);
+
+const startPreloaded = starter(
+  process.execPath,
+  `--import=${import.meta.resolve('../warm/programs/preload.ts')}`,
+  program,
+);
+
+/** Starts `minutebook ...args`, with shared workers if the test project has them. */
+export const start: typeof startCold = (args, cwd, more) => {
+  if (!hostsFolder) return startCold(args, cwd, more);
+  const { NODE_COMPILE_CACHE = '' } = process.env;
+  return startPreloaded(args, cwd, { MINUTEBOOK_TEST_HOSTS: hostsFolder, NODE_COMPILE_CACHE, ...more });
+};
 
 /** Waits for the end of a command, gathering what it prints. */
 export async function end(running: Running): Promise<Ended> {

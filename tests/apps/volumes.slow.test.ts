@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { end, hashesBelow, makePdf, minutebook, minutesLines, start, until } from './command.ts';
+import { end, hashesBelow, makePdf, minutebook, minutesLines, startCold, until } from './command.ts';
 
 const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-volumes-'));
 const store = path.join(cwd, 'minutes-store');
@@ -22,7 +22,7 @@ async function json(...args: string[]) {
 }
 
 async function killWhen(args: string[], happened: () => boolean) {
-  const running = start(args, cwd);
+  const running = startCold(args, cwd);
   const ended = end(running);
   await until(() => happened() || running.exitCode !== null);
   running.kill('SIGKILL');

@@ -9,7 +9,7 @@ import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
 import type { OcrLimits } from '../../../pipeline/limits.ts';
 import type { OcrLanguage } from '../../../pipeline/ocr/languages.ts';
 import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
-import { end, minutebook, start, until } from '../../apps/command.ts';
+import { end, minutebook, startCold, until } from '../../apps/command.ts';
 
 let folder: string;
 const inFolder = (...names: string[]) => path.join(folder, ...names);
@@ -86,14 +86,14 @@ describe('the native engine', () => {
 
   it('ends when the command is killed', async () => {
     standIn('exec sleep 300');
-    const command = start(['extract', 'scan.pdf', ...native], folder);
+    const command = startCold(['extract', 'scan.pdf', ...native], folder);
     await until(() => started().length > 0);
     command.kill('SIGKILL');
     await expectNoneLeft();
   });
 
   it('is refused before any work if tesseract is missing, which doctor reports', async () => {
-    const run = (...args: string[]) => end(start(args, folder, { PATH: folder }));
+    const run = (...args: string[]) => end(startCold(args, folder, { PATH: folder }));
     const message = expect.stringContaining('no tesseract on PATH');
     expect(await run('extract', 'scan.pdf', ...native)).toMatchObject({ code: 1, stdout: '', stderr: message });
     expect(await run('doctor')).toMatchObject({ code: 0, stdout: message });

@@ -1,0 +1,11 @@
+// Makes the compiled CLI start a relay in place of each worker.
+import childProcess, { type ForkOptions } from 'node:child_process';
+import { syncBuiltinESMExports } from 'node:module';
+import { relayProgram, workerProgram } from '../hosts.ts';
+
+const { fork } = childProcess;
+Object.assign(childProcess, {
+  fork: (program: string, args: string[], options: ForkOptions) =>
+    fork(program === workerProgram ? relayProgram : program, args, options),
+});
+syncBuiltinESMExports();
