@@ -47,7 +47,7 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
     // On ordinary documents a reader holds a third of its limit.
     outOfMemoryShare: 0.45,
     // Twenty times the default. A reader is replaced too soon for V8's top tier to pay off on all but the hottest code.
-    v8Options: onPinnedRuntime(['--invocation-count-for-turbofan=60000']),
+    v8Options: onPinnedRuntime(['--invocation-count-for-turbofan=60000', '--no-parallel-scavenge']),
   });
   await pool.warmUp();
   return {

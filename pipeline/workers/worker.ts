@@ -11,6 +11,7 @@ import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
 import { openStore } from '../store/address.ts';
 import { installedNetwork } from '../tagger/network.ts';
+import { compiledEagerly } from './compiler-flags.ts';
 import { mayBeVolume } from './limits.ts';
 import { openPrepared } from './prepared.ts';
 import { openResultOrder } from './result-order.ts';
@@ -57,9 +58,10 @@ function heartbeat(): void {
 async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<Result> {
   try {
     if (settings === null) throw new Error('A worker got a task before its settings.');
-    prepareFor(task, settings);
     worker ??= openWorker(settings);
-    return await (await worker).run(task, signal, onOcr);
+    const opened = await worker;
+    prepareFor(task, settings);
+    return await opened.run(task, signal, onOcr);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.
     worker = null;
@@ -70,7 +72,7 @@ async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<
 function prepareFor(task: Task, { configuration }: WorkerSettings): void {
   // A volume trades time for memory: garbage is collected more often, and the model loads after the layout.
   if (mayBeVolume(task.original.size)) setFlagsFromString('--heap-growing-percent=10');
-  // Otherwise the model starts first, as it takes longest to load. The tag stage reports a failure.
+  // Otherwise the model loads while the first stages run. The tag stage reports a failure.
   else if (configuration.tagger !== false && !task.part) installedNetwork().catch(() => undefined);
 }
 
@@ -94,7 +96,7 @@ async function openWorker({
   });
   const readers = await openReaderPool({ size: 1, limits: configuration.limits });
   // The stages load while the reader starts.
-  const { processTask } = await import('./parts.ts');
+  const { processTask } = await compiledEagerly(() => import('./parts.ts'));
   const context: Omit<Context, 'note' | 'signal' | 'recognise'> = {
     store,
     build,

@@ -40,7 +40,9 @@ registerHooks({
   load(url, context, next) {
     const loaded = next(url, context);
     if (!url.endsWith(parserFile)) return loaded;
-    return { ...loaded, source: `${String(loaded.source)}\nexport { ${names.join(', ')} };` };
+    // This test for a polyfill, which Node.js does not need, would load its whole HTTP client.
+    const source = String(loaded.source).replace('typeof Response.prototype.bytes !== "function"', 'false');
+    return { ...loaded, source: `${source}\nexport { ${names.join(', ')} };` };
   },
 });
 
