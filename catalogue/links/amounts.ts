@@ -3,6 +3,17 @@ import { termsOf } from '../facets/terms.ts';
 import { rules } from './rules.ts';
 import { type Titled, titleIndex, titleMatch } from './titles.ts';
 
+/** The values of `amounts.count_reason`. */
+export type CountReason =
+  | 'adopted expenditure'
+  | 'another version of the minutes is counted'
+  | 'not adopted'
+  | 'its kind is unknown: extract the document again'
+  | 'not expenditure'
+  | 'another decision of the item states it'
+  | 'a later meeting grants the same sum in this case'
+  | 'another body decided the same matter later';
+
 /** An item of a preferred document. */
 export interface MoneyItem extends Titled {
   readonly id: string;
@@ -31,7 +42,7 @@ export interface Grant {
 }
 
 /** Why a grant is left out of sums, by id. Both lists are of one organization, and the grants in order of time. */
-export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, string> {
+export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyItem[]): Map<string, CountReason> {
   const sumsOf = new Map(
     Array.from(
       Map.groupBy(grants, ({ item }) => item),
@@ -41,7 +52,7 @@ export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyIt
   const withTitle = titleIndex(items.filter((item) => item.isIneffective || sumsOf.has(item)));
   const bySum = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.meeting}`);
   const byCase = Map.groupBy(grants, ({ sum, item }) => `${sum} ${item.caseId ?? item.id}`);
-  const reasons = new Map<string, string>();
+  const reasons = new Map<string, CountReason>();
   for (const grant of grants) {
     const { id, item, sum } = grant;
     const after = (same: readonly Grant[] = []): readonly Grant[] => same.slice(same.indexOf(grant) + 1);

@@ -4,6 +4,7 @@ import { isListedParty, partyKey } from '../links/parties.ts';
 import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
 import type { Ids } from './ids.ts';
 import { flag, placeOf, placesOf } from './places.ts';
+import { unknownAmounts } from './unknown-amounts.ts';
 
 export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
   return item.decisions.map((decision, index) => ({
@@ -31,7 +32,8 @@ function detailOf(decision: Decision, letter: string, index: number, ids: Ids) {
   return { id: ids.of(`${decision.id}.${letter}${index + 1}`), decision: ids.of(decision.id), position: index + 1 };
 }
 
-export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
+export function amountRows(decision: Decision, item: Item, ids: Ids, language: string): AmountRow[] {
+  const unknown = unknownAmounts(decision, item, language);
   return decision.amounts.map(({ value, currency, verbatim, kind = null, evidence = decision.evidence }, index) => ({
     ...detailOf(decision, 'm', index, ids),
     value,
@@ -41,6 +43,7 @@ export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
     counted: 0,
     count_reason: null,
     ...placeOf(evidence),
+    unknown: flag(unknown.some((amount) => amount === decision.amounts[index])),
   }));
 }
 

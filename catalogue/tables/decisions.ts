@@ -42,6 +42,7 @@ export const amounts = table({
     counted: column('flag', '1 if it belongs in a sum of adopted expenditure'),
     count_reason: optional('text', 'why it is or is not counted'),
     ...place,
+    unknown: column('flag', '1 if it is not counted because its purpose or the outcome of its decision is unknown'),
   },
   indices: [],
 });

@@ -48,6 +48,8 @@ const facetColumns = {
   place: 'mentioned_places',
 };
 
+export const totalsCover = 'Adopted expenditure and approved payments, each once. No transfers, income, fees or rates.';
+
 export const views: readonly View[] = [
   {
     name: 'decisions_with_meeting',
@@ -76,14 +78,20 @@ export const views: readonly View[] = [
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
-      ${bodyColumns} FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
+      ${bodyColumns}, a.unknown FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
+  },
+  {
+    name: 'expenditure_totals',
+    note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents. `unknown` counts the amounts left out as unknown, and `total` is null if there are no others.',
+    sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency, sum(x.value) FILTER (WHERE x.counted) AS total,
+      count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
+      count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers
+      FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,
   },
   {
     name: 'expenditure_years',
-    note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents.',
-    sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency, sum(x.value) AS total,
-      count(DISTINCT x.decision) AS decisions, count(DISTINCT x.decision) FILTER (WHERE x.reviewed) AS reviewed
-      FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted GROUP BY x.body_id, year, x.currency`,
+    note: 'The rows of `expenditure_totals` that have a total.',
+    sql: 'SELECT * FROM expenditure_totals WHERE total IS NOT NULL',
   },
   {
     name: 'votes_with_ballots',

@@ -23,6 +23,10 @@ export const detailWords = z.strictObject({
   amounts: z.record(amountKind, phrases).readonly(),
   /** Words for bills that the body pays. Among them, a fee is expenditure. */
   payments: phrases,
+  /** Words that move money between the body's own accounts. They overrule a nearer word for expenditure. */
+  transfers: phrases,
+  /** Labels of a row that adds up other rows. */
+  totals: phrases,
   /** Words with which a decision refers to a sum printed before it: "the quotation". */
   offers: phrases,
   /** Words after which the amounts of a sentence only divide or finance an earlier one. */

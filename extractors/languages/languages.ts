@@ -22,3 +22,6 @@ if (english === undefined) throw new Error('The folder languages/en is missing.'
 
 /** For a text whose language is not detected. */
 export const fallbackLexicon: Lexicon = english;
+
+export const lexiconFor = (code: string): Lexicon =>
+  lexicons.find(({ language }) => language.code === code) ?? fallbackLexicon;

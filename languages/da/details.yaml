@@ -18,7 +18,9 @@ amounts:
     '*bidraget', egenbetaling*, brugerbetaling*, depositum, indskud*, opkræve*]
   other: ['*resultat*', overskud*, underskud*, egenkapital*, saldo*, balance*, andelskrone*, '*beholdning*', formue*,
     overfør*, mindreforbrug*, merforbrug*, besparelse*, reducere*, negativ *bevilling*, garanti*, regnskab*, vedrører]
-payments: [regning, regningen, regninger*, faktura*, udbetal*]
+payments: [betalinger, betalingerne, regning, regningen, regninger*, faktura*, udbetal*]
+transfers: [overføre, overføres, overførsel, omplacer*, '*omplacering*', omdisponer*, henlægge*]
+totals: [i alt, ialt, total, sum, tilsammen, subtotal]
 offers: [tilbuddet, tilbudet, ansøgningen, beløbet, bevilge*, bev.]
 breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dækkes (af|ved), tages fra]
 rates: [

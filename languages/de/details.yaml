@@ -20,6 +20,8 @@ amounts:
   other: ['*überschuss*', '*fehlbetrag*', '*gewinn*', '*verlust*', '*bestand*', kontostand*, saldo*, bilanz*,
     '*vermögen*', '*ergebnis*', rücklage*, bürgschaft*, satzung*, haushaltsplan*]
 payments: [rechnung, rechnungen, zahlung, zahlungen, auslagen]
+transfers: [umbuch*, umgebucht, umzubuchen, '*umschicht*', umgeschichtet, mittelübertrag*, zuführung (zur|an die) *rücklage]
+totals: [summe, gesamt, gesamtsumme, gesamtbetrag, zwischensumme, insgesamt, zusammen, total]
 offers: [(das|dem) angebot, den betrag, (der|den) zuschuss, bewillig*, verwillig*]
 breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]
 rates: [(pro|je|/) (mitglied|person|haushalt|stunde|stück|kind|teilnehmer|kopf)]

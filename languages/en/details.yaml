@@ -14,18 +14,24 @@ amounts:
     fund (the|this|a|an|up), funding (of|for), expenditure*, expense*, cost, costs, costing, quot(e|es|ation|ations),
     bid, tender, estimate, contract*, agreement with, 'not [to] exceed*', up to, reimburs*, sponsor*, give, giving,
     gift, hire, order, budget (of|for), earmark*, set aside, honorari*, stipend*, bonus*, scholarship*, premium,
-    change order, repair*, replac*, install*]
+    change order, repair*, replac*, install*, by (bank|bacs|wire|electronic) transfer, income tax]
   income: [income, revenue*, receipts, receiv(e|ed|ing), precept, levy, sale, sell, sold, proceeds,
     accept* … (donation*|grant*|gift*), '(grant*|donation*|funding|contribution*|gift*) from {name}',
-    '(apply|application) for [a|the] [*] (grant*|funding)', grant application, refund from, borrow*, loan from]
+    '(apply|application) for [a|the] [*] (grant*|funding)', grant application,
+    (grant application|apply) to … (grant|grants), refund from, borrow*, loan from]
   fee: [fee, fees, dues, subs, subscription*, membership*, rent, rents, charge, charges, tariff*, fare, fares,
     admission, ticket*, assessment*, fine, fines, penalt*]
   other: [balance*, surplus, deficit, overspend, underspend, in (the bank|hand), bank reconciliation,
     net (assets|worth), profit, loss, transfer*, (annual|operating|proposed|draft|final|total) budget,
     '(adopt*|approv*|accept*) the [#] budget', threshold, limit, insured, valued at, write off, forgive, savings,
     invest, no action]
-payments: [payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
+payments: [(schedule|list) of (accounts|expenditure),
+  payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
   disbursement*, payroll, accounts (payable|for payment), (to|be) (pay|paid), renew*]
+transfers: ['transfer[s] (of|from|to|between|up to)', to transfer, transferring, 'transfer [the] (funds|sum|budget)',
+  (budget|internal|interfund|inter-account|reserve) transfer*, vire, vired, virement*, reallocat*, re-allocat*,
+  '(to|into) [the|its] [*] (reserves|(savings|deposit|reserve) account)']
+totals: [total, totals, subtotal, totalling, totaling, in all]
 offers: [
   (the|this|their|that) (quote|quotation|tender|bid|estimate|invoice|purchase|expenditure|expense|donation|grant),
   granted]

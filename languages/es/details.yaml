@@ -16,6 +16,8 @@ amounts:
   other: [saldo*, superávit, déficit, resultado*, remanente*, balance*, patrimonio, capital, transferencia*,
     presupuesto general, supera*]
 payments: [factura*, pago, pagos]
+transfers: [transferencia* (de crédito*|entre|interna*), traspas*]
+totals: [total, subtotal, suma]
 offers: [(la|dicha) (oferta|factura), el gasto]
 breakdown: [de los cuales, de los que, desglos*, distribuid*, financiad*, con cargo a]
 rates: [(por|/) (persona|socio|miembro|hora|vivienda|alumno|habitante)]

@@ -14,6 +14,8 @@ amounts:
   fee: ['*maksu', '*maksun', '*maksuksi', '*maksut', '*maksua', '*vuokra*', '*taksa*']
   other: ['*voitto*', '*tappio*', '*ylijäämä*', '*alijäämä*', tase*, '*pääoma*', tulos, takau*]
 payments: [lasku, laskut, laskun, laskujen]
+transfers: [määrärahasiir*, määrärahan siir*, siirto säästötilille, sisäinen siirto]
+totals: [yhteensä, yht., summa]
 offers: [tarjous, tarjouksen, hakemus, hakemuksen]
 breakdown: [josta, joista, rahoitetaan, katetaan]
 rates: ['/ (jäsen|henkilö|tunti|kokous|hlö)', jäseneltä, henkilöltä, kokoukselta, tunnilta]

@@ -21,6 +21,8 @@ amounts:
   other: [excédent*, déficit*, résultat*, solde*, bénéfice*, perte*, capital, réserve*, report*, trésorerie, bilan,
     compte administratif, budget primitif, virement*, section (de|d')*]
 payments: [facture*, paiement*, comptes à payer]
+transfers: [virement* (de crédit*|interne*), transfert* de (crédit*|fonds), transférer, virement* (vers|sur) le livret]
+totals: [total, totaux]
 offers: [(le|ce) devis, (cette|l') (offre|dépense|subvention)]
 breakdown: [dont, réparti*, financé*, soit, sur les]
 rates: [(par|/) (personne|membre|adhérent|élève|enfant|heure|habitant|repas|jour|m2)]

@@ -18,6 +18,8 @@ amounts:
   other: ['*resultaat*', '*saldo*', overschot*, tekort*, winst*, verlies*, '*vermogen*', balans*, bezuiniging*,
     garantie*, storten]
 payments: [factuur, facturen, declaratie*, betalingen]
+transfers: [overhevel*, over te hevelen, overgeheveld, 'naar [de] (spaarrekening|*reserve)', interne overboeking*]
+totals: [totaal, subtotaal, totaalbedrag]
 offers: [de (offerte|aanvraag), het bedrag]
 breakdown: [waarvan, verdeeld, te dekken, gedekt, ten laste van]
 rates: [(per|/) (lid|persoon|huishouden|uur|stuk|overnachting|inwoner|deelnemer)]

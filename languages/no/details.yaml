@@ -17,7 +17,9 @@ amounts:
     depositum, medlemskap*]
   other: ['*resultat*', overskudd*, underskudd*, egenkapital*, saldo*, balanse*, overfør*, mindreforbruk*, merforbruk*,
     reduser*, garanti*, regnskap*]
-payments: [regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
+payments: [betalinger, betalingene, regningene, regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
+transfers: [overføre, overføres, overføring*, omdisponer*, omposter*, omfordel*]
+totals: [sum, totalt, total, til sammen, i alt]
 offers: [tilbudet, søknaden, beløpet, søknadssummen, bevilge*, innvilge*]
 breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|over), tas fra]
 rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]

@@ -15,6 +15,8 @@ amounts:
   fee: [quota*, cota*, taxa*, tarifa*, mensalidade*, anuidade*, renda, aluguel, joia, ingresso*, multa*, caução]
   other: [saldo*, superávit, défice, déficit, resultado*, lucro*, prejuízo*, balanço*, património, capital, caixa]
 payments: [fatura*, factura*, pagamento*]
+transfers: [transferência* (entre|interna*), remaneja*, 'para [a] [conta] poupança']
+totals: [total, subtotal, soma]
 offers: [o orçamento apresentado, a (despesa|fatura)]
 breakdown: [dos quais, das quais, distribuíd*, repartid*, financiad*]
 rates: [(por|/) (pessoa|sócio|associado|membro|hora|aluno|habitante)]

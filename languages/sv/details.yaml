@@ -16,7 +16,9 @@ amounts:
   fee: ['*avgift*', '*taxa*', '*hyra', '*hyran', '*hyror*', medlemskap*, uttaxer*, utdebiter*, '*biljett*', deposition*]
   other: ['*resultat*', överskott*, underskott*, vinst*, förlust*, balans*, ny räkning, års räkning, disponera*,
     eget kapital, saldo*, överför*, borgen*, '*basbelopp*', prisnivå, budgetpost*]
-payments: [faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
+payments: [betalningar*, faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
+transfers: [överföra, överföring*, omföra, omföring*, omdisponer*, omfördel*, ombudgeter*]
+totals: [summa, totalt, total, delsumma, sammanlagt]
 offers: [offerten, anbudet, ansökan, äskandet, äskningen, beloppet, bevilja*, anslogs]
 breakdown: [fördelat, fördelas, varav, finansiera*, tas (ur|från)]
 rates: [(per|/) (medlem|person|hushåll|fastighet|lägenhet|timme|andel|styck|st|termin|möte|sammanträde)]

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { unknownAmounts } from '../../catalogue/rows/unknown-amounts.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
@@ -47,6 +48,12 @@ const facts: Record<string, Fact> = {
   expenditure: ofDecisions(({ amounts }) =>
     amounts.flatMap(({ kind, value }) => (kind === 'expenditure' ? value : [])),
   ),
+  unknownAmounts: (items, { language }) =>
+    list(
+      items
+        .flatMap((item) => item.decisions.flatMap((each) => unknownAmounts(each, item, language)))
+        .map(({ value }) => value),
+    ),
   currencies: ofDecisions(({ amounts }) => amounts.map(({ currency }) => currency)),
   dissent: ofDecisions(({ dissent }) =>
     dissent.map(({ person, personId, group }) => [person, personId, group && `[${group}]`].filter(Boolean).join(' ')),

@@ -5,7 +5,6 @@ import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
-import type { Place } from './place.ts';
 import { type Cue, cuesIn, detailWords, hasCue } from './words.ts';
 
 export interface Passage {
@@ -19,20 +18,25 @@ export interface FoundAmount extends Money, Pick<Passage, 'offset'> {
   kind: AmountKind;
   /** It stands in a row of a list, where an equal sum is another payment. */
   readonly isListed: boolean;
+  readonly isTransfer?: boolean;
+  /** No word says what it is, or two words disagree. */
+  readonly isUnexplained?: boolean;
 }
 
 /** A word after an amount counts as so many times further away than one before it. */
 const afterFactor = 2;
 /** Characters between an amount and a word that stands directly next to it. */
 const maxGap = 2;
+/** Characters from a word of transfer to its amount. */
+const transferReach = 80;
 
-export function amountsIn(passages: readonly Passage[], { segmented, segment }: Place): FoundAmount[] {
+export function amountsIn(passages: readonly Passage[], title: string, lexicon: Lexicon): FoundAmount[] {
   if (!passages.some(({ text }) => /\d/u.test(text))) return [];
-  const { lexicon } = segmented;
+  const heading = [fold(title), { start: 0, end: title.length }] as const;
   const words = detailWords(lexicon);
-  let paysBills = hasCue(words.payments, segmented.folded, segment.title);
+  let paysBills = hasCue(words.payments, ...heading);
   // For a sentence without a word of its own: the kind of the list's opening, or of the item's title.
-  let context = paysBills ? 'expenditure' : cuesIn(words.amounts, segmented.folded, segment.title).at(-1)?.meaning;
+  let context = paysBills ? 'expenditure' : cuesIn(words.amounts, ...heading).at(-1)?.meaning;
   return passages.flatMap(({ text, offset }) => {
     const folded = fold(text);
     const all = moneyIn(text, lexicon);
@@ -43,7 +47,9 @@ export function amountsIn(passages: readonly Passage[], { segmented, segment }: 
       paysBills ||= payments.some((bill) =>
         kinds.every((cue) => cue.meaning === 'expenditure' || cue.start >= bill.start),
       );
+      const transfers = cuesIn(words.transfers, folded, sentence).map((cue) => ({ ...cue, meaning: 'other' as const }));
       const cues: Cue<AmountKind>[] = [
+        ...transfers,
         ...payments.flatMap((cue) => (paysBills ? [{ ...cue, meaning: 'expenditure' as const }] : [])),
         ...kinds.filter(({ meaning }) => !paysBills || meaning !== 'fee'),
       ];
@@ -51,11 +57,29 @@ export function amountsIn(passages: readonly Passage[], { segmented, segment }: 
       if (amounts.length === 0 && /[:\p{L}]/u.test(text.charAt(sentence.end - 1)))
         context = cues.at(-1)?.meaning ?? context;
       const isListed = payments.length === 0 && (cues.length === 0 || paysBills);
-      return amounts.map((money): FoundAmount => {
-        const kind = nearest(cues, money)?.meaning ?? context ?? 'other';
+      return amounts.map((money, i): FoundAmount => {
+        // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
+        const next = amounts[i + 1]?.start ?? Infinity;
+        const cue = nearest(
+          cues.filter(({ end, meaning }) => meaning !== 'other' || end < next - maxGap),
+          money,
+        );
+        const isTransfer = transfers.some(
+          (each) => each === cue || (i === 0 && each.start < money.start && money.start - each.end <= transferReach),
+        );
+        // "Transfer the grant of £900" may or may not be a payment.
+        const isUnclear = isTransfer && cue?.meaning === 'expenditure' && cue.end <= money.start;
+        const kind = isTransfer ? 'other' : (cue?.meaning ?? context);
         const isShare = hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
         const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
-        return { ...money, offset, isListed, kind: counts ? kind : 'other' };
+        return {
+          ...money,
+          offset,
+          isListed,
+          isTransfer,
+          isUnexplained: counts && (isUnclear || !kind),
+          kind: (counts && kind) || 'other',
+        };
       });
     });
   });

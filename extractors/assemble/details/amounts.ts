@@ -8,7 +8,7 @@ import type { Span } from '../../text/span.ts';
 import { amountsIn, type FoundAmount, type Passage } from './amount-kinds.ts';
 import { localCurrency } from './currency.ts';
 import { dittoAmounts } from './ditto.ts';
-import { addingUpTo, listedPayments } from './payments.ts';
+import { addingUpTo, announcedPayments, listedPayments } from './payments.ts';
 import { cite, isCarried, type Place, passagesOf, surroundings } from './place.ts';
 import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
@@ -20,9 +20,10 @@ type Marked = NonNullable<DecisionAnnotation['amounts']>;
 export function amountsOf(place: Place, operative: readonly DecisionPart[], marked: Marked = []): Amount[] {
   const sources = [
     () => dittoAmounts(place),
+    () => announcedPayments(place),
     () => stated(operative, place),
     () => inTitle(place),
-    () => listedPayments(place),
+    () => listedPayments(place, operative),
     () => acceptedOffer(place),
   ];
   const amounts = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
@@ -58,8 +59,8 @@ function markedAmounts(marked: Marked, found: readonly FoundAmount[], place: Pla
 }
 
 function stated(operative: readonly DecisionPart[], place: Place): FoundAmount[] {
-  const own = amountsIn(passagesIn(place.decision, place), place);
-  const referred = amountsIn(
+  const own = sumsIn(passagesIn(place.decision, place), place);
+  const referred = sumsIn(
     operative.flatMap((part) => passagesIn(part, place)),
     place,
   );
@@ -75,6 +76,10 @@ function stated(operative: readonly DecisionPart[], place: Place): FoundAmount[]
   return countedOnce([...own, ...added]);
 }
 
+function sumsIn(passages: readonly Passage[], place: Place): FoundAmount[] {
+  return amountsIn(passages, passageAt(place.segment.title, place).text, place.segmented.lexicon);
+}
+
 function passagesIn({ text, evidence }: DecisionPart, place: Place): Passage[] {
   const printed = passagesOf(place.segmented.layout, evidence).map((span) => passageAt(span, place));
   return textKey(printed.map((each) => each.text).join(' ')) === textKey(text) ? printed : [{ text, offset: null }];
@@ -88,7 +93,7 @@ function passageAt({ start, end }: Span, { segmented }: Place): Passage {
 function inTitle(place: Place): FoundAmount[] {
   const { item, segment } = place;
   const isOnly = item.decisions.length === 1 && segment.id === item.id;
-  return isOnly ? countedOnce(amountsIn([passageAt(segment.title, place)], place)) : [];
+  return isOnly ? countedOnce(sumsIn([passageAt(segment.title, place)], place)) : [];
 }
 
 /** "Resolved that the quotation be accepted.": the only sum since the previous decision. */
@@ -96,7 +101,7 @@ function acceptedOffer(place: Place): FoundAmount[] {
   const { decision, passages, segmented } = place;
   if (!isCarried(decision.outcome) || !hasCue(detailWords(segmented.lexicon).offers, segmented.folded, hull(passages)))
     return [];
-  const amounts = countedOnce(amountsIn([passageAt(surroundings(place).before, place)], place));
+  const amounts = countedOnce(sumsIn([passageAt(surroundings(place).before, place)], place));
   if (amounts.length !== 1) return [];
   // "Granted." makes the sum an expenditure, whatever the words before it.
   const [cue] = cuesIn(detailWords(segmented.lexicon).amounts, segmented.folded, hull(passages));
@@ -110,6 +115,12 @@ function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
     const same = kept.find(({ value, currency }) => value === amount.value && currency === amount.currency);
     if (!same || (amount.isListed && same.isListed)) kept.push(amount);
     else if (same.kind === 'other') same.kind = amount.kind;
+  }
+  // A total that includes a transfer is more than was spent.
+  for (const [i, total] of kept.entries()) {
+    const parts = addingUpTo(total.value, kept.slice(0, i).reverse());
+    if (parts.some(({ isTransfer }) => isTransfer) && parts.some(({ kind }) => kind === 'expenditure'))
+      total.kind = 'other';
   }
   for (const kind of ['expenditure', 'income'] as const) {
     const counted = kept.filter((each) => each.kind === kind);

@@ -4,10 +4,11 @@
 //   Clerk's salary                    £89.95
 //   Resolved that the payments be approved.
 
+import type { DecisionPart } from '../../../schemas/record.ts';
 import { hull } from '../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { parseNumber } from '../../parse/amounts/printed-numbers.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import type { FoundAmount } from './amount-kinds.ts';
 import { isCarried, type Place, paragraphsOf, surroundings, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
@@ -16,34 +17,87 @@ import { cuesIn, detailWords, hasCue } from './words.ts';
 const maxRowWords = 22;
 /** Paragraphs without a sum, such as column heads, that may stand between the decision and its list or within the list. */
 const maxSkipped = 2;
+/** Words of a title that names nothing but the payments. */
+const maxTitleWords = 4;
 /** By which a total may differ from the sum of its parts, for rounding. */
 const tolerance = 0.011;
 
-export function listedPayments(place: Place): FoundAmount[] {
-  const { decision, passages, segmented } = place;
-  const { payments } = detailWords(segmented.lexicon);
-  if (!isCarried(decision.outcome) || !hasCue(payments, segmented.folded, hull(passages))) return [];
-  const { before, after } = surroundings(place);
-  const below = rowsIn(paragraphsOf(place, after), place);
-  const rows = below.length > 0 ? below : rowsIn(paragraphsOf(place, before).reverse(), place).reverse();
-  const isTotal = (row: Money, i: number): boolean => addingUpTo(row.value, rows.slice(0, i).reverse()).length > 0;
-  return rows.map((row, i) => ({ ...row, offset: 0, isListed: true, kind: isTotal(row, i) ? 'other' : 'expenditure' }));
+interface Row extends Span {
+  readonly money: Money;
+  /** A transfer, or a row of a table that names income or a balance. */
+  readonly isOther: boolean;
 }
 
-/** The first rows, up to prose or to a line about income or balances. */
-function rowsIn(paragraphs: readonly Span[], place: Place): Money[] {
-  const { folded, lexicon } = place.segmented;
-  const rows: Money[] = [];
-  let skipped = 0;
-  for (const paragraph of paragraphs) {
-    const money = wordsIn(place, paragraph) <= maxRowWords ? lastSum(paragraph, place) : undefined;
-    const [cue] = cuesIn(detailWords(lexicon).amounts, folded, paragraph);
-    const isOther = cue?.meaning === 'income' || cue?.meaning === 'other';
-    skipped = money ? 0 : skipped + 1;
-    if (isOther || skipped > maxSkipped) break;
-    if (money) rows.push(money);
+export function listedPayments(place: Place, operative: readonly DecisionPart[]): FoundAmount[] {
+  const { decision, passages, segmented, segment, item } = place;
+  if (!isCarried(decision.outcome)) return [];
+  const names = (span: Span): boolean => hasCue(detailWords(segmented.lexicon).payments, segmented.folded, span);
+  const isNamed = names(hull(passages)) || operative.some(({ evidence }) => evidence.some(names));
+  // "Approved." under the title "Bills"
+  const isBrief = [segment.title, hull(passages)].every((span) => wordsIn(place, span) <= maxTitleWords);
+  if (!isNamed && !(isBrief && item.decisions.length === 1 && names(segment.title))) return [];
+  const { before, after } = surroundings(place);
+  const below = rowsIn(after, 'down', place);
+  return paymentsOf(below.length > 0 ? below : rowsIn(before, 'up', place), place);
+}
+
+/** "Resolved to pay these bills:" opens a list, however many of its rows the decision's text includes. */
+export function announcedPayments(place: Place): FoundAmount[] {
+  const { decision, passages, segmented } = place;
+  const { layout, folded, lexicon } = segmented;
+  if (!isCarried(decision.outcome) || decision.typed?.includes('text')) return [];
+  const [opening, ...rest] = paragraphsOf(place, hull(passages));
+  if (!opening || rest.length === 0 || folded[opening.end - 1] !== ':') return [];
+  if (!hasCue(detailWords(lexicon).payments, folded, opening)) return [];
+  const rows = rowsIn({ start: opening.end, end: surroundings(place).after.end }, 'down', place);
+  const isRead = (line: Span): boolean => {
+    const text = sliceOf(layout.text, line);
+    const { length } = moneyIn(text, lexicon);
+    return length === 0 || (rows.some(({ start }) => start === line.start) && (length === 1 || text.includes('\t')));
+  };
+  return [opening, ...rest].every(isRead) ? paymentsOf(rows, place) : [];
+}
+
+function paymentsOf(rows: readonly Row[], { segmented: { folded, lexicon } }: Place): FoundAmount[] {
+  const entries: Money[] = [];
+  return rows.map(({ money, isOther, ...row }, i) => {
+    const parts = addingUpTo(money.value, entries).length;
+    // A payee may be called "Total", and a payment may equal the two above it.
+    const isTotal = hasCue(detailWords(lexicon).totals, folded, row)
+      ? money.value >= ((entries[0] ?? rows[i + 1]?.money)?.value ?? Infinity)
+      : parts > 0 && (!/\p{L}{4}/u.test(sliceOf(folded, row)) || (parts > 2 && parts === entries.length));
+    if (!isTotal) entries.unshift(money);
+    return { ...money, offset: 0, isListed: true, kind: isTotal || isOther ? 'other' : 'expenditure' };
+  });
+}
+
+/** In printed order: the rows from the decision up to prose or to a line about income or balances. */
+function rowsIn(span: Span, direction: 'up' | 'down', place: Place): Row[] {
+  const { layout, folded, lexicon } = place.segmented;
+  const { amounts, transfers, payments } = detailWords(lexicon);
+  const lines = paragraphsOf(place, span).filter((line) => /[\p{L}\d]/u.test(sliceOf(folded, line)));
+  const rows: Row[] = [];
+  let [skipped, headed, hasEnded] = [0, 0, false];
+  for (const line of direction === 'up' ? lines.reverse() : lines) {
+    const text = sliceOf(layout.text, line);
+    const money = wordsIn(place, line) <= maxRowWords ? lastSum(line, place) : undefined;
+    const [cue] = cuesIn(amounts, folded, line);
+    const isTransfer = hasCue(transfers, folded, line);
+    const isOther = isTransfer || cue?.meaning === 'income' || cue?.meaning === 'other';
+    // A cancelled cheque is a row of the table without a sum.
+    skipped = money ? 0 : skipped + Number(!/^\d{1,9}\t/u.test(text));
+    if (skipped > maxSkipped) break;
+    const isHeading = !money && !text.endsWith('.');
+    if (isHeading && hasCue(payments, folded, line) && !isOther) headed = rows.length;
+    else if (isHeading && isOther && direction === 'up') {
+      // The rows below "Receipts" were no payments, but those above it may be.
+      rows.length = headed;
+      hasEnded = headed > 0;
+    } else if (isOther && !(money && (isTransfer || layout.text.slice(line.start, cue?.start).includes('\t'))))
+      hasEnded = true;
+    else if (money && !hasEnded) rows.push({ ...line, money, isOther });
   }
-  return rows;
+  return direction === 'up' ? rows.reverse() : rows;
 }
 
 /** The last column of a table is the gross sum, and often has no currency sign. */

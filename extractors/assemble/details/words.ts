@@ -17,6 +17,8 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   amendments: listMatcher(results.amendments),
   amounts: phraseMatcher(amountKind.options.map((kind) => [kind, details.amounts[kind]] as const)),
   payments: listMatcher(details.payments),
+  transfers: listMatcher(details.transfers),
+  totals: listMatcher(details.totals),
   offers: listMatcher(details.offers),
   breakdown: listMatcher(details.breakdown),
   rates: listMatcher(details.rates),

@@ -1,7 +1,7 @@
 // Tells an item's main motions from amendments and procedural motions.
 //
 //   Ek moved that the plan be adopted.      ~Holm moved to call the question.~      ~The amendment was lost.~
-import { fallbackLexicon, lexicons } from '../../languages/languages.ts';
+import { lexiconFor } from '../../languages/languages.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
@@ -14,8 +14,6 @@ interface Decided {
   readonly text: string;
   readonly outcome: string;
 }
-
-const lexiconOf = (code: string): Lexicon => lexicons.find(({ language }) => language.code === code) ?? fallbackLexicon;
 
 /** "… approved the plan with the amendment" is about the plan, so an amendment must open its clause. */
 const opensClause = /(?:^|[,;:.] )(?:\S{1,20} ){0,3}$/u;
@@ -41,7 +39,7 @@ export function isFailedUndoing(folded: string, outcome: string, lexicon: Lexico
 /** An item's decisions without the failed attempts to undo an earlier one. */
 export function standingDecisions<D extends Decided>(decisions: readonly D[], language: string): D[] {
   return decisions.filter(
-    ({ text, outcome }, i) => i === 0 || !isFailedUndoing(fold(text), outcome, lexiconOf(language)),
+    ({ text, outcome }, i) => i === 0 || !isFailedUndoing(fold(text), outcome, lexiconFor(language)),
   );
 }
 
@@ -50,7 +48,7 @@ export function mainDecisions<D extends Decided>(all: readonly D[], language: st
   const decisions = standingDecisions(all, language);
   if (decisions.length < 2) return decisions;
   const main = decisions.filter(
-    ({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexiconOf(language)),
+    ({ text, outcome }) => outcome === 'adopted-amended' || !isSubsidiary(fold(text), lexiconFor(language)),
   );
   return main.length > 0 ? main : decisions;
 }
