@@ -6,6 +6,7 @@ import { csv } from './csv/csv-tables.ts';
 import type { ExportFormat } from './format.ts';
 import { meilisearch } from './meilisearch/meilisearch.ts';
 import { ndjson } from './ndjson/ndjson.ts';
+import { workbook } from './office/workbook.ts';
 import { oparl } from './oparl/oparl.ts';
 import { opensearch } from './opensearch/opensearch.ts';
 import { page } from './page/page.ts';
@@ -17,6 +18,7 @@ import { typesense } from './typesense/typesense.ts';
 export const exportFormats: readonly ExportFormat[] = [
   csv,
   parquet,
+  workbook,
   ndjson,
   opensearch,
   meilisearch,

@@ -1,5 +1,5 @@
 // The English and Danish names of a record's enumerated values, for the website, the workbook and the review app.
-import type { Attendance, BallotOption, Outcome, Vote } from '../schemas/record.ts';
+import type { AmountKind, Attendance, BallotOption, Outcome, Vote } from '../schemas/record.ts';
 
 type Labels<Value extends string> = Readonly<Record<'en' | 'da', Readonly<Record<Value, string>>>>;
 
@@ -108,4 +108,9 @@ export const roleLabels: Labels<Attendance['role']> = {
 export const resultLabels: Labels<NonNullable<Vote['result']>> = {
   en: { pass: 'Passed', fail: 'Failed', tied: 'Tied' },
   da: { pass: 'Vedtaget', fail: 'Faldet', tied: 'Stemmelighed' },
+};
+
+export const amountLabels: Labels<AmountKind> = {
+  en: { expenditure: 'Expenditure', income: 'Income', fee: 'Fee', other: 'Other' },
+  da: { expenditure: 'Udgift', income: 'Indtægt', fee: 'Takst', other: 'Andet' },
 };

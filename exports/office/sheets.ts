@@ -1,4 +1,5 @@
 // The sheets of the workbook: their names and columns in each language, and the rows that a record gives them.
+import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import type { OfficeLanguage } from '../format.ts';
@@ -12,7 +13,9 @@ interface Sheet extends Readonly<Record<OfficeLanguage, string>> {
   rows(record: MinutesRecord, language: OfficeLanguage): Value[][];
 }
 
-const column = (en: string, da: string, width = 14): Column => ({ en, da, width });
+export const answers = { en: { 0: 'No', 1: 'Yes' }, da: { 0: 'Nej', 1: 'Ja' } } as const;
+
+export const column = (en: string, da: string, width = 14): Column => ({ en, da, width });
 
 /** Every row starts with these, so that no question needs a second sheet. */
 export const leadingColumns: readonly Column[] = [column('Date', 'Dato', 12), column('Body', 'Organ', 26)];
@@ -27,12 +30,12 @@ export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
 /** Only in a workbook that has such a document. */
 export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
 
-const itemColumns = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
-const placeColumns = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];
+export const itemColumns: readonly Column[] = [column('Item', 'Punkt', 9), column('Title', 'Titel', 36)];
+export const placeColumns: readonly Column[] = [column('Case number', 'Sagsnummer', 22), column('Page', 'Side', 8)];
 const countColumns = [column('For', 'For', 7), column('Against', 'Imod', 11), column('Abstained', 'Undlod', 13)];
 
 const lines = (texts: readonly Value[]): string => texts.filter(Boolean).join('\n');
-const countsOf = (vote?: Vote): Value[] => [vote?.counts.yes, vote?.counts.no, vote?.counts.abstain];
+const countsOf = (vote: Vote | null): Value[] => [vote?.counts.yes, vote?.counts.no, vote?.counts.abstain];
 
 function perItem<Fact extends Pick<Item, 'evidence'>>(
   factsOf: (item: Item) => readonly Fact[],
@@ -71,8 +74,7 @@ export const sheets: readonly Sheet[] = [
           decisionText(decision),
           decision.outcome === 'unknown' ? null : outcomeLabels[language][decision.outcome],
           Math.round(decision.confidence * 100),
-          // Of several votes, none is known to be the deciding one.
-          ...countsOf(votes.length === 1 ? votes[0] : undefined),
+          ...countsOf(decidingVote(decision.outcome, votes)),
           lines(decision.dissent.map(({ person, group, text }) => person ?? group ?? text)),
         ];
       },

@@ -4,16 +4,27 @@ import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
-import { exportedTables, type Gathering, openGathering, type TableRow } from '../tabular/gathering.ts';
+import { type Gathering, openGathering, type TableRow } from '../tabular/gathering.ts';
+import { type DetailSheet, detailSheets, totalsSheet } from './detail-sheets.ts';
 import { filterButtons } from './filters.ts';
-import { leadingColumns, reviewedColumn, sheets, trailingColumns, transcribedColumn, type Value } from './sheets.ts';
+import {
+  answers,
+  type Column,
+  leadingColumns,
+  reviewedColumn,
+  sheets,
+  trailingColumns,
+  transcribedColumn,
+  type Value,
+} from './sheets.ts';
 
 /** Of all sheets together, because a workbook is built in memory. */
 const maxRows = 250_000;
+const tooLarge = `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`;
 /** Excel calls a file with a longer cell damaged. */
 const maxCellLength = 32_767;
 
-const answers = { en: ['No', 'Yes'], da: ['Nej', 'Ja'] } as const;
+type Heading = Readonly<Record<OfficeLanguage, string>> & { readonly columns: readonly Column[] };
 
 interface Entry {
   readonly file: string;
@@ -26,9 +37,10 @@ interface Entry {
 
 export const workbook: ExportFormat = {
   name: 'xlsx',
-  summary: 'an Excel workbook',
+  summary: 'one Excel workbook of decisions, votes, ballots, amounts and totals',
   publicByDefault: false,
-  async open(folder, { office: language = 'en', onlyPublic }) {
+  refuses: { since: 'A workbook cannot show what was removed. Leave out --since, or choose CSV.' },
+  async open(folder, { office: language = 'en', onlyPublic, onProblem }) {
     const gathering = openGathering(await folder.filePath('gathering.sqlite'));
     folder.onDiscard(gathering.close);
     const entries = new Map<string, Entry>();
@@ -38,8 +50,7 @@ export const workbook: ExportFormat = {
         const { record } = shown;
         const rows = sheets.map((sheet) => sheet.rows(record, language));
         rowCount += rows.flat().length;
-        if (rowCount > maxRows)
-          throw new MinutebookError('bad_args', `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`);
+        if (rowCount > maxRows) throw new MinutebookError('bad_args', tooLarge);
         gathering.add(shown);
         const isReviewed = onlyPublic ? null : record.review?.status === 'reviewed';
         entries.set(record.id, { file: record.file.name, isReviewed, models: transcribedBy(record), rows });
@@ -48,25 +59,32 @@ export const workbook: ExportFormat = {
       async finish(edits = []) {
         gathering.link(edits);
         const meetings = meetingsOf(gathering);
+        const trailing = [
+          ...trailingColumns,
+          ...(onlyPublic ? [] : [reviewedColumn]),
+          ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
+        ];
+        const byMeeting = (sheet: Heading, own: (id: string) => Value[][] | undefined) => {
+          const rows = meetings.flatMap((meeting) => {
+            const id = String(meeting.id);
+            return rowsOf(meeting, entries.get(id), own(id) ?? [], language);
+          });
+          return worksheet({ ...sheet, columns: [...leadingColumns, ...sheet.columns, ...trailing] }, rows, language);
+        };
+        const content = sheets.map((sheet, index) => byMeeting(sheet, (id) => entries.get(id)?.rows[index]));
+        for (const sheet of detailSheets) {
+          const rows = gathering.query(`${sheet.sql} LIMIT ${maxRows - rowCount + 1}`);
+          if (rowCount + rows.length > maxRows) {
+            onProblem?.(`The sheet ${sheet[language]} is left out. ${tooLarge}`);
+            continue;
+          }
+          rowCount += rows.length;
+          const groups = Map.groupBy(rows, ({ meeting }) => meeting);
+          content.push(byMeeting(sheet, (id) => groups.get(id)?.map((row) => labelled(row, sheet, language))));
+        }
+        const totals = gathering.query(totalsSheet.sql).map((row) => labelled(row, totalsSheet, language));
+        content.push(worksheet(totalsSheet, totals, language));
         await gathering.close();
-        const content = sheets.map((sheet, index) => {
-          const columns = [
-            ...leadingColumns,
-            ...sheet.columns,
-            ...trailingColumns,
-            ...(onlyPublic ? [] : [reviewedColumn]),
-            ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
-          ];
-          const header = columns.map((column): Cell => ({ value: column[language], fontWeight: 'bold' }));
-          const rows = meetings.flatMap((meeting) => rowsOf(meeting, entries.get(String(meeting.id)), index, language));
-          return {
-            sheet: sheet[language],
-            data: [header, ...rows],
-            columns: columns.map(({ width }) => ({ width })),
-            stickyRowsCount: 1,
-            orientation: 'landscape' as const,
-          };
-        });
         await writeExcelFile(content, {
           fontFamily: 'Calibri',
           fontSize: 11,
@@ -79,18 +97,40 @@ export const workbook: ExportFormat = {
 
 /** By date, undated ones last, with the names of bodies as users have merged them. */
 function meetingsOf(gathering: Gathering): TableRow[] {
-  const table = (name: string): TableRow[] =>
-    exportedTables.filter((each) => each.name === name).flatMap((each) => [...gathering.rows(each)]);
-  const bodies = new Map(table('bodies').map((body) => [body.id, body]));
-  return table('meetings')
-    .map((meeting): TableRow => {
-      const body = bodies.get(meeting.body_id);
-      return { ...meeting, ...(body && { body: body.name ?? null, organization: body.organization ?? null }) };
-    })
-    .sort((a, b) => String(a.date ?? 'undated').localeCompare(String(b.date ?? 'undated'), 'en'));
+  return gathering.query(
+    `SELECT m.id, m.date, m.superseded_by, coalesce(b.name, m.body) AS body, iif(b.id IS NULL, m.organization, b.organization) AS organization
+      FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id ORDER BY m.date NULLS LAST, m.rowid`,
+  );
 }
 
-function rowsOf(meeting: TableRow, entry: Entry | undefined, sheet: number, language: OfficeLanguage): Cell[][] {
+function worksheet({ columns, ...names }: Heading, rows: readonly Value[][], language: OfficeLanguage) {
+  const header = columns.map((column): Cell => ({ value: column[language], fontWeight: 'bold' }));
+  return {
+    sheet: names[language],
+    data: [header, ...rows.map((row) => row.map(cellOf))],
+    columns: columns.map(({ width }) => ({ width })),
+    stickyRowsCount: 1,
+    orientation: 'landscape' as const,
+  };
+}
+
+function labelled(
+  { meeting: _meeting, ...row }: TableRow,
+  { columns }: DetailSheet,
+  language: OfficeLanguage,
+): Value[] {
+  return Object.values(row).map(
+    (value, at) =>
+      columns[at]?.labels?.[language]?.[String(value)] ?? (typeof value === 'number' ? value : value?.toString()),
+  );
+}
+
+function rowsOf(
+  meeting: TableRow,
+  entry: Entry | undefined,
+  rows: readonly Value[][],
+  language: OfficeLanguage,
+): Value[][] {
   if (!entry) return [];
   const text = (name: string): Value => meeting[name]?.toString();
   const answer = (flag: boolean): string => answers[language][flag ? 1 : 0];
@@ -103,7 +143,7 @@ function rowsOf(meeting: TableRow, entry: Entry | undefined, sheet: number, lang
     ...(entry.isReviewed === null ? [] : [answer(entry.isReviewed)]),
     ...(entry.models ? [entry.models] : []),
   ];
-  return (entry.rows[sheet] ?? []).map((row) => [...leading, ...row, ...trailing].map(cellOf));
+  return rows.map((row) => [...leading, ...row, ...trailing]);
 }
 
 /** The text format keeps a string from becoming a number, date or formula, even when the cell is edited. */

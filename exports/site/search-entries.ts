@@ -1,6 +1,10 @@
 // What the site's search finds of a meeting: each item, and the meeting itself with its attendance.
+import { summaryReader } from '../../catalogue/search/decision-summaries.ts';
 import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
+import { decidingVote } from '../../schemas/decision-summary.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
+import { resultLines } from '../result-lines.ts';
 import type { Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
 import type { Site } from './pages/site.ts';
@@ -13,7 +17,7 @@ export interface Entry {
   readonly title: string;
   readonly text: string;
   readonly filters: readonly (readonly string[])[];
-  readonly meta: { readonly date: string | null; readonly reviewed: boolean };
+  readonly meta: { readonly date: string | null; readonly reviewed: boolean; readonly lines: string };
 }
 
 const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ');
@@ -29,6 +33,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
     printed: string[],
     others: (string | null)[],
     filters: string[][],
+    lines = '[]',
   ): Entry => {
     const all = spaced(printed.join(' '));
     const texts = [...printed, ...new Set(others.filter((other) => other !== null && !all.includes(spaced(other))))];
@@ -37,11 +42,12 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
       title: printable(title),
       text: printable(texts.filter(Boolean).join('\n')),
       filters: [['body', body.key], ['year', year], ...filters],
-      meta: { date, reviewed },
+      meta: { date, reviewed, lines },
     };
   };
   // A search by filters alone lists the items, and the meetings that have none.
   const listed = ['listed', '1'];
+  const linesOf = lineReader(site, record);
   const anchors = itemAnchors(record.items);
   const items = withoutGuesses(record).items.map(({ id, title, caseNumber, sections, decisions, attachments }) =>
     entry(
@@ -62,6 +68,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
           outcome,
         ]),
       ],
+      linesOf(id),
     ),
   );
   const { organization, title, location } = record.meeting;
@@ -73,4 +80,24 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
     items.length === 0 ? [listed] : [],
   );
   return [whole, ...items];
+}
+
+/** The result lines of an item, as JSON. */
+function lineReader({ archive, locale }: Site, { id: document, items }: MinutesRecord): (item: string) => string {
+  const read = summaryReader(archive.db);
+  // The site's tables omit doubtful outcomes and results, so only the record shows that a vote is on another motion.
+  const voted = new Set(
+    items.flatMap(({ decisions, votes }) =>
+      decisions.flatMap(({ id, outcome, votes: linked }) => {
+        const own = votes.filter((vote) => linked.includes(vote.id));
+        return decidingVote(outcome, own) ? `${document}.${id}` : [];
+      }),
+    ),
+  );
+  return (item) => {
+    const decisions = read(`${document}.${item}`).map((each) => (voted.has(each.id) ? each : { ...each, vote: null }));
+    return JSON.stringify(resultLines(decisions, locale), (_, value) =>
+      typeof value === 'string' ? printable(value) : value,
+    );
+  };
 }

@@ -23,6 +23,7 @@ export interface Gathering {
   link(edits: readonly LinkEdit[]): void;
   /** The rows of a table in the order in which they came, one at a time. */
   rows(table: Table): Iterable<TableRow>;
+  query(sql: string): TableRow[];
   close(): Promise<void>;
 }
 
@@ -52,6 +53,7 @@ export function openGathering(file: string): Gathering {
       db.exec('COMMIT');
     },
     rows: (table) => rowsOf(db, table),
+    query: (sql) => db.prepare(sql).all(),
     async close() {
       if (db.isOpen) db.close();
       await rm(file, { force: true });

@@ -33,7 +33,7 @@ function withoutBallots(vote: Vote): Vote {
 }
 
 /** Dissent that was entered by a reviewer, or is recorded in a sentence of its own, stays. */
-function withoutDissentFrom(votes: readonly Vote[], decision: Decision): Decision {
+export function withoutDissentFrom(votes: readonly Vote[], decision: Decision): Decision {
   if (decision.typed?.includes('dissent')) return decision;
   const names = votes.flatMap(({ ballots }) => ballots.flatMap(({ evidence }) => evidence));
   const dissent = decision.dissent.filter(({ evidence }) =>

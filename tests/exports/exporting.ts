@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { type ExportSummary, exportStore } from '../../exports/export.ts';
 import { exportFormats } from '../../exports/formats.ts';
 import type { Selection } from '../../exports/selection/documents.ts';
@@ -76,7 +77,9 @@ function filesIn(folder: string): ReadonlyMap<string, Buffer> {
 
 /** All text of an export: that of its files, and for Parquet what an independent reader finds in them. */
 export async function everyWord(format: string, { files, folder }: Exported): Promise<string> {
-  const plain = [...files].map(([name, content]) => `${name}\n${content.toString()}`);
+  const plain = [...files].map(([name, content]) => (name.endsWith('.xlsx') ? name : `${name}\n${content.toString()}`));
+  const workbook = files.get('minutebook.xlsx');
+  if (workbook) plain.push(...Object.values(unzipSync(workbook)).map((part) => strFromU8(part)));
   if (format !== 'parquet') return plain.join('\n');
   const { parquetRows } = await import('./duck.ts');
   const tables = [...files.keys()].filter((name) => name.endsWith('.parquet'));

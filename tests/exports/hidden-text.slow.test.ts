@@ -5,7 +5,7 @@ import { hiddenSentences, hiddenText } from '../../fixtures/hostile/hidden.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { minutebook } from '../apps/command.ts';
-import { emptyFolder, exported, publicFormats, removeFolders } from './exporting.ts';
+import { emptyFolder, everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 
 afterAll(removeFolders);
 
@@ -26,9 +26,9 @@ describe('minutes with hidden sentences, read from their PDF', () => {
   });
 
   it.each(publicFormats.filter((name) => name !== 'parquet'))('go to %s without any of them', async (format) => {
-    const { files, summary } = await exported(store, format, { onlyPublic: true });
-    expect(summary.documents).toBe(1);
-    const words = [...files.values()].map((content) => content.toString()).join('\n');
+    const result = await exported(store, format, { onlyPublic: true });
+    expect(result.summary.documents).toBe(1);
+    const words = await everyWord(format, result);
     const hidden = hiddenSentences.map(({ text }) => text).flatMap((text) => [text, text.split(' ')[0] ?? text]);
     expect(hidden.filter((text) => words.includes(text))).toEqual([]);
   });

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { XmlDocument } from 'libxml2-wasm';
+import readExcelFile from 'read-excel-file/node';
 import { afterAll, describe, expect, it } from 'vitest';
 import { textOfCell } from '../../exports/csv/csv.ts';
 import { parquetRows } from './duck.ts';
@@ -53,6 +54,7 @@ function textsInXml(xml: string): string[] {
 /** What a reader of a file finds in it: the texts, each whole. */
 async function textsOf({ folder }: Exported, name: string, content: string): Promise<string[]> {
   if (name.endsWith('.parquet')) return textsIn(await parquetRows(path.join(folder, name)));
+  if (name.endsWith('.xlsx')) return textsIn(await readExcelFile(path.join(folder, name)));
   if (name.endsWith('.csv'))
     return parse(content, { record_delimiter: '\r\n' })
       .flat()
@@ -66,9 +68,9 @@ async function textsOf({ folder }: Exported, name: string, content: string): Pro
   return textsIn(JSON.parse(content));
 }
 
-/** XML knows no escape character at all, so it stands as a replacement. */
+/** XML knows no escape character at all, so it is replaced or dropped. */
 const asIn = (format: string, text: string): string =>
-  format === 'akoma-ntoso' ? text.replace('\u001B', '\u{FFFD}') : text;
+  text.replace('\u001B', { 'akoma-ntoso': '\u{FFFD}', xlsx: '' }[format] ?? '\u001B');
 
 describe.each(publicFormats)('hostile text exported to %s', (format) => {
   it('is the same text for whoever reads it, and no name of a file', async () => {

@@ -37,7 +37,8 @@ it('keeps text as text in the workbook, and names the meeting in every row', asy
     ['Dato', 'Organ', 'Punkt', 'Titel', 'Beslutning'],
     ...texts.with(3, `${'x'.repeat(32_766)}…`).map((text) => [date, body, '2.10', '@SUM(A1)', text]),
   ]);
-  for (const { data } of sheets) for (const row of data.slice(1)) expect(row.slice(0, 2)).toEqual([date, body]);
+  for (const { data } of sheets.slice(0, -1))
+    for (const row of data.slice(1)) expect(row.slice(0, 2)).toEqual([date, body]);
   for (const part of Object.values(unzipSync(bytes))) expect(strFromU8(part)).not.toMatch(/<f[ >]/);
 });
 
@@ -50,7 +51,7 @@ it('lists undated meetings last, under their organisation if they name no body, 
     meeting: { ...dated.meeting, date: null, body: null, organization: 'Roklubben' },
   });
   const bytes = await workbookOf([undated, dated]);
-  const meetings = (await readExcelFile(bytes)).at(-1)?.data ?? [];
+  const meetings = (await readExcelFile(bytes)).at(4)?.data ?? [];
   expect(meetings.map((row) => [row[0], row[1], row.at(-1)])).toEqual([
     ['Dato', 'Organ', 'Gennemgået'],
     [dated.meeting.date, dated.meeting.body, 'Nej'],
@@ -63,7 +64,7 @@ it('lists undated meetings last, under their organisation if they name no body, 
 
 it('does not call a meeting unreviewed because the public view hides its review', async () => {
   const sheets = await readExcelFile(await workbookOf([inventedRecord('one', { closures: [] })], true));
-  expect(sheets.at(-1)?.data.map((row) => row.at(-1))).toEqual(['Dokument', idOf('one').slice(0, 12)]);
+  expect(sheets.at(4)?.data.map((row) => row.at(-1))).toEqual(['Dokument', idOf('one').slice(0, 12)]);
 });
 
 it('gives PDFs distinct names that every system takes', () => {

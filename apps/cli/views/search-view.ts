@@ -4,6 +4,7 @@ import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import type { Found, Hit } from '../../../catalogue/search/search.ts';
 import type { Marked } from '../../../catalogue/search/snippet.ts';
+import { type ResultLine, resultLines } from '../../../exports/result-lines.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
@@ -38,8 +39,14 @@ function hitText(hit: Hit): string {
     ...(snippet === null
       ? []
       : [wrapped(`${pc.dim(`${oneLine(snippet.label ?? snippet.kind)}:`)} ${markedText(snippet)}`, 2)]),
+    ...resultLines(hit.decisions, 'en').flatMap(factLines),
     `  ${pc.dim(evidence)}`,
   ].join('\n');
+}
+
+function factLines({ about, facts }: ResultLine): string[] {
+  const lines = facts.map(([label, value]) => wrapped(`${pc.dim(`${label}:`)} ${plain(value)}`, about ? 4 : 2));
+  return about ? [wrapped(plain(about), 2), ...lines] : lines;
 }
 
 function boxText(box: readonly number[] | null): string {

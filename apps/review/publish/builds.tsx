@@ -51,7 +51,7 @@ export function Builds(): ReactNode {
           </BuildForm>
         )}
       </QueryState>
-      <BuildForm list={data} body={{ kind: 'export', format: format === 'xlsx' ? 'csv' : format, all, ...office }}>
+      <BuildForm list={data} body={{ kind: 'export', format, all, ...office }}>
         <select
           aria-label={t.format}
           value={format}
@@ -153,7 +153,9 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
             </a>
           )}
           <a className="button" href={`/v1/builds/${id}/download`} download>
-            {build.office && format === 'csv' ? t.downloadWorkbook : `${t.download}${format ? ` (${format})` : ''}`}
+            {format === 'xlsx' || (build.office && format === 'csv')
+              ? t.downloadWorkbook
+              : `${t.download}${format ? ` (${format})` : ''}`}
           </a>
           {kind === 'site' && !isInFolder && <p className="muted">{t.upload}</p>}
         </div>

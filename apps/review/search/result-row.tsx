@@ -4,9 +4,10 @@ import { Link } from 'wouter';
 import type { MarkedText, SearchResult } from '../../../catalogue/browse/results.ts';
 import type { SimilarList } from '../../../catalogue/browse/similar.ts';
 import { isPassages } from '../../../catalogue/search/definitions.ts';
+import { resultLines } from '../../../exports/result-lines.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
-import { useMessages } from '../frame/language.tsx';
+import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { Badge } from '../ui/badge.tsx';
 import { Dialog } from '../ui/dialog.tsx';
@@ -18,6 +19,7 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
   const { item, title, snippet, caseId } = result;
   const t = useMessages(messages);
   const format = useFormat();
+  const { language } = useLanguage();
   const [showsSimilar, setShowsSimilar] = useState(false);
   const isOutside = isPassages(item);
   const page = snippet?.page ?? (isOutside ? null : result.page);
@@ -52,6 +54,17 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
           <Highlighted {...snippet} />
         </Link>
       )}
+      {resultLines(result.decisions, language).map(({ about, facts }, position) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two decisions may read the same, and the lines have no state.
+        <p key={position} className="search-facts">
+          {about && <small className="muted">{about}</small>}
+          {facts.map(([label, value]) => (
+            <span key={label}>
+              <strong>{label}:</strong> {value}
+            </span>
+          ))}
+        </p>
+      ))}
       <small className="row muted">
         <span>{[...source].filter(Boolean).join(' · ')}</span>
         {caseId && (

@@ -65,7 +65,8 @@ async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
       const { status, out, paths } = builds.get(params.parse(request.params).id);
       if (paths.size === 0) throw new HttpError('not_found', 'This build has no result.');
       const suffix = status.all ? '-internal' : '';
-      const workbook = status.office && paths.values().find((file) => file.endsWith('.xlsx'));
+      const workbook =
+        (status.office || status.format === 'xlsx') && paths.values().find((file) => file.endsWith('.xlsx'));
       if (workbook)
         return reply
           .header('content-disposition', `attachment; filename="minutebook${suffix}.xlsx"`)

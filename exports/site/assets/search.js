@@ -81,6 +81,11 @@ function excerptOf(content, source) {
   return [...parts, content.slice(from, rest?.start), rest ? '…' : ''];
 }
 
+function factsOf({ about, facts }) {
+  const parts = facts.map(([label, value]) => element('span', {}, element('strong', {}, `${label}:`), ` ${value}`));
+  return element('p', { className: 'result-facts' }, about && element('small', {}, about), ...parts);
+}
+
 function resultOf({ raw_url, meta, content, filters }, source) {
   const [, meeting, anchor] = /([0-9a-f]{16})(.*)\.html$/.exec(raw_url);
   const lang = source.language === 'und' ? '' : source.language;
@@ -90,7 +95,8 @@ function resultOf({ raw_url, meta, content, filters }, source) {
     const label = labelOf('outcome', outcome);
     return label ? [element('span', { className: `badge ${outcome}` }, label), ' '] : [];
   });
-  if (badges.length > 0)
+  const lines = JSON.parse(meta.lines ?? '[]');
+  if (badges.length + lines.length > 0)
     badges.push(element('span', { className: 'source' }, meta.reviewed ? text.reviewed : text.machineRead));
   return element(
     'li',
@@ -98,6 +104,7 @@ function resultOf({ raw_url, meta, content, filters }, source) {
     element('a', { href: `meetings/${meeting}.html${anchor && `#${anchor}`}`, lang }, meta.title || '…'),
     element('small', {}, `${labelOf('body', filters.body[0]) ?? ''} · ${date} `, ...badges),
     element('p', { lang }, ...excerptOf(content, source)),
+    ...lines.map(factsOf),
   );
 }
 

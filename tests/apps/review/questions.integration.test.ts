@@ -44,6 +44,10 @@ it('leads from a typing error to a case, a person and the open matters', async (
   await page.getByRole('img', { name: 'Loading' }).waitFor();
   slow.resolve();
   await expect.poll(() => page.locator('.search-result').count(), { timeout: 30_000 }).toBe(Number(divided));
+  await page
+    .locator('.search-facts', { hasText: /Voted against|Dissent/ })
+    .first()
+    .waitFor();
   expect(await axeFindings(page)).toEqual([]);
 
   const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Help' }).click()]);

@@ -155,7 +155,7 @@ it('searches all languages and shards, with filters, and shows markup as text', 
   expect(await found('year=2020')).toEqual(['Nya förskolorna']);
   expect(await found('q=partiløs')).toEqual([]);
   expect(await found('year=2024')).toEqual([markup]);
-  expect(await tab.page.locator('#results p').textContent()).toContain(markup);
+  expect(await tab.page.locator('#results p[lang]').textContent()).toContain(markup);
   expect(await tab.page.locator('#results :is(img, mark)').count()).toBe(0);
 });
 

@@ -46,10 +46,11 @@ const records = [...Map.groupBy(cases, ([language]) => language)].map(([language
     items: own.map((one, index) => item(index + 1, `Case ${cases.indexOf(one)}`, { sections: [section(one[1])] })),
   }),
 );
+const amounts = [{ value: 4100, currency: 'DKK', verbatim: '4.100 kr.' }];
 const operative = [{ text: 'at taget tækkes', evidence: [] }];
 records.push(
   meeting('roof', {
-    items: [item(1, 'Roof', { caseNumber: 'EMN-2025-004', decisions: [decision(1, 'Ja.', { operative })] })],
+    items: [item(1, 'Roof', { caseNumber: 'EMN-2025-004', decisions: [decision(1, 'Ja.', { operative, amounts })] })],
   }),
 );
 
@@ -129,4 +130,9 @@ describe('an index file', () => {
     expect(await own.page.locator('#fallback').isVisible()).toBe(true);
     expect(await found(own.page, 'Blaafjell')).toHaveLength(1);
   });
+});
+
+it('shows the amounts of a result', async () => {
+  await found(tab.page, 'tækkes');
+  expect(await tab.page.locator('.result-facts').textContent()).toBe('Amounts mentioned: 4,100 DKK');
 });

@@ -34,6 +34,7 @@ const exportOptions = z.object({
   since: z.string().optional(),
   baseUrl: z.string(),
   timeZone: z.string().optional(),
+  locale: z.enum(['en', 'da']).optional(),
   bagInfo: z.array(z.string()).optional(),
   newFields: z.boolean().default(false),
   public: z.boolean().default(false),
@@ -46,7 +47,7 @@ export function addExport(program: Command): void {
   const names = exportFormats.map(({ name }) => name);
   const command = program
     .command('export')
-    .summary('export records as CSV, Parquet, search feeds, open standards, PDFs or a deposit package')
+    .summary('export records as Excel, CSV, Parquet, search feeds, open standards, PDFs or a deposit package')
     .description(
       `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
     )
@@ -60,6 +61,7 @@ export function addExport(program: Command): void {
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
     .option('--new-fields', 'with --since: the OpenSearch index of an upgraded store has the current mapping')
+    .addOption(new Option('--locale <code>', "language of a workbook's headings (default: en)").choices(['en', 'da']))
     .option('--base-url <url>', 'URL prefix of OParl object ids', addressFrom, unknownAddress)
     .option('--time-zone <name>', 'time zone of the meetings, for OParl and Popolo (default: UTC)', timeZoneFrom)
     .option(
@@ -74,6 +76,7 @@ export function addExport(program: Command): void {
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
   addExamples(command, [
+    ['export --to xlsx --out workbook/', 'writes workbook/minutebook.xlsx'],
     ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
     ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
@@ -104,6 +107,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   checkSelection(format, selection);
   const bagInfo = options.bagInfo?.map(parseBagField);
   if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
+  if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
   const store = await openStore(options.store, { create: false });
   if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
     notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
@@ -119,7 +123,14 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
     const onProblem = (message: string): void => void (settings.json || notice(printable(message)));
     const target = {
       out: options.out,
-      settings: { baseUrl: options.baseUrl, timeZone: options.timeZone, olderIndex, bagInfo, onProblem },
+      settings: {
+        baseUrl: options.baseUrl,
+        timeZone: options.timeZone,
+        office: options.locale,
+        olderIndex,
+        bagInfo,
+        onProblem,
+      },
     };
     const order = {
       store,

@@ -1,0 +1,118 @@
+// "What was decided, who voted against, and how much money?" in search results, totals and the workbook.
+import readExcelFile from 'read-excel-file/node';
+import { afterAll, expect, it } from 'vitest';
+import { foundText } from '../../apps/cli/views/search-view.ts';
+import { search } from '../../catalogue/search/search.ts';
+import { resultLines } from '../../exports/result-lines.ts';
+import { publicView } from '../../pipeline/public/view.ts';
+import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '../../schemas/record.ts';
+import { catalogueOf, reading, rowsOf } from '../catalogue/archive.ts';
+import { ballot, decision, inventedRecord, item, on, person, storeOf, vote } from '../catalogue/invented.ts';
+import { exported, removeFolders } from './exporting.ts';
+
+afterAll(removeFolders);
+
+const sum = (value: number, kind: NonNullable<Amount['kind']>, currency = 'DKK'): Amount => ({
+  value,
+  currency,
+  verbatim: `${value} kr.`,
+  kind,
+});
+const counts = (yes: number, no: number) => ({ yes, no, abstain: null, absent: null });
+const amendment = vote(1, [ballot('Holm', 'p1', 'no')], { result: 'fail', counts: counts(2, 7) });
+const final = vote(1, [ballot('Ek', 'p2', 'no')], { id: 'i1.v2', result: 'pass', counts: counts(8, 1) });
+const granted = decision(1, 'Der bevilges 900 kr. til broen. Der overføres 70 kr. til fonden. Sagen om 5 kr. lukkes.', {
+  outcome: 'adopted',
+  votes: ['i1.v1', 'i1.v2'],
+  amounts: [sum(900, 'expenditure'), sum(70, 'other'), sum(5, 'other')],
+  dissent: [
+    { person: 'Bo Ek', personId: 'p2', group: null, text: 'Ek', evidence: on(3) },
+    { person: null, group: 'Venstre', text: 'Venstre tog forbehold.', evidence: on(3, 50, 60) },
+  ],
+});
+const meeting = (decisions: Decision[], votes: Vote[] = [amendment, final]) =>
+  inventedRecord({
+    name: 'harbour',
+    attendance: [person(1, 'Anna Holm'), person(2, 'Bo Ek', { party: 'F' })],
+    items: [item(1, 'Havnen', { decisions, votes })],
+    more: { closures: [] },
+  });
+const found = async (record: MinutesRecord, query = 'havnen') =>
+  reading(await catalogueOf(record), (db) => search(db, query, {}, 1));
+const lines = async (record: MinutesRecord, query?: string) =>
+  resultLines((await found(record, query)).hits[0]?.decisions ?? [], 'en');
+
+it('shows the deciding vote, each opponent once, and the amounts', async () => {
+  const facts = {
+    Vote: '8 for, 1 against',
+    'Voted against': 'Ek (F)',
+    Dissent: 'Venstre',
+    Expenditure: '900 DKK',
+    'Amounts mentioned': '70 DKK; 5 DKK',
+  };
+  expect(await lines(meeting([granted]))).toEqual([{ about: '', facts: Object.entries(facts) }]);
+  expect(foundText(await found(meeting([granted])))).toContain('8 for, 1 against');
+});
+
+it.each([
+  ['adopted', ['i1.v1'], undefined],
+  ['adopted', [], undefined],
+  ['rejected', ['i1.v1', 'i1.v2'], undefined],
+  ['rejected', ['i1.v1'], ['Motion failed', '2 for, 7 against']],
+  ['rejected', ['i1.v2'], ['Motion passed', '8 for, 1 against']],
+] as const)('gives a decision that is %s with the votes %j the tally %j', async (outcome, votes, tally) => {
+  const [line] = await lines(meeting([decision(1, 'Afgjort.', { outcome, votes: [...votes] })]));
+  expect(line?.facts[0]).toEqual(tally);
+});
+
+it('names each of several decisions, keeps the match, and calls no rejected sum expenditure', async () => {
+  const decisions = ['Bro', 'Mole', 'Kran', 'Fyr'].map((text, i) =>
+    decision(1, text, { id: `i1.d${i + 1}`, outcome: 'rejected', amounts: [sum(9, 'expenditure')] }),
+  );
+  expect(await lines(meeting(decisions), 'bro')).toEqual([
+    ...['Bro', 'Kran', 'Fyr'].map((text) => ({ about: `Rejected: ${text}`, facts: [['Amounts mentioned', '9 DKK']] })),
+    { about: 'Other decisions with a vote or amount: 1', facts: [] },
+  ]);
+});
+
+it('marks a vote that contradicts itself, and keeps its voters from the public', async () => {
+  const record = meeting([granted], [{ ...final, ballots: [...final.ballots, ballot('Ek', 'p2', 'yes')] }]);
+  expect(JSON.stringify(await lines(record))).toMatch(/check against the minutes.*Ek/);
+  expect(JSON.stringify(await lines(minutesRecord.parse(publicView(record).record)))).not.toContain('Ek');
+  expect((await sheetsOf(record, true)).Ballots).toEqual([]);
+});
+
+it('counts unknown amounts beside a total, and adds no row to expenditure_years', async () => {
+  const unclear = decision(1, 'Tilskud.', { id: 'i1.d2', outcome: 'unknown', amounts: [sum(3, 'expenditure', 'EUR')] });
+  const file = await catalogueOf(meeting([granted, unclear]));
+  const totals = (view: string) =>
+    rowsOf(file, `SELECT currency, total, decisions, unknown FROM ${view}`).map(Object.values);
+  expect(totals('expenditure_totals')).toEqual([
+    ['DKK', 900, 1, 1],
+    ['EUR', null, 0, 1],
+  ]);
+  expect(totals('expenditure_years')).toEqual([['DKK', 900, 1, 1]]);
+});
+
+async function sheetsOf(record: MinutesRecord, onlyPublic = false) {
+  const { folder } = await exported(await storeOf(record), 'xlsx', { onlyPublic });
+  const sheets = await readExcelFile(`${folder}/minutebook.xlsx`);
+  return Object.fromEntries(sheets.map(({ sheet, data }) => [sheet, data.slice(1)]));
+}
+
+it('gives the workbook a row for each amount, ballot and total', async () => {
+  const { Amounts, Ballots, Totals } = await sheetsOf(meeting([granted]));
+  expect(Amounts?.map((row) => row.slice(4, 9))).toEqual([
+    [900, 'DKK', 'Expenditure', 'Yes', 'adopted expenditure'],
+    [70, 'DKK', 'Other', 'No', 'not expenditure'],
+    [5, 'DKK', 'Other', 'No', 'unknown'],
+  ]);
+  expect(Ballots?.map((row) => row.slice(4, 14))).toEqual([
+    ['Anna Holm', null, 'Against', 'No', 1, null, 'Failed', 'Holm', null, 3],
+    ['Bo Ek', 'F', 'Against', 'No', 2, null, 'Passed', 'Ek', null, 3],
+  ]);
+  expect(Totals).toEqual([
+    ['2024', 'Byrådet', 900, 'DKK', 1, 1, expect.stringContaining('No transfers'), 'Klithede Kommune'],
+  ]);
+  await expect(exported(await storeOf(), 'xlsx', { since: '0' })).rejects.toThrow('Leave out --since');
+});
