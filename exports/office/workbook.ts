@@ -1,4 +1,4 @@
-// One Excel workbook in which every row names its meeting. See docs/exports.md#downloads-in-the-app.
+// One Excel workbook in which every row names its meeting. See docs/exports.md#excel.
 
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { MinutebookError } from '../../pipeline/errors.ts';

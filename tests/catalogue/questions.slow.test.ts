@@ -55,9 +55,9 @@ const answers: readonly (readonly unknown[][])[] = [
   ],
   // The cycle path, the roof and the playground. Not the fee, the rejected pool, the draft or the committee's lamps.
   [
-    ['2023', 'DKK', 2_400_000 + 600_000 + 150_000, 3, 1],
-    ['2024', 'DKK', 75_000, 1, 0],
-    ['2024', 'EUR', 2_000, 1, 0],
+    ['2023', 'DKK', 2_400_000 + 600_000 + 150_000, 3, 1, 0],
+    ['2024', 'DKK', 75_000, 1, 0, 0],
+    ['2024', 'EUR', 2_000, 1, 0, 0],
   ],
   [
     ['2023-03-06', 'Teknisk Udvalg', 'adopted', 'its case number'],
