@@ -161,6 +161,8 @@ export function rejectOthers(rejects: Role, source: Source): Annotation {
   return { role: 'not-fact', rejects, source, confidence: 1, start: 0, end: Number.MAX_SAFE_INTEGER };
 }
 
+export const isFact = (each: Annotation): each is FactAnnotation => each.role !== 'not-fact' && each.role !== 'closed';
+
 /** Removes one annotation, and none that overlaps it. */
 export function reject(annotation: FactAnnotation, source: Source): Annotation {
   return { ...rejectOthers(annotation.role, source), replaces: [annotation] };

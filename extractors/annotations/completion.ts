@@ -13,6 +13,7 @@ import {
   type FactAnnotation,
   type FieldAnnotation,
   type HeadingAnnotation,
+  isFact,
   meetingFields,
   passagesOf,
   ruleOf,
@@ -30,9 +31,8 @@ export function completed(
   lower: readonly Annotation[],
   segmented: Segmented,
 ): Annotation[] {
-  const open = added.filter((each): each is FactAnnotation => each.role !== 'not-fact' && each.role !== 'closed');
   const complete = new Map<Annotation, FactAnnotation>();
-  for (const [role, own] of Map.groupBy(open, ({ role }) => role)) {
+  for (const [role, own] of Map.groupBy(added.filter(isFact), ({ role }) => role)) {
     const pairs = paired(own, merge(lower, role), ruleAnnotations(lower, role));
     for (const [annotation, other] of pairs) complete.set(annotation, withParts(annotation, other, own, segmented));
   }

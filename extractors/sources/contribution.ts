@@ -3,7 +3,7 @@
 import type { Vote } from '../../schemas/record.ts';
 import { accessIn } from '../access/earlier.ts';
 import type { Annotation, Source, VoteAnnotation } from '../annotations/annotation.ts';
-import { restated } from '../annotations/annotation.ts';
+import { isFact, restated } from '../annotations/annotation.ts';
 import { completed } from '../annotations/completion.ts';
 import { merge } from '../annotations/merge.ts';
 import { overlap } from '../annotations/spans.ts';
@@ -25,12 +25,27 @@ export function withSource(
   const earlier = lower.notes.earlier?.below === source ? lower.notes.earlier : { ...accessIn(lower), below: source };
   const own =
     source === 'correction' ? annotations : withClosedAttachments(lower, source, withoutRepeats(lower, annotations));
-  const all = [...lower.annotations, ...completed(withOutcomes(own, lower), lower.annotations, lower.segmented)];
+  const complete = completed(withOutcomes(own, lower), lower.annotations, lower.segmented);
+  const all = [...lower.annotations, ...(source === 'correction' ? relinked(own, complete) : complete)];
   return {
     ...lower,
     annotations: source === 'correction' ? all : [...all, ...strayHeadings(lower, all, source, earlier.withheld)],
     notes: { ...lower.notes, ...notes, earlier },
   };
+}
+
+/** An edit names an earlier one by identity, so it has to name the completed copy, and takes that one's parts. */
+function relinked(edits: readonly Annotation[], complete: readonly Annotation[]): Annotation[] {
+  const copies = new Map<Annotation | undefined, Annotation>();
+  return edits.map((edit, index) => {
+    const fact = isFact(edit) ? edit : undefined;
+    const amended = copies.get(fact?.amends);
+    const own =
+      amended && isFact(amended) ? { ...amended, amends: amended, values: fact?.values } : (complete[index] ?? edit);
+    const copy = edit.replaces ? { ...own, replaces: edit.replaces.map((other) => copies.get(other) ?? other) } : own;
+    copies.set(edit, copy);
+    return copy;
+  });
 }
 
 /** The public view needs a closed attachment in order to withhold its name, so only a reviewer can replace one. */

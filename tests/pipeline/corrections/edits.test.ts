@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { goldOf } from '../../../pipeline/corrections/gold.ts';
 import { differencesBetween } from '../../../pipeline/reextract/differences.ts';
-import type { Edit } from '../../../schemas/correction.ts';
+import type { Edit, FactRole, FactValues } from '../../../schemas/correction.ts';
 import { add } from './guild.ts';
 import { openMeeting } from './meeting.ts';
 
@@ -39,6 +39,24 @@ describe('an edit', () => {
       'Dexter Oakes',
       'Edith Pryor',
     ]);
+  });
+
+  it('changes and deletes added facts that overlap extracted ones', async () => {
+    const facts: [FactRole, string, string, FactValues][] = [
+      ['heading', 'Village pond', 'i2', { title: 'The pond' }],
+      ['attendee', 'Marlow', 'p2', { status: 'absent' }],
+      ['decision', 'the bench be repaired', 'i1.d1', { text: 'Repair the seat.' }],
+      ['vote', 'carried with 2 votes for', 'i1.v1', { abstain: 0 }],
+      ['attachment', 'Estimate from the', '/items/0/attachments/0', { name: 'Estimate' }],
+      ['date', '12 March 2024', 'date', { value: '2024-03-13' }],
+    ];
+    const atOnce = async (edits: Edit[]) => goldOf(await (await openMeeting()).correct(...edits));
+    const { correct } = await openMeeting();
+    await correct(...facts.map(([role, quote]) => add(role, quote)));
+    const changed = await correct(...facts.map(([, , fact, values]): Edit => ({ op: 'set', fact, values })));
+    expect(goldOf(changed)).toEqual(await atOnce(facts.map(([role, quote, , values]) => add(role, quote, values))));
+    const deletions = facts.map(([, , fact]): Edit => ({ op: 'delete', fact }));
+    expect(goldOf(await correct(...deletions))).toEqual(await atOnce(deletions));
   });
 
   it("splits and merges items, and keeps a profile's facts", async () => {
