@@ -10,4 +10,8 @@ export const privacyWords = z.strictObject({
   copies: phrases,
   /** Words about one person's case. Those of policy, such as "health" or "children", would mark half of a council's items. */
   subjects: rows(sensitiveSubject),
+  /** Where nouns are capitalised: determiners and adjectives that never precede a name ("each", "annual"). */
+  beforeThings: phrases.default([]),
+  /** Other determiners, pronouns, adjectives and nouns. Capitalised words are no name if all of them are listed. */
+  commonWords: phrases.default([]),
 });

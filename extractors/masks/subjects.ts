@@ -11,7 +11,7 @@ import { nameParticles } from '../languages/international.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
 import { nameWordsOf } from '../text/names/name-words.ts';
-import { findPhrases, listMatcher, phraseMatcher } from '../text/phrases/matcher.ts';
+import { findPhrases, listMatcher, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { sentencesIn } from '../text/sentences.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 
@@ -44,6 +44,8 @@ const capitalisedRun = new RegExp(
 const matchers = perLexicon(({ language }) => ({
   subjects: phraseMatcher(language.privacy.subjects),
   honorifics: listMatcher(language.attendance.honorifics),
+  beforeThings: listMatcher(language.privacy.beforeThings),
+  commonWords: listMatcher([...language.privacy.beforeThings, ...language.privacy.commonWords]),
 }));
 
 /** In printed order. `text` is the record's canonical text. */
@@ -107,8 +109,15 @@ function namesIn(text: string, sentence: Span, lexicon: Lexicon): Span[] {
     const isName =
       words.length >= (isAddressed ? 1 : 2) && words.length <= maxNameWords && /^\p{Lu}.{0,20}\p{L}{2}/u.test(name);
     const end = sentence.start + index + whole.length;
-    return isName ? { start: end - name.length, end } : [];
+    return isName && (isAddressed || !isNounPhrase(words, lexicon)) ? { start: end - name.length, end } : [];
   });
+}
+
+/** "Denne Overenskomst", "Jedes Grundstück". An unknown word may be a name, as in "Denne Quist". */
+function isNounPhrase(words: readonly string[], lexicon: Lexicon): boolean {
+  const { beforeThings, commonWords } = matchers(lexicon);
+  if (words.length === 2 && wholeIn(beforeThings, fold(words[0] ?? ''))) return true;
+  return words.every((word) => wholeIn(commonWords, fold(word)));
 }
 
 /** "Yesterday Karen Holm …": the first word of a sentence is no part of a name that is printed elsewhere without it. */

@@ -25,3 +25,19 @@ subjects:
       karantæne*]
   - employment: [afskedig*, afsked, opsigelse*, opsagt, fyret, fyring af, fratræd*, personalesag*,
       tjenstlig samtale, lønforhøjelse*, løntillæg*, lønforhandling*, prøvetid*, sygefravær*, barsel*]
+beforeThings: [dette, disse, hver, hvert, enhver, ethvert, intet, samtlige, saadan*, sådan*, hvilken, hvilket, hvilke,
+  mit, vort, aarlig*, årlig*, maanedlig*, månedlig*, ugentlig*, fornyet, fornyede, midlertidig*, foreløbig*, personlig*,
+  skriftlig*, mundtlig*, offentlig*, eventuel*, ekstraordinær*, paalignede, pålignede, '*kommunal', '*kommunalt',
+  teknisk, socialt, lovens, '*slovens']
+commonWords: [denne, samme, anden, andet, andre, alle, begge, flere, nogen, noget, nogle, min, vor, vore, vores, sin,
+  sit, hendes, deres, dens, dets, '*nævnte', '*staaende', '*stående', følgende, omtalte, paagældende, pågældende,
+  vedkommende, '*liggende', indkomne, første, sidste, næste, ny, nyt, hele, øvrige, yderligere, ligeledes, endvidere,
+  ialt, '*kommunens', amtets, statens, '*raadets', '*rådets', '*udvalgets', '*ministeriets', '*direktoratets',
+  '*tionens', '*elsens', '*ningens', '*skattens', skolens, rettens, fristens, '*ernes', hustruens, barnets, januar,
+  februar, marts, april, juni, juli, august, september, oktober, november, december, '*komst', '*komsten', '*delse',
+  '*gelse', '*kelse', '*lelse', '*melse', '*pelse', '*relse', '*telse', '*velse', '*melser', '*ering', '*ligning',
+  '*tegning', '*regning', '*ordning', '*holdning', '*slutning', '*handling', '*stilling', '*betaling', '*klæring',
+  '*lysning', '*forening', '*ighed', '*tion', '*skab', '*sætning', '*søgning', '*andragende', '*beløb*', '*afgift*',
+  '*udgift*', '*indtægt*', '*skat', '*skatten', '*tilskud', '*hjælp', '*løn', '*kontrakt*', '*forslag*', '*cirkulære*',
+  cirk, aftale*, sag, sagen, sager, lov, krav, pris, brev, forhold, ansvar, udløb, erhverv, varsel, ejendom*, parcel,
+  matr, nr, kr, telefon, aars, års, maaned*, måned*, md, kvartal*, kvt, kvtl]

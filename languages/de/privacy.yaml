@@ -17,3 +17,13 @@ subjects:
       diebstahl*, unterschlagung*, belästigung*, beschwerde* (über|gegen), räumungsklage*]
   - employment: [kündigung*, gekündigt, entlassung*, entlassen, personalangelegenheit*, abfindung*, aufhebungsvertrag*,
       gehaltserhöhung*, höhergruppierung*, probezeit*, elternzeit]
+beforeThings: [dieses, jenes, jede, jeder, jedes, jedem, jeden, solch*, welche, welches, sämtliche*, sämmtliche*,
+  etwaige*, jährliche*, monatliche*, erneute*, vorläufige*, schriftliche*, mündliche*, öffentliche*, fristlose*,
+  ordentliche*, außerordentliche*, ausserordentliche*, offene*, ausstehende*]
+commonWords: [diese, dieser, diesem, diesen, jene, jener, alle, beide, einige, mehrere, andere*, weitere*, unser,
+  unsere*, sein, seine*, ihr, ihre*, deren, dessen, '*genannte', '*genannter', besagte*, obige*, folgende*,
+  vorstehende*, vorliegende*, erste*, letzte*, nächste*, neue, neuer, neues, '*arung', '*erung', '*igung', '*ellung',
+  '*ndlung', '*ahlung', '*gelung', '*eilung', '*hnung', '*dnung', '*ärung', '*idung', '*tzung', '*altung', '*ungen',
+  '*heit', '*keit', '*schaft', '*tion', '*vertrag*', '*verträge', '*antrag*', '*anträge', '*betrag*', '*beträge',
+  '*beitrag*', '*beiträge', '*kosten', '*gesuch', '*schreiben', '*bericht', '*vorschlag', '*maßnahme*', '*abkommen',
+  sache, fall, frist, summe]

@@ -20,3 +20,6 @@ subjects:
       reported to the police]
   - employment: [dismissal, dismissed, to dismiss, redundan*, grievance*, probation*, appraisal*, performance review*,
       (salary|pay) (increase|rise|review), termination of … (employment|contract), severance, maternity]
+beforeThings: [each, every, such, these, those, annual, monthly, quarterly]
+commonWords: [said, our, its, any, all, other, further, following, '*agreement', '*tion', '*tions', contract, notice,
+  report, policy]

@@ -16,3 +16,11 @@ subjects:
       tyveri*, underslag*, trakasser*, klage* på, utkastelse*]
   - employment: [avskjed*, oppsigelse*, oppsagt, sagt opp, personalsak*, sluttavtale*, lønnsøkning*, lønnstillegg*,
       prøvetid*, sykefravær*]
+beforeThings: [dette, disse, hver, hvert, enhver, ethvert, intet, samtlige, saadan*, sådan*, hvilken, hvilket, hvilke,
+  aarlig*, årlig*, fornyet, midlertidig*, skriftlig*, offentlig*, eventuel*]
+commonWords: [denne, samme, anden, annen, andre, alle, begge, flere, vor, vår, deres, '*nævnte', '*nevnte', '*staaende',
+  '*stående', følgende, vedkommende, første, sidste, siste, næste, neste, ny, kommunens, statens, '*skabets',
+  '*skapets', '*styrets', '*komst', '*komsten', '*delse', '*gelse', '*kelse', '*lelse', '*melse', '*pelse', '*relse',
+  '*telse', '*velse', '*melser', '*ering', '*ligning', '*tegning', '*regning', '*ordning', '*holdning', '*slutning',
+  '*handling', '*stilling', '*betaling', '*klæring', '*lysning', '*forening', '*ighed', '*ighet', '*tion', '*sjon',
+  '*andragende', '*søknad', '*beløb*', '*beløp*', '*kontrakt*', '*forslag*', avtale*, sag]

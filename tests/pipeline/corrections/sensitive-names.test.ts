@@ -17,6 +17,11 @@ it.each<[Code, string, string]>([
   ['da', 'Viceværten Viggo Quist er sygemeldt, så ring ikke til Viggo Quist.', 'Viggo Quist: health'],
   ['da', 'Det vedtoges at yde fru Quist 20 Kr. i Fattighjælp.', 'Quist: relief'],
   ['da', 'Der betales plejeløn til V. Quist for drengen.', 'V. Quist: children'],
+  ['da', 'Denne Quist er i Restance.', 'Denne Quist: arrears'],
+  ['da', 'Else Henning er i Restance.', 'Else Henning: arrears'],
+  ['da', 'August Hvilsom er i Restance.', 'August Hvilsom: arrears'],
+  ['de', 'Dieser Hartung erhält eine Abmahnung.', 'Dieser Hartung: discipline'],
+  ['en', 'Said Oakes is on sick leave.', 'Said Oakes: health'],
   ['en', 'Dexter Oakes was rude again. He will get a written warning.', 'Dexter Oakes: discipline'],
   ['en', 'It was agreed to dismiss Mr Oakes from the end of June.', 'Oakes: employment'],
   ['en', 'Site Manager Dexter Oakes is on sick leave.', 'Dexter Oakes: health'],
@@ -35,9 +40,14 @@ it.each<[Code, string, string]>([
 it.each<[Code, string]>([
   ['da', 'Ida Berg oplyste, at restancerne er faldet.'],
   ['da', 'Viggo Quist fortalte om sundhed for børn og unge.'],
+  ['da', 'Denne Overenskomst kan ophøre ved Opsigelse med 3 Maaneders Varsel.'],
+  ['da', 'Enhver Grusgrav er i Restance. Kommunens Tilskud bortfalder i Marts Maaned.'],
+  ['no', 'Samme Beløb er sendt til inkasso.'],
+  ['de', 'Diese Vereinbarung wird gekündigt. Jedes Grundstück ist betroffen.'],
+  ['en', 'Such Premises are in arrears.'],
   ['en', 'The policy on sick leave was adopted.'],
   ['en', 'The Finance Committee will report on arrears.'],
-])('points at no attendee, institution or policy: %s %s', async (code, sentence) => {
+])('points at no attendee, institution, policy or noun: %s %s', async (code, sentence) => {
   expect(await found(code, sentence)).toEqual([]);
 });
 
