@@ -43,6 +43,8 @@ export const metadataReport = z.strictObject({
   warnings: z.array(z.string()).describe('unmatched rows, ambiguous dates and conflicts'),
 });
 
+export const flag = z.enum(['true', 'false']).default('false');
+
 export const uploadResponse = z.strictObject({
   batch: batchId,
   documents: z.array(fileResult).describe('in upload order'),

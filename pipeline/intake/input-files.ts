@@ -3,15 +3,18 @@
 import { MinutebookError } from '../errors.ts';
 import type { NamedFile } from '../metadata/matching.ts';
 import { isTransient } from '../run/result.ts';
-import { type ListingOptions, listingOf, pair } from '../run/sources.ts';
+import { type ListingOptions, listingOf, namedSource, pair } from '../run/sources.ts';
 import { kindByName } from '../sources/file-kind.ts';
 import { type OpenSource, openSource } from '../sources/open.ts';
 import type { Target } from '../sources/open-scan.ts';
 import type { Skipped, Source } from '../sources/source.ts';
+import { asText } from '../sources/text-files.ts';
 import { findInNamedZip } from '../sources/zip-sources.ts';
 import { labelOf, saveUpload } from './upload.ts';
 
 export interface StreamedFile extends NamedFile {
+  /** It is read like a file that `import` is given by name. Otherwise it has to be a PDF or a scan. */
+  readonly mayBeText?: boolean;
   open(): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
 }
 
@@ -20,8 +23,13 @@ export type InputFile = Source | StreamedFile;
 /** Gives the file as a PDF on this machine. Rejects with a MinutebookError if it cannot be read. */
 export async function openInputFile(file: InputFile, target: Target): Promise<OpenSource> {
   if (!('open' in file)) return openSource(file, target);
-  const { relative } = file;
-  const { original, kind, release } = await saveUpload(await file.open(), relative, target.maxBytes);
+  const { path, relative, mayBeText } = file;
+  const other = mayBeText ? 'markup' : 'scan';
+  const { original, kind, release } = await saveUpload(await file.open(), relative, target.maxBytes, other);
+  if (kind === 'markup')
+    return namedSource({ path, bytes: Buffer.from(original.path), isUpload: true }, relative, original, {})
+      .then((source) => openSource(source, target))
+      .finally(release);
   if (kind === 'scan') return openSource({ ...original, relative, kind }, target).finally(release);
   return { original: relative.includes('/') ? { ...original, relative } : original, release };
 }
@@ -39,9 +47,9 @@ export async function withStreamedZip(
   if (upload instanceof MinutebookError) return use([{ ...source, problem: upload }], []);
   try {
     const saved = { ...source, file: Buffer.from(upload.original.path) };
-    const { sources, skipped } = listingOf(
-      upload.kind === 'zip' ? await pair(await findInNamedZip(saved, folder), options) : [{ source: saved }],
-    );
+    const finds =
+      upload.kind === 'zip' ? await pair(await findInNamedZip(saved, folder, options), options) : [{ source: saved }];
+    const { sources, skipped } = listingOf(options.textFiles ? await Array.fromAsync(finds, asText) : finds, options);
     await use(sources, skipped);
   } finally {
     await upload.release();

@@ -1,10 +1,12 @@
-// Accepts the files of one upload as a batch: PDFs, scans and ZIP files, with their metadata and transcriptions.
+// Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
 import { MinutebookError } from '../errors.ts';
 import type { Rebuilder } from '../inputs/rebuild.ts';
 import type { FindingAid, MetadataOptions } from '../metadata/finding-aid.ts';
 import { openFindingAid } from '../metadata/open.ts';
 import { supplyAtIntake } from '../metadata/supply.ts';
 import { rebuildExtracted, type StoredFile } from '../metadata/update.ts';
+import type { ListingOptions } from '../run/sources.ts';
+import { hasExtension, mayBeText } from '../sources/file-kind.ts';
 import { sourceLimits } from '../sources/limits.ts';
 import { NotJoined, type Skipped } from '../sources/source.ts';
 import type { Store } from '../store/store.ts';
@@ -25,6 +27,7 @@ interface UploadContext {
   readonly store: Store;
   readonly rebuilder: Rebuilder;
   readonly limits: { readonly uploadBytes: number; readonly filesPerUpload: number };
+  readonly listing: ListingOptions;
   /** Called for each PDF, scan and ZIP entry. */
   onFile(file: UploadedFile): void;
 }
@@ -60,9 +63,11 @@ export class UploadBatch {
 
   async addFile(file: StreamedFile): Promise<void> {
     this.aid ??= await openFindingAid(this.#metadata);
-    const zip = { folder: file.path.includes('/') ? file.path : '', maxBytes: this.#context.limits.uploadBytes };
+    const { listing, limits } = this.#context;
+    const zip = { ...listing, folder: file.path.includes('/') ? file.path : '', maxBytes: limits.uploadBytes };
     if (isStreamedZip(file)) await withStreamedZip(file, zip, (sources, skipped) => this.#accept(sources, skipped));
-    else if (/\.(?:xml|alto|hocr)$/i.test(file.path)) await this.#saveTranscription(file);
+    else if (listing.textFiles && mayBeText(file.path)) await this.#accept([{ ...file, mayBeText: true }], []);
+    else if (hasExtension(file.path, 'xml', 'transcription')) await this.#saveTranscription(file);
     else await this.#accept([file], []);
   }
 

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { isHidden } from '../local-paths.ts';
 import { decodeText } from '../sources/encoding.ts';
-import { type FileKind, isJpeg2000, isPlainText, kindByName, kindOf } from '../sources/file-kind.ts';
+import { type FileKind, isJpeg2000, isPlainText, kindByName, kindOf, mayBeText } from '../sources/file-kind.ts';
 import { headOf, textFormatOf } from '../sources/formats.ts';
 import { joinPages, withoutJpeg2000Copies } from '../sources/page-folders.ts';
 import type { Find, Skipped, Source } from '../sources/source.ts';
@@ -36,10 +36,13 @@ export interface ListingOptions {
 /** Real paths of the files and folders so far, so that links lead nowhere twice. */
 type Visited = Set<string>;
 
-/** A path as text, and as the bytes that open it. They differ if a name is not UTF-8. */
+type Size = Pick<Stats, 'size'>;
+
+/** A path as text, and as the bytes that open it. They differ for an upload, and if a name is not UTF-8. */
 interface Place {
   readonly path: string;
   readonly bytes: Buffer;
+  readonly isUpload?: true;
 }
 
 /**
@@ -52,7 +55,7 @@ export async function listSources(
   options: ListingOptions = {},
 ): Promise<Listing> {
   const finds = await Array.fromAsync(eachSource(paths, except, paths.length > 1, options));
-  return listingOf(options.joinPages ? joinTexts(joinPages(finds)) : finds);
+  return listingOf(finds, options);
 }
 
 /** Without the unreadable transcriptions beside the file, which must not keep it from being read. */
@@ -61,7 +64,8 @@ export async function sourcesOfFile(file: string): Promise<readonly Source[]> {
   return sources[0]?.path === file ? sources.filter(({ problem }, i) => i === 0 || !problem) : sources;
 }
 
-export function listingOf(finds: readonly Find[]): Listing {
+export function listingOf(found: readonly Find[], options: ListingOptions = {}): Listing {
+  const finds = options.joinPages ? joinTexts(joinPages(found)) : found;
   return {
     sources: finds.flatMap((find) => ('source' in find ? [find.source] : [])),
     skipped: finds.flatMap((find) => ('skipped' in find ? [find.skipped] : [])),
@@ -107,16 +111,24 @@ async function* inNamed(
   if (typeof stats === 'string') return yield skip(place, stats);
   const name = path.basename(path.resolve(place.path));
   if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '', options);
-  const text = await textAt(place, name, stats);
-  const isText = text !== null || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
-  const source = {
-    ...text,
-    ...sourceAt(place, name, stats, (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf')),
-  };
+  const source = await namedSource(place, name, stats, options);
   if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : '', options), options);
-  else if (source.kind === 'text' && text === null) yield { source: await withOwnPages(source) };
-  else if (options.transcriptions === false || isText || markupExtension.test(name)) yield { source };
+  else if (options.transcriptions === false || mayBeText(name)) yield { source };
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
+}
+
+/** A file that was named or uploaded directly. Only `place.bytes` is opened. */
+export async function namedSource(
+  place: Place,
+  relative: string,
+  size: Size,
+  options: ListingOptions,
+): Promise<Source> {
+  const text = await textAt(place, relative, size);
+  const isText = text !== null || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
+  const kind = (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf');
+  const source = { ...text, ...sourceAt(place, relative, size, kind) };
+  return kind === 'text' && text === null ? withOwnPages(source) : source;
 }
 
 /** A transcription without an image is linked to itself, because its typeset PDF holds no regions or redactions. */
@@ -193,18 +205,23 @@ async function* inChild(
   else yield { source };
 }
 
-function sourceAt({ path: file, bytes }: Place, relative: string, { size }: Stats, kind?: Source['kind']): Source {
+function sourceAt(
+  { path: file, bytes, isUpload }: Place,
+  relative: string,
+  { size }: Size,
+  kind?: Source['kind'],
+): Source {
   return {
     path: file,
     name: path.basename(file),
     relative,
     size,
     ...(kind && { kind }),
-    ...(!isUtf8(bytes) && { file: bytes }),
+    ...((isUpload || !isUtf8(bytes)) && { file: bytes }),
   };
 }
 
-async function textAt(place: Place, relative: string, stats: Stats): Promise<Source | null> {
+async function textAt(place: Place, relative: string, stats: Size): Promise<Source | null> {
   if (isPlainText(place.path)) return sourceAt(place, relative, stats);
   const head = kindByName(place.path) ? null : await orNull(headOf(place.bytes));
   return head && textFormatOf(place.path, head) ? { ...sourceAt(place, relative, stats), isFormatted: true } : null;

@@ -1,4 +1,29 @@
-// Detects what an input file is from its name and its first bytes.
+// Detects what an input file is from its name and its first bytes. The review app uses this module too.
+
+/** Of every format that can be imported. `xml` and `html` may be texts or transcriptions. */
+export const extensions = {
+  pdf: ['pdf'],
+  zip: ['zip'],
+  image: ['tif', 'tiff', 'jpg', 'jpeg', 'jfif', 'png'],
+  jpeg2000: ['jp2', 'jpf', 'jpx', 'j2c', 'j2k'],
+  text: ['txt'],
+  markdown: ['md', 'markdown'],
+  docx: ['docx'],
+  html: ['html', 'htm', 'xhtml', 'xhtm'],
+  tei: ['tei'],
+  xml: ['xml'],
+  transcription: ['alto', 'hocr'],
+} as const;
+
+type Format = keyof typeof extensions;
+
+export const extensionOf = (...formats: Format[]): RegExp =>
+  new RegExp(`\\.(?:${formats.flatMap((format) => extensions[format]).join('|')})$`, 'i');
+
+export const hasExtension = (name: string, ...formats: Format[]): boolean => extensionOf(...formats).test(name);
+
+export const mayBeText = (name: string): boolean =>
+  hasExtension(name, 'text', 'markdown', 'docx', 'html', 'tei', 'xml', 'transcription');
 
 export const fileKinds = ['pdf', 'scan', 'zip'] as const;
 export type FileKind = (typeof fileKinds)[number];
@@ -13,9 +38,9 @@ const imageSignatures = [
   ['jp2', ['0000000c6a502020', 'ff4fff51']],
 ] as const;
 
-export const imageExtension: RegExp = /\.(?:tiff?|jpe?g|jfif|png|jp[2fx]|j2[ck])$/i;
+export const imageExtension: RegExp = extensionOf('image', 'jpeg2000');
 
-export const isJpeg2000 = (name: string): boolean => /\.(?:jp[2fx]|j2[ck])$/i.test(name);
+export const isJpeg2000 = (name: string): boolean => hasExtension(name, 'jpeg2000');
 
 export function imageFormat(head: Buffer): (typeof imageSignatures)[number][0] | null {
   const start = head.toString('hex', 0, 8);
@@ -23,17 +48,17 @@ export function imageFormat(head: Buffer): (typeof imageSignatures)[number][0] |
 }
 
 export function kindByName(name: string): FileKind | null {
-  if (/\.pdf$/i.test(name)) return 'pdf';
+  if (hasExtension(name, 'pdf')) return 'pdf';
   if (imageExtension.test(name)) return 'scan';
-  return /\.zip$/i.test(name) ? 'zip' : null;
+  return hasExtension(name, 'zip') ? 'zip' : null;
 }
 
 /** Not among the kinds, because a folder's text files are mostly notes. */
-export const isPlainText = (name: string): boolean => /\.txt$/i.test(name);
+export const isPlainText = (name: string): boolean => hasExtension(name, 'text');
 
 /** ZIP files are known by name only, because office documents have the same signature. So do raw photos and TIFF. */
 export function kindOf(name: string, head: Buffer): FileKind | null {
   if (head.toString('utf8', 0, headBytes).trimStart().startsWith('%PDF-')) return 'pdf';
-  const hasExtension = /\.[a-z][a-z\d]{1,3}$/i.test(name);
-  return kindByName(name) ?? (!hasExtension && imageFormat(head) !== null ? 'scan' : null);
+  const isBare = !/\.[a-z][a-z\d]{1,3}$/i.test(name);
+  return kindByName(name) ?? (isBare && imageFormat(head) !== null ? 'scan' : null);
 }

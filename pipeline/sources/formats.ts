@@ -2,6 +2,7 @@
 import { open } from 'node:fs/promises';
 import { MinutebookError } from '../errors.ts';
 import { firstTag, markupFormat, markupHeadBytes } from '../transcriptions/detect.ts';
+import { hasExtension } from './file-kind.ts';
 
 export type TextFormat = 'tei' | 'markdown' | 'html' | 'docx';
 
@@ -13,12 +14,12 @@ export async function headOf(file: Buffer): Promise<Buffer> {
 
 /** Null for any other file, also for hOCR and for the lock file that Word keeps beside an open document. */
 export function textFormatOf(name: string, head: Buffer): TextFormat | null {
-  if (/\.(?:md|markdown)$/i.test(name)) return 'markdown';
-  if (/\.docx$/i.test(name)) return /(?:^|[/\\])~\$[^/\\]{0,255}$/.test(name) ? null : 'docx';
+  if (hasExtension(name, 'markdown')) return 'markdown';
+  if (hasExtension(name, 'docx')) return /(?:^|[/\\])~\$[^/\\]{0,255}$/.test(name) ? null : 'docx';
   // Without its zero bytes, the markup of UTF-16 is ASCII.
   const start = head.toString('latin1', 0, markupHeadBytes).replaceAll('\0', '');
-  if (/\.x?html?$/i.test(name)) return markupFormat(start) === 'hocr' ? null : 'html';
-  return /\.(?:xml|tei)$/i.test(name) && /^(?:TEI(?:\.2)?|teiCorpus)$/.test(firstTag(start) ?? '') ? 'tei' : null;
+  if (hasExtension(name, 'html')) return markupFormat(start) === 'hocr' ? null : 'html';
+  return hasExtension(name, 'xml', 'tei') && /^(?:TEI(?:\.2)?|teiCorpus)$/.test(firstTag(start) ?? '') ? 'tei' : null;
 }
 
 /** How every PDF that is made from a text begins, as Latin-1. */
@@ -30,7 +31,7 @@ export const isTypesetPdf = (bytes: Uint8Array): boolean =>
 
 const asPdf = 'Save it as PDF, DOCX or plain text, and import that.';
 const asScan = 'Convert it to TIFF, PNG, JPEG or PDF, and import that.';
-const asDocx = 'Save it as PDF. A DOCX file can also be imported, but not uploaded, if its name ends in .docx.';
+const asDocx = 'Save it as PDF. A DOCX file is read if its name ends in .docx; an upload needs textFiles=true.';
 const asXml =
   'Only TEI, ALTO and PAGE XML can be imported, from files that end in .xml. Save other XML as PDF or text.';
 

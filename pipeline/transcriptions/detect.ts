@@ -1,9 +1,10 @@
 // Tells from its name and its start whether a file is a transcription or a METS file. The review app uses this module too.
+import { extensionOf } from '../sources/file-kind.ts';
 
-export const markupExtension: RegExp = /\.(?:xml|alto|hocr|x?html?)$/i;
+export const markupExtension: RegExp = extensionOf('xml', 'html', 'transcription');
 
 /** Unlike `.xml` and `.html`, these are used for nothing else. */
-export const transcriptionExtension: RegExp = /\.(?:alto|hocr)$/i;
+export const transcriptionExtension: RegExp = extensionOf('transcription');
 
 /** An export keeps its text in such a folder, beside its images or their folder. */
 export const textFolder: RegExp = /^(?:page|alto|hocr|ocr|xml|text|fulltext)(?:[-_ ]?xml)?$/i;

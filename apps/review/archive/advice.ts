@@ -4,7 +4,8 @@ import { defineMessages, useMessages } from '../frame/language.tsx';
 const advice = defineMessages({
   en: {
     not_pdf:
-      'Check that it is a complete PDF, TIFF, JPEG, JPEG 2000, PNG or ZIP file. Save other formats as PDF first.',
+      'Check that it is a complete PDF, scan, transcription, text, DOCX or ZIP file. Texts in folders and ZIP files need “Include text files in folders”.',
+    text: 'To add it, tick “Include text files in folders” and upload again.',
     encrypted: 'Save a copy without a password and upload that.',
     malformed: 'Open the file in a PDF viewer, save a new copy and upload that.',
     unsupported: 'Print the file to an ordinary PDF and upload that.',
@@ -20,7 +21,8 @@ const advice = defineMessages({
   },
   da: {
     not_pdf:
-      'Kontrollér, at det er en hel PDF-, TIFF-, JPEG-, JPEG 2000-, PNG- eller ZIP-fil. Gem andre formater som PDF først.',
+      'Kontrollér, at det er en hel PDF, scanning, transskription, tekst, DOCX- eller ZIP-fil. Tekster i mapper og ZIP-filer kræver “Medtag tekstfiler i mapper”.',
+    text: 'Sæt kryds ved “Medtag tekstfiler i mapper”, og upload igen for at få den med.',
     encrypted: 'Filen er låst. Gem en kopi uden adgangskode, og upload den.',
     malformed: 'Filen er beskadiget. Åbn den i en PDF-læser, gem en ny kopi, og upload den.',
     unsupported: 'Udskriv filen til en almindelig PDF, og upload den.',

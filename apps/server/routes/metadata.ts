@@ -15,7 +15,7 @@ import { type Supplied, supplied } from '../../../schemas/supplied.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
-import { documentPath, metadataReport } from '../schemas.ts';
+import { documentPath, flag, metadataReport } from '../schemas.ts';
 import { monitorUpload, type UploadMonitor } from '../upload-monitor.ts';
 
 const dateOrder = z.enum(['dmy', 'mdy']);
@@ -35,7 +35,6 @@ const givenValues = z
   .catchall(cell)
   .describe('by column header, as in a sheet; null removes a value');
 
-const flag = z.enum(['true', 'false']).default('false');
 const updateQuery = z.strictObject({
   dryRun: flag.describe('only report what would change'),
   replace: flag.describe('drop the earlier metadata of the matched files'),

@@ -6,9 +6,7 @@ import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import type { Builds } from '../publishing/builds.ts';
 import { errorResponses } from '../responses.ts';
-import { documentPath } from '../schemas.ts';
-
-const flag = z.enum(['true', 'false']).default('false');
+import { documentPath, flag } from '../schemas.ts';
 
 /** Strict, so that a misspelt `dryRun` is an error and not a removal. */
 const removalQuery = z.strictObject({

@@ -1,4 +1,4 @@
-// The upload route: streams PDFs, scans and ZIP files into the intake, with their metadata.
+// The upload route: streams PDFs, scans, texts and ZIP files into the intake, with their metadata.
 
 import type { FastifyRequest } from 'fastify';
 import * as z from 'zod';
@@ -14,7 +14,7 @@ import { fileResultOf } from '../file-results.ts';
 import type { ServerLimits } from '../limits.ts';
 import { sendProblem } from '../problems.ts';
 import { errorResponses } from '../responses.ts';
-import { uploadResponse } from '../schemas.ts';
+import { flag, uploadResponse } from '../schemas.ts';
 import { monitorUpload } from '../upload-monitor.ts';
 import { metadataParts, monitoredParts, readMetadataPart } from './metadata.ts';
 
@@ -22,6 +22,13 @@ const files = metadataParts.extend({
   files: z
     .array(z.string())
     .describe('PDFs, scans, their transcriptions or ZIP files, each with its name or relative path'),
+});
+
+const uploadQuery = z.object({
+  textFiles: flag.describe(
+    'also take text, Markdown, HTML, DOCX and TEI files; a transcription outside a ZIP file is then a document of its own',
+  ),
+  joinPages: flag.describe('make the images, or the texts, of each folder in a ZIP file one document'),
 });
 
 const maxPathLength = 1_000;
@@ -32,11 +39,12 @@ export function addUploads(app: App, context: ServerContext, slots: UploadSlots)
     {
       config: { scope: 'write' },
       schema: {
-        summary: 'Upload PDFs, scans or ZIP files',
+        summary: 'Upload PDFs, scans, texts or ZIP files',
         description:
           'Returns one result per file or ZIP entry, in upload order. A single rejected file gets an error response. ' +
           'Identical files have the same id, so repeating an upload is safe.',
         consumes: ['multipart/form-data'],
+        querystring: uploadQuery,
         body: files,
         response: { 202: uploadResponse, ...errorResponses },
       },
@@ -47,21 +55,24 @@ export function addUploads(app: App, context: ServerContext, slots: UploadSlots)
       using _slot = await slots.acquire();
       const response = await acceptUpload(request, context);
       const [first, second] = response.documents;
-      if (first === undefined) throw new MinutebookError('bad_args', 'The upload contains no file.');
-      if (first.result === 'taken' || second !== undefined) return reply.code(202).send(response);
+      if (!first && !response.skipped) throw new MinutebookError('bad_args', 'The upload contains no file.');
+      if (!first || first.result === 'taken' || second !== undefined) return reply.code(202).send(response);
       return sendProblem(reply, first.problem);
     },
   );
 }
 
 async function acceptUpload(request: FastifyRequest, context: ServerContext): Promise<z.infer<typeof uploadResponse>> {
+  const query = uploadQuery.safeParse(request.query).data;
+  if (!query) throw new MinutebookError('bad_args', 'The parameters textFiles and joinPages are true or false.');
+  const listing = { textFiles: query.textFiles === 'true', joinPages: query.joinPages === 'true' };
   const batch = await context.intake.openBatch();
   const onFile = ({ path, result }: UploadedFile): void => {
     const file = fileResultOf(path, result);
     const document = file.result === 'taken' ? file.id : null;
     request.log.info({ document, name: oneLine(file.name), batch, result: file.result }, 'upload');
   };
-  const upload = new UploadBatch(batch, { ...context, onFile });
+  const upload = new UploadBatch(batch, { ...context, listing, onFile });
   await readParts(request, upload, context.limits).finally(() => upload.close());
   const { files, skipped, aid } = upload;
   const duplicates = files.flatMap(({ duplicate }, index) => (duplicate ? [index] : []));

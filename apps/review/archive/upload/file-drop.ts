@@ -3,6 +3,12 @@ import { useEffect, useState } from 'react';
 
 const systemFile = /^(?:\.|thumbs\.db$|desktop\.ini$)/i;
 
+/** Names the files of a folder picker by their paths, like those of a dropped folder. */
+export const pickedFiles = (files: Iterable<File>): File[] =>
+  [...files]
+    .filter((file) => !file.webkitRelativePath.split('/').some((name) => systemFile.test(name)))
+    .map((file) => new File([file], file.webkitRelativePath || file.name));
+
 /** True while files are dragged over the window. */
 export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean {
   const [depth, setDepth] = useState(0);

@@ -4,6 +4,9 @@ import { defineMessages } from '../../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     upload: 'Upload minutes',
+    folder: 'Choose a folder',
+    textFiles: 'Include text files in folders',
+    joinPages: 'Join the pages of each folder',
     hint: 'Drop files here, or',
     drop: 'Drop to add to the archive',
     uploads: 'Uploads',
@@ -26,6 +29,9 @@ export const messages = defineMessages({
   },
   da: {
     upload: 'Upload referater',
+    folder: 'Vælg en mappe',
+    textFiles: 'Medtag tekstfiler i mapper',
+    joinPages: 'Saml siderne i hver mappe',
     hint: 'Træk filer hertil, eller',
     drop: 'Slip for at føje til arkivet',
     uploads: 'Uploads',

@@ -4,6 +4,7 @@ import type * as z from 'zod';
 import { appHeader } from '../../../server/auth/app-header.ts';
 import type { uploadResponse } from '../../../server/schemas.ts';
 import type { ProblemDetails } from '../../frame/api.ts';
+import type { UploadRequest } from './requests.ts';
 
 /** A ZIP file gives several documents. */
 type Sent = z.infer<typeof uploadResponse> | { readonly problem: ProblemDetails; readonly canRetry: boolean };
@@ -11,11 +12,14 @@ type Sent = z.infer<typeof uploadResponse> | { readonly problem: ProblemDetails;
 /** Statuses that say the file itself is at fault. */
 const permanent = [400, 413, 415, 422];
 
-export function sendFile(file: File, onProgress: (ratio: number) => void): Promise<Sent> {
+export function sendFile(
+  { file, textFiles, joinPages }: UploadRequest,
+  onProgress: (ratio: number) => void,
+): Promise<Sent> {
   const form = new FormData();
   form.append('files', file, file.name);
   const request = new XMLHttpRequest();
-  request.open('POST', '/v1/documents');
+  request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}`);
   request.setRequestHeader(appHeader, '1');
   request.responseType = 'json';
   request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / (total || 1));

@@ -1,29 +1,51 @@
-// The file picker, and the overlay that shows while files are dragged over the page.
-import { type ReactNode, useRef } from 'react';
+// The file and folder pickers with their options, and the overlay that shows while files are dragged over the page.
+import { type ReactNode, useCallback, useRef, useState } from 'react';
+import { extensions } from '../../../../pipeline/sources/file-kind.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useFileDrop } from './file-drop.ts';
+import { pickedFiles, useFileDrop } from './file-drop.ts';
 import { messages } from './messages.ts';
 import { uploadFiles } from './upload-queue.ts';
+
+const accepted = `.${Object.values(extensions).flat().join(',.')}`;
 
 export function UploadButton(): ReactNode {
   const t = useMessages(messages);
   const input = useRef<HTMLInputElement>(null);
-  const isDragging = useFileDrop(uploadFiles);
+  const [options, setOptions] = useState({ textFiles: false, joinPages: false });
+  const upload = useCallback((files: readonly File[]) => uploadFiles(files, options), [options]);
+  const isDragging = useFileDrop(upload);
+  const pick = (isFolder: boolean): void => {
+    input.current?.toggleAttribute('webkitdirectory', isFolder);
+    input.current?.click();
+  };
   return (
     <div className="row">
       <span className="muted">{t.hint}</span>
-      <Button variant="primary" onClick={() => input.current?.click()}>
+      <Button variant="primary" onClick={() => pick(false)}>
         {t.upload}
       </Button>
+      <Button onClick={() => pick(true)}>{t.folder}</Button>
+      <div>
+        {(['textFiles', 'joinPages'] as const).map((key) => (
+          <label key={key} className="row">
+            <input
+              type="checkbox"
+              checked={options[key]}
+              onChange={() => setOptions({ ...options, [key]: !options[key] })}
+            />
+            {t[key]}
+          </label>
+        ))}
+      </div>
       <input
         ref={input}
         type="file"
         hidden
         multiple
-        accept=".pdf,.zip,.tif,.tiff,.jpg,.jpeg,.png,.jp2,.jpf,.jpx,.j2k,.j2c,.xml,.alto,.hocr"
+        accept={accepted}
         onChange={({ target }) => {
-          uploadFiles([...(target.files ?? [])]);
+          upload(pickedFiles(target.files ?? []));
           target.value = '';
         }}
       />

@@ -2,9 +2,10 @@
 import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
+import { hasExtension } from '../../../../pipeline/sources/file-kind.ts';
 import type { documentStatus } from '../../../server/schemas.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
-import { packedIfTranscribed } from './export-zip.ts';
+import { requestsFor, type UploadOptions, type UploadRequest } from './requests.ts';
 import { sendFile } from './send-file.ts';
 
 export interface Upload {
@@ -57,26 +58,30 @@ export function clearFinished(): void {
   publish(uploads.filter((upload) => !isFinished(upload)));
 }
 
-export function uploadFiles(files: readonly File[]): void {
-  void packedIfTranscribed(files).then(addFiles);
+export function uploadFiles(files: readonly File[], options: UploadOptions): void {
+  void requestsFor(files, options).then(addRequests);
 }
 
-function addFiles(files: readonly File[]): void {
-  const added = files.map((file) => ({ file, upload: newUpload(file.name) }));
+function addRequests(requests: readonly UploadRequest[]): void {
+  const added = requests.map((request) => ({ request, upload: newUpload(request.file.name) }));
   publish([...uploads, ...added.map(({ upload }) => upload)]);
-  for (const { file, upload } of added) void sending.add(() => send(upload, file));
+  for (const { request, upload } of added) void sending.add(() => send(upload, request));
 }
 
 function newUpload(name: string): Upload {
   return { key: nextKey++, name, stage: 'waiting' };
 }
 
-async function send(upload: Upload, file: File): Promise<void> {
-  const result = await sendFile(file, (sent) => replace(upload, [{ ...upload, stage: 'sending', sent }]));
+async function send(upload: Upload, request: UploadRequest): Promise<void> {
+  const needsOption = (name: string): boolean =>
+    !request.textFiles && hasExtension(name, 'text', 'markdown', 'docx', 'html', 'tei');
+  const result = await sendFile(request, (sent) => replace(upload, [{ ...upload, stage: 'sending', sent }]));
   if ('problem' in result) {
+    if (result.problem.code === 'not_pdf' && needsOption(upload.name))
+      return replace(upload, [{ ...upload, stage: 'skipped', problem: { code: 'text' } }]);
     const retry = (): void => {
       replace(upload, []);
-      uploadFiles([file]);
+      addRequests([request]);
     };
     return replace(upload, [
       { ...upload, stage: 'failed', problem: result.problem, ...(result.canRetry && { retry }) },
@@ -93,8 +98,10 @@ async function send(upload: Upload, file: File): Promise<void> {
           }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
   );
-  for (const { path, reason } of result.skipped ?? [])
-    documents.push({ ...newUpload(path), stage: 'skipped', problem: { detail: reason } });
+  for (const { path, reason, warning } of result.skipped ?? []) {
+    const problem = reason !== 'hidden' && needsOption(path) ? { code: 'text' } : { detail: warning ?? reason };
+    documents.push({ ...newUpload(path), stage: 'skipped', problem });
+  }
   replace(upload, documents);
   for (const document of documents) if (!isFinished(document)) void polling.add(() => follow(document));
 }
