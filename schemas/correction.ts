@@ -167,7 +167,6 @@ export const correctionRequest = z.strictObject({
       'saved and undone together. Send undo, review, clear, line and boundary edits alone, masks only with masks, and releases only with releases',
     ),
 });
-export type CorrectionRequest = z.infer<typeof correctionRequest>;
 
 const target = z.strictObject({
   role,

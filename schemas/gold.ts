@@ -26,7 +26,6 @@ export const goldDecision = z.strictObject({ text: printed, outcome });
 export type GoldDecision = z.infer<typeof goldDecision>;
 
 export const goldBallot = z.strictObject({ name: printed, option: ballotOption });
-export type GoldBallot = z.infer<typeof goldBallot>;
 
 export const goldVote = z.strictObject({
   counts: z.strictObject({ yes: count, no: count, abstain: count }),

@@ -1,9 +1,10 @@
 // The OCR options, and the configuration that they give.
-import { InvalidArgumentError, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import { resolveConfiguration } from '../../pipeline/config/options.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
+import { limitOption } from './limit-option.ts';
 
 export interface OcrOptions {
   readonly ocr: Configuration['ocr'];
@@ -32,6 +33,9 @@ export const ocrLanguagesOption = (): Option =>
     '--ocr-languages <list>',
     `OCR languages, most likely first: ${ocrLanguage.options.join(', ')} (default: detected per document)`,
   ).argParser(languagesFrom);
+
+export const addReadingOptions = (command: Command): Command =>
+  command.addOption(ocrOption()).addOption(ocrEngineOption()).addOption(ocrLanguagesOption()).addOption(limitOption());
 
 /** More languages at once only make OCR slower and less accurate. */
 const maxLanguages = 4;

@@ -1,5 +1,5 @@
 // Options that several commands share.
-import { Option } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 
 /** Where records are kept unless the user says otherwise. */
 export const storeOption = (): Option =>
@@ -11,3 +11,11 @@ export const noSplitOption = (): Option => new Option('--no-split', 'keep a file
 
 export const noTaggerOption = (): Option =>
   new Option('--no-tagger', 'extract without the trained tagger, to compare with the rules alone');
+
+export function wholeNumber(min: number, max: number): (text: string) => number {
+  return (text) => {
+    const value = Number(text);
+    if (text.trim() !== '' && Number.isInteger(value) && value >= min && value <= max) return value;
+    throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
+  };
+}

@@ -1,21 +1,18 @@
 // What the commands `serve` and `review` share.
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { choiceOf, type ModelOptions, requireModel } from '../../pipeline/model/settings.ts';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
 import type { ServeOptions } from '../server/serve.ts';
 import { addModelOptions, choiceOptions } from './assist/options.ts';
+import { wholeNumber } from './options.ts';
 
 const maxPort = 65_535;
 
 export const siteOption = (): Option =>
   new Option('--site <dir>', 'folder in which the Publish page builds the website (default: a temporary one)');
 
-export function portFrom(text: string): number {
-  const port = Number(text);
-  if (/^\d{1,5}$/.test(text) && port <= maxPort) return port;
-  throw new InvalidArgumentError(`It must be a whole number from 0 to ${maxPort}.`);
-}
+export const portFrom: (text: string) => number = wholeNumber(0, maxPort);
 
 /** Stopping a server or worker is normal, so the exit code is 0. A second signal kills the process. */
 export function untilStopped(): Promise<void> {

@@ -1,7 +1,8 @@
 // The options that every command understands.
 import os from 'node:os';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import * as z from 'zod';
+import { wholeNumber } from './options.ts';
 
 const settings = z.object({
   json: z.boolean().default(false),
@@ -18,16 +19,10 @@ export function addSettings(program: Command): void {
   program
     .option('--json', 'print results as JSON')
     .option('--quiet', 'print results and errors only')
-    .option('--jobs <n>', 'documents to process in parallel (default: one per core)', jobsFrom);
+    .option('--jobs <n>', 'documents to process in parallel (default: one per core)', wholeNumber(1, mostJobs));
 }
 
 /** What the user chose, wherever on the line it stood. */
 export function settingsOf(command: Command): Settings {
   return settings.parse(command.optsWithGlobals());
-}
-
-function jobsFrom(text: string): number {
-  const jobs = Number(text);
-  if (Number.isInteger(jobs) && jobs >= 1 && jobs <= mostJobs) return jobs;
-  throw new InvalidArgumentError(`It must be a whole number from 1 to ${mostJobs}.`);
 }

@@ -186,11 +186,6 @@ export async function readFailure(store: Store, ref: FailureRef | null): Promise
   return found instanceof Error || found.type !== 'failure' ? unreadableFailure(ref) : found;
 }
 
-/** The last failure of a given version, whether or not it is current. */
-export async function storedFailure(store: Store, id: string, version: string): Promise<Failure | null> {
-  return readFailure(store, (await documentState(store, id)).failures.get(version) ?? null);
-}
-
 async function readVerified(store: Store, ref: RecordAddress): Promise<{ bytes: Uint8Array; sha256: string } | null> {
   const bytes = await store.get(ref.key);
   if (bytes === null) return null;

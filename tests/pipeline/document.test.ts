@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { storedFailure, storedRecord } from '../../pipeline/records/repository.ts';
+import { storedRecord } from '../../pipeline/records/repository.ts';
 import { openFolderStore } from '../../pipeline/store/folder.ts';
 import { keys } from '../../pipeline/store/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/memory.ts';
@@ -21,6 +21,7 @@ import {
   sha256,
   writeOriginal,
 } from './samples.ts';
+import { storedFailure } from './stored-failure.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-document-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

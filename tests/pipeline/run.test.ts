@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { IntakeContext } from '../../pipeline/intake/register.ts';
-import { findResult, storedFailure } from '../../pipeline/records/repository.ts';
+import { findResult } from '../../pipeline/records/repository.ts';
 import { selectForRetry } from '../../pipeline/records/retry-selection.ts';
 import { statusOf } from '../../pipeline/records/status.ts';
 import { verifyStore } from '../../pipeline/records/verification.ts';
@@ -21,6 +21,7 @@ import type { Store } from '../../pipeline/store/store.ts';
 import { processDocument } from '../../pipeline/workers/document.ts';
 import type { WorkerPool } from '../../pipeline/workers/pool.ts';
 import { sampleBuild, sampleContext, sampleDocument, sampleLine, sha256 } from './samples.ts';
+import { storedFailure } from './stored-failure.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-run-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

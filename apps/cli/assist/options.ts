@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { modelDefaults, type RequestSettings, requestSettings } from '../../../pipeline/model/settings.ts';
 import { modelReads, type Price, transcribedPages } from '../../../schemas/model-choice.ts';
+import { wholeNumber } from '../options.ts';
 
 /** `purpose` is the help text of `--model`. */
 export function addModelOptions(command: Command, purpose: string, ...more: Option[]): Command {
@@ -54,13 +55,6 @@ function priceFrom(text: string): Price {
   const [input, output, ...more] = text.trim().split(/[, ]{1,3}/);
   if (input && output && more.length === 0) return { input: amountFrom(input), output: amountFrom(output) };
   throw new InvalidArgumentError('It must be two amounts with decimal points, for input and output, such as 2.50,10.');
-}
-
-function wholeNumber(min: number, max: number): (text: string) => number {
-  return (text) => {
-    if (/^\d{1,13}$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-    throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
-  };
 }
 
 function parametersFrom(text: string): RequestSettings['parameters'] {

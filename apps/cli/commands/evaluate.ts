@@ -1,6 +1,6 @@
 // `minutebook evaluate`: records against gold, as tables or JSON.
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { extractGold } from '../../../evaluation/extraction.ts';
 import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
 import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
@@ -22,7 +22,7 @@ import type { ModelReading } from '../assist/without-store.ts';
 import { addExamples } from '../examples.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
-import { noTaggerOption } from '../options.ts';
+import { noTaggerOption, wholeNumber } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../profile-options.ts';
 import { startProgress } from '../progress.ts';
 import { type Settings, settingsOf } from '../settings.ts';
@@ -67,7 +67,7 @@ export function addEvaluate(program: Command): void {
         '--learn <count>',
         'per folder, learn from this many of the oldest minutes and score the rest with and without the profile',
       )
-        .argParser(countFrom)
+        .argParser(wholeNumber(1, 99))
         .conflicts(['out', 'profile', 'forceProfile', 'leaveOut', 'verbose']),
     )
     .action(async (options: EvaluateOptions, self: Command) => evaluateGold(options, settingsOf(self)));
@@ -79,11 +79,6 @@ export function addEvaluate(program: Command): void {
     ['evaluate --gold labelled/ --no-tagger', 'scores the rules alone'],
     ['evaluate --gold labelled/ --learn 2', 'shows what a profile gains from two examples per folder'],
   ]);
-}
-
-function countFrom(text: string): number {
-  if (/^[1-9]\d?$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('It must be a whole number from 1 to 99.');
 }
 
 async function evaluateGold(options: EvaluateOptions, settings: Settings): Promise<void> {

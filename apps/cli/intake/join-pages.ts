@@ -1,10 +1,11 @@
 // The options that choose how images, texts and transcriptions become documents, and the notices about joined folders.
-import { Option } from 'commander';
+import type { Command } from 'commander';
 import pc from 'picocolors';
 import { folderOfPages, type JoinedFolder, joinedFolders } from '../../../pipeline/sources/page-folders.ts';
 import type { Source } from '../../../pipeline/sources/source.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
+import { dateOrderOption, pathPatternOption } from './metadata-options.ts';
 
 export interface JoinOptions {
   readonly joinPages?: true;
@@ -12,17 +13,17 @@ export interface JoinOptions {
   readonly transcriptions?: boolean;
 }
 
-export const joinPagesOption = (): Option =>
-  new Option('--join-pages', 'make the images of each folder one document, in natural order (2 before 10)');
-
-export const textFilesOption = (): Option =>
-  new Option(
-    '--text-files',
-    'also take the text, Markdown, HTML, DOCX and TEI files in folders and ZIP files, and transcriptions that have no image',
-  );
-
-export const noTranscriptionsOption = (): Option =>
-  new Option('--no-transcriptions', 'ignore the ALTO, PAGE XML, hOCR and METS files that come with images and PDFs');
+export const addInputOptions = (command: Command): Command =>
+  command
+    .option('--join-pages', 'make the images of each folder one document, in natural order (2 before 10)')
+    .option('--no-transcriptions', 'ignore the ALTO, PAGE XML, hOCR and METS files that come with images and PDFs')
+    .option(
+      '--text-files',
+      'also take the text, Markdown, HTML, DOCX and TEI files in folders and ZIP files, and transcriptions that have no image',
+    )
+    .option('--metadata <file>', 'CSV or XLSX sheet with a row per file: organisation, body, date, shelf mark, access')
+    .addOption(pathPatternOption())
+    .addOption(dateOrderOption());
 
 export const gapsText = (gaps: readonly string[]): string => `the numbering of its images skips ${gaps.join(', ')}`;
 

@@ -5,12 +5,6 @@ import type { MetadataReport } from '../../../pipeline/metadata/finding-aid.ts';
 import { notice, oneLine } from '../terminal.ts';
 import { row } from '../views/report-view.ts';
 
-export const metadataOption = (): Option =>
-  new Option(
-    '--metadata <file>',
-    'CSV or XLSX sheet with a row per file: organisation, body, date, shelf mark, access',
-  );
-
 export const pathPatternOption = (): Option =>
   new Option('--path-pattern <pattern>', "read metadata from paths, such as '{organization}/{body}/{year}/*'");
 

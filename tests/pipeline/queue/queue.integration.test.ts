@@ -10,7 +10,6 @@ import { jobIdOf, pagesJobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts
 import { queueLimits } from '../../../pipeline/queue/limits.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { openWatch } from '../../../pipeline/queue/watch.ts';
-import { storedFailure } from '../../../pipeline/records/repository.ts';
 import { end, fillFolder, makePdf, start } from '../../apps/command.ts';
 import {
   type Cluster,
@@ -22,6 +21,7 @@ import {
   until,
 } from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
+import { storedFailure } from '../stored-failure.ts';
 
 const documents = 20;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-queue-'));

@@ -20,23 +20,10 @@ import { type GroupStatus, groupStatus, jobsText } from '../../assist/jobs.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
-import {
-  announceFolders,
-  type JoinOptions,
-  joinPagesOption,
-  noTranscriptionsOption,
-  textFilesOption,
-} from '../../intake/join-pages.ts';
-import {
-  dateOrderOption,
-  metadataOption,
-  metadataText,
-  pathPatternOption,
-  showWarnings,
-} from '../../intake/metadata-options.ts';
+import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
+import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
 import { type Interruption, listenForInterruption } from '../../interruption.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
@@ -66,21 +53,13 @@ export function addEnqueue(program: Command): void {
       'PDFs, scans, ZIP files, folders (searched recursively) or s3://bucket/prefix',
       withWildcards,
     )
-    .addOption(storeOption())
-    .addOption(joinPagesOption())
-    .addOption(noTranscriptionsOption())
-    .addOption(textFilesOption())
-    .addOption(metadataOption())
-    .addOption(pathPatternOption())
-    .addOption(dateOrderOption())
+    .addOption(storeOption());
+  addInputOptions(command)
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
+    .addOption(noSplitOption());
+  addReadingOptions(command)
     .addOption(
       new Option('--priority <which>', 'interactive jobs run before bulk jobs')
         .choices(['interactive', 'bulk'])

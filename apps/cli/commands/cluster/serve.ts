@@ -6,8 +6,7 @@ import type { ModelOptions } from '../../../../pipeline/model/settings.ts';
 import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../../server/access-keys.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -41,11 +40,8 @@ export function addServe(program: Command): void {
     .addOption(storeOption())
     .addOption(catalogueOption())
     .addOption(siteOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
+    .addOption(noSplitOption());
+  addReadingOptions(command)
     .option('--host <address>', 'address to listen on; 0.0.0.0 for all interfaces', '127.0.0.1')
     .option('--port <n>', 'port to listen on; 0 for any free port', portFrom, 8080)
     .addOption(new Option('--keys <file>', 'file with one API key hash per line').env('MINUTEBOOK_API_KEYS_FILE'))

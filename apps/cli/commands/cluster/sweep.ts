@@ -8,8 +8,7 @@ import { sweep } from '../../../../pipeline/queue/sweep.ts';
 import { buildWith } from '../../../../pipeline/run/run.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { addExamples } from '../../examples.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
@@ -24,12 +23,8 @@ export function addSweep(program: Command): void {
         'automatically every five minutes.',
     )
     .addOption(storeOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
-    .action(sweepStore);
+    .addOption(noSplitOption());
+  addReadingOptions(command).action(sweepStore);
   addExamples(command, [['sweep --store s3://minutes', 'requeues documents after replacing Redis or upgrading']]);
 }
 

@@ -10,8 +10,7 @@ import { queueLimits } from '../../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
 import { addModelOptions, rateOption } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { untilStopped } from '../../server-options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -34,11 +33,8 @@ export function addWork(program: Command): void {
         'worker requeues documents that have no result and no job.',
     )
     .addOption(storeOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
+    .addOption(noSplitOption());
+  addReadingOptions(command)
     .addOption(
       new Option('--stages <list>', `stages to run, from ${queueNames.join(',')}`)
         .argParser(stagesFrom)

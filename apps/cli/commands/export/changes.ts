@@ -1,14 +1,14 @@
 // `minutebook changes`: what an index has to take in since it last asked.
 
 import { once } from 'node:events';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import pc from 'picocolors';
 import type { Change } from '../../../../exports/changes/entry.ts';
 import { type ChangePage, openChangeFeed } from '../../../../exports/changes/feed.ts';
 import { exportLimits } from '../../../../exports/limits.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
+import { storeOption, wholeNumber } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { warnOfStaleFeed } from '../../stale-feed.ts';
 import { counted, print, printJson } from '../../terminal.ts';
@@ -32,7 +32,11 @@ export function addChanges(program: Command): void {
     )
     .addOption(storeOption())
     .option('--since <cursor>', 'cursor from an earlier call (default: from the beginning)')
-    .option('--limit <n>', `maximum number of changes, up to ${exportLimits.mostChangesPerPage}`, limitFrom)
+    .option(
+      '--limit <n>',
+      `maximum number of changes, up to ${exportLimits.mostChangesPerPage}`,
+      wholeNumber(1, exportLimits.mostChangesPerPage),
+    )
     .option('--ndjson', 'print one JSON line per change; all changes unless --limit is given')
     .action(listChanges);
   addExamples(command, [
@@ -40,12 +44,6 @@ export function addChanges(program: Command): void {
     ['changes --since 5a1d9c02-118 --json', 'lists later changes and the next cursor'],
     ['changes --ndjson | jq -r "select(.op == \\"delete\\") | .document"', 'prints the ids of removed documents'],
   ]);
-}
-
-function limitFrom(text: string): number {
-  const limit = Number(text);
-  if (Number.isInteger(limit) && limit >= 1 && limit <= exportLimits.mostChangesPerPage) return limit;
-  throw new InvalidArgumentError(`It must be a whole number from 1 to ${exportLimits.mostChangesPerPage}.`);
 }
 
 async function listChanges({ store, since, limit, ndjson }: ChangesOptions, command: Command): Promise<void> {

@@ -11,8 +11,7 @@ import type { ModelOptions } from '../../../../pipeline/model/settings.ts';
 import type { ReviewServer } from '../../../server/review.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { sampleBook, sampleFiles } from '../../samples.ts';
 import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
@@ -53,12 +52,8 @@ export function addReview(program: Command): void {
     )
     .addOption(catalogueOption())
     .addOption(siteOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
-    .action(run);
+    .addOption(noSplitOption());
+  addReadingOptions(command).action(run);
   addServerModelOptions(command);
   addExamples(command, [
     ['review', 'opens ./minutes-store in the browser'],

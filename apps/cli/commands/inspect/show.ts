@@ -18,8 +18,7 @@ import type { MinutesRecord } from '../../../../schemas/record.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf } from '../../exit.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { storeOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -39,11 +38,8 @@ export function addShow(program: Command): void {
         'The OCR options and --limit apply only to a PDF.',
     )
     .argument('<id|file>', 'the first digits of an id, a PDF, or a JSON file written by extract')
-    .addOption(storeOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
+    .addOption(storeOption());
+  addReadingOptions(command)
     .addOption(profileOption())
     .addOption(forceProfileOption())
     .action(async (subject: string, options: OcrOptions & ProfileOptions & { store: string }, self: Command) => {

@@ -16,17 +16,9 @@ import { showAssistReport } from '../../assist/report.ts';
 import { toFolder, toStandardOutput } from '../../delivery.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, reportOption } from '../../intake/file-report.ts';
-import {
-  announceFolders,
-  type JoinOptions,
-  joinPagesOption,
-  noTranscriptionsOption,
-  textFilesOption,
-} from '../../intake/join-pages.ts';
-import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
+import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noTaggerOption, strictOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
 import { type ReportedRun, runAndReport } from '../../reported-run.ts';
@@ -63,23 +55,13 @@ export function addExtract(program: Command): void {
       '--explain',
       "list every source's candidates and scores: in NAME.explain.txt, or without --out instead of the record",
     )
-    .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on')
-    .addOption(joinPagesOption())
-    .addOption(noTranscriptionsOption())
-    .addOption(textFilesOption())
-    .addOption(metadataOption())
-    .addOption(pathPatternOption())
-    .addOption(dateOrderOption())
+    .option('--split', 'write one record per meeting: as JSON lines, or as NAME.json, NAME.meeting-2.json and so on');
+  addInputOptions(command)
     .addOption(reportOption())
     .addOption(profileOption())
     .addOption(forceProfileOption())
-    .addOption(noTaggerOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
-    .addOption(strictOption())
-    .action(extractPaths);
+    .addOption(noTaggerOption());
+  addReadingOptions(command).addOption(strictOption()).action(extractPaths);
   addModelOptions(
     command,
     'let this model read the documents',

@@ -12,16 +12,8 @@ import { checkModelFiles } from '../../../../pipeline/tagger/model-files.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
-import {
-  announceFolders,
-  type JoinOptions,
-  joinPagesOption,
-  noTranscriptionsOption,
-  textFilesOption,
-} from '../../intake/join-pages.ts';
-import { dateOrderOption, metadataOption, pathPatternOption } from '../../intake/metadata-options.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
 import { runAndReport } from '../../reported-run.ts';
@@ -49,23 +41,13 @@ export function addImport(program: Command): void {
       'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), text files, ZIP files or folders (searched recursively)',
       withWildcards,
     )
-    .addOption(storeOption())
-    .addOption(joinPagesOption())
-    .addOption(noTranscriptionsOption())
-    .addOption(textFilesOption())
-    .addOption(metadataOption())
-    .addOption(pathPatternOption())
-    .addOption(dateOrderOption())
+    .addOption(storeOption());
+  addInputOptions(command)
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
-    .addOption(strictOption())
-    .action(importPaths);
+    .addOption(noSplitOption());
+  addReadingOptions(command).addOption(strictOption()).action(importPaths);
   addModelOptions(
     command,
     'let this model read the imported documents',

@@ -18,8 +18,7 @@ import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf, tell } from '../../exit.ts';
 import { type Interruption, listenForInterruption } from '../../interruption.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption } from '../../options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
@@ -41,11 +40,8 @@ export function addReextract(program: Command): void {
     )
     .option('--where <condition>', 'select documents by an SQL condition', 'true')
     .option('--apply', 'store the new records and make them current')
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption());
+    .addOption(noSplitOption());
+  addReadingOptions(command);
   addCatalogueOptions(command).action(reextractDocuments);
   addExamples(command, [
     [

@@ -7,8 +7,7 @@ import { buildWith } from '../../../../pipeline/run/run.ts';
 import { openStore } from '../../../../pipeline/store/address.ts';
 import { type ErrorCode, errorCode } from '../../../../schemas/failure.ts';
 import { addExamples } from '../../examples.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { runAndReport } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
@@ -31,13 +30,8 @@ export function addRetry(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
-    .addOption(noSplitOption())
-    .addOption(ocrOption())
-    .addOption(ocrEngineOption())
-    .addOption(ocrLanguagesOption())
-    .addOption(limitOption())
-    .addOption(strictOption())
-    .action(retry);
+    .addOption(noSplitOption());
+  addReadingOptions(command).addOption(strictOption()).action(retry);
   addExamples(command, [
     ['retry', 'retries the documents in ./minutes-store'],
     ['retry --code reader_timeout --jobs 1', 'retries the documents that timed out, one at a time'],
