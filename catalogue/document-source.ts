@@ -1,5 +1,6 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
+import { hash } from 'node:crypto';
 import { errorTable } from '../pipeline/errors.ts';
 import { readFailure, readRecord, readText } from '../pipeline/records/repository.ts';
 import { orCorruption } from '../pipeline/store/faults.ts';
@@ -25,12 +26,16 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
     return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, failure)], failures };
   const loaded = await orCorruption(readRecord(store, inputs.record));
   if (loaded === null) return damagedRows(inputs, 'The record was deleted during the catalogue update.');
-  if (loaded instanceof Error) return damagedRows(inputs, loaded.message);
+  if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
   const { version } = inputs.record;
   const text = await textOf(store, loaded.record, version);
   const { record, passages } = isPublic ? await publicParts(store, loaded.record, text) : allParts(loaded.record, text);
-  if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, null)] };
-  return { ...recordRows(record, version, loaded.sha256), passages, failures, record };
+  if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, 0, null)] };
+  // The hash of the full record would let a reader confirm guesses at masked text.
+  const rows = recordRows(record, version, isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256);
+  // The public view has no `review`, which quotes masks.
+  const documents = rows.documents.map((row) => ({ ...row, review: loaded.record.review?.status ?? row.review }));
+  return { ...rows, documents, passages, failures, record };
 }
 
 /** A damaged text costs only the passages; `minutebook verify` reports it. */

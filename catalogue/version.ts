@@ -9,7 +9,7 @@ import { views } from './tables/views.ts';
 const rules = '8';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '6';
+const publicRules = '7';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {
