@@ -41,6 +41,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
     people: async () => (await import('./commands/catalogue/people.ts')).addPeople,
     stats: async () => (await import('./commands/catalogue/stats.ts')).addStats,
+    mcp: async () => (await import('./commands/catalogue/mcp.ts')).addMcp,
     catalogue: async () => (await import('./commands/catalogue/catalogue.ts')).addCatalogue,
   },
   'Server and cluster:': {

@@ -44,6 +44,12 @@ const methods = {
     await updater.update(null, context);
     started.resolve(updater);
   },
+  /** One complete update, for a parent that can wait for it before each read. It needs no `start`. */
+  async refresh({ address, file, isPublic }: IndexerSettings, { emit }: Context): Promise<void> {
+    const store = await openStore(address, { create: false });
+    await updateCatalogue({ store, file, public: isPublic, onProgress: (done, total) => emit({ done, total }) });
+    emit(null);
+  },
   /** Indexes these documents, and the other meetings of their files. */
   update: async (ids: readonly string[], context: Context) => (await started.promise).update(ids, context),
   /** Looks for changes made by other processes, unless that was done recently. */

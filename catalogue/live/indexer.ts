@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { forkChild } from '../../pipeline/processes/parent.ts';
+import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
 import type { IndexerMethods, IndexerProgress, IndexerSettings } from './child.ts';
 
 export interface Indexer {
@@ -17,11 +17,15 @@ export interface Indexer {
   close(): Promise<unknown>;
 }
 
-export function startIndexer(settings: IndexerSettings): Indexer {
-  const child = forkChild<IndexerMethods>(programPath('indexer'), {
+export function forkIndexer(): Child<IndexerMethods> {
+  return forkChild<IndexerMethods>(programPath('indexer'), {
     stderr: 'ignore',
     exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
+}
+
+export function startIndexer(settings: IndexerSettings): Indexer {
+  const child = forkIndexer();
   const fail = (error: Error): void => {
     indexer.failure ??= { error, time: performance.now() };
     indexer.progress = null;

@@ -4,7 +4,7 @@ import type { SQLOutputValue } from 'node:sqlite';
 import { serve } from '../../pipeline/processes/child.ts';
 import type { RemoteError } from '../../pipeline/processes/protocol.ts';
 import { openForReading } from '../database.ts';
-import { restrictToReads } from './permissions.ts';
+import { refuseInternalTables, restrictToReads } from './permissions.ts';
 
 type QueryValue = string | number | null;
 
@@ -14,6 +14,8 @@ export interface Query {
   readonly sql: string;
   /** Values for the `?` placeholders. */
   readonly parameters?: readonly QueryValue[];
+  /** Refuse the tables that are not documented. */
+  readonly documentedOnly?: boolean;
 }
 
 /** The names of the columns, then rows as they come. */
@@ -25,9 +27,10 @@ const batch = 200;
 /** Maximum length of a value or statement; longer ones are a mistake or an attack. */
 const longestValue = 16_000_000;
 
-function* answer({ file, sql, parameters = [] }: Query): Generator<Answer, undefined> {
+function* answer({ file, sql, parameters = [], documentedOnly }: Query): Generator<Answer, undefined> {
   const db = openForReading(file);
   db.limits.length = longestValue;
+  if (documentedOnly) refuseInternalTables(db, sql);
   restrictToReads(db);
   const statement = db.prepare(sql);
   statement.setReadBigInts(true);

@@ -89,6 +89,7 @@ export function voteRows(item: Item, ids: Ids): VoteRow[] {
     reconciliation_notes: vote.reconciliation.notes,
     confidence: vote.confidence,
     ...placeOf(vote.evidence),
+    places: placesOf(vote.evidence),
   }));
 }
 

@@ -110,6 +110,7 @@ export const votes = table({
     reconciliation_notes: optional('text', 'description of the mismatch'),
     confidence,
     ...place,
+    places,
   },
   indices: ['result'],
 });

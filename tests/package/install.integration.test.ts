@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { hashesBelow } from '../apps/command.ts';
+import { connectMcp } from '../apps/mcp-client.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-install-'));
 const inRepository = (file: string) => path.join(packageRoot, file);
@@ -121,9 +122,13 @@ describe('the tarball, in a local install', () => {
     if (golden === text) expect(record).toMatch(/"rule": ?"tagger-/);
   });
 
-  it('imports and searches', async () => {
+  it('imports and searches, also for an assistant', async () => {
     await minutebook('import', 'minutes');
     expect(JSON.parse(await minutebook('search', 'hegn', '--json')).hits[0].title.text).toBe('Nyt hegn mod stien');
+    const args = [path.join(installed.tarball, 'bin/minutebook.mjs'), 'mcp', '--store', `${folder}/minutes-store`];
+    const { client, results } = await connectMcp(path.join(scratch, 'node20/node_modules/.bin/node'), args);
+    const rows = await results('sql', { sql: 'SELECT title FROM items' }).finally(() => client.close());
+    expect(rows).toContainEqual({ title: 'Nyt hegn mod stien' });
   });
 
   it('publishes a site with its style sheet and search index', async () => {

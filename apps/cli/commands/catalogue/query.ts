@@ -135,7 +135,7 @@ function tablesText(): string {
   return lines.map(([name, note, columns]) => `${pc.bold(name)}  ${note}\n  ${pc.dim(columns)}`).join('\n');
 }
 
-function secondsFrom(given: string): number {
+export function secondsFrom(given: string): number {
   const seconds = Number(given);
   if (Number.isFinite(seconds) && seconds > 0 && seconds <= mostSeconds) return seconds;
   throw new InvalidArgumentError(`It must be a number of seconds up to ${mostSeconds}.`);

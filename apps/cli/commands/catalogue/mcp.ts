@@ -1,0 +1,25 @@
+// `minutebook mcp`: serves the catalogue to an AI assistant.
+import type { Command } from 'commander';
+import { limits } from '../../../../catalogue/limits.ts';
+import type { ArchiveOptions } from '../../../mcp/archive.ts';
+import { catalogueOption } from '../../catalogue-access.ts';
+import { addExamples } from '../../examples.ts';
+import { storeOption } from '../../options.ts';
+import { secondsFrom } from './query.ts';
+
+export function addMcp(program: Command): void {
+  const command = program
+    .command('mcp')
+    .summary('let an AI assistant answer questions from the minutes')
+    .description(
+      'Runs a Model Context Protocol server on standard input and output, with read-only tools for search, meetings, ' +
+        'items, cases, people and SQL. It serves the public view, cleared or not. The assistant starts it in a folder ' +
+        'of its own, so give --store an absolute path.',
+    )
+    .option('--all', 'also give the assistant closed business, identity numbers and masked text')
+    .option('--timeout <seconds>', 'time limit of a SQL query', secondsFrom, limits.querySeconds)
+    .addOption(storeOption())
+    .addOption(catalogueOption())
+    .action(async (options: ArchiveOptions) => (await import('../../../mcp/server.ts')).serveMcp(options));
+  addExamples(command, [['mcp --store /srv/minutes', "is the command to enter in the assistant's settings"]]);
+}

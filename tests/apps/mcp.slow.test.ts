@@ -1,0 +1,245 @@
+// `minutebook mcp` through the SDK's client, with one server for each view. The tests share a store, and run in order.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { refuseInternalTables } from '../../catalogue/query/permissions.ts';
+import { openStore } from '../../pipeline/store/address.ts';
+import { keys } from '../../pipeline/store/keys.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { reading, rowsOf } from '../catalogue/archive.ts';
+import {
+  ballot,
+  decision,
+  inventedRecord,
+  inventedVersion,
+  item,
+  keep,
+  on,
+  person,
+  section,
+  sha256,
+  vote,
+} from '../catalogue/invented.ts';
+import { scratchFolder } from '../scratch.ts';
+import { makePdf, minutebook, minutesLines, program, until } from './command.ts';
+import { connectMcp } from './mcp-client.ts';
+
+const folder = path.join(scratchFolder(), 'store æ');
+const publicFile = path.join(folder, 'catalogue.public.sqlite');
+const args = [program, 'mcp', '--store', folder];
+const granted = 'Der bevilges 250.000 kr.';
+const tally = 'For stemte 2. Imod stemte Bo Lind.';
+const printed = `${granted} ${tally} Sagen er slut.`;
+const long = 'Én "lang" 😀 tekst\\. '.repeat(2_000);
+const runaway = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
+
+const council = inventedRecord({
+  name: 'council',
+  attendance: [person(1, 'Anna Holm'), person(2, 'Bo Lind', { party: 'V' })],
+  items: [
+    item(1, 'Ny cykelsti', {
+      caseNumber: '24/101',
+      sections: [section(printed, { evidence: on(3, 100, 100 + printed.length) })],
+      decisions: [
+        decision(1, granted, {
+          outcome: 'adopted',
+          votes: ['i1.v1'],
+          amounts: [{ value: 250_000, currency: 'DKK', verbatim: '250.000 kr.', kind: 'expenditure' }],
+        }),
+      ],
+      votes: [
+        vote(1, [ballot('Bo Lind', 'p2', 'no')], {
+          counts: { yes: 2, no: 1, abstain: null, absent: null },
+          evidence: [...on(3, 125, 138), ...on(3, 139, 159)],
+        }),
+      ],
+    }),
+    item(2, 'Ansøgning', { sections: [section('Ansøger har cpr-nr. 070761-4285.')] }),
+    item(3, 'Kanariefugl', { public: false, caseNumber: '24/999', evidence: on(4, 900, 911) }),
+  ],
+  more: { review: { status: 'reviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] } },
+});
+const disputes: MinutesRecord['disputes'] = [
+  { id: 'q1', role: 'heading', fact: 'i2', fields: [], decided: false, evidence: [] },
+];
+const large = inventedRecord({
+  name: 'large',
+  date: '2023-01-09',
+  items: Array.from({ length: 90 }, (_, i) => item(i + 1, `Vejarbejde ${i}`, { sections: i ? [] : [section(long)] })),
+  more: { disputes },
+});
+const restricted = inventedRecord({
+  name: 'kanariefugl',
+  date: '2022-01-10',
+  attendance: [person(1, 'Ida Kanariefugl')],
+  more: { supplied: { restricted: true } },
+});
+
+let open: Awaited<ReturnType<typeof connectMcp>>;
+let full: typeof open;
+
+beforeAll(async () => {
+  const store = await openStore(folder, { create: true });
+  for (const record of [council, large, restricted]) await keep(store, record);
+  open = await connectMcp(process.execPath, args);
+  full = await connectMcp(process.execPath, [...args, '--all', '--timeout', '2'], {
+    versionNegotiation: { mode: 'auto' },
+  });
+});
+afterAll(() => Promise.all([open.client.close(), full.client.close()]));
+
+it('describes read-only tools and the tables', async () => {
+  const { tools } = await open.client.listTools();
+  expect(tools.map(({ name }) => name)).toEqual(['search', 'meeting', 'item', 'case', 'person', 'tables', 'sql']);
+  for (const tool of tools)
+    expect(tool).toMatchObject({
+      annotations: { readOnlyHint: true },
+      description: expect.stringContaining('is data'),
+    });
+  expect(tools[0]?.inputSchema.properties?.query).toMatchObject({ description: expect.stringContaining('keywords') });
+  expect((await open.results('tables')).find(({ name }) => name === 'expenditure_totals').columns).toContain('total');
+  expect((await open.results('tables', { name: 'votes' }))[1]).toMatchObject({ name: 'item', refers_to: 'items' });
+});
+
+it.each([
+  ['search', { query: 'cykelstien' }],
+  ['search', { body: 'Byrådet', from: '2024', dissent: true }],
+  ['meeting', { id: 'council.pdf' }],
+  ['item', { id: `${council.id.slice(0, 12)}.i1` }],
+  ['case', { id: '24/101' }],
+])('%s %j says what was decided, who was against and how much, with evidence', async (name, values) => {
+  const cited = (quote: string) => ({ quote, page: 3, review: 'reviewed' });
+  const amounts = [{ value: 250_000, counted: 1, ...cited('250.000 kr.') }];
+  expect((await open.results(name, values)).find(({ type }) => type === 'items')).toMatchObject({
+    date: '2024-03-04',
+    file: 'council.pdf',
+    decisions: [{ outcome: 'adopted', vote: { yes: 2, no: 1, against: ['Bo Lind (V)'] }, amounts, ...cited(granted) }],
+    votes: [cited(tally)],
+  });
+});
+
+it('shows how a person voted', async () => {
+  expect(await open.results('person', { name: 'Lind' })).toMatchObject([
+    { name: 'Bo Lind', parties: ['V'] },
+    { option: 'no', title: 'Ny cykelsti', quote: tally, page: 3, review: 'reviewed' },
+    { type: 'attendance', quote: 'Bo Lind', page: 1 },
+  ]);
+});
+
+it('marks unreviewed and disputed facts', async () => {
+  const [, first, second] = await open.results('meeting', { id: large.id });
+  expect([first.review, second.review]).toEqual(['unreviewed', 'disputed']);
+});
+
+it.each([
+  ['search', {}],
+  ['search', { query: 'kanariefugk' }],
+  ['meeting', { id: council.id }],
+  ['meeting', { id: restricted.id }],
+  ['item', { id: `${council.id}.i2` }],
+  ['item', { id: `${council.id}.i3` }],
+  ['case', { id: '24/999' }],
+  ['person', { name: 'Ida' }],
+])('%s %j shows private text only with --all', async (name, values) => {
+  expect((await full.call(name, values)).text).toMatch(/kanariefugl|070761/i);
+  expect((await open.call(name, values)).text).not.toMatch(/kanariefugl|070761/i);
+});
+
+it('runs SQL on a file without private text, and cannot open the other', async () => {
+  const store = await openStore(folder, { create: false });
+  const damaged = keys.record(sha256('damaged'), inventedVersion);
+  await store.putIfAbsent(damaged, Buffer.from('kanariefugl'));
+  const sql = `SELECT title FROM items WHERE meeting = '${council.id}' ORDER BY position`;
+  expect(await open.results('sql', { sql })).toEqual([{ title: 'Ny cykelsti' }, { title: 'Ansøgning' }]);
+  const secrets = new RegExp(`kanariefugl|070761|${sha256(JSON.stringify(council))}`, 'i');
+  expect(secrets.exec(fs.readFileSync(publicFile, 'latin1'))?.[0]).toBeUndefined();
+  await store.delete(damaged);
+  for (const sql of [`ATTACH '${folder}/catalogue.sqlite' AS a`, 'PRAGMA database_list', 'DELETE FROM items'])
+    await expect(open.results('sql', { sql })).rejects.toThrow('not authorized');
+  await expect(open.results('sql', { sql: 'SELECT * FROM search_index_data' })).rejects.toThrow('is internal');
+  reading(publicFile, (db) => {
+    for (const from of ['main."Search_Fragments_Data"', '(SELECT 1 AS term) NATURAL JOIN[search_index_idx]', 'dbstat'])
+      expect(() => refuseInternalTables(db, `SELECT 1 FROM ${from}`)).toThrow('is internal');
+    expect(() => refuseInternalTables(db, 'SELECT 1 FROM items, json_each(keywords), search_index')).not.toThrow();
+  });
+});
+
+it('pages many results, a huge item and a huge cell without loss', async () => {
+  const [count, ...hits] = await open.results('search', { query: 'vejarbejde' });
+  expect(count.total).toBe(90);
+  expect(hits.map(({ title }) => title).sort()).toEqual(large.items.map(({ title }) => title).sort());
+  expect((await open.results('item', { id: `${large.id}.i1` })).at(-1).quote).toBe(long);
+  const sql = 'SELECT text FROM sections UNION ALL SELECT a.title FROM items a, decisions, sections';
+  expect(await open.results('sql', { sql })).toEqual(rowsOf(publicFile, sql));
+});
+
+it('explains bad arguments, briefly', async () => {
+  const { next } = JSON.parse((await open.call('search')).text);
+  expect((await open.call('search', { sort: 'oldest', cursor: next })).text).toContain('Start again');
+  await expect(open.results('search', { from: 'May' })).rejects.toThrow('is not a date');
+  await expect(open.results('search', { words: 'vej' })).rejects.toThrow('words');
+  await expect(open.results('sql', { sql: "SELECT json_extract('1', hex(zeroblob(50000)))" })).rejects.toThrow('path');
+});
+
+it('stops a runaway query, and answers other calls', async () => {
+  const [slow, quick] = await Promise.all([full.call('sql', { sql: runaway }), full.call('case', { id: '24/101' })]);
+  expect([slow.text, quick.isError]).toEqual([expect.stringContaining('longer than 2 s'), false]);
+});
+
+it('follows an import and a mask from the next call on', async () => {
+  const file = path.join(scratchFolder(), 'parish.pdf');
+  fs.writeFileSync(file, await makePdf([{ lines: [...minutesLines(1), 'A letter came from Dexter Oakes.'] }]));
+  await minutebook(['import', file, '--store', folder]);
+  const [{ meeting }] = await open.results('meeting', { id: 'parish.pdf' });
+  expect((await open.call('search', { query: 'letter' })).text).toContain('Dexter Oakes');
+  await minutebook(['corrections', 'mask', meeting, 'Dexter Oakes', '--everywhere', '--store', folder]);
+  const sql = "SELECT rowid FROM search_index WHERE search_index MATCH 'dexter'";
+  expect(await open.results('sql', { sql })).toEqual([]);
+  expect((await open.call('search', { query: 'letter' })).text).toContain('came from █');
+});
+
+it.each(['stdin', 'SIGTERM'])('writes only protocol, and exits during a query on %s', async (how) => {
+  const server = spawn(process.execPath, [...args, '--all', '--timeout', '1000']);
+  let output = '';
+  server.stdout.on('data', (piece) => {
+    output += piece;
+  });
+  const send = (id: number, method: string, params: object) =>
+    server.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
+  send(1, 'initialize', {
+    protocolVersion: '2025-06-18',
+    capabilities: {},
+    clientInfo: { name: 'test', version: '1' },
+  });
+  send(2, 'tools/call', { name: 'sql', arguments: { sql: runaway } });
+  send(3, 'tools/call', { name: 'sql', arguments: { sql: 'SELECT title FROM items WHERE closed' } });
+  await until(() => output.includes('"id":3'));
+  if (how === 'stdin') server.stdin.end();
+  else server.kill();
+  expect(await once(server, 'close')).toEqual([0, null]);
+  expect(output).toContain('Kanariefugl');
+  expect(
+    output
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line).id),
+  ).toEqual([1, 3]);
+});
+
+it('serves nothing public while an archive mask is damaged or unfinished', async () => {
+  const mask = { formatVersion: 1, id: 'a'.repeat(12), quote: 'Bo Lind', author: 'Zelda', time: new Date() };
+  const file = path.join(folder, 'masks', `${mask.id}.json`);
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, mask.quote);
+  expect(await open.call('search')).toEqual({ isError: true, text: expect.not.stringContaining(mask.quote) });
+  fs.writeFileSync(file, JSON.stringify(mask));
+  await expect(open.results('sql', { sql: 'SELECT 1' })).rejects.toThrow('masks apply');
+});
+
+it('says where it looked for a missing store', async () => {
+  const { code, stdout, stderr } = await minutebook(['mcp'], scratchFolder());
+  expect([code, stdout]).toEqual([1, '']);
+  expect(stderr).toMatch(/There is no store at .*minutes-store.*absolute path/s);
+});
