@@ -14,7 +14,7 @@ const shown = { decisions: 3, names: 12, amounts: 4 };
 const words = {
   en: {
     vote: 'Vote',
-    pass: 'Motion passed',
+    pass: 'Vote to reject',
     fail: 'Motion failed',
     tied: 'Tied vote',
     yes: 'for',
@@ -30,7 +30,7 @@ const words = {
   },
   da: {
     vote: 'Afstemning',
-    pass: 'Forslaget vedtaget',
+    pass: 'Afstemning om afslag',
     fail: 'Forslaget faldt',
     tied: 'Stemmelighed',
     yes: 'for',
@@ -82,9 +82,10 @@ function factsOf({ outcome, vote, dissent, amounts }: DecisionSummary, language:
     });
     return [kind === 'other' ? t.mentioned : amountLabels[language][kind], list(texts, shown.amounts)] as const;
   });
+  // A matter is rejected by a motion that fails, or by passing a motion to refuse it.
+  const result = outcome === 'rejected' || vote?.result !== 'pass' ? vote?.result : null;
   const facts: ResultLine['facts'] = [
-    // A matter is also rejected by passing a motion to refuse it, so the label says what became of the motion.
-    [t[(!isAdopted && vote?.result) || 'vote'], tally],
+    [t[result ?? 'vote'], tally],
     [t.against, list(vote?.against ?? [], shown.names)],
     [t.dissent, list(dissent, shown.names)],
     ...sums,

@@ -48,7 +48,7 @@ const facetColumns = {
   place: 'mentioned_places',
 };
 
-export const totalsCover = 'Adopted expenditure and approved payments, each once. No transfers, income, fees or rates.';
+export const totalsCover = 'Adopted expenditure and approved payments. No transfers, income, fees or rates.';
 
 export const views: readonly View[] = [
   {

@@ -26,8 +26,7 @@ const danishReasons: Readonly<Record<CountReason, string>> = {
   'a later meeting grants the same sum in this case': 'et senere møde bevilger samme beløb i sagen',
   'another body decided the same matter later': 'et andet organ afgjorde sagen senere',
 };
-const danishCover =
-  'Vedtagne udgifter og godkendte betalinger, hver én gang. Ikke overførsler, indtægter, takster eller satser.';
+const danishCover = 'Vedtagne udgifter og godkendte betalinger. Ikke overførsler, indtægter, takster eller satser.';
 
 const currency = column('Currency', 'Valuta', 12);
 

@@ -59,7 +59,7 @@ it.each([
   ['adopted', [], undefined],
   ['rejected', ['i1.v1', 'i1.v2'], undefined],
   ['rejected', ['i1.v1'], ['Motion failed', '2 for, 7 against']],
-  ['rejected', ['i1.v2'], ['Motion passed', '8 for, 1 against']],
+  ['rejected', ['i1.v2'], ['Vote to reject', '8 for, 1 against']],
 ] as const)('gives a decision that is %s with the votes %j the tally %j', async (outcome, votes, tally) => {
   const [line] = await lines(meeting([decision(1, 'Afgjort.', { outcome, votes: [...votes] })]));
   expect(line?.facts[0]).toEqual(tally);

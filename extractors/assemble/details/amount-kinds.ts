@@ -18,6 +18,8 @@ export interface FoundAmount extends Money, Pick<Passage, 'offset'> {
   kind: AmountKind;
   /** It stands in a row of a list, where an equal sum is another payment. */
   readonly isListed: boolean;
+  /** The only sum of a row that is not labelled as a total. */
+  readonly isEntry?: boolean;
   readonly isTransfer?: boolean;
   /** No word says what it is, or two words disagree. */
   readonly isUnexplained?: boolean;
@@ -57,6 +59,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       if (amounts.length === 0 && /[:\p{L}]/u.test(text.charAt(sentence.end - 1)))
         context = cues.at(-1)?.meaning ?? context;
       const isListed = payments.length === 0 && (cues.length === 0 || paysBills);
+      const isEntry = isListed && amounts.length === 1 && !hasCue(words.totals, folded, sentence);
       return amounts.map((money, i): FoundAmount => {
         // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
         const next = amounts[i + 1]?.start ?? Infinity;
@@ -76,6 +79,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
           ...money,
           offset,
           isListed,
+          isEntry,
           isTransfer,
           isUnexplained: counts && (isUnclear || !kind),
           kind: (counts && kind) || 'other',

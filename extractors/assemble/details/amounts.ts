@@ -14,6 +14,9 @@ import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
+/** Rows from which one grant of a list may well equal the two next to it. */
+const longList = 8;
+
 type Marked = NonNullable<DecisionAnnotation['amounts']>;
 
 /** `marked` are the sums that the decision's source found. Their kinds stand, and any further sum is `other`. */
@@ -125,8 +128,12 @@ function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
   for (const kind of ['expenditure', 'income'] as const) {
     const counted = kept.filter((each) => each.kind === kind);
     for (const [i, total] of counted.entries())
-      for (const neighbours of [counted.slice(0, i).reverse(), counted.slice(i + 1)])
-        for (const part of total.kind === kind ? addingUpTo(total.value, neighbours) : []) part.kind = 'other';
+      for (const neighbours of [counted.slice(0, i).reverse(), counted.slice(i + 1)]) {
+        const parts = total.kind === kind ? addingUpTo(total.value, neighbours) : [];
+        const isChance =
+          counted.length >= longList && parts.length === 2 && [total, ...parts].every(({ isEntry }) => isEntry);
+        for (const part of isChance ? [] : parts) part.kind = 'other';
+      }
   }
   return kept;
 }

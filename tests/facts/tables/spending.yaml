@@ -131,3 +131,15 @@
     - fi: Hallitus hyväksyi määrärahasiirron 500 euroa.
       expenditure: "-"
       unknownAmounts: "-"
+    - da: |-
+        !Beslutning
+        Der bevilges følgende tilskud:
+        - Koret 500 kr.
+        - Roklubben 120 kr.
+        - Spejderne 350 kr.
+        - Teatret 150 kr.
+        - Museet 500 kr.
+        - Skakklubben 90 kr.
+        - Biografen 70 kr.
+        - Orkestret 45 kr.
+      expenditure: "500 | 120 | 350 | 150 | 500 | 90 | 70 | 45"
