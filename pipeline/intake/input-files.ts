@@ -7,7 +7,7 @@ import { type ListingOptions, listingOf, namedSource, pair } from '../run/source
 import { kindByName } from '../sources/file-kind.ts';
 import { type OpenSource, openSource } from '../sources/open.ts';
 import type { Target } from '../sources/open-scan.ts';
-import type { Skipped, Source } from '../sources/source.ts';
+import type { Find, Skipped, Source } from '../sources/source.ts';
 import { asText } from '../sources/text-files.ts';
 import { findInNamedZip } from '../sources/zip-sources.ts';
 import { labelOf, saveUpload } from './upload.ts';
@@ -47,7 +47,7 @@ export async function withStreamedZip(
   if (upload instanceof MinutebookError) return use([{ ...source, problem: upload }], []);
   try {
     const saved = { ...source, file: Buffer.from(upload.original.path) };
-    const finds =
+    const finds: Find[] =
       upload.kind === 'zip' ? await pair(await findInNamedZip(saved, folder, options), options) : [{ source: saved }];
     const { sources, skipped } = listingOf(options.textFiles ? await Array.fromAsync(finds, asText) : finds, options);
     await use(sources, skipped);
