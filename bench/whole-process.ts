@@ -1,17 +1,21 @@
-// Times `minutebook extract --jobs 1` against bare pdf.js, each as a whole process including start-up (Linux).
+// Times `minutebook extract --jobs 1` against its peers, each as a whole process including start-up (Linux).
 //
 //   npm run build && npx node bench/whole-process.ts [FOLDER] [--runs 2] [--compare OTHER/bin/minutebook.mjs]
-//                                                    [--pdfplumber PYTHON]
+//                                                    [--python PYTHON] [--scan-pages 6]
 //
-// FOLDER holds PDFs with a text layer; the default is the sample minutes. --compare also times another installation.
-// --pdfplumber also times `extract_text` on every page, with a Python interpreter that has that package.
+// The PDFs in FOLDER, by default the sample minutes, are grouped by the source of their text. A synthetic scan follows.
+// --python adds pdfplumber and OCRmyPDF, which that interpreter must have. --compare adds another installation.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { openPageReader } from '../evaluation/read-pages.ts';
+import { scanOf, scanPdf } from '../fixtures/degraded/scan.ts';
+import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { listSources } from '../pipeline/run/sources.ts';
+import type { PageModel } from '../schemas/pages.ts';
 import { processorSeconds } from './processor-time.ts';
 
 interface Command {
@@ -31,11 +35,11 @@ const { values, positionals } = parseArgs({
   options: {
     runs: { type: 'string', default: '2' },
     compare: { type: 'string', multiple: true, default: [] },
-    pdfplumber: { type: 'string' },
+    python: { type: 'string' },
+    'scan-pages': { type: 'string', default: '6' },
   },
 });
-/** Their differences are the costs of OCR and of the tagger. */
-const variants = [[], ['--ocr', 'never'], ['--ocr', 'never', '--no-tagger']];
+using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
 const samples = path.join(packageRoot, 'fixtures', 'golden');
 const bareProgram = `import { readBare } from ${JSON.stringify(import.meta.resolve('./bare-pdfjs.ts'))};
 for (const file of process.argv.slice(1)) await readBare(file);`;
@@ -57,21 +61,22 @@ function time({ name, program = process.execPath, args }: Command): Timing {
   return { wall: (performance.now() - before.wall) / 1000, cpu: processorSeconds([process.pid]) - before.cpu };
 }
 
-/** The commands take turns, and the fastest run of each counts: other load only adds time. */
-async function compare(input: string, runs: number): Promise<void> {
-  using out = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
-  const files = (await listSources([input], null)).sources.map((source) => source.path);
-  const extract = ['extract', input, '--jobs', '1', '--quiet', '--out', out.path];
-  const { pdfplumber } = values;
-  const commands: Command[] = [
-    { name: 'bare pdf.js', args: ['--input-type=module', '--eval', bareProgram, ...files] },
+const python = (name: string, args: readonly string[]): Command[] =>
+  values.python ? [{ name, program: values.python, args }] : [];
+
+function extractions(args: readonly string[], variants: readonly string[][] = [[]]): Command[] {
+  const extract = ['extract', ...args, '--jobs', '1', '--quiet', '--out', path.join(folder.path, 'out')];
+  return [
     ...variants.map((options) => ({
       name: ['minutebook', ...options].join(' '),
       args: [path.join(packageRoot, 'bin', 'minutebook.mjs'), ...extract, ...options],
     })),
     ...values.compare.map((program) => ({ name: program, args: [program, ...extract] })),
-    ...(pdfplumber ? [{ name: 'pdfplumber', program: pdfplumber, args: ['-c', pdfplumberProgram, ...files] }] : []),
   ];
+}
+
+/** Ratios are to the first command. They take turns, and the fastest run of each counts: other load only adds time. */
+function compare(title: string, commands: readonly Command[], runs: number = Number(values.runs)): void {
   const rows = commands.map((row) => ({ ...row, wall: Number.POSITIVE_INFINITY, cpu: Number.POSITIVE_INFINITY }));
   for (let run = 0; run < runs; run++)
     for (const row of rows) {
@@ -81,10 +86,46 @@ async function compare(input: string, runs: number): Promise<void> {
     }
   const cell = (row: Timing, kind: keyof Timing): string =>
     `${kind} ${row[kind].toFixed(2).padStart(6)} s (${(row[kind] / (rows[0] ?? row)[kind]).toFixed(2)}×)`;
-  process.stdout.write(`PDFs: ${files.length}, runs: ${runs}, load average: ${os.loadavg()[0]}\n`);
+  process.stdout.write(`${title}, runs: ${runs}, load average: ${os.loadavg()[0]}\n`);
   for (const row of rows) process.stdout.write(`  ${cell(row, 'wall')}  ${cell(row, 'cpu')}  ${row.name}\n`);
 }
 
+function kindOf(pages: readonly PageModel[]): string {
+  if (pages.some(({ textSource }) => textSource === 'ocr' || textSource === 'mixed')) return 'PDFs that need OCR';
+  return pages.some(({ layerFinding }) => layerFinding === 'hidden-layer')
+    ? 'scans with a text layer'
+    : 'text-only PDFs';
+}
+
 // The small file comes first, which also fills the compile caches.
-await compare(path.join(samples, 'da-association', 'source.pdf'), 5);
-await compare(positionals[0] ?? samples, Number(values.runs));
+compare('start-up', extractions([path.join(samples, 'da-association', 'source.pdf')]), 3);
+
+const reader = await openPageReader(defaultConfiguration, 1);
+const documents = await Array.fromAsync(
+  (await listSources([positionals[0] ?? samples], null)).sources,
+  async (source) => {
+    const { pages } = await reader.read(source.path);
+    return { source: source.path, kind: kindOf(pages), pages: pages.length };
+  },
+).finally(reader.close);
+for (const [kind, group] of Map.groupBy(documents, (document) => document.kind)) {
+  const copies = fs.mkdtempSync(path.join(folder.path, 'group-'));
+  const files = group.map(({ source }) => source);
+  for (const [index, file] of files.entries()) fs.copyFileSync(file, path.join(copies, `${index}.pdf`));
+  compare(`${kind}: ${group.length}, pages: ${group.reduce((sum, { pages }) => sum + pages, 0)}`, [
+    { name: 'bare pdf.js', args: ['--input-type=module', '--eval', bareProgram, ...files] },
+    ...python('pdfplumber', ['-c', pdfplumberProgram, ...files]),
+    ...extractions([copies], [[], ['--ocr', 'never']]),
+  ]);
+}
+
+const [scan, length] = [path.join(folder.path, 'scan.pdf'), Number(values['scan-pages'])];
+const [wear, seed] = [{ resolution: 300, noise: 8 }, 7];
+const minutes = new Uint8Array(fs.readFileSync(path.join(packageRoot, 'fixtures', 'ocr', 'en-parish.pdf')));
+const { pages } = await scanOf(minutes, wear, seed, length);
+fs.writeFileSync(scan, scanPdf(Array.from({ length }, (_, index) => pages[index % pages.length] ?? []).flat(), wear));
+// The native engine has no row, because its killed `tesseract` processes would not be counted.
+compare(`a scan without text, pages: ${length}`, [
+  ...python('OCRmyPDF', ['-m', 'ocrmypdf', '--language', 'eng', '--quiet', scan, path.join(folder.path, 'out.pdf')]),
+  ...extractions([scan, '--ocr-languages', 'eng']),
+]);
