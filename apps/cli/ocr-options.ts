@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import { resolveConfiguration } from '../../pipeline/config/options.ts';
+import { nativeVersion } from '../../pipeline/ocr/engine/native-version.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/ocr/languages.ts';
 import { limitOption } from './limit-option.ts';
 
@@ -27,6 +28,21 @@ export const ocrEngineOption = (): Option =>
   new Option('--ocr-engine <name>', 'OCR engine; native runs the installed tesseract program')
     .choices(ocrEngines)
     .default('tesseract.js');
+
+export const nativeAdvice = '--ocr-engine native reads scans faster, in a weaker sandbox';
+
+/** Some minutes of OCR. */
+const manyScans = 50;
+
+/** For the end of a run that has read so many pages with OCR. Null unless the native engine works and would have helped. */
+export function engineTip(pages: number, engine: OcrEngine | undefined): string | null {
+  if (pages < manyScans || engine === 'native') return null;
+  try {
+    return `Tesseract is installed (${nativeVersion()}): ${nativeAdvice}.`;
+  } catch {
+    return null;
+  }
+}
 
 export const ocrLanguagesOption = (): Option =>
   new Option(

@@ -17,6 +17,7 @@ import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts
 import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { type Interruption, listenForInterruption } from './interruption.ts';
+import { engineTip } from './ocr-options.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, oneLine, print, printJson } from './terminal.ts';
@@ -51,6 +52,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   await checkReportFile(run.report?.file);
   const interruption = run.interruption ?? listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
+  let ocrPages = 0;
   let end = await runDocuments({
     ...run,
     jobs: settings.jobs,
@@ -58,6 +60,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     async onOutcome(outcome, result) {
       await run.deliver?.(outcome, result);
       progress.add(outcome);
+      ocrPages += result?.ocrPageCount ?? 0;
     },
   }).finally(progress.end);
   const assist = end.stop === null ? await run.assist?.(end.outcomes, interruption.signal) : undefined;
@@ -71,6 +74,8 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const files = apart.reduce((sum, { images }) => sum + images - 1, total);
   show(end, { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }) }, { ...run, joined });
   for (const line of skipWarnings(run.skipped)) notice(line);
+  const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
+  if (tip) notice(tip);
   for (const { path } of apart) warnNotJoined(path);
   if (assist && run.besideResults)
     showAssistReport(assist, { ...settings, quiet: settings.quiet || settings.json }, run.choice, notice);

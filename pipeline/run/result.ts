@@ -64,6 +64,8 @@ export interface Result {
   readonly worker: number;
   /** Pages that need OCR; only for the part `read`. */
   readonly ocrPages?: readonly number[];
+  /** How many pages the OCR engine has read, if any. */
+  readonly ocrPageCount?: number;
   /** Only for `warmUp`. */
   readonly suggestions?: SuggestionList;
 }

@@ -114,13 +114,16 @@ async function openWorker({
     readers,
     ocr,
     async run(task, signal, onOcr) {
+      const pages = new Set<number>();
       const recognise: Context['recognise'] = (request, stop) => {
         onOcr();
+        if (!request.inspection && !request.words) pages.add(request.page);
         // A long scan is not a stuck document.
         return ocr.recognise(request, stop).finally(heartbeat);
       };
       const inputs = prepared ? await prepared.inputsOf(task) : task.inputs;
-      return processTask({ ...task, inputs, explain }, { ...context, recognise, signal });
+      const result = await processTask({ ...task, inputs, explain }, { ...context, recognise, signal });
+      return pages.size > 0 ? { ...result, ocrPageCount: pages.size } : result;
     },
   };
 }

@@ -19,7 +19,7 @@ import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/probe
 import { isS3Address } from '../../../pipeline/store/s3-address.ts';
 import { installedNetwork } from '../../../pipeline/tagger/network.ts';
 import { addExamples } from '../examples.ts';
-import { ocrEngineOption } from '../ocr-options.ts';
+import { nativeAdvice, ocrEngineOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { print, printable, printJson } from '../terminal.ts';
@@ -168,7 +168,7 @@ function ofOcrLanguages(): Finding {
 function ofNativeOcr(required: boolean): Finding {
   const subject = 'native OCR';
   try {
-    return { subject, verdict: 'good', says: `${nativeVersion()}, for --ocr-engine native` };
+    return { subject, verdict: 'good', says: `${nativeVersion()}: ${nativeAdvice}` };
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
     if (required) return { subject, verdict: 'bad', says: error.message };

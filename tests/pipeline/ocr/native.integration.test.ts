@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { engineTip } from '../../../apps/cli/ocr-options.ts';
 import { sentencePicture } from '../../../fixtures/hostile/codecs/sentence.ts';
 import { faxPage } from '../../../fixtures/hostile/pictures.ts';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
@@ -98,6 +99,14 @@ describe('the native engine', () => {
     expect(await run('extract', 'scan.pdf', ...native)).toMatchObject({ code: 1, stdout: '', stderr: message });
     expect(await run('doctor')).toMatchObject({ code: 0, stdout: message });
     expect(await run('doctor', ...native)).toMatchObject({ code: 10, stdout: message });
+  });
+
+  it('is suggested only if it is installed, after many pages with the default engine', () => {
+    vi.stubEnv('PATH', folder);
+    expect(engineTip(500, undefined)).toBeNull();
+    vi.unstubAllEnvs();
+    expect(engineTip(500, undefined)).toContain('--ocr-engine native');
+    expect([engineTip(5, undefined), engineTip(500, 'native')]).toEqual([null, null]);
   });
 
   it('is refused if tesseract is too old', async () => {
