@@ -22,7 +22,7 @@ export interface LayerWord {
   /** False for punctuation, single characters and short words with estimated boxes, whose ink may lie outside the middle of the box. */
   readonly hasLetters: boolean;
   /** Identifies its line, if its box is only estimated. */
-  readonly line?: string;
+  readonly line?: string | undefined;
 }
 
 /** Indices into the lists of an `Inspection`. */
@@ -54,11 +54,13 @@ export function inspectionOf({ page, judgement }: JudgedPage, pages: readonly Pa
 
 export function layerWords(page: PageModel, words = scanLayer(page)): LayerWord[] {
   const minLength = isStretched(page) ? t.estimatedLength : 0;
+  // The words of a line share one string, since a volume has many.
+  const lines = new Map(words.map(({ lineBox }) => [lineBox, lineBox?.join()]));
   return words.map(({ box, turned, text, lineBox }) => ({
     box,
     sideways: turned === 90 || turned === 270,
     hasLetters: text.length >= minLength && /[\p{L}\p{N}]{2}/u.test(text),
-    ...(lineBox && { line: lineBox.join() }),
+    line: lines.get(lineBox),
   }));
 }
 

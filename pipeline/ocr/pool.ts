@@ -1,5 +1,6 @@
 // Runs OCR on PDF pages in a pool of sandboxed processes.
 import path from 'node:path';
+import PQueue from 'p-queue';
 import type { OcrEngine } from '../config/configuration.ts';
 import { programPath } from '../config/installation.ts';
 import { onPinnedRuntime } from '../config/runtime.ts';
@@ -51,6 +52,9 @@ const speedOptions: readonly string[] = [
   '--wasm-lazy-validation',
 ];
 
+/** After so many pages at once, the processes end: the layout of a volume needs their memory. */
+const volumePages = 100;
+
 /** Opens the pool. Processes start on first use, because most documents have a text layer. */
 export async function openOcrPool({
   size,
@@ -82,13 +86,17 @@ export async function openOcrPool({
     environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20) },
   });
   const hasSetpriv = (await describeSandbox()).endsWithParent;
+  // An inspection takes a tenth of the time of OCR but most of its memory, so it gets half of the processes.
+  const inspections = new PQueue({ concurrency: Math.ceil(size / 2) });
+  const readings = new PQueue({ concurrency: size });
+  let isVolume = false;
   return {
     async recognise(request, signal) {
+      const queue = request.inspection ? inspections : readings;
+      isVolume = queue.size >= volumePages || (isVolume && queue.pending > 0);
+      const input = { ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv };
       try {
-        return await pool.call(
-          () => ocrCall({ ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv }),
-          signal,
-        );
+        return await queue.add(() => pool.call(() => ocrCall(input, () => isVolume && queue.size === 0), signal));
       } catch (error) {
         const code = error instanceof MinutebookError ? pageErrorCode.safeParse(error.code).data : undefined;
         if (code === undefined) throw error;
@@ -99,12 +107,13 @@ export async function openOcrPool({
   };
 }
 
-function ocrCall(input: OcrChildRequest): SandboxCall<OcrPage> {
+function ocrCall(input: OcrChildRequest, isLast: () => boolean): SandboxCall<OcrPage> {
   return {
     method: 'read',
     input,
     timeout: { name: 'ocr.pageSeconds', seconds: input.limits.pageSeconds },
-    parse(result) {
+    parse(result, { retire }) {
+      if (isLast()) retire();
       const page = ocrPage.parse(result);
       if (page.page === input.page && page.languages.join() === input.languages.join()) return page;
       throw new Error('This page was not requested.');

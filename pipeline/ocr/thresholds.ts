@@ -27,6 +27,8 @@ export const rendering = {
   eraseMargin: 1,
   /** Bytes up to which a PDF is loaded whole. pdf.js holds it twice, within the memory limit of the OCR process. */
   wholeFile: 64_000_000,
+  /** The least that is read of a larger one. pdf.js visits the dictionary of every page, and keeps what it has read. */
+  chunkBytes: 8_192,
   /** Rows converted to greyscale at a time: a megabyte or two at 300 dpi, which fits the CPU cache. */
   stripRows: 128,
 } as const;

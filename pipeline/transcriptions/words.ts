@@ -65,6 +65,7 @@ export function wordsOf(
     const size = Math.round(2 * bodySize * (larger >= largeFactor && textOf(line).length > 3 ? larger : 1)) / 2;
     const { furniture, row } = regions[region] ?? {};
     const boxes = wordBoxes ?? estimatedBoxes(line, size);
+    const lineBox = rounded(area);
     return line.words.map((word, index): Word => {
       const { bold = false, struck } = word;
       const box = rounded(turnedBox(frameOf(turned), boxes[index] ?? line.box, turned));
@@ -87,7 +88,7 @@ export function wordsOf(
         region,
         line: at,
         ...(row !== undefined && { row }),
-        ...(wordBoxes === null && { lineBox: rounded(area) }),
+        ...(wordBoxes === null && { lineBox }),
       };
     });
   });

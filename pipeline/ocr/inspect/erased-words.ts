@@ -24,7 +24,7 @@ export function erasedWords(
 /** The grey of the lightest parts, which are paper however much is blacked out. */
 function paperOf({ pixels }: GreyImage): number {
   const length = Math.ceil(pixels.length / t.sampleStep);
-  const sample = Uint8Array.from({ length }, (_, index) => pixels[index * t.sampleStep] ?? white).sort();
+  const sample = new Uint8Array(length).map((_, index) => pixels[index * t.sampleStep] ?? white).sort();
   return sample[Math.floor(t.paperQuantile * sample.length)] ?? white;
 }
 
@@ -62,14 +62,17 @@ function darkLength(band: GreyImage, start: number, end: number, minRun: number,
 }
 
 function isSolid({ width, height, pixels }: GreyImage, x: number, maxDark: number): boolean {
-  let dark = 0;
-  for (let y = 0; y < height; y += 1) if ((pixels[y * width + x] ?? white) <= maxDark) dark += 1;
-  return dark >= t.solid * height;
+  const needed = t.solid * height;
+  let possible = height;
+  for (let y = 0; y < height && possible >= needed; y += 1)
+    if ((pixels[y * width + x] ?? white) > maxDark) possible -= 1;
+  return possible >= needed;
 }
 
 function isUniform({ pixels }: GreyImage): boolean {
   let [darkest, lightest] = [white, 0];
-  for (const grey of pixels) {
+  for (let at = 0; at < pixels.length; at += 1) {
+    const grey = pixels[at] ?? white;
     darkest = Math.min(darkest, grey);
     lightest = Math.max(lightest, grey);
     if (lightest - darkest >= t.contrast) return false;

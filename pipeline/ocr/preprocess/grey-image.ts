@@ -40,10 +40,13 @@ function greysOfRgb(bytes: Uint8Array | Uint8ClampedArray, pixels: Uint8Array): 
 /** Into `pixels`, for as many as there are; each is read as one word. */
 export function greysOfRgba({ buffer, byteOffset }: Uint8Array | Uint8ClampedArray, pixels: Uint8Array): void {
   const words = new DataView(buffer, byteOffset, 4 * pixels.length);
-  for (let at = 0; at < pixels.length; at += 1) {
-    const pixel = words.getInt32(4 * at, true);
-    const grey = greyFrom(pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255);
-    pixels[at] = pixel >>> 24 === white ? grey : overWhite(grey, pixel >>> 24);
+  // In a bundle, V8 would look up the module's constants again for each pixel.
+  const { red, green, blue } = weights;
+  for (let at = 0, { length } = pixels; at < length; at += 1) {
+    const pixel = words.getInt32(at << 2, true);
+    const grey =
+      (Math.imul(pixel & 255, red) + Math.imul((pixel >> 8) & 255, green) + Math.imul((pixel >> 16) & 255, blue)) >> 8;
+    pixels[at] = pixel >>> 24 === 255 ? grey : overWhite(grey, pixel >>> 24);
   }
 }
 

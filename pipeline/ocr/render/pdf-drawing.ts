@@ -43,7 +43,8 @@ export async function openDrawableFile(file: string, limits: OcrLimits): Promise
     const part = new Uint8Array(end - begin);
     range.onDataRange(begin, part.subarray(0, fs.readSync(descriptor, part, 0, part.length, begin)));
   };
-  const task = getDocument({ range, disableAutoFetch: true, disableStream: true, ...settings(limits) });
+  const onDemand = { range, rangeChunkSize: rendering.chunkBytes, disableAutoFetch: true, disableStream: true };
+  const task = getDocument({ ...onDemand, ...settings(limits) });
   const close = async (): Promise<void> => {
     await task.destroy();
     fs.closeSync(descriptor);

@@ -105,5 +105,8 @@ function greyPixels(image: Image): TransferableImage {
     const colours = context.getImageData(0, 0, width, rows).data;
     greysOfRgba(colours, pixels.subarray(top * width, (top + rows) * width));
   }
+  // Frees the decoded image now. Several would pile up until the next garbage collection.
+  context.clearRect(0, 0, width, canvas.height);
+  image.src = new Uint8Array();
   return { width, height, pixels };
 }

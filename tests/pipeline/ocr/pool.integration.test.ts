@@ -40,6 +40,20 @@ describe('the OCR pool', () => {
     expect(three).not.toBe(one);
   });
 
+  it('inspects with half of its processes, and ends them after a volume', async () => {
+    const pool = await openOcrPool({ size: 2, limits: { pagesPerProcess: 500 }, program });
+    onTestFinished(pool.close);
+    const inspection = { layer: [], pictures: [], known: [] };
+    const inspect = async () =>
+      (await pool.recognise({ path: 'reads.pdf', page: 1, images: 0, languages: [], inspection })).words[0]?.text;
+    const processes = async (length: number) => [...new Set(await Promise.all(Array.from({ length }, inspect)))];
+    const [first, volume, next] = [await processes(5), await processes(120), await processes(5)];
+    expect(first).toHaveLength(1);
+    expect(volume).toEqual(first);
+    expect(next).not.toEqual(first);
+    expect(await processes(5)).toEqual(next);
+  });
+
   it('rejects with the reason of a signal', async () => {
     const read = await openReader('loops');
     await expect(read(2, AbortSignal.timeout(300))).rejects.toMatchObject({ name: 'TimeoutError' });
