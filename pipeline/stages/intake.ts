@@ -1,7 +1,7 @@
 // A file into an Original, and an Original into the store: the bytes that carry an identity are the bytes that are kept.
 
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { MinutebookError } from '../errors.ts';
 import { storePath } from '../sources/stored-path.ts';
 import { errnoOf } from '../store/faults.ts';
@@ -75,14 +75,20 @@ async function* unchangedPieces({ path, sha256 }: Original): AsyncIterable<Uint8
   const hash = createHash('sha256');
   for await (const piece of piecesOf(path)) {
     hash.update(piece);
-    yield piece;
+    yield Buffer.from(piece);
   }
   if (hash.digest('hex') !== sha256) throw new MinutebookError('bad_args', 'The file changed while it was being read.');
 }
 
+const pieceBytes = 2 ** 18;
+
+/** Each piece overwrites the one before. The discarded buffers of a stream would take 40 MB. */
 async function* piecesOf(path: string): AsyncIterable<Uint8Array> {
   try {
-    for await (const piece of createReadStream(path)) yield piece;
+    await using file = await open(path);
+    const buffer = Buffer.allocUnsafe(pieceBytes);
+    for (let read = await file.read(buffer); read.bytesRead > 0; read = await file.read(buffer))
+      yield buffer.subarray(0, read.bytesRead);
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === null) throw error;
