@@ -1,4 +1,4 @@
-// Ends a CI run: prints what failed, the time of each step and the totals, and exits with 1 if anything failed.
+// Ends a CI run: prints the slowest files, what failed, each step's time and the totals. Exits with 1 if anything failed.
 //
 // The argument is a folder with `steps` (lines of "NAME EXIT_CODE SECONDS"), each step's output as NAME.log, and
 // Vitest's report as NAME.json. CI services may keep only the end of a log, so all of this is brief.
@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
-const limits = { failures: 30, failuresWithMessage: 10, messageLines: 5, logLines: 25, columns: 200 };
+const limits = { failures: 30, failuresWithMessage: 10, messageLines: 5, logLines: 25, columns: 200, slowest: 15 };
 /** The exit code of `timeout`. */
 const timedOut = 124;
 
@@ -48,6 +48,14 @@ const steps = linesOf(read('steps')).map((line) => {
   return { name, code: Number(code), seconds, report, failures: failuresOf(report) };
 });
 const failedSteps = steps.filter(({ code }) => code !== 0);
+
+print('== slowest test files');
+const files = steps
+  .flatMap(({ report }) => report?.testResults ?? [])
+  .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1000) }))
+  .sort((one, other) => other.seconds - one.seconds);
+for (const { name, seconds } of files.slice(0, limits.slowest))
+  print(`${String(seconds).padStart(5)} s  ${path.relative('.', name)}`);
 
 print('== summary');
 for (const { name, failures } of failedSteps) {
