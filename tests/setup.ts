@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
 import { removeScratchFolder } from './scratch.ts';
-import { hostsFolder, relayProgram } from './warm/hosts.ts';
+import { hostsFolder } from './warm/hosts.ts';
 
 afterAll(removeScratchFolder);
 
@@ -16,4 +16,8 @@ afterAll(() => module.flushCompileCache());
 
 // Code under test starts the compiled programs, as an installation does. global-setup.ts has built them.
 for (const name of Object.keys(programs)) Object.assign(programs, { [name]: `dist/${name}.js` });
-if (hostsFolder) Object.assign(programs, { worker: path.relative(packageRoot, relayProgram) });
+if (hostsFolder)
+  Object.assign(programs, {
+    worker: 'tests/warm/programs/relay.ts',
+    'library-host': 'tests/warm/programs/library-host.ts',
+  });

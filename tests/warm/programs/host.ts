@@ -23,7 +23,7 @@ Object.assign(process, {
 });
 await import(workerProgram);
 
-const deliver = (request: Request): boolean => process.emit('message', request, undefined);
+const deliver = (request: Request): unknown => process.emit('message', request, undefined);
 
 function call(request: Request & { kind: 'call' }, onReply?: (reply: Reply) => void): Promise<Reply> {
   return new Promise((resolve) => {

@@ -1,4 +1,4 @@
-// Makes the compiled CLI start a relay in place of each worker.
+// Makes a compiled program start a relay in place of each worker.
 import childProcess, { type ForkOptions } from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
 import { relayProgram, workerProgram } from '../hosts.ts';
