@@ -1,5 +1,6 @@
 // Scores windows of text with the tagger's network. It has a thread of its own, so other stages go on while it loads or runs.
 import { once } from 'node:events';
+import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import PQueue from 'p-queue';
 import type { ScoredWindow } from '../../extractors/sources/tagger/decode/candidates.ts';
@@ -7,6 +8,7 @@ import { bagNames, featureHash } from '../../extractors/sources/tagger/features/
 import type { Window } from '../../extractors/sources/tagger/windows.ts';
 import { programPath } from '../config/installation.ts';
 import { MinutebookError } from '../errors.ts';
+import { compilerFlags } from '../workers/compiler-flags.ts';
 import { type ModelFiles, readModelFiles } from './model-files.ts';
 import type { Feeds } from './thread.ts';
 
@@ -51,6 +53,8 @@ export async function openNetwork({ graph, vocabulary }: ModelFiles): Promise<Ne
 }
 
 async function startThread(graph: Uint8Array): Promise<Worker> {
+  // A command that runs the tagger in its own process was not started with these.
+  for (const flag of compilerFlags) if (flag.startsWith('--wasm-')) setFlagsFromString(flag);
   // The runtime compares `workerData` with a string, which would convert bare bytes to text.
   const thread = new Worker(programPath('tagger'), { workerData: { graph }, execArgv: [] });
   await reply(thread);

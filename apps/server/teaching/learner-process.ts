@@ -1,9 +1,11 @@
 // Runs a learner in a child process, so that it neither blocks the server nor can exhaust its memory.
+
 import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../../pipeline/processes/parent.ts';
+import { compilerFlags } from '../../../pipeline/workers/compiler-flags.ts';
 import type { Reading } from '../../../teaching/reading/run.ts';
 import type { Learner } from '../../../teaching/store/learner.ts';
 import type { LearnerMethods } from './child.ts';
@@ -18,7 +20,8 @@ export function openLearnerProcess(
   closing.addEventListener('abort', () => child?.kill());
   const current = (): Child<LearnerMethods> => {
     closing.throwIfAborted();
-    if (!child?.isAlive()) child = forkChild(programPath('learner'), { args: [address], exitError });
+    if (!child?.isAlive())
+      child = forkChild(programPath('learner'), { args: [address], execArgv: [...compilerFlags], exitError });
     return child;
   };
   return {
