@@ -7,7 +7,7 @@ import { withheldItems } from '../extractors/access/withheld.ts';
 import { assemble } from '../extractors/assemble/assemble.ts';
 import type { MinutesFacts } from '../extractors/assemble/facts.ts';
 import { type CalibrationTable, identityTable } from '../extractors/confidence.ts';
-import { resolve } from '../extractors/resolve/resolve.ts';
+import { resolveWithoutHistory } from '../extractors/resolve/regions/without-history.ts';
 import { annotateFound } from '../extractors/sources/sources.ts';
 import { validate } from '../extractors/validation/validate.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
@@ -26,17 +26,18 @@ export function recordOf(facts: MinutesFacts, table?: CalibrationTable): Minutes
   return validate(facts, { sha256: '', name: '', size: 0 }, { pipelineVersion: '', configHash: '' }, table).record;
 }
 
-function factsOf({ rules, candidates }: HeldOut): MinutesFacts {
-  return assemble(annotateFound({ rules, candidates, tagged: resolve({ rules, candidates }) }));
-}
+type Extract = (each: HeldOut) => MinutesFacts | Promise<MinutesFacts>;
+
+const factsOf: Extract = async ({ rules, candidates, tag }) =>
+  assemble(annotateFound(await resolveWithoutHistory({ rules, candidates }, tag)));
 
 /** Both lists hold the same documents, before and after rescoring. */
-export function crossValidate(plain: readonly HeldOut[], rescored: readonly HeldOut[]): CrossValidation {
-  const samples = samplesOf(rescored, factsOf);
+export async function crossValidate(plain: readonly HeldOut[], rescored: readonly HeldOut[]): Promise<CrossValidation> {
+  const samples = await samplesOf(rescored, factsOf);
   const systems = {
     '': samples,
-    ', without rescoring': samplesOf(plain, factsOf),
-    ', rules alone': samplesOf(plain, ({ rules }) => assemble(rules)),
+    ', without rescoring': await samplesOf(plain, factsOf),
+    ', rules alone': await samplesOf(plain, ({ rules }) => assemble(rules)),
   };
   const scores = Object.entries(systems).flatMap(([system, all]) =>
     Array.from(
@@ -50,21 +51,23 @@ export function crossValidate(plain: readonly HeldOut[], rescored: readonly Held
   const { table, heldOut } = calibrate(samples);
   return {
     table,
-    report: [scoreTable(new Map(scores)), closureTable(rescored), calibrationReport(heldOut)].join('\n\n'),
+    report: [scoreTable(new Map(scores)), await closureTable(rescored), calibrationReport(heldOut)].join('\n\n'),
     misses: samples.flatMap(({ name, gold, record }) =>
       compareRecord(gold, record).misses.map((miss) => ({ name, ...miss })),
     ),
   };
 }
 
-function samplesOf(all: readonly HeldOut[], extract: (each: HeldOut) => MinutesFacts): (Sample & { name: string })[] {
-  return all.flatMap((each) => {
+async function samplesOf(all: readonly HeldOut[], extract: Extract): Promise<(Sample & { name: string })[]> {
+  const samples = [];
+  for (const each of all) {
     const { name, kind, organisation, gold } = each.document;
-    if (!gold) return [];
-    const facts = extract(each);
+    if (!gold) continue;
+    const facts = await extract(each);
     const record = recordOf(facts, identityTable);
-    return [{ name, set: kind, organisation, weight: 1, gold, record, missed: facts.missed }];
-  });
+    samples.push({ name, set: kind, organisation, weight: 1, gold, record, missed: facts.missed });
+  }
+  return samples;
 }
 
 function showsClosure(facts: MinutesFacts): boolean {
@@ -73,12 +76,19 @@ function showsClosure(facts: MinutesFacts): boolean {
   return closures.length > 0 || withheldItems(record, closures).size > 0;
 }
 
-function closureTable(all: readonly HeldOut[]): string {
-  const rows = [true, false].map((isClosed) => {
+async function closureTable(all: readonly HeldOut[]): Promise<string> {
+  const rows = await Array.fromAsync([true, false], async (isClosed) => {
     const own = all.filter((each) => each.document.origin === 'invented' && each.isClosed === isClosed);
-    const share = (extract: (each: HeldOut) => MinutesFacts): string =>
-      points(own.filter((each) => showsClosure(extract(each))).length / own.length);
-    return [isClosed ? 'with a closure' : 'without', own.length, share(({ rules }) => assemble(rules)), share(factsOf)];
+    const share = async (extract: Extract): Promise<string> => {
+      const found = await Array.fromAsync(own, async (each) => showsClosure(await extract(each)));
+      return points(found.filter(Boolean).length / own.length);
+    };
+    return [
+      isClosed ? 'with a closure' : 'without',
+      own.length,
+      await share(({ rules }) => assemble(rules)),
+      await share(factsOf),
+    ];
   });
   return markdownTable(['invented minutes', 'documents', '% with a closure found, rules', 'with a teacher'], rows);
 }

@@ -1,10 +1,10 @@
 // Tags each document of a fold with the teacher that did not train on it.
 import type { Annotated } from '../extractors/assemble/draft.ts';
-import { type Candidate, candidatesIn } from '../extractors/sources/tagger/decode/candidates.ts';
+import type { Tagger } from '../extractors/resolve/regions/without-history.ts';
+import type { Candidate } from '../extractors/sources/tagger/decode/candidates.ts';
 import type { Labels } from '../extractors/sources/tagger/labels.ts';
-import { verdictsOf } from '../extractors/sources/tagger/verdicts.ts';
-import { windowsOf } from '../extractors/sources/tagger/windows.ts';
 import { extractRuleFacts } from '../pipeline/run/extract-pages.ts';
+import { score } from '../pipeline/stages/tag.ts';
 import type { Network } from '../pipeline/tagger/network.ts';
 import type { TrainingDocument } from './data/corpus.ts';
 
@@ -13,6 +13,8 @@ export interface HeldOut {
   readonly fold: number;
   readonly rules: Annotated;
   readonly candidates: readonly Candidate[];
+  /** What gave the candidates. */
+  readonly tag: Tagger;
   readonly labels: Labels;
   readonly isClosed: boolean;
 }
@@ -29,11 +31,8 @@ export async function tagHeldOut(
     if (fold === null || !teacher) continue;
     const { document: pages, labelsIn, isClosed = false } = await document.load(0);
     const rules = await extractRuleFacts(pages);
-    const verdicts = verdictsOf(rules);
-    const candidates: Candidate[] = [];
-    for (const window of windowsOf(rules))
-      candidates.push(...candidatesIn(await teacher.run(window), verdicts, rules.segmented.layout.text));
-    tagged.push({ document, fold, rules, candidates, labels: labelsIn(rules), isClosed });
+    const tag: Tagger = async (text) => (await score(text, { network: teacher })).plain;
+    tagged.push({ document, fold, rules, candidates: await tag(rules), tag, labels: labelsIn(rules), isClosed });
   }
   return tagged;
 }

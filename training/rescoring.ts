@@ -4,6 +4,7 @@ import path from 'node:path';
 import { minSimilarity } from '../evaluation/wording.ts';
 import { overlap, spanDice } from '../extractors/annotations/spans.ts';
 import type { Candidate } from '../extractors/sources/tagger/decode/candidates.ts';
+import type { Tagging } from '../extractors/sources/tagger/decode/choice.ts';
 import type { Labels } from '../extractors/sources/tagger/labels.ts';
 import { described, rescoredRoles, rescoreRole } from '../extractors/sources/tagger/rescore/rescore.ts';
 import { baseScore, type Forest, forest } from '../extractors/sources/tagger/rescore/trees.ts';
@@ -39,11 +40,14 @@ export async function fitRescoring(tagged: readonly HeldOut[], python: string, r
     const fitted = forest.array().parse(JSON.parse(await fs.readFile(forestsFile, 'utf8')));
     const whole = forest.parse(fitted.at(-1));
     forests[role] = whole;
-    heldOut = heldOut.map((each) => ({
-      ...each,
-      ...rescoreRole(each, role, fitted[each.fold] ?? whole),
-      rules: each.rules,
-    }));
+    heldOut = heldOut.map((each): HeldOut => {
+      const rescored = (tagging: Tagging) => rescoreRole(tagging, role, fitted[each.fold] ?? whole).candidates;
+      return {
+        ...each,
+        candidates: rescored(each),
+        tag: async (rules) => rescored({ rules, candidates: await each.tag(rules) }),
+      };
+    });
   }
   return { forests, heldOut };
 }

@@ -89,7 +89,7 @@ async function distil(run: string, documents: readonly TrainingDocument[], optio
   const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork(run, 'student', options)]);
 
   const { forests, heldOut } = await fitRescoring(plain, options.python, run);
-  const { table, report, misses } = crossValidate(plain, heldOut);
+  const { table, report, misses } = await crossValidate(plain, heldOut);
   await fs.writeFile(path.join(run, 'misses.jsonl'), misses.map((miss) => `${JSON.stringify(miss)}\n`).join(''));
   console.log(`\n${report}\n\nThe errors are listed in ${path.join(run, 'misses.jsonl')}.`);
   return { forests, table };

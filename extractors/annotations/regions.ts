@@ -1,4 +1,5 @@
 // The kinds of region in minutes, and what may stand in each. Text in no region is this meeting's own account.
+import type { MeetingHead } from '../parse/history/heads.ts';
 import type { Span } from '../text/span.ts';
 import { meetingFields } from './annotation.ts';
 import { overlap, united } from './spans.ts';
@@ -11,6 +12,8 @@ export interface Region extends Span {
   readonly kind: RegionKind;
   /** A history with a label and dated heads. */
   readonly isSetApart?: boolean;
+  /** The meeting that this part of a history reports. */
+  readonly head?: MeetingHead | undefined;
 }
 
 /** By the tagger's roles. Dissent, elected people and amounts are `detail`. */

@@ -50,7 +50,12 @@ function draftOf(input: Annotated): Draft {
   const placed = placeFacts(
     buildItems(
       outline,
-      { ...reading.context, meetingDate: meeting.date, decisions: merge(annotations, 'decision').toSorted(byStart) },
+      {
+        ...reading.context,
+        meetingDate: meeting.date,
+        decisions: merge(annotations, 'decision').toSorted(byStart),
+        mapped: regions.filter(({ isSetApart }) => isSetApart),
+      },
       notes.earlier?.closed,
     ),
     {

@@ -3,6 +3,7 @@
 import type { DocumentInput, MeetingRange } from '../../schemas/input.ts';
 import type { Profile } from '../../schemas/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
+import type { Region } from '../annotations/regions.ts';
 import { assemble } from '../assemble/assemble.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
 import { withFinalOutcomes } from '../resolve/decisions/final.ts';
@@ -22,6 +23,9 @@ import type { Candidate } from './tagger/decode/candidates.ts';
 /** What is found without a profile's lists or stored inputs. */
 export interface Found {
   readonly rules: Annotated;
+  /** What the rules find without the labelled histories, and the map of that reading. Absent if there are none. */
+  readonly ownRules?: Annotated;
+  readonly regions?: readonly Region[];
   readonly tagged: readonly Annotation[];
   /** All that the tagger considered, whether or not it was accepted. */
   readonly candidates: readonly Candidate[];
@@ -36,10 +40,9 @@ export function annotateFound(
   inputs: readonly DocumentInput[] = [],
   range: MeetingRange | null = null,
 ): Annotated {
-  const all = profile ? withProfile(found, profile) : withTagged(found.rules, found.tagged);
+  const all = profile ? withProfile(found, profile) : withTagged(found.ownRules ?? found.rules, found.tagged);
   const annotated = withoutHandwriting(withFinalOutcomes(all), inputs, range);
-  const candidates = found.adapted ?? found.candidates;
-  const tagging = { rules: found.rules, candidates };
+  const tagging = found.adapted ? { rules: found.rules, candidates: found.adapted } : found;
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
   const regions = unwaived(regionsOf(tagging), profile && waivedIn(profile));
   return { ...annotated, notes: { ...annotated.notes, ...missed, regions } };

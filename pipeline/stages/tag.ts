@@ -1,7 +1,6 @@
 // Stage: the tagger reads the text and the verdicts of the rules, and scores candidates for every fact.
 import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { withoutHistory } from '../../extractors/resolve/regions/without-history.ts';
-import { resolve } from '../../extractors/resolve/resolve.ts';
+import { resolveWithoutHistory } from '../../extractors/resolve/regions/without-history.ts';
 import { adapterFor } from '../../extractors/sources/profile/residual/adapt.ts';
 import { type Selection, selectProfile } from '../../extractors/sources/profile/template/selection.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
@@ -49,15 +48,14 @@ async function find(rules: Annotated, profile: Profile | undefined, context: Con
 
 /** Minutes with a labelled history are scored again without it, except by a profile, which learned on the whole text. */
 export async function foundFrom(rules: Annotated, { plain, adapted }: Scored, runtime: Runtime = {}): Promise<Found> {
-  const whole = rescored({ rules, candidates: plain });
-  const short = withoutHistory({ rules, candidates: whole });
-  const again = short && rescored({ rules: short.rules, candidates: (await score(short.rules, runtime)).plain });
-  const candidates = short && again ? short.restore(again) : whole;
-  const tagged = resolve({ rules, candidates });
-  return { rules, candidates, tagged, adapted: adapted && rescored({ rules, candidates: adapted }) };
+  const found = await resolveWithoutHistory(
+    { rules, candidates: rescored({ rules, candidates: plain }) },
+    async (short) => rescored({ rules: short, candidates: (await score(short, runtime)).plain }),
+  );
+  return { ...found, adapted: adapted && rescored({ rules, candidates: adapted }) };
 }
 
-async function score(rules: Annotated, { network, signal }: Runtime, profile?: Profile): Promise<Scored> {
+export async function score(rules: Annotated, { network, signal }: Runtime, profile?: Profile): Promise<Scored> {
   const verdicts = verdictsOf(rules);
   const adapt = profile && adapterFor(rules, profile);
   const [plain, adapted]: [Candidate[], Candidate[]] = [[], []];

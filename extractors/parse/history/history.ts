@@ -6,7 +6,7 @@
 //   Decision                                      <- this meeting resumes
 import type { HistoryEntry, SectionRole } from '../../../schemas/record.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { byStart, hull, itemSpan, spansIn } from '../../annotations/spans.ts';
+import { byStart, disjoint, hull, itemSpan, spansIn } from '../../annotations/spans.ts';
 import { memoised } from '../../memoised.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
@@ -20,6 +20,8 @@ import { type MeetingHead, meetingHeads } from './heads.ts';
 export interface ThisMeeting extends Pick<FactContext, 'meetingDate' | 'bodies'> {
   /** In printed order. They show that an item is decided where no label does. */
   readonly decisions?: readonly Span[];
+  /** The labelled histories of the map of regions, in printed order. They overrule what the labels suggest. */
+  readonly mapped?: readonly (Span & { readonly head?: MeetingHead | undefined })[];
 }
 
 /** From its head or label to the end of its text. */
@@ -93,7 +95,14 @@ function decisionOffsets(
 /** The dated passages, for the record. */
 export function historyOf(item: ItemSegment, segmented: Segmented, meeting: ThisMeeting): HistoryEntry[] {
   const { layout } = segmented;
-  return historyIn(item, segmented, meeting).flatMap(({ head, text, isLabelled, isCertain, ...span }) => {
+  const mapped = spansIn(meeting.mapped ?? [], item.body).map(({ start, end, head }) => {
+    const text = { start: head?.end ?? end, end: Math.min(end, item.body.end) };
+    return { start, end: text.end, head, text, isLabelled: true, isCertain: true };
+  });
+  const own = mapped.filter(({ start }) => start >= item.body.start);
+  const found = historyIn(item, segmented, meeting);
+  const passages = own.length > 0 ? disjoint([...own, ...found]).sort(byStart) : found;
+  return passages.flatMap(({ head, text, isLabelled, isCertain, ...span }) => {
     if (!head || !(head.isFormal || (hasText({ text }) && (isCertain || isLabelled)))) return [];
     if (!isLabelled && !head.number && (head.date ?? '') > (meeting.meetingDate ?? '')) return [];
     const [resumed] = isCertain ? [] : spansIn(meeting.decisions ?? [], text);

@@ -31,7 +31,7 @@ export function historyRegions(survey: Survey): Region[] {
         nextItemAt(passage, survey),
       );
       const span = trimmed(outline.layout.text, { start: passage.start, end });
-      return span.start < span.end ? { ...span, kind: 'history' as const, isSetApart } : [];
+      return span.start < span.end ? { ...span, kind: 'history' as const, isSetApart, head: passage.head } : [];
     });
   });
 }

@@ -27,8 +27,8 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
 const maps = new WeakMap<Tagging['candidates'], readonly Region[]>();
 
 /** In printed order. The map follows from the candidates alone, whatever a profile waives. */
-export function regionsOf({ rules, candidates }: Tagging): readonly Region[] {
-  const known = maps.get(candidates);
+export function regionsOf({ rules, candidates, regions: given }: Tagging): readonly Region[] {
+  const known = given ?? maps.get(candidates);
   if (known) return known;
   const survey = surveyOf({ rules, candidates });
   const regions = detectors.flatMap((detect) => detect(survey)).sort(byStart);

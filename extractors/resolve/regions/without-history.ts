@@ -1,63 +1,96 @@
-// Lets the tagger read minutes as if their labelled histories were not printed, since context changes all its scores.
-import { byStart, hull, indexAfter, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
+// Reads minutes as if their labelled histories were not printed, since context changes the rules' outline and all scores.
+import { type Annotation, passagesOf } from '../../annotations/annotation.ts';
+import { merge } from '../../annotations/merge.ts';
+import type { Region } from '../../annotations/regions.ts';
+import { byStart, disjoint, hull, sameSpan, spansIn } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
-import { writeCanonical } from '../../layout/canonical.ts';
-import type { Layout, Line } from '../../layout/model.ts';
 import { prepareText } from '../../prepared-text.ts';
 import { segment } from '../../segment/segment.ts';
+import { withSource } from '../../sources/contribution.ts';
 import { applyRules } from '../../sources/rules/rules.ts';
+import type { Found } from '../../sources/sources.ts';
 import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
-import { verdictsOf } from '../../sources/tagger/verdicts.ts';
-import type { Span } from '../../text/span.ts';
+import { linesIn, outside, type Span, trimmed } from '../../text/span.ts';
+import { resolve } from '../resolve.ts';
+import { abridged } from './abridged.ts';
+import { type LabelledHistory, labelledHistories } from './history-entries.ts';
 import { regionsOf } from './regions.ts';
+import { meetingOf } from './survey.ts';
 
-interface Abridged {
-  readonly rules: Annotated;
-  /** Moves its candidates to the whole text. Closures, and all within a history, stay as they were first read. */
-  restore(candidates: readonly Candidate[]): Candidate[];
+export type Tagger = (rules: Annotated) => Promise<readonly Candidate[]>;
+
+/** `tag` reads a shortened text: once to see where this meeting resumes, and again if that moves the end of a history. */
+export async function resolveWithoutHistory(tagging: Tagging, tag: Tagger): Promise<Found> {
+  const whole = { ...tagging, tagged: resolve(tagging) };
+  const mapped = regionsOf(tagging).filter(({ isSetApart }) => isSetApart);
+  const labelled = labelledHistories(tagging.rules, meetingOf(tagging).meetingDate);
+  const joined = (histories: readonly LabelledHistory[]): Region[] => {
+    const inner = mapped.filter(({ end }, i) => mapped[i + 1]?.start === end + 1);
+    return disjoint([...inner, ...histories.flatMap(({ regions }) => regions), ...mapped]).sort(byStart);
+  };
+  const tried = joined(labelled);
+  if (tried.length === 0) return whole;
+  const trial = await readWithout(tried, whole, tag);
+
+  const headings = merge(trial.tagged, 'heading').sort(byStart);
+  const { layout } = tagging.rules.segmented;
+  const starts = headings.map(
+    ({ from }) => linesIn(layout, { start: from, end: from + 1 })[0]?.words[0]?.start ?? from,
+  );
+  const nextItem = (at: number): number => starts.find((start) => start >= at) ?? Infinity;
+  const results = trial.tagged.filter(({ role }) => role === 'decision' || role === 'vote');
+  // The last result may be this meeting's, if the item has no other.
+  const confirmed = labelled.filter(({ regions, isCertain }) => {
+    const { start, end } = hull(regions);
+    const from = starts.findLast((at) => at < start) ?? 0;
+    return isCertain || results.some((each) => from <= each.start && each.start < nextItem(end));
+  });
+  const hidden = joined(confirmed).map((region, i, all) => {
+    const rest = Math.min(hull(spansIn(mapped, region)).end, nextItem(region.end), all[i + 1]?.start ?? Infinity);
+    const span = { start: region.start, end: Math.max(region.end, rest) };
+    return { ...region, ...trimmed(layout.text, span) };
+  });
+  const isSame = hidden.length === tried.length && hidden.every((each, i) => sameSpan(each, tried[i] ?? each));
+  return isSame ? trial : readWithout(hidden, whole, tag);
 }
 
-/** Null if there is no such history. */
-export function withoutHistory(whole: Tagging): Abridged | null {
-  const hidden = regionsOf(whole).filter(({ isSetApart }) => isSetApart);
-  if (hidden.length === 0) return null;
-  const { layout, original } = layoutWithout(whole.rules.segmented.layout, hidden);
-  const verdictsAt = overlapIndex(verdictsOf(whole.rules));
-  const moved = (each: Candidate): Candidate => {
-    const ruled = original(each.verdict ?? each);
-    // A heading takes its title from the verdict, which the rules may end elsewhere in the whole text.
-    const [verdict] = (each.verdict ? verdictsAt(ruled) : [])
-      .filter(({ role, end }) => role === each.role && (role !== 'heading' || end === ruled.end))
-      .sort((a, b) => overlap(b, ruled) - overlap(a, ruled));
-    const { start, end } = original(each);
-    const cut = spansIn(hidden, { start, end }).find((span) => span.start > start);
-    return { ...each, start, end: cut ? cut.start - 1 : end, verdict, agreement: verdict ? each.agreement : 0 };
-  };
+async function readWithout(hidden: readonly Region[], whole: Found, tag: Tagger): Promise<Found> {
+  const { segmented, reading, annotations } = whole.rules;
+  const { layout, restore } = abridged(segmented.layout, hidden);
+  const rules = applyRules(segment(prepareText(layout)));
+  const short = { rules, candidates: await tag(rules) };
   const isHidden = (span: Span): boolean =>
     spansIn(hidden, span).some(({ start, end }) => start <= span.start && span.end <= end);
-  const kept = whole.candidates.filter((each) => each.role === 'closed' || isHidden(each));
+  // Closures, and the attachments and closing time within a history, stay as they were read in the whole text.
+  const completed = (own: readonly Annotation[], all: readonly Annotation[]): Annotation[] => [
+    ...restore(own.filter(isOpen)).map((each) => around(hidden, each, segmented.layout.text)),
+    ...all.filter((each) => !isOpen(each) || (['attachment', 'endTime'].includes(each.role) && isHidden(each))),
+  ];
+  const { voteColumns, ...context } = rules.reading.context;
+  const ownReading = restore({ ...rules.reading, context });
+  const kept = whole.candidates.filter((each) => !isOpen(each) || isHidden(each));
   return {
-    rules: applyRules(segment(prepareText(layout))),
-    restore: (candidates) => [...kept, ...candidates.filter(({ role }) => role !== 'closed').map(moved)].sort(byStart),
+    rules: whole.rules,
+    ownRules: {
+      segmented: { ...segmented, kind: rules.segmented.kind },
+      reading: { ...ownReading, context: { ...reading.context, ...ownReading.context } },
+      annotations: completed(rules.annotations, annotations),
+      // What the rules withhold in the whole text stays withheld.
+      notes: withSource(whole.rules, 'tagger', []).notes,
+    },
+    tagged: completed(resolve(short), whole.tagged),
+    candidates: [...kept, ...restore(short.candidates.filter(isOpen))].sort(byStart),
+    regions: [...hidden, ...restore(regionsOf(short))].sort(byStart),
   };
 }
 
-/** `original` gives the place of a span in the whole text. */
-function layoutWithout(whole: Layout, hidden: readonly Span[]): { layout: Layout; original(span: Span): Span } {
-  const copy = (line: Line) => ({ ...line, words: line.words.map((word) => ({ ...word, from: word.start })) });
-  const blocks = whole.blocks.flatMap((block) => {
-    const lines = block.lines.filter(({ words }) => spansIn(hidden, hull(words)).length === 0).map(copy);
-    return lines.length > 0 ? { ...block, lines } : [];
-  });
-  const furniture = whole.furniture.map((each) => ({ ...each, line: copy(each.line) }));
-  const layout = { ...whole, blocks, furniture, ...writeCanonical(blocks, furniture) };
-  const words = [...blocks.flatMap(({ lines }) => lines), ...furniture.map(({ line }) => line)].flatMap(
-    (line) => line.words,
-  );
-  const offsetOf = (offset: number): number => {
-    const { from = 0, start = 0 } = words[indexAfter(words, offset)] ?? {};
-    return from + offset - start;
-  };
-  return { layout, original: ({ start, end }) => ({ start: offsetOf(start), end: offsetOf(end - 1) + 1 }) };
+const isOpen = ({ role }: { readonly role: string }): boolean => role !== 'closed';
+
+/** A decision or vote may continue below a history. */
+function around(hidden: readonly Span[], annotation: Annotation, text: string): Annotation {
+  if (annotation.role !== 'decision' && annotation.role !== 'vote') return annotation;
+  const cuts = spansIn(hidden, annotation);
+  if (cuts.length === 0) return annotation;
+  return { ...annotation, passages: passagesOf(annotation).flatMap((span) => outside(span, cuts, text)) };
 }

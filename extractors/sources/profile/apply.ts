@@ -28,6 +28,7 @@ const source = 'profile';
 
 interface Tagged {
   readonly rules: Annotated;
+  readonly ownRules?: Annotated;
   readonly tagged: readonly Annotation[];
   /** The tagger's candidates under the profile's weights. */
   readonly adapted?: readonly Candidate[] | undefined;
@@ -35,7 +36,7 @@ interface Tagged {
 
 /** Pure. */
 export function withProfile(found: Tagged, profile: Profile): Annotated {
-  const plain = assemble(withTagged(found.rules, found.tagged));
+  const plain = assemble(withTagged(found.ownRules ?? found.rules, found.tagged));
   const rules = withVocabulary(found.rules, profile);
   const lower = rules === found.rules ? plain : keepingClosed(withTagged(rules, found.tagged), plain);
   const adapted = adaptedAnnotations(found.rules, found.adapted, profile);
