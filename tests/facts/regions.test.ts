@@ -135,6 +135,27 @@ const shapes: [string, keyof typeof frames, string, number[], string[]][] = [
     ['06-03'],
   ],
   [
+    'a result in the paragraph of the next head',
+    'da',
+    '!Beslutningshistorik|Teknisk Udvalg, 03.06.2025, Punkt 7|Udsat. // Byrådet, 24.06.2025, Punkt 1|Godkendt med 2 stemmer mod 0.',
+    [2],
+    ['06-03'],
+  ],
+  [
+    'the only decision below an earlier tally',
+    'en',
+    '!Previous consideration|Planning Committee, 3 June 2025|The plan was rejected by 4 votes to 3.|RESOLVED: That the plan be approved.',
+    [],
+    ['06-03'],
+  ],
+  [
+    'a copied minute with a tally and a result',
+    'en',
+    'The Council approved the plan.|!Decision history|Planning Committee, 3 June 2025|Absent: Ulf Dam|Motion carried 4-3.|The plan was deferred.|Ida Lund voted against.',
+    [],
+    ['06-03'],
+  ],
+  [
     'the approval of earlier minutes',
     'en',
     'Town Council, 27 May 2025|Ek moved to approve the minutes. Motion carried 2-0.',

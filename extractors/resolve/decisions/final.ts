@@ -73,20 +73,12 @@ export function withOutcomes(
   const own = added.filter((each) => each.role === 'decision');
   if (own.every(({ outcome }) => outcome)) return added;
   const pairs = paired(own, merge(annotations, 'decision'), ruleAnnotations(annotations, 'decision'));
-  const settled = (each: Annotation): Annotation => {
+  return added.map((each) => {
     if (each.role !== 'decision' || each.outcome) return each;
     const lower = pairs.get(each);
     const isKept = lower && !each.passages && hasExtent(each, lower);
     const stated = isKept ? undefined : outcomeIn(segmented, passagesOf(each))?.outcome;
     const isAlike = lower?.role === 'decision' && (isKept || spanDice(each, lower) >= sameOutcome);
     return { ...each, outcome: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' };
-  };
-  // A later edit names the annotation that it replaces by identity.
-  const copies = new Map<Annotation, Annotation>();
-  return added.map((each) => {
-    const replaces = each.replaces?.map((other) => copies.get(other) ?? other);
-    const copy = replaces ? { ...settled(each), replaces } : settled(each);
-    copies.set(each, copy);
-    return copy;
   });
 }

@@ -21,6 +21,8 @@ export interface LabelledHistory {
   readonly regions: readonly Region[];
   /** No part of its last entry can be this meeting's. */
   readonly isCertain: boolean;
+  /** Its last entry has a result, and a second decision label follows. */
+  readonly isComplete: boolean;
 }
 
 export function labelledHistories(rules: Annotated, meetingDate: string | null): LabelledHistory[] {
@@ -46,10 +48,15 @@ function historyUnder(label: Span, rules: Annotated, meetingDate: string | null)
     const parts: string[] = [];
     let { end } = head;
     for (const block of blocks.slice(indexAfter(blocks, end))) {
-      const part = headAt(end + 1) ? null : partOf({ start: end + 1, end: block.end }, rules);
+      if (headAt(end + 1)) break;
+      // The next head may follow without a paragraph break.
+      const [next] = meetingHeads({ start: end + 1, end: block.end }, rules.segmented);
+      const paragraph = { start: end + 1, end: next ? next.start - 1 : block.end };
+      const part = partOf(paragraph, rules);
       if (part === null || parts.includes(part)) break;
       parts.push(part);
-      end = block.end;
+      end = paragraph.end;
+      if (next) break;
     }
     if (parts.length === 0) break;
     regions.push({ start: head.start, end, kind: 'history', isSetApart: true, head });
@@ -58,7 +65,10 @@ function historyUnder(label: Span, rules: Annotated, meetingDate: string | null)
   }
   // An entry with a roll is a copy of a whole minute, which has a result as well as a vote.
   const isCopy = forms.at(-1)?.startsWith('roll') === true && !sharesLabel(hull(regions), rules);
-  return { regions, isCertain: isCopy || forms.at(-1) === forms.at(-2) };
+  const [{ folded, lexicon }, next] = [rules.segmented, blocks[indexAfter(blocks, hull(regions).end)]];
+  const isResumed = next !== undefined && labelRole(sliceOf(folded, next), lexicon) === 'decision';
+  const isComplete = isResumed && forms.at(-1)?.includes('result') === true;
+  return { regions, isComplete, isCertain: isCopy || forms.at(-1) === forms.at(-2) };
 }
 
 const labelIn = (paragraph: string): string => /^([^:]{2,40}):\s/u.exec(paragraph)?.[1] ?? '';

@@ -47,6 +47,7 @@ export async function resolveWithoutHistory(tagging: Tagging, tag: Tagger): Prom
     return isCertain || results.some((each) => from <= each.start && each.start < nextItem(end));
   });
   const hidden = joined(confirmed).map((region, i, all) => {
+    if (confirmed.some(({ regions, isComplete }) => isComplete && regions.at(-1) === region)) return region;
     const rest = Math.min(hull(spansIn(mapped, region)).end, nextItem(region.end), all[i + 1]?.start ?? Infinity);
     const span = { start: region.start, end: Math.max(region.end, rest) };
     return { ...region, ...trimmed(layout.text, span) };
