@@ -12,6 +12,6 @@ export const privacyWords = z.strictObject({
   subjects: rows(sensitiveSubject),
   /** Where nouns are capitalised: determiners and adjectives that never precede a name ("each", "annual"). */
   beforeThings: phrases.default([]),
-  /** Other determiners, pronouns, adjectives and nouns. Capitalised words are no name if all of them are listed. */
+  /** Capitalised words are no name if all of them are listed here. List a given name ("August") only in a phrase. */
   commonWords: phrases.default([]),
 });

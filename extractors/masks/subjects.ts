@@ -117,7 +117,7 @@ function namesIn(text: string, sentence: Span, lexicon: Lexicon): Span[] {
 function isNounPhrase(words: readonly string[], lexicon: Lexicon): boolean {
   const { beforeThings, commonWords } = matchers(lexicon);
   if (words.length === 2 && wholeIn(beforeThings, fold(words[0] ?? ''))) return true;
-  return words.every((word) => wholeIn(commonWords, fold(word)));
+  return [words, [words.join(' ')]].some((parts) => parts.every((part) => wholeIn(commonWords, fold(part))));
 }
 
 /** "Yesterday Karen Holm …": the first word of a sentence is no part of a name that is printed elsewhere without it. */

@@ -34,10 +34,10 @@ commonWords: [denne, samme, anden, andet, andre, alle, begge, flere, nogen, noge
   vedkommende, '*liggende', indkomne, første, sidste, næste, ny, nyt, hele, øvrige, yderligere, ligeledes, endvidere,
   ialt, '*kommunens', amtets, statens, '*raadets', '*rådets', '*udvalgets', '*ministeriets', '*direktoratets',
   '*tionens', '*elsens', '*ningens', '*skattens', skolens, rettens, fristens, '*ernes', hustruens, barnets, januar,
-  februar, marts, april, juni, juli, august, september, oktober, november, december, '*komst', '*komsten', '*delse',
+  februar, marts, april, juni, juli, september, oktober, november, december, '*komst', '*komsten', '*delse',
   '*gelse', '*kelse', '*lelse', '*melse', '*pelse', '*relse', '*telse', '*velse', '*melser', '*ering', '*ligning',
   '*tegning', '*regning', '*ordning', '*holdning', '*slutning', '*handling', '*stilling', '*betaling', '*klæring',
   '*lysning', '*forening', '*ighed', '*tion', '*skab', '*sætning', '*søgning', '*andragende', '*beløb*', '*afgift*',
   '*udgift*', '*indtægt*', '*skat', '*skatten', '*tilskud', '*hjælp', '*løn', '*kontrakt*', '*forslag*', '*cirkulære*',
   cirk, aftale*, sag, sagen, sager, lov, krav, pris, brev, forhold, ansvar, udløb, erhverv, varsel, ejendom*, parcel,
-  matr, nr, kr, telefon, aars, års, maaned*, måned*, md, kvartal*, kvt, kvtl]
+  matr, nr, kr, telefon, aars, års, maaned*, måned*, md, kvartal*, kvt, kvtl, august (maaned*|måned*|md|kvartal*)]

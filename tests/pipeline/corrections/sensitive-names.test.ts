@@ -20,6 +20,8 @@ it.each<[Code, string, string]>([
   ['da', 'Denne Quist er i Restance.', 'Denne Quist: arrears'],
   ['da', 'Else Henning er i Restance.', 'Else Henning: arrears'],
   ['da', 'August Hvilsom er i Restance.', 'August Hvilsom: arrears'],
+  ['da', 'August Hering er i Restance for August Maaned.', 'August Hering: arrears'],
+  ['de', 'Ernst Neuer erhält eine Abmahnung.', 'Ernst Neuer: discipline'],
   ['de', 'Dieser Hartung erhält eine Abmahnung.', 'Dieser Hartung: discipline'],
   ['en', 'Said Oakes is on sick leave.', 'Said Oakes: health'],
   ['en', 'Dexter Oakes was rude again. He will get a written warning.', 'Dexter Oakes: discipline'],
