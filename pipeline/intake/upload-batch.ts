@@ -8,7 +8,7 @@ import { rebuildExtracted, type StoredFile } from '../metadata/update.ts';
 import type { ListingOptions } from '../run/sources.ts';
 import { hasExtension, mayBeText } from '../sources/file-kind.ts';
 import { sourceLimits } from '../sources/limits.ts';
-import { NotJoined, type Skipped } from '../sources/source.ts';
+import { NotJoined, type Skipped, type Source } from '../sources/source.ts';
 import type { Store } from '../store/store.ts';
 import { supplyLooseFiles } from '../transcriptions/loose-files.ts';
 import { asValue, type InputFile, isStreamedZip, type StreamedFile, withStreamedZip } from './input-files.ts';
@@ -65,7 +65,8 @@ export class UploadBatch {
     this.aid ??= await openFindingAid(this.#metadata);
     const { listing, limits } = this.#context;
     const zip = { ...listing, folder: file.path.includes('/') ? file.path : '', maxBytes: limits.uploadBytes };
-    if (isStreamedZip(file)) await withStreamedZip(file, zip, (sources, skipped) => this.#accept(sources, skipped));
+    const uploaded = (source: Source): Source => ({ ...source, isUpload: true });
+    if (isStreamedZip(file)) await withStreamedZip(file, zip, (found, rest) => this.#accept(found.map(uploaded), rest));
     else if (listing.textFiles && mayBeText(file.path)) await this.#accept([{ ...file, mayBeText: true }], []);
     else if (hasExtension(file.path, 'xml', 'transcription')) await this.#saveTranscription(file);
     else await this.#accept([file], []);

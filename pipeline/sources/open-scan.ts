@@ -12,7 +12,7 @@ import { noteConversion, storedPdf, wasConverted } from './conversions.ts';
 import type { Converter } from './converter.ts';
 import { localFile } from './local-file.ts';
 import { folderOf } from './page-folders.ts';
-import { addParts, documentsWith, placeHash } from './part-index.ts';
+import { addParts, documentsWith, placeHash, uploadHash } from './part-index.ts';
 import { type Predecessor, predecessorsOf, refuseIfProtected } from './predecessors.ts';
 import { NotJoined, pageError, type Source } from './source.ts';
 
@@ -63,12 +63,12 @@ async function convert(source: Source, converter: Converter, target: Target): Pr
 /** A folder is related to what was at the paths of its pages, and a single file to the folder that it is in. */
 function placesOf(source: Source): { own: string[]; related: string[] } {
   const { path, name, pages } = source;
-  if (pages)
-    return { own: [path, ...pages.map(folderOf)].map(placeHash), related: pages.map((page) => placeHash(page.path)) };
-  // An upload has the path of a temporary file.
-  return path.endsWith(name)
-    ? { own: [placeHash(path)], related: [placeHash(folderOf(source))] }
-    : { own: [], related: [] };
+  // The server may be started in another folder next time, and an edited text is known by its path alone.
+  const isSent = source.isUpload && source.kind === 'text';
+  const at = (files: string[]): string[] => [...files.map(placeHash), ...(isSent ? files.map(uploadHash) : [])];
+  if (pages) return { own: at([path, ...pages.map(folderOf)]), related: at(pages.map((page) => page.path)) };
+  // An uploaded scan has the path of a temporary file.
+  return path.endsWith(name) ? { own: at([path]), related: at([folderOf(source)]) } : { own: [], related: [] };
 }
 
 function isStoredSingly(earlier: readonly Predecessor[], count: number): boolean {

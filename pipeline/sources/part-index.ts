@@ -11,6 +11,7 @@ import { runEvents } from '../run/run-log.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { imageExtension } from './file-kind.ts';
+import { pathSegments } from './source.ts';
 
 export interface Match {
   readonly id: string;
@@ -27,6 +28,8 @@ const requestsAtOnce = 16;
 /** The same for copies in other image formats. */
 export const placeHash = (file: string): string =>
   hash('sha256', `path ${path.resolve(file).replace(imageExtension, '.image').normalize('NFC')}`);
+
+export const uploadHash = (file: string): string => hash('sha256', `upload ${pathSegments(file).join('/')}`);
 
 export async function addParts(store: Store, id: string, count: number, hashes: readonly string[]): Promise<void> {
   await each(hashes, (one) => store.putIfAbsent(`${prefix}${one}/${id}.${count}`, new Uint8Array()));

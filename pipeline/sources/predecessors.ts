@@ -72,6 +72,6 @@ export function refuseIfProtected(predecessors: readonly Predecessor[]): void {
       : `Note what is closed, run minutebook remove ${id} --whole-file, import again and close the same items.`;
   throw new MinutebookError(
     'conflict',
-    `It ${relation} the stored document ${id}${more}, whose ${first.protection} it would lose. ${advice}${first.shared > 0 ? '' : ' If it is unrelated, move it.'}`,
+    `It ${relation} the stored document ${id}${more}, whose ${first.protection} it would lose. ${advice}${first.shared > 0 ? '' : ' If it is unrelated, rename or move it.'}`,
   );
 }

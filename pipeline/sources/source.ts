@@ -18,6 +18,8 @@ export interface Source {
   readonly kind?: FileKind | 'text';
   /** A text in TEI, Markdown, HTML or DOCX. */
   readonly isFormatted?: true;
+  /** Its `path` is the sender's name for it. */
+  readonly isUpload?: true;
   /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */
   readonly file?: Buffer;
   /** Its index in the ZIP file, and then in each nested one. */
