@@ -9,6 +9,7 @@ import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireAppliedMasks } from '../../pipeline/masks/repository.ts';
 import { openStore } from '../../pipeline/store/address.ts';
 import { storeOption } from './options.ts';
 import { settingsOf } from './settings.ts';
@@ -40,6 +41,7 @@ export const catalogueOption = (): Option =>
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {
   const file = options.update ? null : await existing(options);
+  if (options.public && !file) await requireAppliedMasks(await openStore(options.store, { create: false }));
   return file ?? (await update(options, self, false)).file;
 }
 

@@ -8,6 +8,7 @@ import { search } from '../../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { type ChangeFeed, openChangeFeed } from '../../../exports/changes/feed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { findDocument, readRecord } from '../../../pipeline/records/repository.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
@@ -91,6 +92,7 @@ function uniqueColumns(columns: readonly string[]): readonly string[] {
 
 async function updatedCatalogue(archive: ArchiveInput, isPublic = false): Promise<string> {
   const store = await storeOf(archive);
+  if (isPublic) await requireAppliedMasks(store);
   const full = catalogueFileOf(store, archive.catalogue ?? null);
   const file = isPublic ? publicCatalogueFile(full) : full;
   await updateCatalogue({ store, file, public: isPublic });

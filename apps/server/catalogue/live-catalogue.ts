@@ -8,6 +8,7 @@ import * as z from 'zod';
 import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
 import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
+import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
 import type { Store } from '../../../pipeline/store/store.ts';
 import { HttpError } from '../http-errors.ts';
 
@@ -63,6 +64,7 @@ export function openLiveCatalogue(store: Store, address: string, named: string |
   };
   return {
     async read(isPublic, run) {
+      if (isPublic) await requireAppliedMasks(store);
       const indexer = indexerOf(isPublic);
       const file = location.file(isPublic);
       const use = (db: DatabaseSync) => run(db, revisionOf(file));

@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
 import { nameInResult } from '../../../pipeline/records/backlog.ts';
 import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/records/repository.ts';
@@ -87,9 +88,10 @@ function addResult(
     },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
+      const isPublic = publicBody !== undefined && isPublicRequest(request);
+      if (isPublic) await requireAppliedMasks(context.store);
       const { record } = await documentState(context.store, id);
       const loaded = await readRecord(context.store, record);
-      const isPublic = publicBody !== undefined && isPublicRequest(request);
       // A failure message may name the file.
       if (record === null || loaded === null) throw isPublic ? noDocument() : await reasonWithout(context, id);
       const bytes = await (isPublic ? publicBody : body)(loaded, record.version);

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { openArchive } from '../../../index.ts';
 import { correctionState } from '../../../schemas/correction.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf } from '../command.ts';
@@ -68,12 +69,19 @@ it('masks a later import from its first record on', async () => {
   expect(fs.readdirSync(path.join(site.store, 'records', later))).toHaveLength(1);
 });
 
-it('writes nothing public while a mask is unfinished, and keeps the masks in a bag', async () => {
+it('gives nothing public while a mask is unfinished, and keeps the masks in a bag', async () => {
   const { json, run } = cliFor(site.store);
   const [{ id }] = await json('masks', 'list');
   fs.rmSync(path.join(site.store, 'masks', `${id}.applied`));
   const refused = await run('export', '--public', '--to', 'ndjson', '--out', newFolder());
   expect([refused.code === 0, refused.stderr]).toEqual([false, expect.stringContaining('masks apply')]);
+  expect(await run('search', 'bench', '--public')).toMatchObject({ code: refused.code, stdout: '' });
+  for (const url of ['/v1/search?q=bench', `/v1/documents/${named}/record`]) {
+    expect((await ask(url, { key: site.key('public') })).json()).toMatchObject({ code: 'conflict' });
+    expect((await ask(url)).status).toBe(200);
+  }
+  await using archive = await openArchive(site.store);
+  await expect(archive.search('bench', { public: true })).rejects.toMatchObject({ code: 'conflict' });
   expect(await json('masks', 'apply')).toMatchObject([{ mask: { id, applied: true } }]);
   const bag = newFolder();
   await json('export', '--to', 'bagit', '--out', bag);
