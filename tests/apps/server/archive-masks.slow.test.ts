@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { openArchive } from '../../../index.ts';
 import { correctionState } from '../../../schemas/correction.ts';
 import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
@@ -80,7 +80,8 @@ it('gives nothing public while a mask is unfinished, and keeps the masks in a ba
     expect((await ask(url, { key: site.key('public') })).json()).toMatchObject({ code: 'conflict' });
     expect((await ask(url)).status).toBe(200);
   }
-  await using archive = await openArchive(site.store);
+  const archive = await openArchive(site.store);
+  onTestFinished(archive.close);
   await expect(archive.search('bench', { public: true })).rejects.toMatchObject({ code: 'conflict' });
   expect(await json('masks', 'apply')).toMatchObject([{ mask: { id, applied: true } }]);
   const bag = newFolder();
