@@ -2,7 +2,7 @@
 import { type Annotation, passagesOf } from '../../annotations/annotation.ts';
 import { merge } from '../../annotations/merge.ts';
 import type { Region } from '../../annotations/regions.ts';
-import { byStart, disjoint, hull, sameSpan, spansIn } from '../../annotations/spans.ts';
+import { byStart, disjoint, hull, itemSpan, sameSpan, spansIn } from '../../annotations/spans.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { prepareText } from '../../prepared-text.ts';
 import { segment } from '../../segment/segment.ts';
@@ -71,15 +71,19 @@ async function readWithout(hidden: readonly Region[], whole: Found, tag: Tagger)
   const { voteColumns, ...context } = rules.reading.context;
   const ownReading = restore({ ...rules.reading, context });
   const kept = whole.candidates.filter((each) => !isOpen(each) || isHidden(each));
+  // What the rules withhold in the whole text stays withheld, and for that it has to lie within the items.
+  const { notes } = withSource(whole.rules, 'tagger', []);
+  const items = restore(rules.segmented.items.map(itemSpan));
+  const isCovered = (notes.earlier?.withheld ?? []).every((span) => spansIn(items, span).length > 0);
+  const ownRules = {
+    segmented: { ...segmented, kind: rules.segmented.kind },
+    reading: { ...ownReading, context: { ...reading.context, ...ownReading.context } },
+    annotations: completed(rules.annotations, annotations),
+    notes,
+  };
   return {
     rules: whole.rules,
-    ownRules: {
-      segmented: { ...segmented, kind: rules.segmented.kind },
-      reading: { ...ownReading, context: { ...reading.context, ...ownReading.context } },
-      annotations: completed(rules.annotations, annotations),
-      // What the rules withhold in the whole text stays withheld.
-      notes: withSource(whole.rules, 'tagger', []).notes,
-    },
+    ...(isCovered && { ownRules }),
     tagged: completed(resolve(short), whole.tagged),
     candidates: [...kept, ...restore(short.candidates.filter(isOpen))].sort(byStart),
     regions: [...hidden, ...restore(regionsOf(short))].sort(byStart),
