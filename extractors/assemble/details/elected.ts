@@ -11,7 +11,7 @@ import { choosesThing } from './choices.ts';
 import { namesIn } from './names.ts';
 import { labelOf, officeCues, officesIn } from './offices.ts';
 import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
-import { detailWords, hasCue } from './words.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Words of a list entry besides its names and offices, such as an address. */
 const maxOtherWords = 4;
@@ -103,7 +103,18 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     if (offices.length > 0) opening = opensList && offices.length === 1 ? offices[0] : undefined;
     if (opensList && (isExcluded || electsOffice(sentence))) isOpen = !isExcluded;
   }
-  return stated.length > 0 ? stated : nominated;
+  return stated.length > 0 ? withoutSitting(stated, sentences, place) : nominated;
+}
+
+/** "Elects Bo Ek, which makes the board:" above a list that repeats him. The others on it already had their seats. */
+function withoutSitting(all: Candidate[], sentences: readonly Span[], { segmented }: Place): Candidate[] {
+  const { folded, lexicon } = segmented;
+  const cuesOf = (span: Span): number => cuesIn(detailWords(lexicon).electing, folded, span).length;
+  const lead = sentences.findLast((each) => cuesOf(each) > 0);
+  if (!lead || folded[lead.end - 1] !== ':' || cuesOf(lead) > 1) return all;
+  const named = all.filter(({ name }) => name.start < lead.end);
+  const listed = all.slice(named.length).map(({ name }) => sliceOf(folded, name));
+  return named.some(({ name }) => name.start >= lead.start && listed.includes(sliceOf(folded, name))) ? named : all;
 }
 
 /** A paragraph that joins several lines of the form "Office: Name" is split into them. */

@@ -15,6 +15,7 @@ import {
   onlyPeople,
   wardIsNoPerson,
 } from './names.ts';
+import { groupIsNoPerson, postIsNoPerson, rowNamesReplaced } from './neighbours.ts';
 import {
   attendanceOpensMinutes,
   enumerationSharesStatus,
@@ -38,6 +39,8 @@ const constraints = {
   onlyPeople,
   labelIsNoPerson,
   wardIsNoPerson,
+  groupIsNoPerson,
+  postIsNoPerson,
   namedOnce,
   surnameJoinsName,
   rollHasLastWord,
@@ -48,6 +51,7 @@ const constraints = {
   absenceLabelHolds,
   absenceGovernsGroups,
   groupEndsAbsence,
+  rowNamesReplaced,
   officeFollowsName,
   chairHasGrounds,
   totalEqualsCount,

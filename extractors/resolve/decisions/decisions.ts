@@ -20,10 +20,12 @@ import {
   adviceIsNotOutcome,
   bareResultLeads,
   dittoRepeats,
+  lostDelayIsNoDelay,
   outcomeAgreesWithVote,
   outcomeFollowsEffect,
   rareOutcomeHasGrounds,
   rulesFollowMotion,
+  tieIsNoRejection,
 } from './grounds.ts';
 import { labelHasDecision, lostMotionCounts, mainMotionCounts, voteImpliesDecision } from './implied.ts';
 import { withOperative } from './operative.ts';
@@ -70,6 +72,8 @@ const onOutcome = {
   adviceIsNotOutcome,
   outcomeFollowsEffect,
   outcomeAgreesWithVote,
+  tieIsNoRejection,
+  lostDelayIsNoDelay,
   formulaIsNoApproval,
   adoptionIsNotNegated,
   resultIsStatedOnce,

@@ -11,7 +11,7 @@ import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { wordCount } from '../../text/characters.ts';
-import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { sliceOf } from '../../text/span.ts';
 import {
@@ -227,5 +227,32 @@ export function dittoRepeats(decisions: readonly Decision[], { rules }: Decision
     const own = isDitto ? withOutcome(decision, previous) : decision;
     previous = own.outcome;
     return own;
+  });
+}
+
+/** "The votes were tied." rejects nothing, unless other words or a later vote say so. */
+export function tieIsNoRejection(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  return decisions.map((decision, i) => {
+    if (decision.outcome !== 'rejected' || decision.candidate?.verdict?.outcome === 'rejected') return decision;
+    const text = hull([decision, ...votesOn(decision, decisions[i + 1], context)]);
+    const { results, beside } = voteMatchers(segmented.lexicon);
+    const words = sliceOf(segmented.folded, text);
+    const said = [...findPhrases(results, words), ...findPhrases(beside, words)];
+    const endsInTie =
+      said.every(({ meaning }) => meaning === 'tied') && said.some(({ end }) => end >= words.length - 1);
+    return endsInTie && !outcomeIn(segmented, [text]) ? withOutcome(decision, 'unknown') : decision;
+  });
+}
+
+/** "Ek moved to defer it. … The motion to defer was lost.": the motion alone postpones nothing. */
+export function lostDelayIsNoDelay(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  return decisions.filter((each, i) => {
+    const next = decisions[i + 1];
+    if (each.outcome !== 'postponed' || next?.outcome !== 'rejected') return true;
+    const isWon = reportedOutcome(each, segmented) || votesOn(each, next, context).some((v) => v.result === 'pass');
+    const isLost = next.start < itemAround(each, context).end && hasGrounds('postponed', [next], segmented);
+    return isWon || !isLost || !isMoved(each, segmented);
   });
 }

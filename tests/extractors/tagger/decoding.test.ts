@@ -165,3 +165,68 @@ it('takes no sentence of a numbered item for a heading', async () => {
   const { items } = await recordWith(lines, roof, ['heading', report], ['heading', estimate], staff);
   expect(items.map(({ title }) => title)).toEqual(['Roof', 'Staff']);
 });
+
+describe('a name that only the tagger finds', () => {
+  const peopleIn = async (lines: string[], names: string[]) => {
+    const tags = names.map((name): Tag => ['attendee', name, { status: ['present'], office: ['member'] }]);
+    return (await recordWith(lines, ...tags)).attendance.filter(({ name }) => names.includes(name));
+  };
+
+  it.each([
+    ['With us sat Holm (Vote Port Ash), Ek (Vote Port Ash), Lund (Vote Port Ash).', 'Port Ash', ['Holm', 'Ek', 'Lund']],
+    ['With us sat the Clerk (Ms Ann Holm), Engineer, Drains (Mr Bo Ek).', 'Drains', ['Ann Holm', 'Bo Ek']],
+  ])('is no group or post: %s', async (line, other, names) => {
+    expect((await peopleIn(['!1. Roof', line], [...names, other])).map(({ name }) => name)).toEqual(names);
+  });
+
+  it('is replaced by a substitute in its row, for the items given there', async () => {
+    const prose = 'Ordföranden berättade om arbetet i hamnen och att det inte är klart för den som vill dit.';
+    const rows = [
+      ['Siv Alm', 'Bo Ek (M) ersätter §§ 1-2'],
+      ['Ida Lund', 'Per Rask (M) ersätter § 2'],
+      ['Eva Gran', 'Dan Frisk (M), ersättare § 2'],
+    ] as const;
+    const lines = rows.map(([member, other]) => `${member} (M)`.padEnd(35) + other);
+    const people = await peopleIn(
+      [prose, prose, ...lines, '!§ 1 Taket', prose, '!§ 2 Hamnen', prose],
+      rows.map(([member]) => member),
+    );
+    expect(people.map(({ status }) => status)).toEqual(['substituted', 'partial', 'present']);
+  });
+});
+
+describe('what a decision does not say', () => {
+  const decided = async (...texts: [string, string][]) => {
+    const tags = texts.map(([text, outcome]): Tag => ['decision', text, { outcome: [outcome], ...first }]);
+    const { items } = await recordWith(
+      ['!1. Roof', ...texts.flatMap(([text]) => [...text.split('\n'), 'Some talk followed.'])],
+      roof,
+      ...tags,
+    );
+    return items.flatMap(({ decisions }) => decisions);
+  };
+
+  it('a tie rejects nothing', async () => {
+    expect(await decided(['The vote was tied.', 'rejected'])).toMatchObject([{ outcome: 'unknown' }]);
+  });
+
+  it('a lost motion to defer postpones nothing', async () => {
+    expect(
+      await decided(
+        ['It was proposed by Cllr Quill and seconded by Cllr Marlow to defer the item.', 'postponed'],
+        ['The clerk declared the proposal to defer the item defeated.', 'rejected'],
+      ),
+    ).toMatchObject([{ outcome: 'rejected' }]);
+  });
+
+  it.each([
+    ['Bo Ek', ['Bo Ek']],
+    ['Per Rask', ['Per Rask', 'Ann Holm', 'Bo Ek', 'Ida Lund']],
+  ])('a list that repeats the elected person elects nobody else: %s', async (name, elected) => {
+    const [decision] = await decided([
+      `${name} was elected a member, and the panel is as follows:\n• Ann Holm\n• Bo Ek\n• Ida Lund`,
+      'elected',
+    ]);
+    expect(decision?.elected?.map((each) => each.name)).toEqual(elected);
+  });
+});

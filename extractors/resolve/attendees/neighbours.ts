@@ -1,0 +1,64 @@
+// Constraints that read a name by the brackets and cells next to it.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { ruleAnnotations } from '../../annotations/merge.ts';
+import { withinLine } from '../../annotations/spans.ts';
+import { remarksIn } from '../../parse/people/remarks.ts';
+import { isFormOfAddress, officesIn } from '../../parse/people/roles.ts';
+import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameLength } from './names.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters on either side of a name that may belong to its entry. */
+const reach = 160;
+
+/** "Holm (Vote ~Port Ash~), Ek (Vote Port Ash), Lund (Vote Port Ash)": what three people have in brackets is a group. */
+export function groupIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { text } = segmented.layout;
+  const ends = readings.map((each) => (each.entry?.nameSpan ?? each).end);
+  const groups = ends.map((end) =>
+    /^\s\(\p{Lu}[^():]{1,60}\)/u.exec(text.slice(end, end + reach))?.[0].replaceAll('\n', ' '),
+  );
+  return readings.filter((each, i) => {
+    const [from = 0, own] = [ends[i - 1], groups[i - 1]];
+    const isInside = own && each.start > from && each.end < from + own.length;
+    return each.entry || !isInside || groups.filter((group) => group === own).length < 3;
+  });
+}
+
+/** "Clerk (Ms A. Holm), Engineer, ~Roads~ (Mr B. Ek)": where the people are in brackets, their posts are between them. */
+export function postIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  return readings.filter(({ start, end, entry }) => {
+    if (entry || nameLength(layout.text.slice(start, end)) > 1) return true;
+    const before = /\((\p{L}{2,8})[.\s][^()]{2,40}\),[^():]{1,100}$/u.exec(
+      folded.slice(Math.max(0, start - reach), start),
+    );
+    const after = /^[^():.]{1,100}\((\p{L}{2,8})[.\s]/u.exec(folded.slice(end, end + reach));
+    return ![before, after].every((match) => match?.[1] && isFormOfAddress(match[1], lexicon));
+  });
+}
+
+/** "Ann Holm ⇥ Bo Ek replaces, items 4-6": a substitute for no named person replaces the member in the same row. */
+export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = rules.segmented;
+  const items = ruleAnnotations(rules.annotations, 'heading').flatMap(
+    ({ number, level }) => (level === 1 && number && /\d{1,4}/u.exec(sliceOf(folded, number))?.[0]) || [],
+  );
+  return readings.map((each) => {
+    const rest = { start: each.end, end: withinLine(layout.text, each, reach).end };
+    const isRow = /^(?: \([^()]{1,20}\))?\t\p{Lu}[^\t]{4,160}$/u.test(layout.text.slice(rest.start, rest.end));
+    if (each.entry || each.status !== 'present' || !isRow) return each;
+    const [words, remarks] = [sliceOf(folded, rest), remarksIn(layout.text, rest, lexicon)];
+    const ranges = [...words.matchAll(/(\d{1,4})(?: ?[-–] ?(\d{1,4}))?/gu)];
+    const remark = remarks.find(({ meaning }) => meaning === 'substitute');
+    const isNamed = remark?.named && !/\d/u.test(folded.slice(each.end, remark.named.nameSpan.start));
+    // "Bo Ek, substitute" may be an entry of a second list.
+    const hasOffice = words.split(/[ ,()]/u).some((word) => officesIn(word, lexicon).length > 0);
+    if (!remark || isNamed || ranges.length === 0 || hasOffice) return each;
+    const isWhole = items.every((item) => ranges.some(([, from = '', to = from]) => +from <= +item && +item <= +to));
+    return { ...each, status: items.length === 0 ? 'unknown' : isWhole ? 'substituted' : 'partial' };
+  });
+}
