@@ -25,6 +25,11 @@ export const detailWords = z.strictObject({
   payments: phrases,
   /** Words that move money between the body's own accounts. They overrule a nearer word for expenditure. */
   transfers: phrases,
+  /** Words that cast doubt on all expenditure in their sentence: it is ended, borrowed, applied for or received. */
+  unspent: phrases,
+  /** Words for a contract, and for the budget that is raised to cover it. */
+  contracts: phrases,
+  cover: phrases,
   /** Labels of a row that adds up other rows. */
   totals: phrases,
   /** Words with which a decision refers to a sum printed before it: "the quotation". */

@@ -20,6 +20,12 @@ amounts:
     overfør*, mindreforbrug*, merforbrug*, besparelse*, reducere*, negativ *bevilling*, garanti*, regnskab*, vedrører]
 payments: [betalinger, betalingerne, regning, regningen, regninger*, faktura*, udbetal*]
 transfers: [overføre, overføres, overførsel, omplacer*, '*omplacering*', omdisponer*, henlægge*]
+unspent: ['(*tilskud*|*støtte*|*bevilling*) … (ophører|bortfalder|annulleres|inddrages|opsiges|stoppes)',
+  '(ophør|ophøre|bortfald|annullere|opsige|stoppe|fjerne) … (*tilskud*|*støtte*|*bevilling*)', kassekredit*, byggekredit*, trækningsret*,
+  (søge|søges|ansøge|ansøges) … (*fond|*fonden|*ministeriet*|staten|statens|*tilskud),
+  'ikke [at] (forlænge*|videreføre*|forny*)', (forlænges|videreføres|fornyes) ikke]
+contracts: ['*kontrakt*', entreprise*, tilbuddet]
+cover: [tillægsbevilling*, udgiftsbevilling*]
 totals: [i alt, ialt, total, sum, tilsammen, subtotal]
 offers: [tilbuddet, tilbudet, ansøgningen, beløbet, bevilge*, bev.]
 breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dækkes (af|ved), tages fra]

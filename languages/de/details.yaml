@@ -14,13 +14,19 @@ amounts:
     bereitgestellt, bereitstell*, zur verfügung, '*entschädigung*', förder*, unterstütz*, bis zu, ausgeben, ausgegeben,
     freigegeben, erstatt*, '€ für', euro für, subvention*, '*vorschuß', '*vorschuss', remuneration*, gratifikation*,
     '*gehalt', '*besoldung', unterstützung*]
-  income: ['*einnahme*', '*ertrag*', '*erträge*', '*erlös*', verkauf*, verkauft, spende* von, darlehen*]
+  income: ['*einnahme*', ertrag*, erträge*, '(*sertrag*|*serträge*|mehrertr*|mietertr*|steuerertr*)',
+    '*erlös*', verkauf*, verkauft, spende* von, darlehen*]
   fee: ['*beitrag*', '*beiträge*', '*gebühr*', '*miete*', '*entgelt*', '*mitgliedschaft*', '*tarif*', eintritt*,
     '*umlage*', '*steuer', pfand]
   other: ['*überschuss*', '*fehlbetrag*', '*gewinn*', '*verlust*', '*bestand*', kontostand*, saldo*, bilanz*,
     '*vermögen*', '*ergebnis*', rücklage*, bürgschaft*, satzung*, haushaltsplan*]
 payments: [rechnung, rechnungen, zahlung, zahlungen, auslagen]
 transfers: [umbuch*, umgebucht, umzubuchen, '*umschicht*', umgeschichtet, mittelübertrag*, zuführung (zur|an die) *rücklage]
+unspent: ['*zuschuss* … (gestrichen|widerrufen|entfällt)', (streichung|widerruf|wegfall) … (*zuschuss*|förderung), kontokorrent*,
+  kassenkredit*, kreditlinie*, kreditaufnahme*, (aufnahme|verlängerung) … *kredit*, annahme … (*spende*|zuwendung*),
+  '*spende* … (angenommen|anzunehmen)', (förder*|*zuschuss*) … (zu beantragen|zu stellen), 'nicht [zu] verlänger*']
+contracts: ['*auftrag*', vergabe, vergeben, zuschlag]
+cover: [kreditüberschreitung*, überplanmäßig*, außerplanmäßig*, nachtragskredit*]
 totals: [summe, gesamt, gesamtsumme, gesamtbetrag, zwischensumme, insgesamt, zusammen, total]
 offers: [(das|dem) angebot, den betrag, (der|den) zuschuss, bewillig*, verwillig*]
 breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]

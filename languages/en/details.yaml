@@ -14,7 +14,8 @@ amounts:
     fund (the|this|a|an|up), funding (of|for), expenditure*, expense*, cost, costs, costing, quot(e|es|ation|ations),
     bid, tender, estimate, contract*, agreement with, 'not [to] exceed*', up to, reimburs*, sponsor*, give, giving,
     gift, hire, order, budget (of|for), earmark*, set aside, honorari*, stipend*, bonus*, scholarship*, premium,
-    change order, repair*, replac*, install*, by (bank|bacs|wire|electronic) transfer, income tax]
+    change order, repair*, replac*, install*, by (bank|bacs|wire|electronic) transfer, income tax,
+    grant application (from|by)]
   income: [income, revenue*, receipts, receiv(e|ed|ing), precept, levy, sale, sell, sold, proceeds,
     accept* … (donation*|grant*|gift*), '(grant*|donation*|funding|contribution*|gift*) from {name}',
     '(apply|application) for [a|the] [*] (grant*|funding)', grant application,
@@ -31,6 +32,13 @@ payments: [(schedule|list) of (accounts|expenditure),
 transfers: ['transfer[s] (of|from|to|between|up to)', to transfer, transferring, 'transfer [the] (funds|sum|budget)',
   (budget|internal|interfund|inter-account|reserve) transfer*, vire, vired, virement*, reallocat*, re-allocat*,
   '(to|into) [the|its] [*] (reserves|(savings|deposit|reserve) account)']
+unspent: [discontinu*, rescind*, revok*, '(cancel*|terminat*|withdraw|cease|stop) [the|its] [*] (grant|contract|order|funding|paying)',
+  (be|is|was) (cancelled|canceled|terminated), (line|letter) of credit, credit (line|facility|limit), overdraft,
+  (grant|funding) application to, (submit*|submission of) … (grant|funding) (application|request|bid),
+  apply (to|for) … (grant|funding), (bid|offer|tender) … sale of, sale of … (bid|bidder),
+  'not [to|be] (renew*|extend*|continu*)']
+contracts: [contract, contracts, bid, tender, agreement with, change order]
+cover: [budget (amendment|adjustment), amend* … budget, appropriat(e|ion|ing)]
 totals: [total, totals, subtotal, totalling, totaling, in all]
 offers: [
   (the|this|their|that) (quote|quotation|tender|bid|estimate|invoice|purchase|expenditure|expense|donation|grant),

@@ -21,6 +21,8 @@ export interface FoundAmount extends Money, Pick<Passage, 'offset'> {
   /** The only sum of a row that is not labelled as a total. */
   readonly isEntry?: boolean;
   readonly isTransfer?: boolean;
+  /** The list that has a word before it. */
+  readonly role?: 'cover' | 'contracts' | undefined;
   /** No word says what it is, or two words disagree. */
   readonly isUnexplained?: boolean;
 }
@@ -39,7 +41,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
   let paysBills = hasCue(words.payments, ...heading);
   // For a sentence without a word of its own: the kind of the list's opening, or of the item's title.
   let context = paysBills ? 'expenditure' : cuesIn(words.amounts, ...heading).at(-1)?.meaning;
-  return passages.flatMap(({ text, offset }) => {
+  const found = passages.flatMap(({ text, offset }) => {
     const folded = fold(text);
     const all = moneyIn(text, lexicon);
     return sentencesIn(text, { start: 0, end: text.length }, lexicon).flatMap((sentence) => {
@@ -60,7 +62,8 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
         context = cues.at(-1)?.meaning ?? context;
       const isListed = payments.length === 0 && (cues.length === 0 || paysBills);
       const isEntry = isListed && amounts.length === 1 && !hasCue(words.totals, folded, sentence);
-      return amounts.map((money, i): FoundAmount => {
+      const isUnspent = amounts.length > 0 && hasCue(words.unspent, folded, sentence);
+      return amounts.map((money, i): FoundAmount & { isUnspent: boolean } => {
         // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
         const next = amounts[i + 1]?.start ?? Infinity;
         const cue = nearest(
@@ -75,8 +78,11 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
         const kind = isTransfer ? 'other' : (cue?.meaning ?? context);
         const isShare = hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
         const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
+        const lead = { start: amounts[i - 1]?.end ?? sentence.start, end: money.start };
         return {
           ...money,
+          isUnspent,
+          role: (['cover', 'contracts'] as const).find((role) => hasCue(words[role], folded, lead)),
           offset,
           isListed,
           isEntry,
@@ -87,6 +93,14 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       });
     });
   });
+  const hasContract = found.some(
+    ({ kind, role, isUnspent }) => kind === 'expenditure' && role === 'contracts' && !isUnspent,
+  );
+  return found.map(({ isUnspent, ...amount }) =>
+    amount.kind === 'expenditure' && (isUnspent || (hasContract && amount.role === 'cover'))
+      ? { ...amount, kind: 'other', isUnexplained: true }
+      : amount,
+  );
 }
 
 function nearest(cues: readonly Cue<AmountKind>[], money: Span): Cue<AmountKind> | undefined {

@@ -115,8 +115,10 @@ function acceptedOffer(place: Place): FoundAmount[] {
 function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
   const kept: FoundAmount[] = [];
   for (const amount of amounts) {
-    const same = kept.find(({ value, currency }) => value === amount.value && currency === amount.currency);
-    if (!same || (amount.isListed && same.isListed)) kept.push(amount);
+    const same = kept.findLast(({ value, currency }) => value === amount.value && currency === amount.currency);
+    // Money that is received and then appropriated is both income and expenditure.
+    const isPassedOn = same?.kind === 'income' && amount.kind === 'expenditure' && amount.role === 'cover';
+    if (!same || isPassedOn || (amount.isListed && same.isListed)) kept.push(amount);
     else if (same.kind === 'other') same.kind = amount.kind;
   }
   // A total that includes a transfer is more than was spent.

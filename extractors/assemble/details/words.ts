@@ -1,9 +1,11 @@
 // Compiles a language's words for the details of decisions, and finds them in spans.
-import { amountKind } from '../../../schemas/record.ts';
 import { byStart, disjoint } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { findPhrases, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, trimmed } from '../../text/span.ts';
+
+/** The earlier kind wins a word that fits two: "Verkauf", "indtægtsbevilling". */
+const kinds = ['income', 'expenditure', 'fee', 'other'] as const;
 
 export const detailWords = perLexicon(({ language: { decisions, details, results, votes } }: Lexicon) => ({
   recommendations: listMatcher(details.recommendations),
@@ -15,9 +17,12 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   reasons: listMatcher(details.reasons),
   everybody: listMatcher(decisions.everybody),
   amendments: listMatcher(results.amendments),
-  amounts: phraseMatcher(amountKind.options.map((kind) => [kind, details.amounts[kind]] as const)),
+  amounts: phraseMatcher(kinds.map((kind) => [kind, details.amounts[kind]] as const)),
   payments: listMatcher(details.payments),
   transfers: listMatcher(details.transfers),
+  unspent: listMatcher(details.unspent),
+  contracts: listMatcher(details.contracts),
+  cover: listMatcher(details.cover),
   totals: listMatcher(details.totals),
   offers: listMatcher(details.offers),
   breakdown: listMatcher(details.breakdown),

@@ -60,6 +60,8 @@ function withSignBefore(printed: PrintedNumber, source: Source): Signed | null {
   const after = folded.slice(number.end, number.end + reach);
   const ending = words.ending.exec(after);
   const { factor } = ending?.groups ?? {};
+  // "Euro 6" is an emission class.
+  if (sign === 'euro' && /^[1-7]$/u.test(number.digits) && !ending?.[0]) return null;
   const sum = { number, sign, gap, start: printed.start - match[0].length, end: number.end };
   // In "£20.00 M Smith" the letter is an initial, in "$2.5 M" a magnitude, and in "£20 M Smith" either.
   const mayBeInitial = factor?.length === 1 && /^ \p{Lu}\.? \p{Lu}/u.test(text.slice(number.end, number.end + 5));
@@ -79,6 +81,9 @@ function withoutCount(number: PrintedNumber, { folded, words }: Source): Printed
 /** True if the text after a number may or may not belong to it. */
 function isUnclear({ digits }: PrintedNumber, after: string, words: MoneyWords): boolean {
   if (/^\d{1,3}(?:[.,]\d)?$/u.test(digits) && words.range.test(after)) return true;
+  // "$12, 500" and "kr. 250. 000" may have a stray space.
+  if (!digits.includes(' ') && /^(?:\d\d?(?:, | ,)\d{3}|(?:\d{1,3}[.,]){1,3} 000)(?!\d)/u.test(digits + after))
+    return true;
   if (words.decimal !== '.') return false;
   // "£3 10s. 6d."
   if (/^\.? \d\d?[sd](?!\p{L})/u.test(after)) return true;

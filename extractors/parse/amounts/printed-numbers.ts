@@ -12,7 +12,9 @@ export interface PrintedNumber extends Span {
 
 /** In `1944-45 450`, the end of a financial year starts no group of digits. */
 const whole = String.raw`(?!(?<=(?:1[89]|20)\d\d[-/])\d\d )\d{1,3}(?<separator>[.,' ])\d{3}(?:\k<separator>\d{3}){0,3}(?!\d)|\d{1,12}`;
-const numbers = new RegExp(String.raw`(?<!\d)(?:${whole})(?:[.,]\d{1,3}(?!\d)|:\d\d(?!\d))?`, 'gu');
+/** "$ 1, 868,000" */
+const withStraySpace = String.raw`(?<=[$£] ?)\d{1,3}, \d{3},\d{3}(?!\d)`;
+const numbers = new RegExp(String.raw`(?<!\d)(?:${withStraySpace}|${whole})(?:[.,]\d{1,3}(?!\d)|:\d\d(?!\d))?`, 'gu');
 
 /** Leaves out the parts of a date, a fraction or a number with misplaced separators: "1.3.2024", "1/2", "1,00,000". */
 export function printedNumbers(text: string): PrintedNumber[] {

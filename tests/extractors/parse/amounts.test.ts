@@ -40,6 +40,10 @@ describe('amounts of money', () => {
   it.each([
     ['en', '$2.5MM, $1.5-million and $1.2B.', [2_500_000, 1_500_000, 1_200_000_000]],
     ['en', 'a loan of $2.5 M. The vote', [2_500_000]],
+    ['en', 'a total of $ 1, 868,000, for a year', [1_868_000]],
+    ['en', '$12, 500 or $1,250, 000', []],
+    ['da', 'busser efter Euro 6-standarden', []],
+    ['de', 'ein Lkw (EURO 6d), Euro 5,- Pfand und 6 Euro Porto', [5, 6]],
     ['en', 'Wages £20.00 M Smith', [20]],
     ['en', 'a grant of £12 500 be approved', [12_500]],
     ['en', 'Hall\t£40\t100', [40]],

@@ -143,3 +143,86 @@
         - Biografen 70 kr.
         - Orkestret 45 kr.
       expenditure: "500 | 120 | 350 | 150 | 500 | 90 | 70 | 45"
+- topic: Schedules, transfers and income as clerks word them
+  cases:
+    - en: |-
+        The following cheques were authorised for payment:
+        001432 Clerk's salary (March) £412.60
+        001433 HMRC PAYE £82.40
+        DD Street lighting £61.15
+        Receipts: Precept £7,250.00, bank interest £1.12
+      expenditure: "412.6 | 82.4 | 61.15"
+    - en: It was RESOLVED to move £5,000 from the current account to the deposit account and to pay the insurance premium of £684.20.
+      expenditure: "684.2"
+    - en: RESOLVED to accept the donation of £750 from the Fete Committee towards the cost of the new swings.
+      expenditure: "-"
+    - en: RESOLVED that £1,200 be vired from the elections budget to grounds maintenance.
+      expenditure: "-"
+    - en: Motion by Hale, seconded by Ortiz, to pay the bills on Abstract 7, General Fund $18,402.11 and Highway Fund $9,310.50. Motion carried 5-0.
+      expenditure: "18402.11 | 9310.5"
+    - en: Hale moved to approve payroll warrant 14 in the amount of $22,118.04 and accounts payable warrant 15 in the amount of $61,930.77. Ortiz seconded. Motion carried 3-0.
+      expenditure: "22118.04 | 61930.77"
+    - en: Motion by Hale, seconded by Ortiz, to accept the high bid of $4,100 for the sale of the surplus plow truck. Motion carried.
+      expenditure: "-"
+    - da: |-
+        Beslutning
+        Godkendt, at der omplaceres 350.000 kr. fra kontoen for vintertjeneste til kontoen for vejbelysning.
+      expenditure: "-"
+    - da: |-
+        Beslutning
+        Der gives en indtægtsbevilling på 1.200.000 kr. vedrørende salg af grunden og en udgiftsbevilling på 45.000 kr. til salgsomkostninger.
+      expenditure: "45000"
+    - da: |-
+        Beslutning
+        Følgende regninger blev godkendt til betaling:
+        Maling af kapellet 18.750 kr.
+        Stemning af orglet 4.200 kr.
+        I alt 22.950 kr.
+      expenditure: "18750 | 4200"
+    - de: |-
+        Beschluss:
+        Der Gemeinderat stimmt der Annahme der Spende des Fördervereins in Höhe von 1.500,00 € für die Anschaffung von Spielgeräten zu.
+      expenditure: "-"
+    - de: |-
+        Beschluss:
+        Der Gemeinderat genehmigt die überplanmäßige Ausgabe von 8.400,00 € für die Heizung. Die Deckung erfolgt durch Mehreinnahmen bei der Gewerbesteuer von 5.000,00 € und eine Entnahme aus der Rücklage von 3.400,00 €.
+      expenditure: "8400"
+- topic: Sums that may not be spent
+  cases:
+    - en: Resolved to discontinue the annual grant of £600 to the band.
+      expenditure: "-"
+      unknownAmounts: "600"
+    - da: Det blev besluttet, at driftstilskuddet på 30.000 kr. ophører.
+      expenditure: "-"
+      unknownAmounts: "30000"
+    - de: Der Rat beschließt die Verlängerung des Kontokorrentkredits in Höhe von 90.000 Euro.
+      expenditure: "-"
+      unknownAmounts: "90000"
+    - en: Resolved to extend the line of credit of up to $50,000.
+      expenditure: "-"
+      unknownAmounts: "50000"
+    - en: Resolved to authorize a grant application to the State Small Harbour and Inland Waters Safety Grant Program of $8,000.
+      expenditure: "-"
+      unknownAmounts: "8000"
+    - en: Resolved to approve the grant application from the Scouts for £200.
+      expenditure: "200"
+      unknownAmounts: "-"
+    - en: Resolved to award the paving contract for $80,000 and to appropriate $85,000.
+      expenditure: "80000"
+      unknownAmounts: "85000"
+    - en: Resolved to appropriate $85,000 for paving.
+      expenditure: "85000"
+      unknownAmounts: "-"
+    - de: Der Rat beschließt den Auftrag in Höhe von 41.000 Euro sowie eine Kreditüberschreitung von 45.000 Euro.
+      expenditure: "41000"
+      unknownAmounts: "45000"
+    - de: Der Rat beschließt den Verkauf des Traktors um 4.000 Euro.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - de: Der Rat beschließt den Vertrag in Höhe von 4.000 Euro.
+      expenditure: "-"
+      unknownAmounts: "4000"
+    - da: Det blev besluttet at give en indtægtsbevilling på 7.000 kr. og en udgiftsbevilling på 7.000 kr.
+      amounts: "income 7000 | expenditure 7000"
+    - da: Det blev besluttet, at tilskuddet til byens årlige marked på havnen på 20.000 kr. ikke forlænges.
+      expenditure: "-"
