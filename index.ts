@@ -10,7 +10,7 @@ export type { LimitName, LimitOverrides } from './pipeline/config/limit-override
 export { MinutebookError } from './pipeline/errors.ts';
 export type { Issue, IssueCode } from './schemas/codes.ts';
 export type { CorrectionEntry, CorrectionState, Edit } from './schemas/correction.ts';
-export type { DecisionSummary } from './schemas/decision-summary.ts';
+export type { DecisionSummary, OtherVote } from './schemas/decision-summary.ts';
 export type { Evidence } from './schemas/evidence.ts';
 export type { ErrorCode, Failure } from './schemas/failure.ts';
 export type { GoldRecord } from './schemas/gold.ts';

@@ -18,4 +18,6 @@ export const exportLimits = {
   mostChangesPerPage: 10_000,
   /** Files in one folder of an export with a file for each document: more makes many file systems slow. */
   shardDigits: 2,
+  /** Of all sheets together, because a workbook is built in memory. */
+  workbookRows: 250_000,
 } as const;

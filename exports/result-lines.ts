@@ -1,10 +1,10 @@
 // Words the tallies, opponents and amounts of a search result, for the CLI, the website and the review app.
 import { adopted } from '../catalogue/outcomes.ts';
-import type { DecisionSummary } from '../schemas/decision-summary.ts';
-import { amountLabels, outcomeLabels } from './labels.ts';
+import type { DecisionSummary, ItemSummary } from '../schemas/decision-summary.ts';
+import { amountLabels, outcomeLabels, resultLabels } from './labels.ts';
 
 export interface ResultLine {
-  /** Which decision the facts belong to. Empty if the item has only one. */
+  /** Which decision or vote the facts belong to. Empty for an item's only decision. */
   readonly about: string;
   readonly facts: readonly (readonly [label: string, value: string])[];
 }
@@ -21,12 +21,15 @@ const words = {
     no: 'against',
     abstain: 'abstained',
     unanimous: 'unanimous',
+    uncounted: 'no tally',
     doubtful: 'check against the minutes',
     against: 'Voted against',
     dissent: 'Dissent',
     mentioned: 'Amounts mentioned',
     more: 'more',
-    further: 'Other decisions with a vote or amount',
+    other: 'Vote under this item',
+    consent: 'Consent vote on several items',
+    further: 'Other decisions and votes',
   },
   da: {
     vote: 'Afstemning',
@@ -37,32 +40,74 @@ const words = {
     no: 'imod',
     abstain: 'undlod',
     unanimous: 'enstemmigt',
+    uncounted: 'uden stemmetal',
     doubtful: 'kontrollér i referatet',
     against: 'Imod stemte',
     dissent: 'Mindretal',
     mentioned: 'Nævnte beløb',
     more: 'mere',
-    further: 'Andre beslutninger med afstemning eller beløb',
+    other: 'Afstemning under punktet',
+    consent: 'Samlet afstemning om flere punkter',
+    further: 'Andre beslutninger og afstemninger',
   },
 };
 type Language = keyof typeof words;
 
-/** Of many decisions, those that match the query are kept, and then the last, which settle the item. */
-export function resultLines(decisions: readonly DecisionSummary[], language: Language): ResultLine[] {
-  const all = decisions
-    .map((decision) => ({ ...decision, facts: factsOf(decision, language) }))
+/** Of many lines, those that match the query are kept, and then the last decisions, which settle the item. */
+export function resultLines(summary: ItemSummary, language: Language): ResultLine[] {
+  const all = subjectsOf(summary, language)
+    .map((subject) => ({
+      ...subject,
+      facts: Object.values(factsOf(subject, language, shown))
+        .flat()
+        .filter(hasValue),
+    }))
     .filter(({ facts }) => facts.length > 0);
-  const omitted = all.toSorted((a, b) => Number(a.matched) - Number(b.matched)).slice(0, -shown.decisions);
-  const lines = all
-    .filter((decision) => !omitted.includes(decision))
-    .map(({ outcome, text, facts }) => {
-      const about = outcome === 'unknown' ? text : `${outcomeLabels[language][outcome]}: ${text}`;
-      return { about: decisions.length > 1 ? about : '', facts };
-    });
+  const omitted = all.toSorted((a, b) => a.rank - b.rank).slice(0, -shown.decisions);
+  const lines = all.filter((line) => !omitted.includes(line)).map(({ about, facts }) => ({ about, facts }));
   return omitted.length > 0 ? [...lines, { about: `${words[language].further}: ${omitted.length}`, facts: [] }] : lines;
 }
 
-function factsOf({ outcome, vote, dissent, amounts }: DecisionSummary, language: Language): ResultLine['facts'] {
+export const resultColumns = ['tally', 'opponents', 'amounts'] as const;
+
+/** The cells of `resultColumns`, with one line for each fact. No list is shortened. */
+export function resultCells(summary: ItemSummary): string[] {
+  const whole = { names: Infinity, amounts: Infinity };
+  const all = subjectsOf(summary, 'en').map((subject) => ({ about: subject.about, ...factsOf(subject, 'en', whole) }));
+  return resultColumns.map((column) =>
+    all
+      .flatMap(({ about, [column]: facts }) =>
+        facts.filter(hasValue).map((fact) => fact.join(': ') + (about && ` [${about}]`)),
+      )
+      .join('\n'),
+  );
+}
+
+const hasValue = ([, value]: readonly [string, string]): boolean => value !== '';
+
+interface Subject extends Pick<DecisionSummary, 'outcome' | 'vote' | 'dissent' | 'amounts'> {
+  readonly about: string;
+  readonly rank: number;
+}
+
+function subjectsOf({ decisions, otherVotes }: ItemSummary, language: Language): Subject[] {
+  const decided = decisions.map(({ text, matched, ...rest }) => {
+    const about = rest.outcome === 'unknown' ? text : `${outcomeLabels[language][rest.outcome]}: ${text}`;
+    return { ...rest, about: decisions.length > 1 ? about : '', rank: matched ? 2 : 1 };
+  });
+  const voted = otherVotes.map((vote): Subject => {
+    const kind = words[language][vote.consent ? 'consent' : 'other'];
+    const about = [kind, vote.result && resultLabels[language][vote.result], vote.motion].filter(Boolean).join(' · ');
+    return { outcome: 'unknown', vote, dissent: [], amounts: [], about, rank: 0 };
+  });
+  return [...decided, ...voted];
+}
+
+function factsOf(
+  { outcome, vote, dissent, amounts }: Subject,
+  language: Language,
+  limits: Omit<typeof shown, 'decisions'>,
+): Record<(typeof resultColumns)[number], ResultLine['facts']> {
   const t = words[language];
   const list = (values: readonly string[], limit: number): string =>
     values.slice(0, limit).join('; ') + (values.length > limit ? ` (+${values.length - limit} ${t.more})` : '');
@@ -80,15 +125,17 @@ function factsOf({ outcome, vote, dissent, amounts }: DecisionSummary, language:
       const minimumFractionDigits = Number.isInteger(value) ? 0 : 2;
       return `${value.toLocaleString(language, { minimumFractionDigits })} ${currency ?? ''}`.trim();
     });
-    return [kind === 'other' ? t.mentioned : amountLabels[language][kind], list(texts, shown.amounts)] as const;
+    return [kind === 'other' ? t.mentioned : amountLabels[language][kind], list(texts, limits.amounts)] as const;
   });
   // A matter is rejected by a motion that fails, or by passing a motion to refuse it.
   const result = outcome === 'rejected' || vote?.result !== 'pass' ? vote?.result : null;
-  const facts: ResultLine['facts'] = [
-    [t[result ?? 'vote'], tally],
-    [t.against, list(vote?.against ?? [], shown.names)],
-    [t.dissent, list(dissent, shown.names)],
-    ...sums,
-  ];
-  return facts.filter(([, value]) => value !== '');
+  return {
+    // Without counts, the label still says what the opponents were against.
+    tally: [[t[result ?? 'vote'], tally || (result && vote?.against.length ? t.uncounted : '')]],
+    opponents: [
+      [t.against, list(vote?.against ?? [], limits.names)],
+      [t.dissent, list(dissent, limits.names)],
+    ],
+    amounts: sums,
+  };
 }

@@ -2,22 +2,28 @@
 import * as z from 'zod';
 import { amount, amountKind, outcome, type Vote, vote, voteCounts } from './decision.ts';
 
+const tally = z.object({
+  ...voteCounts.omit({ absent: true }).shape,
+  result: vote.shape.result,
+  unanimous: z.boolean(),
+  against: z.array(z.string()).describe('the people and parties that voted against the motion'),
+  doubtful: z.boolean().describe('true if counts and names disagree, or a person votes twice'),
+});
+
+/** A vote of the item that is not known to have settled one of its decisions, or a consent vote that covers it. */
+export const otherVote = tally.extend({
+  motion: z.string().nullable().describe('the start of the motion'),
+  consent: z.boolean().describe('true if it is printed under another item, and covers this one'),
+});
+export type OtherVote = z.infer<typeof otherVote>;
+
 export const decisionSummary = z.object({
   id: z.string().describe('document id, a full stop, and the id in the record'),
   outcome,
   text: z.string().describe('the start of its operative text, or else of its own'),
   page: z.int().nullable(),
   matched: z.boolean().describe('true if it has a word of the query'),
-  vote: z
-    .object({
-      ...voteCounts.omit({ absent: true }).shape,
-      result: vote.shape.result,
-      unanimous: z.boolean(),
-      against: z.array(z.string()).describe('the people and parties that voted against the motion'),
-      doubtful: z.boolean().describe('true if counts and names disagree, or a person votes twice'),
-    })
-    .nullable()
-    .describe('null unless one vote is known to have decided it'),
+  vote: tally.nullable().describe('null unless one vote is known to have decided it'),
   dissent: z.array(z.string()).describe('who else recorded dissent'),
   amounts: z.array(
     z.object({
@@ -29,6 +35,12 @@ export const decisionSummary = z.object({
   ),
 });
 export type DecisionSummary = z.infer<typeof decisionSummary>;
+
+export interface ItemSummary {
+  /** In printed order, each with its tally, opponents and amounts. */
+  readonly decisions: readonly DecisionSummary[];
+  readonly otherVotes: readonly OtherVote[];
+}
 
 /**
  * Picks among the votes linked to a decision. A lost vote under a decision that was carried is on an amendment or a

@@ -5,7 +5,7 @@ import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/ocr/languages.ts';
 import type { CorrectionState, Edit } from '../../schemas/correction.ts';
-import type { DecisionSummary } from '../../schemas/decision-summary.ts';
+import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { MaskSuggestion } from '../../schemas/masks.ts';
 import type { Box } from '../../schemas/pages.ts';
@@ -164,6 +164,8 @@ export interface SearchHit {
   readonly outcomes: readonly string[];
   /** In printed order, each with its tally, opponents and amounts. */
   readonly decisions: readonly DecisionSummary[];
+  /** Votes that are not known to have settled one of those decisions, and consent votes that cover the item. */
+  readonly otherVotes: readonly OtherVote[];
   /** Position of the item's heading. */
   readonly page: number;
   readonly box: Box | null;

@@ -77,14 +77,15 @@ export function sourceOf(db: DatabaseSync, id: string, moreColumns: readonly str
 
 /** An item with what was decided, who was against, and the money. */
 export function itemSummary(db: DatabaseSync, item: string): object {
-  const decisions = summaryReader(db)(item).map(({ id, vote }) => ({
+  const decisions = summaryReader(db)(item).decisions.map(({ id, vote }) => ({
     ...facts(db, 'decisions', 'id = ?1', id)[0],
     vote,
     dissent: facts(db, 'dissent', 'decision = ?1', id),
     amounts: facts(db, 'amounts', 'decision = ?1', id),
   }));
   // One vote may decide several items.
-  const isOwn = 'item = ?1 OR id IN (SELECT value FROM decisions r, json_each(r.votes) WHERE r.item = ?1)';
+  const isOwn = `item = ?1 OR id IN (SELECT value FROM decisions r, json_each(r.votes) WHERE r.item = ?1)
+    OR item IN (SELECT id FROM items WHERE meeting = ?2) AND instr(applies_to, json_quote(?1))`;
   const votes = facts(db, 'votes', isOwn, item);
   return { type: 'items', ...facts(db, 'items', 'id = ?1', item)[0], ...sourceOf(db, item), decisions, votes };
 }

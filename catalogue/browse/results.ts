@@ -1,7 +1,7 @@
 // A page of search results, each with a link target at its evidence.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { decisionSummary } from '../../schemas/decision-summary.ts';
+import { decisionSummary, otherVote } from '../../schemas/decision-summary.ts';
 import { textOrNull } from '../links/values.ts';
 import { isPassages } from '../search/definitions.ts';
 import { searchLimits } from '../search/limits.ts';
@@ -34,6 +34,7 @@ const result = z.object({
   caseNumber: optionalText,
   outcomes: z.array(z.string()).readonly(),
   decisions: z.array(decisionSummary).readonly(),
+  otherVotes: z.array(otherVote).readonly(),
   page: z.int(),
   snippet: markedText
     .extend({

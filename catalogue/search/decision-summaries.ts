@@ -1,7 +1,7 @@
 // Reads the decisions of an item for a search result, each with its own vote, dissent and amounts.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { vote, voteCounts } from '../../schemas/decision.ts';
-import { type DecisionSummary, decidingVote, decisionSummary } from '../../schemas/decision-summary.ts';
+import { decidingVote, decisionSummary, type ItemSummary, otherVote } from '../../schemas/decision-summary.ts';
 import { excerpt, fullDecision } from './texts.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -12,13 +12,15 @@ const textLength = 120;
 const nameOf = ({ name, party }: Row): string =>
   name && party && name !== party ? `${name} (${party})` : String(name ?? party);
 
-export function summaryReader(
-  db: DatabaseSync,
-): (item: string, matches?: (text: string) => boolean) => DecisionSummary[] {
+export function summaryReader(db: DatabaseSync): (item: string, matches?: (text: string) => boolean) => ItemSummary {
   const decisions = db.prepare(`SELECT *, ${fullDecision} AS whole FROM decisions WHERE item = ? ORDER BY position`);
   const votes = db.prepare(
     `SELECT v.*, (SELECT count(attendance) > count(DISTINCT attendance) FROM ballots WHERE vote = v.id) AS twice
-      FROM votes v WHERE id IN (SELECT value FROM json_each(?))`,
+      FROM votes v WHERE id IN (SELECT value FROM json_each(?)) ORDER BY position, id`,
+  );
+  const related = db.prepare(
+    `SELECT json_group_array(v.id) AS ids FROM items i CROSS JOIN votes v ON v.item = i.id
+      WHERE i.meeting = (SELECT meeting FROM items WHERE id = ?1) AND (i.id = ?1 OR instr(v.applies_to, json_quote(?1)))`,
   );
   const people = (table: string, condition: string) =>
     db.prepare(
@@ -28,10 +30,13 @@ export function summaryReader(
   const opponents = people('ballots', `b.vote = ? AND +b."option" = 'no'`);
   const dissenters = people('dissent', 'b.decision = ? AND coalesce(b.name, b.party) IS NOT NULL');
   const amounts = db.prepare('SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY position');
-  return (item, matches) =>
-    decisions.all(item).map((row) => {
+  return (item, matches) => {
+    const settled = new Set<unknown>();
+    const summaries = decisions.all(item).map((row) => {
       const id = String(row.id);
-      const own = decidingVote(String(row.outcome), votes.all(String(row.votes)).map(voteOf));
+      const linked = votes.all(String(row.votes)).map(voteOf);
+      const own = decidingVote(String(row.outcome), linked);
+      if (own) for (const each of linked) settled.add(each.id);
       const against = own ? opponents.all(own.id) : [];
       const others = dissenters.all(id).filter(({ who }) => !against.some((voter) => voter.who === who));
       return decisionSummary.parse({
@@ -43,6 +48,20 @@ export function summaryReader(
         amounts: amounts.all(id).map((amount) => ({ ...amount, counted: amount.counted === 1 })),
       });
     });
+    const otherVotes = votes
+      .all(String(related.get(item)?.ids))
+      .filter(({ id }) => !settled.has(id))
+      .map((row) =>
+        otherVote.parse({
+          ...row,
+          ...voteOf(row),
+          against: opponents.all(String(row.id)).map(nameOf),
+          motion: row.motion && excerpt(String(row.motion), textLength),
+          consent: row.item !== item,
+        }),
+      );
+    return { decisions: summaries, otherVotes };
+  };
 }
 
 function voteOf({ id, yes, no, abstain, absent, result, majority, reconciliation, twice }: Row) {

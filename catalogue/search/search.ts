@@ -1,6 +1,6 @@
 // Runs a search and returns ranked items with snippets and page locations.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
-import type { DecisionSummary } from '../../schemas/decision-summary.ts';
+import type { ItemSummary } from '../../schemas/decision-summary.ts';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
@@ -14,7 +14,7 @@ import { type Marked, marked, type Snippet, snippetOf } from './snippet.ts';
 import { suggestionFor } from './suggestions.ts';
 import { passageReader } from './texts.ts';
 
-export interface Hit {
+export interface Hit extends ItemSummary {
   /** Id of the item, and of its document. Text outside the items has the document's id followed by `.text`. */
   readonly item: string;
   readonly document: string;
@@ -26,8 +26,6 @@ export interface Hit {
   readonly closed: boolean;
   readonly caseNumber: string | null;
   readonly outcomes: readonly string[];
-  /** In printed order, each with its tally, opponents and amounts. */
-  readonly decisions: readonly DecisionSummary[];
   /** Of the heading: page, and [x, y, width, height] on it. */
   readonly page: number;
   readonly box: Box | null;
@@ -183,7 +181,7 @@ export function hitReader(
       JOIN documents d ON d.id = m.id WHERE i.id = ?`,
   );
   const passagesOf = passageReader(db);
-  const decisionsOf = summaryReader(db);
+  const summaryOf = summaryReader(db);
   return (item, byCompound) => {
     const row =
       (isPassages(item) ? db.prepare(documentHead).get(item.slice(0, -passagesSuffix.length)) : head.get(item)) ?? {};
@@ -200,7 +198,7 @@ export function hitReader(
       closed: row.closed === 1,
       caseNumber: textOrNull(row.case_number),
       outcomes: passages.flatMap(({ kind, label }) => (kind === 'decision' && label !== null ? [label] : [])),
-      decisions: decisionsOf(item, (text) => marked(text, wanted, language).highlights.length > 0),
+      ...summaryOf(item, (text) => marked(text, wanted, language).highlights.length > 0),
       page: Number(row.page_start),
       box: row.box === null ? null : boxSchema.parse(JSON.parse(String(row.box))),
       snippet: snippetOf(passages, wanted, language),

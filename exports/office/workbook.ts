@@ -4,6 +4,7 @@ import writeExcelFile, { type Cell } from 'write-excel-file/node';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
+import { exportLimits } from '../limits.ts';
 import { type Gathering, openGathering, type TableRow } from '../tabular/gathering.ts';
 import { type DetailSheet, detailSheets, totalsSheet } from './detail-sheets.ts';
 import { filterButtons } from './filters.ts';
@@ -18,9 +19,6 @@ import {
   type Value,
 } from './sheets.ts';
 
-/** Of all sheets together, because a workbook is built in memory. */
-const maxRows = 250_000;
-const tooLarge = `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`;
 /** Excel calls a file with a longer cell damaged. */
 const maxCellLength = 32_767;
 
@@ -41,6 +39,8 @@ export const workbook: ExportFormat = {
   publicByDefault: false,
   refuses: { since: 'A workbook cannot show what was removed. Leave out --since, or choose CSV.' },
   async open(folder, { office: language = 'en', onlyPublic, onProblem }) {
+    const maxRows = exportLimits.workbookRows;
+    const tooLarge = `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`;
     const gathering = openGathering(await folder.filePath('gathering.sqlite'));
     folder.onDiscard(gathering.close);
     const entries = new Map<string, Entry>();

@@ -95,8 +95,9 @@ function lineReader({ archive, locale }: Site, { id: document, items }: MinutesR
     ),
   );
   return (item) => {
-    const decisions = read(`${document}.${item}`).map((each) => (voted.has(each.id) ? each : { ...each, vote: null }));
-    return JSON.stringify(resultLines(decisions, locale), (_, value) =>
+    const summary = read(`${document}.${item}`);
+    const decisions = summary.decisions.map((each) => (voted.has(each.id) ? each : { ...each, vote: null }));
+    return JSON.stringify(resultLines({ ...summary, decisions }, locale), (_, value) =>
       typeof value === 'string' ? printable(value) : value,
     );
   };

@@ -1,13 +1,16 @@
 // "What was decided, who voted against, and how much money?" in search results, totals and the workbook.
 import readExcelFile from 'read-excel-file/node';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { foundText } from '../../apps/cli/views/search-view.ts';
 import { search } from '../../catalogue/search/search.ts';
-import { resultLines } from '../../exports/result-lines.ts';
+import { exportLimits } from '../../exports/limits.ts';
+import { resultCells, resultLines } from '../../exports/result-lines.ts';
 import { publicView } from '../../pipeline/public/view.ts';
+import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '../../schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from '../catalogue/archive.ts';
 import { ballot, decision, inventedRecord, item, on, person, storeOf, vote } from '../catalogue/invented.ts';
+import { documentOf } from '../extractors/typeset.ts';
 import { exported, removeFolders } from './exporting.ts';
 
 afterAll(removeFolders);
@@ -40,7 +43,7 @@ const meeting = (decisions: Decision[], votes: Vote[] = [amendment, final]) =>
 const found = async (record: MinutesRecord, query = 'havnen') =>
   reading(await catalogueOf(record), (db) => search(db, query, {}, 1));
 const lines = async (record: MinutesRecord, query?: string) =>
-  resultLines((await found(record, query)).hits[0]?.decisions ?? [], 'en');
+  (await found(record, query)).hits.flatMap((hit) => resultLines(hit, 'en'));
 
 it('shows the deciding vote, each opponent once, and the amounts', async () => {
   const facts = {
@@ -61,17 +64,17 @@ it.each([
   ['rejected', ['i1.v1'], ['Motion failed', '2 for, 7 against']],
   ['rejected', ['i1.v2'], ['Vote to reject', '8 for, 1 against']],
 ] as const)('gives a decision that is %s with the votes %j the tally %j', async (outcome, votes, tally) => {
-  const [line] = await lines(meeting([decision(1, 'Afgjort.', { outcome, votes: [...votes] })]));
-  expect(line?.facts[0]).toEqual(tally);
+  const all = await lines(meeting([decision(1, 'Afgjort.', { outcome, votes: [...votes] })]));
+  expect(all.find(({ about }) => about === '')?.facts[0]).toEqual(tally);
 });
 
 it('names each of several decisions, keeps the match, and calls no rejected sum expenditure', async () => {
   const decisions = ['Bro', 'Mole', 'Kran', 'Fyr'].map((text, i) =>
     decision(1, text, { id: `i1.d${i + 1}`, outcome: 'rejected', amounts: [sum(9, 'expenditure')] }),
   );
-  expect(await lines(meeting(decisions), 'bro')).toEqual([
+  expect(await lines(meeting(decisions, []), 'bro')).toEqual([
     ...['Bro', 'Kran', 'Fyr'].map((text) => ({ about: `Rejected: ${text}`, facts: [['Amounts mentioned', '9 DKK']] })),
-    { about: 'Other decisions with a vote or amount: 1', facts: [] },
+    { about: 'Other decisions and votes: 1', facts: [] },
   ]);
 });
 
@@ -116,3 +119,63 @@ it('gives the workbook a row for each amount, ballot and total', async () => {
   ]);
   await expect(exported(await storeOf(), 'xlsx', { since: '0' })).rejects.toThrow('Leave out --since');
 });
+
+it('leaves out a detail sheet past the row limit, and refuses more rows than that in the others', async () => {
+  const limit = vi.spyOn(exportLimits as { workbookRows: number }, 'workbookRows', 'get');
+  onTestFinished(() => limit.mockRestore());
+  const record = meeting([granted]);
+  const { Amounts: _amounts, ...kept } = await sheetsOf(record);
+  limit.mockReturnValue(Object.values({ ...kept, Totals: [] }).flat().length);
+  expect(await sheetsOf(record)).toEqual(kept);
+  expect((await exported(await storeOf(record), 'xlsx')).problems).toEqual([
+    expect.stringContaining('Amounts is left out'),
+  ]);
+  limit.mockReturnValue(2);
+  await expect(sheetsOf(record)).rejects.toThrow('at most 2 rows. Choose CSV');
+});
+
+it('shows a vote without a decision, and a consent vote under the items that it covers', async () => {
+  const items = [
+    item(1, 'Havnen', { votes: [{ ...final, ballots: [], appliesTo: ['i2'] }] }),
+    item(2, 'Molen'),
+    item(3, 'Fyret'),
+  ];
+  const record = inventedRecord({ name: 'consent', items });
+  const facts = [['Vote', '8 for, 1 against']];
+  expect(await lines(record)).toEqual([{ about: 'Vote under this item · Passed', facts }]);
+  expect(await lines(record, 'molen')).toEqual([{ about: 'Consent vote on several items · Passed', facts }]);
+  expect(await lines(record, 'fyret')).toEqual([]);
+});
+
+it('says that a motion without counts was to reject', async () => {
+  const uncounted = { ...final, counts: { ...final.counts, yes: null, no: null } };
+  const [line] = await lines(meeting([{ ...granted, outcome: 'rejected', votes: [final.id] }], [uncounted]));
+  expect(line?.facts[0]).toEqual(['Vote to reject', 'no tally']);
+});
+
+it('gives a download every amount, and names the vote of each opponent', async () => {
+  const amounts = [5, 4, 3, 2, 1].map((value) => sum(value, 'expenditure'));
+  const { hits } = await found(meeting([{ ...granted, votes: [final.id], amounts }]));
+  expect(hits.flatMap(resultCells)).toEqual([
+    'Vote: 8 for, 1 against\nMotion failed: 2 for, 7 against [Vote under this item · Failed]',
+    'Voted against: Ek (F)\nDissent: Venstre\nVoted against: Holm [Vote under this item · Failed]',
+    'Expenditure: 5 DKK; 4 DKK; 3 DKK; 2 DKK; 1 DKK',
+  ]);
+});
+
+it("counts a grant once if the meeting's schedule lists its cheque", async () => {
+  const paragraphs = [
+    '!Minutes of Oakley Parish Council',
+    'Date: 14 May 2024',
+    '!1. Grants',
+    'Resolved to grant £200 to the Oakley Cricket Club.',
+    '!2. Finance',
+    'Resolved that the following payments be approved:',
+    'Chq 1042 Oakley Football Club £200.00',
+    'Chq 1043 Oakley Cricket Club (donation) £200.00',
+    'Chq 1044 Oakley Cricket Club (mowing) £200.00',
+  ];
+  const { record } = await extractPages(documentOf(paragraphs.flatMap((line) => [line, ''])));
+  const rows = rowsOf(await catalogueOf(record), 'SELECT counted FROM amounts ORDER BY id');
+  expect(rows.map(({ counted }) => counted)).toEqual([1, 1, 0, 1]);
+}, 120_000);

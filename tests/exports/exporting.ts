@@ -19,6 +19,7 @@ export const publicFormats = exportFormats
 export interface Exported {
   readonly folder: string;
   readonly summary: ExportSummary;
+  readonly problems: readonly string[];
   /** Content of every file by its name, with `/` between folders. */
   readonly files: ReadonlyMap<string, Buffer>;
   /** A file that must be there, as text. */
@@ -43,11 +44,16 @@ export async function exported(store: Store, format: string, more: Partial<Selec
   const out = path.join(emptyFolder(), 'out');
   const chosen = exportFormats.find(({ name }) => name === format);
   if (chosen === undefined) throw new Error(`There is no format ${format}.`);
+  const problems: string[] = [];
   const summary = await exportStore({
     store,
     format: chosen,
     selection: { ...selection, ...more },
-    settings: { baseUrl: 'https://example.org/oparl/', timeZone: 'Europe/Copenhagen' },
+    settings: {
+      baseUrl: 'https://example.org/oparl/',
+      timeZone: 'Europe/Copenhagen',
+      onProblem: (message) => void problems.push(message),
+    },
     out,
     signal: new AbortController().signal,
     onDocument: () => undefined,
@@ -56,6 +62,7 @@ export async function exported(store: Store, format: string, more: Partial<Selec
   return {
     folder: out,
     summary,
+    problems,
     files,
     text(name) {
       const content = files.get(name);

@@ -54,7 +54,7 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
           <Highlighted {...snippet} />
         </Link>
       )}
-      {resultLines(result.decisions, language).map(({ about, facts }, position) => (
+      {resultLines(result, language).map(({ about, facts }, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two decisions may read the same, and the lines have no state.
         <p key={position} className="search-facts">
           {about && <small className="muted">{about}</small>}

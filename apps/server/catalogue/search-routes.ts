@@ -10,7 +10,9 @@ import { typedText } from '../../../catalogue/browse/parameters.ts';
 import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '../../../catalogue/browse/people.ts';
 import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
+import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
 import { csvLine } from '../../../exports/csv/csv.ts';
+import { resultCells, resultColumns } from '../../../exports/result-lines.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
@@ -114,9 +116,16 @@ async function* csvChunks(
   items: readonly string[],
 ): AsyncIterable<string> {
   // Excel needs the byte order mark to detect UTF-8.
-  yield `\uFEFF${csvLine(itemColumns)}`;
+  yield `\uFEFF${csvLine([...itemColumns, ...resultColumns])}`;
   for (let start = 0; start < items.length; start += chunkRows) {
-    const rows = await catalogue.read(isPublic, (db) => itemRows(db, items.slice(start, start + chunkRows)));
+    const rows = await catalogue.read(isPublic, (db) => {
+      const summaryOf = summaryReader(db);
+      const id = itemColumns.indexOf('item');
+      return itemRows(db, items.slice(start, start + chunkRows)).map((row) => [
+        ...row,
+        ...resultCells(summaryOf(String(row[id]))),
+      ]);
+    });
     yield rows.map((row) => csvLine(row)).join('');
   }
 }

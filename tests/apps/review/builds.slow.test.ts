@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, vi } from 'vitest';
 import { temporaryKey } from '../../../apps/server/access-keys.ts';
 import { serve } from '../../../apps/server/serve.ts';
@@ -43,11 +44,16 @@ const lines = [
   'Date: 14 May 2024',
   '',
   '!1. Jetty',
-  'The board resolved to repair the jetty.',
+  'The board resolved to repair the jetty for £900.',
 ];
 const id = await upload({ address, key: keys.owner.key }, await textPdf([lines]));
 // Lists answer 503 during the first build of the catalogue.
 await vi.waitUntil(async () => (await ask('/v1/documents')).ok, { timeout: 300_000, interval: 250 });
+const built = () =>
+  vi.waitUntil(async () => (await json('/v1/builds')).builds[0].state !== 'running', {
+    timeout: 300_000,
+    interval: 250,
+  });
 const siteBuild = { kind: 'site', settings: { pdf: false } };
 
 it.each([
@@ -78,6 +84,18 @@ it.each([
   expect(await json('/v1/site-settings')).toEqual({});
 });
 
+it('serves the amounts in a workbook and in the CSV file of a search', async () => {
+  const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'xlsx', all: true });
+  await built();
+  const response = await ask(`/v1/builds/${build.id}/download`);
+  expect(response.headers.get('content-disposition')).toContain('minutebook-internal.xlsx');
+  expect(response.headers.get('content-type')).toContain('spreadsheetml');
+  const sheets = await readExcelFile(Buffer.from(await response.arrayBuffer()));
+  expect(sheets.find(({ sheet }) => sheet === 'Amounts')?.data[1]).toContain(900);
+  const csv = await (await ask('/v1/search.csv?q=jetty')).text();
+  expect(csv).toMatch(/,operative,tally,opponents,amounts\r\n.*,Expenditure: 900 GBP\r\n/);
+});
+
 it('stops a build', async () => {
   const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'csv' });
   expect((await ask(`/v1/builds/${build.id}`, 'DELETE')).status).toBe(204);
@@ -88,10 +106,7 @@ it("builds in the operator's folder, serves only the site's files, and forgets t
   const { revision } = await json(`/v1/documents/${id}/corrections`);
   await ask(`/v1/documents/${id}/corrections`, 'POST', { revision, edits: [{ op: 'review' }] });
   const build = await json('/v1/builds', 'POST', siteBuild);
-  await vi.waitUntil(async () => (await json('/v1/builds')).builds[0].state !== 'running', {
-    timeout: 300_000,
-    interval: 250,
-  });
+  await built();
   expect((await json('/v1/builds')).builds).toMatchObject([{ state: 'done', documents: 1, outdated: false }]);
   fs.writeFileSync(path.join(site, 'notes.txt'), 'private');
   const file = (name: string) => ask(`/v1/builds/${build.id}/site/${name}`);
