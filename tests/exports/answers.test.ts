@@ -1,6 +1,6 @@
 // "What was decided, who voted against, and how much money?" in search results, totals and the workbook.
 import readExcelFile from 'read-excel-file/node';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { foundText } from '../../apps/cli/views/search-view.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { exportLimits } from '../../exports/limits.ts';
@@ -121,16 +121,17 @@ it('gives the workbook a row for each amount, ballot and total', async () => {
 });
 
 it('leaves out a detail sheet past the row limit, and refuses more rows than that in the others', async () => {
-  const limit = vi.spyOn(exportLimits as { workbookRows: number }, 'workbookRows', 'get');
-  onTestFinished(() => limit.mockRestore());
+  const limit = (workbookRows: number) => void Object.assign(exportLimits, { workbookRows });
+  const { workbookRows } = exportLimits;
+  onTestFinished(() => limit(workbookRows));
   const record = meeting([granted]);
   const { Amounts: _amounts, ...kept } = await sheetsOf(record);
-  limit.mockReturnValue(Object.values({ ...kept, Totals: [] }).flat().length);
+  limit(Object.values({ ...kept, Totals: [] }).flat().length);
   expect(await sheetsOf(record)).toEqual(kept);
   expect((await exported(await storeOf(record), 'xlsx')).problems).toEqual([
     expect.stringContaining('Amounts is left out'),
   ]);
-  limit.mockReturnValue(2);
+  limit(2);
   await expect(sheetsOf(record)).rejects.toThrow('at most 2 rows. Choose CSV');
 });
 
@@ -171,9 +172,9 @@ it("counts a grant once if the meeting's schedule lists its cheque", async () =>
     'Resolved to grant £200 to the Oakley Cricket Club.',
     '!2. Finance',
     'Resolved that the following payments be approved:',
-    'Chq 1042 Oakley Football Club £200.00',
-    'Chq 1043 Oakley Cricket Club (donation) £200.00',
-    'Chq 1044 Oakley Cricket Club (mowing) £200.00',
+    'Chq 1042      Oakley Football Club      donation      £200.00',
+    'Chq 1043      Oakley Cricket Club       donation      £200.00',
+    'Chq 1044      Oakley Cricket Club       mowing        £200.00',
   ];
   const { record } = await extractPages(documentOf(paragraphs.flatMap((line) => [line, ''])));
   const rows = rowsOf(await catalogueOf(record), 'SELECT counted FROM amounts ORDER BY id');
