@@ -156,6 +156,13 @@ const shapes: [string, keyof typeof frames, string, number[], string[]][] = [
     ['06-03'],
   ],
   [
+    'a list that a committee went through',
+    'da',
+    '!Behandling i Teknisk Udvalg 3. juni 2025|a. Rækværk|Anbefales|b. Lys|Anbefales ikke|c. Trappe|Anbefales|d. Skilte|Anbefales|!Beslutning|Godkendt.',
+    [],
+    ['06-03'],
+  ],
+  [
     'the approval of earlier minutes',
     'en',
     'Town Council, 27 May 2025|Ek moved to approve the minutes. Motion carried 2-0.',

@@ -15,6 +15,8 @@ import type { Survey } from './survey.ts';
 const minShare = 0.9;
 /** A longer text may be a summary of the case. */
 const maxResultWords = 5;
+/** A shorter list may end with the number of the next item by chance. */
+const minListLength = 4;
 const sureHeading = 0.7;
 
 const headingsOf = memoised((candidates: Survey['candidates']) => candidates.filter(({ role }) => role === 'heading'));
@@ -80,6 +82,10 @@ function nextItemAt({ text, start }: HistoryPassage, { outline, candidates }: Su
   const next = spansIn(headings, text).find((heading) => {
     const [entry] = spansIn(listEntries(outline), heading);
     const previous = entry?.list[entry.rank - 1];
+    // That meeting may have gone through a list of its own, point by point.
+    const opening = entry?.list[0];
+    const isInList = opening && opening.start > start && entry.list.length >= minListLength;
+    if (isInList) return false;
     const continues = previous && previous.start < start && spansIn(headings, previous).length > 0;
     const isLabel = labelRole(sliceOf(outline.folded, heading), outline.lexicon) !== null;
     return (
