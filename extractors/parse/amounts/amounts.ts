@@ -60,8 +60,8 @@ function withSignBefore(printed: PrintedNumber, source: Source): Signed | null {
   const after = folded.slice(number.end, number.end + reach);
   const ending = words.ending.exec(after);
   const { factor } = ending?.groups ?? {};
-  // "Euro 6" is an emission class.
-  if (sign === 'euro' && /^[1-7]$/u.test(number.digits) && !ending?.[0]) return null;
+  // A currency's name before one digit is no sum: "Euro 6" is an emission class.
+  if (/^\p{L}{4}/u.test(sign) && /^[1-7]$/u.test(number.digits) && !ending?.[0]) return null;
   const sum = { number, sign, gap, start: printed.start - match[0].length, end: number.end };
   // In "£20.00 M Smith" the letter is an initial, in "$2.5 M" a magnitude, and in "£20 M Smith" either.
   const mayBeInitial = factor?.length === 1 && /^ \p{Lu}\.? \p{Lu}/u.test(text.slice(number.end, number.end + 5));
