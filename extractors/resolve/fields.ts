@@ -8,7 +8,7 @@ import type { Segmented } from '../segment/model.ts';
 import type { Candidate } from '../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
 import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
-import type { Span } from '../text/span.ts';
+import { overlaps, type Span } from '../text/span.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
@@ -43,6 +43,14 @@ function isProse(place: Candidate, { layout, folded, lexicon }: Segmented): bool
   return /\p{L} $/u.test(before) && !isPlaced;
 }
 
+/** "Oakfield ~Parish Council~": the network gives a single name to one role, though it names both. */
+function bodyInOrganization(tagging: Tagging): Candidate | undefined {
+  const names = acceptedOnce(tagging, 'organization');
+  return tagging.candidates.find(
+    (each) => each.role === 'body' && sameVerdict(each) && names.some((name) => overlaps(name, each)),
+  );
+}
+
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
@@ -53,9 +61,10 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;
       return isTextField(role) || valueAround(segmented, role, candidate, reading.context.meetingDate) !== undefined;
     };
-    const best = acceptedOnce(tagging, role)
-      .sort((a, b) => b.probability - a.probability)
-      .find(hasValue);
+    const best =
+      acceptedOnce(tagging, role)
+        .sort((a, b) => b.probability - a.probability)
+        .find(hasValue) ?? (role === 'body' ? bodyInOrganization(tagging) : undefined);
     if (!best) return [];
     const ruled = (isTextField(role) ? sameVerdict(best) : best.verdict)?.entry;
     return { ...sourced(best, ruled ?? (role === 'location' ? withoutArticle(best, segmented) : best)), role };
