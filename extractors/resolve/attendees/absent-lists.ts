@@ -71,7 +71,8 @@ export function absenceLabelHolds(readings: readonly Attendee[], { rules: { segm
     const isFirst = readings.every(
       (other) => !other.entry || other.end > each.start || other.end < each.start - between.length,
     );
-    return isFirst && each.status === 'present' ? { ...each, status: label.status } : each;
+    const isOverruled = each.status === 'present' || (each.status === 'absent' && label.status === 'excused');
+    return isFirst && isOverruled ? { ...each, status: label.status } : each;
   });
 }
 

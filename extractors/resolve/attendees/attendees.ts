@@ -17,6 +17,7 @@ import {
 } from './names.ts';
 import { groupIsNoPerson, postIsNoPerson, rowNamesReplaced } from './neighbours.ts';
 import {
+  absenceIsNoPresence,
   attendanceOpensMinutes,
   enumerationSharesStatus,
   listHasNoGaps,
@@ -51,6 +52,7 @@ const constraints = {
   absenceLabelHolds,
   absenceGovernsGroups,
   groupEndsAbsence,
+  absenceIsNoPresence,
   rowNamesReplaced,
   officeFollowsName,
   chairHasGrounds,

@@ -26,6 +26,18 @@ export function mentionIsNoAttendance(readings: readonly Attendee[], tagging: Ta
   );
 }
 
+/** "~Bo Ek~ is on holiday": in an item, a clause that tells of an absence makes nobody present. */
+export function absenceIsNoPresence(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { layout, lexicon } = tagging.rules.segmented;
+  const from = accepted(tagging, 'heading')[0]?.end ?? Infinity;
+  return readings.filter(({ entry, status, start, end }) => {
+    if (entry || status !== 'present' || start < from) return true;
+    const clause = /^(?: \p{Ll}{1,20}){2,5}(?=[.,;])/u.exec(layout.text.slice(end, end + 106))?.[0] ?? '';
+    const remarks = remarksIn(layout.text, { start: end, end: end + clause.length }, lexicon);
+    return remarks.length === 0 || remarks.some(({ meaning }) => meaning !== 'absent' && meaning !== 'excused');
+  });
+}
+
 /** "Holm, ~Ek~, Lund": a doubtful name next to others of a list is one of them. */
 export function listHasNoGaps(readings: readonly Attendee[], { candidates, rules }: Tagging): Attendee[] {
   const { text } = rules.segmented.layout;

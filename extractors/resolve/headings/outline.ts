@@ -33,6 +33,8 @@ export const maxMarkGap = 2;
 const maxKeywordLength = 16;
 /** The rules' confidence in headings that are numbered without a gap. */
 const sureSequence = 0.9;
+/** The probability that a heading needs if all others of its level are accepted. */
+const minSibling = 0.2;
 
 /** "None." above a title, and "Non-" in front of it, are no numbers. */
 const isWord = /^(?![IVXLivxl]{1,6}\b)\p{L}{3,20}(?:\.?\n|-\p{L})/u;
@@ -107,7 +109,21 @@ export function decisionHasHeading(headings: readonly Heading[], outline: Outlin
   return [...proposedHeadings(outline, above.sort((a, b) => b.probability - a.probability).slice(0, 1)), ...headings];
 }
 
-/** Bold headings that are numbered without a gap stand even where the network has doubts. */
+/** Of the rules' headings at one level and in one font, the only one that the network doubts. */
+function doubtedSiblings(from: number, outline: Outline): Candidate[] {
+  const ruled = accepted(outline, 'heading', () => true).filter((each) => each.start >= from && sameVerdict(each));
+  const levels = Map.groupBy(
+    ruled,
+    ({ verdict }) => verdict?.annotation.role === 'heading' && verdict.annotation.level,
+  );
+  return [...levels.values()].flatMap((own) => {
+    const [only, other] = own.filter((each) => !isAccepted(each));
+    if (!only || other || own.length < 3 || only.probability < minSibling) return [];
+    return own.every((each) => outline.compare(each, only) === 0) ? only : [];
+  });
+}
+
+/** Bold headings that are numbered without a gap, or complete their level, stand even where the network has doubts. */
 export function sequenceIsWhole(headings: readonly Heading[], outline: Outline): readonly Heading[] {
   const isSure = ({ annotation, confidence }: Verdict): boolean =>
     annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
@@ -115,7 +131,8 @@ export function sequenceIsWhole(headings: readonly Heading[], outline: Outline):
   const isLabel = (title: Span): boolean => labelRole(sliceOf(outline.folded, title), outline.lexicon) === 'decision';
   // Where every paragraph is numbered, so is the letterhead.
   const headerEnd = accepted(outline, 'date').find(({ end }) => end < (headings[0]?.from ?? 0))?.end ?? 0;
-  const added = accepted(outline, 'heading', isSure).filter(
+  const siblings = doubtedSiblings(headings[0]?.from ?? Infinity, outline).map(({ verdict }) => verdict);
+  const added = accepted(outline, 'heading', (each) => isSure(each) || siblings.includes(each)).filter(
     (each) =>
       sameVerdict(each) &&
       !isAccepted(each) &&

@@ -3,6 +3,7 @@
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
+import { filedAs } from '../../segment/numbering/marks.ts';
 import { isItemLabel } from '../../segment/outline/labelled-items.ts';
 import { isFileNumber } from '../../segment/titles/title-block.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
@@ -76,6 +77,8 @@ export function referenceIsNoTitle(headings: readonly Heading[], outline: Outlin
   return headings.flatMap((heading, i) => {
     const above = headings[i - 1];
     if (above && leads(i - 1)) return { ...heading, from: above.from, number: above.number, level: above.level };
+    const filed = heading.number && filedAs.exec(` ${sliceOf(layout.text, heading)}`)?.[0].trimStart();
+    if (filed) return { ...heading, start: heading.start + filed.length };
     return leads(i) || (isReference(heading) && !heading.number && above?.number) ? [] : heading;
   });
 }

@@ -140,7 +140,7 @@ function isFunctionWord({ 0: whole, 2: number = '', 3: close }: RegExpExecArray,
 }
 
 /** `3 2024_GR_00023 – Title`: a file number (year, letters, number) between item number and title. */
-const filedAs = /^\s{1,12}\d{4}([_/-])\p{L}{1,8}\1\d{2,6}\s{0,3}[-–—:]\s{1,3}(?=[\p{L}"'(])/u;
+export const filedAs = /^\s{1,12}\d{4}([_/-])\p{L}{1,8}\1\d{2,6}\s{0,3}[-–—:]\s{1,3}(?=[\p{L}"'(])/u;
 
 /**
  * `7-A 2020-7700`, `4-A 2018-6079: Title`: a file number after a two-part item number, alone or before the
