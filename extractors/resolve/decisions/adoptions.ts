@@ -18,6 +18,8 @@ import { approves, carried, withOutcome } from './outcomes.ts';
 const maxResultLength = 80;
 /** The probability from which the network alone may call a plain statement an adoption. */
 const minUngrounded = 0.7;
+/** Below this joint probability of a decision and its outcome, a noting or an unknown outcome needs grounds too. */
+const minGuess = 0.4;
 
 /** "The minutes were not approved.", "The council refuses the motion, as …": the words contradict an adoption. */
 export function adoptionIsNotNegated(
@@ -71,14 +73,16 @@ export function adoptionHasGrounds(decisions: readonly Decision[], context: Deci
   if (context.isAdapted || eraOf(context.rules) === 'old') return decisions;
   const { formal, soft } = decisionMatchers(segmented.lexicon);
   return decisions.filter((decision) => {
-    if (decision.outcome !== 'adopted' || decision.candidate?.verdict || decision.confidence >= minUngrounded)
-      return true;
+    const { outcome, candidate, confidence } = decision;
+    if (candidate?.verdict || confidence >= minUngrounded) return true;
+    const isGuess = confidence * Math.max(...(candidate?.values.outcome ?? [1])) < minGuess;
+    if (outcome !== 'adopted' && !(isGuess && (outcome === 'unknown' || outcome === 'noted'))) return true;
     const paragraph = hull(spansIn(segmented.layout.blocks, decision));
     const decides = [formal, soft].some((each) => hasPhrase(each, sliceOf(segmented.folded, paragraph)));
     return (
       decides ||
       carried.has(outcomeIn(segmented, [decision])?.outcome) ||
-      isOperative(segmented, [decision]) ||
+      (!isGuess && isOperative(segmented, [decision])) ||
       spansIn(context.votes, itemAround(decision, context)).length > 0
     );
   });

@@ -114,15 +114,24 @@ export function resultIsStatedOnce(decisions: readonly Decision[], context: Deci
   const { proposed } = decisionMatchers(lexicon);
   return joined(decisions, context, (motion, result) => {
     const words = sliceOf(folded, result);
+    // "Ek moved to sell. Nobody seconded.": the motion's own words adopt nothing.
+    const hasLapsed = result.outcome === 'rejected' && rulingIn(words, lexicon);
+    const isPending =
+      hasLapsed && spansIn(context.votes, motion).length === 0 && !isAboutAnother(result, motion, context);
+    if (isPending && isResultOf(motion, result, context.rules.segmented))
+      return { ...withPassage(motion, result), outcome: result.outcome, outcomeWords: hull([result]) };
     if (motion.outcome !== result.outcome || isFormal(result) || words.length > maxResultLength) return null;
-    const refersBack = lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);
+    const verdict = motion.candidate?.verdict;
+    const isSameMotion = verdict?.rule === 'decision-motion' && verdict === result.candidate?.verdict;
+    const refersBack =
+      isSameMotion || lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);
     // "That the plan be adopted. CARRIED"
     const gap = { start: motion.end, end: result.start };
     const isEcho =
       lacksSubject(words, lexicon) &&
       !lacksSubject(sliceOf(folded, motion), lexicon) &&
       gap.end - gap.start - sharedLength(spansIn(context.votes, gap), [gap]) <= maxGap;
-    return (isEcho || isMoved(motion, context.rules.segmented, moverReach)) &&
+    return (isEcho || isSameMotion || isMoved(motion, context.rules.segmented, moverReach)) &&
       refersBack &&
       spansIn(context.votes, hull([motion, result])).length < 2
       ? withPassage(motion, result)

@@ -49,9 +49,12 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const related = decision.candidate?.verdict?.related ?? [];
     if (ruled?.role !== 'decision' || related.some((each) => isAboutAnother(each, decision, context))) return decision;
     const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
+    // "RESULT: POSTPONED [2 TO 1]" below a motion: the vote was on that result.
+    const hasResult = ruled.rule === 'decision-label' && (ruled.outcomeWords?.start ?? 0) >= decision.end;
     // "1. Noted. 2. Postponed.": the later words are on another point.
-    const isSettled =
-      isWon || (!isMoved(decision, segmented) && reportedOutcome(decision, segmented) === decision.outcome);
+    const isSettled = isMoved(decision, segmented)
+      ? isWon && !hasResult
+      : isWon || reportedOutcome(decision, segmented) === decision.outcome;
     if (
       ruled.outcome === 'rejected' ||
       (!isSettled && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed'))
@@ -135,17 +138,15 @@ export function outcomeFollowsEffect(
     const words = sliceOf(folded, sentence);
     const stated = outcomeIn(segmented, [decision])?.outcome;
     const isOpen = decision.outcome === 'unknown' || decision.outcome === 'no-decision';
-    if (decision.outcome === 'rejected' || (isOpen && decision.candidate?.verdict?.outcome === 'adopted'))
-      return !more &&
-        stated !== 'rejected' &&
-        decision.candidate?.verdict?.outcome !== 'rejected' &&
-        hasPhrase(unopposed, words)
-        ? withOutcome(decision, 'adopted')
-        : decision;
+    const ruled = decision.candidate?.verdict?.outcome;
+    const isAgreed = isOpen && ruled === 'adopted';
+    if (more) return decision;
+    if ((decision.outcome === 'rejected' || isAgreed) && hasPhrase(unopposed, words))
+      return stated === 'rejected' || ruled === 'rejected' ? decision : withOutcome(decision, 'adopted');
     const effect = firstPhrase(effects, words);
     const lead = words.slice(0, effect?.start);
     const isDirect = wordCount(lead) <= maxLeadWords && !hasPhrase(negations, lead);
-    return decision.outcome === 'adopted' && !more && isDirect ? withOutcome(decision, effect?.meaning) : decision;
+    return (decision.outcome === 'adopted' || isAgreed) && isDirect ? withOutcome(decision, effect?.meaning) : decision;
   });
 }
 
@@ -211,6 +212,12 @@ export function adviceIsNotOutcome(
     const advice = rest.find(
       (each) => hasCue(recommending, folded, each) && !lacksSubject(sliceOf(folded, each), lexicon),
     );
+    // "The board resolves to grant the permit." has no word of advice at all.
+    const { verdict } = decision.candidate ?? {};
+    const isResolved =
+      decision.outcome === 'recommended' && verdict?.rule === 'decision-formal' && verdict.outcome === 'adopted';
+    if (isResolved && ![recommending, recommendations, superiors].some((each) => hasCue(each, folded, decision)))
+      return withOutcome(decision, 'adopted');
     if (!first || !advice || hasCue(superiors, folded, decision) || isMoved(first, segmented)) return decision;
     const isOwn = !hasCue(recommending, folded, first) && !hasCue(recommendations, folded, first);
     return isOwn && approves([first], segmented) ? withOutcome(decision, 'adopted') : decision;
