@@ -34,7 +34,7 @@ describe('a dismissed warning', () => {
   const unknown = (quote: string) => add('decision', quote, { outcome: 'unknown' });
 
   it('stays dismissed when items shift and the text is read anew, but others of its kind do not', async () => {
-    const { correct, extract } = await openMeeting();
+    const { original, correct, extract } = await openMeeting();
     const warned = await correct(unknown('Green light for the dredging'));
     await correct(dismiss(warned, 'OUTCOME_UNKNOWN'));
     await correct(unknown('the ducks have left it'), { op: 'merge', fact: 'i2' });
@@ -42,6 +42,8 @@ describe('a dismissed warning', () => {
     expect(issuesOf(record, 'OUTCOME_UNKNOWN').map(({ severity, dismissed }) => [severity, dismissed])).toEqual([
       ['warning', undefined],
       ['info', true],
+      // The tagger may be unsure of the last decision.
+      ...issuesOf(original, 'OUTCOME_UNKNOWN').map(() => ['warning', undefined]),
     ]);
     expect(JSON.stringify(publicView(record))).not.toContain('dismissed');
   });
