@@ -45,6 +45,8 @@ function isProse(place: Candidate, { layout, folded, lexicon }: Segmented): bool
 
 /** "Oakfield ~Parish Council~": the network gives a single name to one role, though it names both. */
 function bodyInOrganization(tagging: Tagging): Candidate | undefined {
+  // A profile may have learned that its template names no body.
+  if (tagging.isAdapted) return undefined;
   const names = acceptedOnce(tagging, 'organization');
   return tagging.candidates.find(
     (each) => each.role === 'body' && sameVerdict(each) && names.some((name) => overlaps(name, each)),
