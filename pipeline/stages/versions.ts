@@ -14,7 +14,7 @@ const versions = {
   split: '6',
   segment: '18',
   extract: '18',
-  tag: `11 ${checksums['network.onnx']}`,
+  tag: `12 ${checksums['network.onnx']}`,
   annotate: '11',
   assemble: '10',
   validate: '12',
