@@ -15,6 +15,8 @@ import { linesIn, overlaps, type Span, sliceOf } from '../../text/span.ts';
 const maxLabelWords = 5;
 /** Characters of a head, which may have several lines. */
 const maxHeadLength = 300;
+/** The share of the items above which a label is a convention. */
+const minLabelledShare = 0.2;
 
 export interface LabelledHistory {
   /** The label, and each entry as far as it has the usual parts. */
@@ -73,14 +75,15 @@ function historyUnder(label: Span, rules: Annotated, meetingDate: string | null)
 
 const labelIn = (paragraph: string): string => /^([^:]{2,40}):\s/u.exec(paragraph)?.[1] ?? '';
 
-/** Whether a decision label of the history also opens a paragraph outside it. */
-function sharesLabel(history: Span, { segmented: { layout, folded, lexicon } }: Annotated): boolean {
+/** Whether a decision label of the history is also the one that these minutes use for their own decisions. */
+function sharesLabel(history: Span, { segmented: { items, layout, folded, lexicon } }: Annotated): boolean {
   const label = spansIn(layout.blocks, history)
     .map((block) => labelIn(sliceOf(folded, block)))
     .findLast((each) => labelRole(each, lexicon) === 'decision');
-  return layout.blocks.some(
+  const uses = layout.blocks.filter(
     (block) => label && !overlaps(block, history) && folded.startsWith(`${label}:`, block.start),
   );
+  return uses.length > minLabelledShare * items.length;
 }
 
 /** Null also for a paragraph with a number or emphasis in front, where this meeting may resume. */
