@@ -19,11 +19,13 @@ amounts:
   other: ['*resultat*', overskud*, underskud*, egenkapital*, saldo*, balance*, andelskrone*, '*beholdning*', formue*,
     overfør*, mindreforbrug*, merforbrug*, besparelse*, reducere*, negativ *bevilling*, garanti*, regnskab*, vedrører]
 payments: [betalinger, betalingerne, regning, regningen, regninger*, faktura*, udbetal*]
-transfers: [overføre, overføres, overførsel, omplacer*, '*omplacering*', omdisponer*, henlægge*]
+transfers: [overføre, overføres, overførsel, omplacer*, '*omplacering*', omdisponer*, henlægge*,
+  (flytte|flyttes) … fra (*konto*|*pulje*)]
 unspent: ['(*tilskud*|*støtte*|*bevilling*) … (ophører|bortfalder|annulleres|inddrages|opsiges|stoppes)',
   '(ophør|ophøre|bortfald|annullere|opsige|stoppe|fjerne) … (*tilskud*|*støtte*|*bevilling*)', kassekredit*, byggekredit*, trækningsret*,
   (søge|søges|ansøge|ansøges) … (*fond|*fonden|*ministeriet*|staten|statens|*tilskud),
-  'ikke [at] (forlænge*|videreføre*|forny*)', (forlænges|videreføres|fornyes) ikke]
+  'ikke [at] (forlænge*|videreføre*|forny*)', (forlænges|videreføres|fornyes) ikke,
+  '(modtage|acceptere|tage imod|takke ja til) [et|en] [*] (*tilskud*|*støtte*|*gave|*gaven|donation*)', sælge … pris]
 contracts: ['*kontrakt*', entreprise*, tilbuddet]
 cover: [tillægsbevilling*, udgiftsbevilling*]
 totals: [i alt, ialt, total, sum, tilsammen, subtotal]

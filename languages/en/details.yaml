@@ -31,12 +31,13 @@ payments: [(schedule|list) of (accounts|expenditure),
   disbursement*, payroll, accounts (payable|for payment), (to|be) (pay|paid), renew*]
 transfers: ['transfer[s] (of|from|to|between|up to)', to transfer, transferring, 'transfer [the] (funds|sum|budget)',
   (budget|internal|interfund|inter-account|reserve) transfer*, vire, vired, virement*, reallocat*, re-allocat*,
-  '(to|into) [the|its] [*] (reserves|(savings|deposit|reserve) account)']
+  "(to|into) [the|its] [*|*'s] (reserves|(savings|deposit|reserve) account)", 'to move (£|$|€)* … from']
 unspent: [discontinu*, rescind*, revok*, '(cancel*|terminat*|withdraw|cease|stop) [the|its] [*] (grant|contract|order|funding|paying)',
   (be|is|was) (cancelled|canceled|terminated), (line|letter) of credit, credit (line|facility|limit), overdraft,
   (grant|funding) application to, (submit*|submission of) … (grant|funding) (application|request|bid),
   apply (to|for) … (grant|funding), (bid|offer|tender) … sale of, sale of … (bid|bidder),
-  'not [to|be] (renew*|extend*|continu*)']
+  'not [to|be] (renew*|extend*|continu*)',
+  sell … cost, 'accept* [the|a] payment of … from', to invoice the, be (asked to pay|invoiced|billed)]
 contracts: [contract, contracts, bid, tender, agreement with, change order]
 cover: [budget (amendment|adjustment), amend* … budget, appropriat(e|ion|ing)]
 totals: [total, totals, subtotal, totalling, totaling, in all]

@@ -17,7 +17,8 @@ amounts:
     presupuesto general, supera*]
 payments: [factura*, pago, pagos]
 transfers: [transferencia* (de crédito*|entre|interna*), traspas*]
-unspent: [(suprimir|revocar|anular) … (subvención|ayuda), (línea|póliza) de crédito]
+unspent: [(suprimir|revocar|anular) … (subvención|ayuda), (línea|póliza) de crédito,
+  (aceptar|aceptación de) (la|una|el) (subvención|ayuda|donación|donativo)]
 contracts: [contrato, adjudic*]
 cover: [suplemento de crédito]
 totals: [total, subtotal, suma]

@@ -15,7 +15,8 @@ amounts:
   other: ['*voitto*', '*tappio*', '*ylijäämä*', '*alijäämä*', tase*, '*pääoma*', tulos, takau*]
 payments: [lasku, laskut, laskun, laskujen]
 transfers: [määrärahasiir*, määrärahan siir*, siirto säästötilille, sisäinen siirto]
-unspent: [lakkaut* … *avustu*, luottolimiit*, hakea … *avustusta]
+unspent: [lakkaut* … *avustu*, luottolimiit*, hakea … *avustusta,
+  (ottaa vastaan|vastaanottaa) … (*avustu*|*lahjoitu*)]
 contracts: ['*sopimu*', urak*]
 cover: [lisämääräraha*]
 totals: [yhteensä, yht., summa]

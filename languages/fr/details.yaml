@@ -22,7 +22,8 @@ amounts:
     compte administratif, budget primitif, virement*, section (de|d')*]
 payments: [facture*, paiement*, comptes à payer]
 transfers: [virement* (de crédit*|interne*), transfert* de (crédit*|fonds), transférer, virement* (vers|sur) le livret]
-unspent: [(supprim*|suppression|annul*) … subvention*, ligne de (crédit|trésorerie)]
+unspent: [(supprim*|suppression|annul*) … subvention*, ligne de (crédit|trésorerie),
+  accept* (un|une|le|la|les|ce|cette) (don|dons|legs|donation*|subvention*)]
 contracts: [marché, devis]
 cover: [décision modificative]
 totals: [total, totaux]

@@ -19,7 +19,8 @@ amounts:
     reduser*, garanti*, regnskap*]
 payments: [betalinger, betalingene, regningene, regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
 transfers: [overføre, overføres, overføring*, omdisponer*, omposter*, omfordel*]
-unspent: ['*tilskudd* … (opphører|bortfaller|avvikles)', kassekreditt*, (søke|søkes) … *tilskudd*]
+unspent: ['*tilskudd* … (opphører|bortfaller|avvikles)', kassekreditt*, (søke|søkes) … *tilskudd*,
+  '(motta|ta imot|takke ja til) [et|en] [*] (*tilskudd*|*støtte*|gave*)']
 contracts: ['*kontrakt*', anbud*]
 cover: [tilleggsbevilgning*]
 totals: [sum, totalt, total, til sammen, i alt]

@@ -18,7 +18,8 @@ amounts:
     eget kapital, saldo*, överför*, borgen*, '*basbelopp*', prisnivå, budgetpost*]
 payments: [betalningar*, faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
 transfers: [överföra, överföring*, omföra, omföring*, omdisponer*, omfördel*, ombudgeter*]
-unspent: ['*bidrag* … (upphör|dras in)', checkkredit*, kreditlimit*, ansöka … *bidrag*]
+unspent: ['*bidrag* … (upphör|dras in)', checkkredit*, kreditlimit*, ansöka … *bidrag*,
+  '(motta|ta emot|tacka ja till) [ett|en] [*] (*bidrag*|gåva*|donation*)']
 contracts: ['*avtal*', anbud*]
 cover: [tilläggsanslag*]
 totals: [summa, totalt, total, delsumma, sammanlagt]

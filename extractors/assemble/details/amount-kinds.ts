@@ -70,9 +70,12 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
           cues.filter(({ end, meaning }) => meaning !== 'other' || end < next - maxGap),
           money,
         );
-        const isTransfer = transfers.some(
-          (each) => each === cue || (i === 0 && each.start < money.start && money.start - each.end <= transferReach),
-        );
+        const leads = ({ start, end }: Span): boolean =>
+          i === 0 && start < money.start && money.start - end <= transferReach;
+        // "Pay £900 into the savings account". Before another amount, the words may open the next row of a list.
+        const follows = ({ start }: Span): boolean =>
+          next === Infinity && start >= money.end && start - money.end <= maxGap;
+        const isTransfer = transfers.some((each) => each === cue || leads(each) || follows(each));
         // "Transfer the grant of £900" may or may not be a payment.
         const isUnclear = isTransfer && cue?.meaning === 'expenditure' && cue.end <= money.start;
         const kind = isTransfer ? 'other' : (cue?.meaning ?? context);

@@ -226,3 +226,81 @@
       amounts: "income 7000 | expenditure 7000"
     - da: Det blev besluttet, at tilskuddet til byens årlige marked på havnen på 20.000 kr. ikke forlænges.
       expenditure: "-"
+- topic: Money that comes in or changes accounts
+  cases:
+    - da: Byrådet vedtog at modtage et tilskud på 120.000 kr. fra staten.
+      expenditure: "-"
+    - da: Det blev besluttet at tage imod en donation på 25.000 kr. fra Havnefonden.
+      expenditure: "-"
+    - da: Bestyrelsen vedtog at takke ja til en gave på 10.000 kr. fra Sparekassen.
+      expenditure: "-"
+    - da: Det blev besluttet at acceptere tilskuddet på 40.000 kr. fra Kulturstyrelsen.
+      expenditure: "-"
+    - da: Det blev besluttet, at Roklubben modtager et tilskud på 8.000 kr.
+      expenditure: "8000"
+    - da: Det blev besluttet at yde et tilskud på 8.000 kr. fra kulturpuljen.
+      expenditure: "8000"
+    - da: Det blev besluttet at acceptere købstilbuddet på 900.000 kr. for salg af grunden.
+      expenditure: "-"
+    - da: Det blev besluttet at sælge traktoren til en pris på 30.000 kr.
+      expenditure: "-"
+    - da: Det blev besluttet at flytte 75.000 kr. fra vejkontoen til indkøb af skolemøbler.
+      expenditure: "-"
+    - da: Det blev besluttet at flytte 75.000 kr. fra vejkontoen til skolekontoen.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - da: Det blev besluttet at optage et lån på 2 mio. kr. til køb af ejendommen.
+      expenditure: "-"
+    - en: It was resolved to pay £20,000 into the council's savings account.
+      expenditure: "-"
+    - en: It was resolved to pay £20,000 into the deposit account.
+      expenditure: "-"
+    - en: It was resolved to pay £200 into the Scouts' account.
+      expenditure: "200"
+    - en: Motion by Hale, seconded by Ortiz, to move forward with the purchase of a $900 mower from the general fund. Motion carried.
+      expenditure: "900"
+    - en: Resolved to pay the clerk £300 and put £900 into the savings account.
+      expenditure: "300"
+    - fr: Le conseil accepte de verser une subvention de 500 euros au club.
+      expenditure: "500"
+    - en: It was resolved that £2,500 be transferred from the current account to the repairs fund.
+      expenditure: "-"
+      unknownAmounts: "-"
+    - en: It was resolved to move £900 from the grants budget to the repairs budget.
+      expenditure: "-"
+    - en: Resolved to sell the old mower at a cost of £350.
+      expenditure: "-"
+    - en: Resolved to accept the payment of £1,400 from the insurers.
+      expenditure: "-"
+    - en: Resolved to invoice the Cricket Club £150 for the use of the field.
+      expenditure: "-"
+    - en: Resolved that the Cricket Club be asked to pay £150 for the use of the field.
+      expenditure: "-"
+    - en: Resolved to accept the County's offer of a grant of £3,000.
+      expenditure: "-"
+    - en: Resolved to accept the £3,000 grant awarded by the Lottery.
+      expenditure: "-"
+    - en: Resolved to spend £600 from reserves on a bench.
+      expenditure: "600"
+    - en: Resolved to buy a bench for £600, to be transferred from reserves.
+      expenditure: "600"
+    - en: Motion by Hale, seconded by Ortiz, to move $5,000 from contingency to pay for repairs. Motion carried.
+      expenditure: "-"
+    - en: Hale moved $500 be donated to the library. Ortiz seconded. Motion carried.
+      expenditure: "500"
+    - no: Styret vedtok å motta et tilskudd på kr 12 000 fra fylket.
+      expenditure: "-"
+    - sv: Styrelsen beslutar att ta emot ett bidrag på 12 000 kr från regionen.
+      expenditure: "-"
+    - nl: De raad besluit de schenking van € 4.000 te aanvaarden.
+      expenditure: "-"
+    - fr: Le conseil décide d'accepter un don de 5 000 euros.
+      expenditure: "-"
+    - fr: Le conseil décide d'accepter la subvention de 5 000 euros du département.
+      expenditure: "-"
+    - es: Se acuerda aceptar la subvención de 9.000 euros de la Diputación.
+      expenditure: "-"
+    - pt: Foi deliberado aceitar a doação de 300 euros.
+      expenditure: "-"
+    - fi: Hallitus päätti ottaa vastaan 500 euron avustuksen.
+      expenditure: "-"
