@@ -23,7 +23,8 @@ const voteQuote = `coalesce((SELECT group_concat(concat_ws(': ', iif(v.start < t
   ), char(10) ORDER BY t.start)
   FROM (SELECT min(value ->> 'start') AS start, max(value ->> 'end') AS stop FROM json_each(x.places)) v, (${texts}) t
   WHERE EXISTS (SELECT 1 FROM json_each(x.places) WHERE value ->> 'start' < t.stop AND value ->> 'end' > t.start)
-), x.result_verbatim, x.motion)`;
+), (SELECT heading FROM sections WHERE item = x.item AND text = '' AND instr(heading, x.result_verbatim)),
+x.result_verbatim, x.motion)`;
 
 const columns = {
   items: 'x.id AS item, number, title, case_id AS "case", nullif(closed, 0) AS closed, recusals, page_start AS page',

@@ -9,7 +9,7 @@ type Passage = Span & Pick<PassageRow, 'page_start' | 'page_end'>;
 /** The lines of the body that are outside all items. Running headers follow the form feed, and are left out. */
 export function linesOutsideItems({ items }: MinutesRecord, text: string): Span[] {
   const end = text.includes('\f') ? text.indexOf('\f') : text.length;
-  const covered = [...items.flatMap(spanOf), { start: end, end: text.length }].sort(
+  const covered = [...items.flatMap((item) => spanOf(item, text)), { start: end, end: text.length }].sort(
     (one, other) => one.start - other.start,
   );
   const lines: Span[] = [];
@@ -31,11 +31,14 @@ export function marginPassages({ id, file, extraction }: MinutesRecord, text: st
   return [{ id: `${id}.s${position}`, meeting: id, position, text: text.slice(start), ...pages, text_start: start }];
 }
 
-/** From the heading to the end of the last section. */
-function spanOf({ evidence: [heading, ...more], sections }: Item): Span[] {
+/** From the heading to the end of the last section. A decision of one line may be that section's heading, which has no evidence. */
+function spanOf({ evidence: [heading, ...more], sections, decisions }: Item, text: string): Span[] {
   if (heading === undefined) return [];
   const rest = [...more, ...sections.flatMap(({ evidence }) => evidence)];
-  return [{ start: heading.start, end: rest.reduce((last, { end }) => Math.max(last, end), heading.end) }];
+  const end = rest.reduce((last, each) => Math.max(last, each.end), heading.end);
+  const label = `\n${sections.at(-1)?.heading ?? ''}`;
+  const isDecision = text.startsWith(label, end) && decisions.some(({ evidence }) => evidence[0]?.start === end + 1);
+  return [{ start: heading.start, end: isDecision ? end + label.length : end }];
 }
 
 /** Joins adjacent lines that lie on the same pages. A table of contents is left out, as it would repeat every title. */

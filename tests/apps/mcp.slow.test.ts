@@ -32,6 +32,7 @@ const args = [program, 'mcp', '--store', folder];
 const granted = 'Der bevilges 250.000 kr.';
 const tally = 'For stemte 2. Imod stemte Bo Lind.';
 const printed = `${granted} ${tally} Sagen er slut.`;
+const carried = 'Vedtaget med 4 stemmer mod 1';
 const long = 'Én "lang" 😀 tekst\\. '.repeat(2_000);
 const runaway = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
 
@@ -56,7 +57,10 @@ const council = inventedRecord({
         }),
       ],
     }),
-    item(2, 'Ansøgning', { sections: [section('Ansøger har cpr-nr. 070761-4285.')] }),
+    item(2, 'Ansøgning', {
+      sections: [section('Ansøger har cpr-nr. 070761-4285.'), section('', { heading: carried, evidence: [] })],
+      votes: [vote(2, [], { resultVerbatim: 'Vedtaget', evidence: on(3, 800, 828) })],
+    }),
     item(3, 'Kanariefugl', { public: false, caseNumber: '24/999', evidence: on(4, 900, 911) }),
   ],
   more: { review: { status: 'reviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] } },
@@ -118,6 +122,11 @@ it.each([
     decisions: [{ outcome: 'adopted', vote: { yes: 2, no: 1, against: ['Bo Lind (V)'] }, amounts, ...cited(granted) }],
     votes: [cited(tally)],
   });
+});
+
+it('quotes the whole of a vote that stands in a heading', async () => {
+  const [{ votes }] = await open.results('item', { id: `${council.id}.i2` });
+  expect(votes).toMatchObject([{ quote: carried }]);
 });
 
 it('shows how a person voted', async () => {
