@@ -31,7 +31,7 @@ beforeThings: [dette, disse, hver, hvert, enhver, ethvert, intet, samtlige, saad
   teknisk, socialt, lovens, '*slovens']
 commonWords: [denne, samme, anden, andet, andre, alle, begge, flere, nogen, noget, nogle, min, vor, vore, vores, sin,
   sit, hendes, deres, dens, dets, '*nævnte', '*staaende', '*stående', følgende, omtalte, paagældende, pågældende,
-  vedkommende, '*liggende', indkomne, første, sidste, næste, ny, nyt, hele, øvrige, yderligere, ligeledes, endvidere,
+  vedkommende, '*liggende', '*værende', indkomne, første, sidste, næste, ny, nyt, hele, øvrige, yderligere, ligeledes, endvidere,
   ialt, '*kommunens', amtets, statens, '*raadets', '*rådets', '*udvalgets', '*ministeriets', '*direktoratets',
   '*tionens', '*elsens', '*ningens', '*skattens', skolens, rettens, fristens, '*ernes', hustruens, barnets, januar,
   februar, marts, april, juni, juli, september, oktober, november, december, '*komst', '*komsten', '*delse',

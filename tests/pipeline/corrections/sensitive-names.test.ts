@@ -44,6 +44,7 @@ it.each<[Code, string]>([
   ['da', 'Viggo Quist fortalte om sundhed for børn og unge.'],
   ['da', 'Denne Overenskomst kan ophøre ved Opsigelse med 3 Maaneders Varsel.'],
   ['da', 'Enhver Grusgrav er i Restance. Kommunens Tilskud bortfalder i Marts Maaned.'],
+  ['da', 'Nærværende Kontrakt om Fattighjælp vedtoges.'],
   ['no', 'Samme Beløb er sendt til inkasso.'],
   ['de', 'Diese Vereinbarung wird gekündigt. Jedes Grundstück ist betroffen.'],
   ['en', 'Such Premises are in arrears.'],
