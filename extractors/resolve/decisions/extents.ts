@@ -1,7 +1,7 @@
 // Constraints on where a decision starts and ends.
 
 import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, indexAfter, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { byStart, hull, indexAfter, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
@@ -159,7 +159,13 @@ export function labelJoins(decisions: readonly Decision[], context: DecisionCont
     const continues = (second.candidate?.values.passage?.[1] ?? 0) > minFurther;
     if (!first.candidate || !(sharesLabel || continues)) return null;
     const whole = withPassage(first, second);
-    return { ...whole, outcome: likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented) };
+    const outcome = likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented);
+    // The network may mark only the ends of a long text.
+    const { rule, passages = [] } = first.candidate.verdict ?? {};
+    const between = passages.filter(({ start, end }) => start >= first.end && end <= second.start);
+    const skipped = between.filter((each) => spansIn(context.votes, each).length === 0);
+    if (!sharesLabel || rule !== 'decision-label') return { ...whole, outcome };
+    return { ...whole, outcome, passages: [...passagesOf(whole), ...skipped].sort(byStart) };
   });
 }
 
