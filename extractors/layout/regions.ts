@@ -170,10 +170,12 @@ function runRegions(page: PageModel, rows: readonly Row[], columns: readonly Col
 }
 
 /** Printed lines from the first column to the last part the rows, again and again: a table, whatever its cells hold. */
-function isRuledTable({ rules }: PageModel, rows: readonly Row[], columns: readonly Column[]): boolean {
+function isRuledTable({ rules, areas }: PageModel, rows: readonly Row[], columns: readonly Column[]): boolean {
   const [top, foot] = [rows[0]?.baseline ?? 0, rows.at(-1)?.baseline ?? 0];
   const [from, to] = [columns[0]?.from ?? 0, columns.at(-1)?.from ?? 0];
-  const level = rules.filter(({ y1, y2 }) => Math.abs(y1 - y2) <= t.straightPt && y1 > top && y1 < foot);
+  // Cells may be drawn as rectangles.
+  const tops = areas.flatMap(({ fill, box }) => (fill ? [] : { x1: box[0], x2: right(box), y1: box[1], y2: box[1] }));
+  const level = [...rules, ...tops].filter(({ y1, y2 }) => Math.abs(y1 - y2) <= t.straightPt && y1 > top && y1 < foot);
   const heights = Map.groupBy(level, ({ y1 }) => Math.round(y1));
   const across = [...heights.values()].filter((pieces) => {
     const covered = pieces.reduce(

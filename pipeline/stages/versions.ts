@@ -10,7 +10,7 @@ const versions = {
   read: `8 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
-  'lay out': '17',
+  'lay out': '18',
   split: '6',
   segment: '18',
   extract: '18',

@@ -30,7 +30,8 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       (opensNumber(cells[0]) && endsInNumber(cells) && endsInNumber(last ?? [])) ||
       (isMarked(cells) && isMarked(last ?? [])) ||
       countsOn(last ?? [], cells) ||
-      hasOwnCount(last ?? [], cells);
+      hasOwnCount(last ?? [], cells) ||
+      opensList(cells);
     if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
@@ -103,6 +104,12 @@ function hasOwnCount(last: readonly Cell[], cells: readonly Cell[]): boolean {
   const isPair = (row: readonly Cell[]): boolean =>
     /^[\p{L}:. -]{2,24}\t(?:\d{1,3}|[-–])$/u.test(`${row[at]?.[0]?.text ?? ''}\t${row[at + 1]?.[0]?.text}`);
   return at > 0 && isPair(last) && isPair(cells);
+}
+
+/** `Aye: 4 -  Ann Ek, …`: an indented label with its count stands beside its own list. */
+function opensList(cells: readonly Cell[]): boolean {
+  const [label, list] = cells.flatMap(([line]) => line ?? []);
+  return list !== undefined && /^[- ]{0,3}\p{L}[\p{L}: -]{1,24}\d{1,3} ?[-–]$/u.test(label?.text ?? '');
 }
 
 /** `Ann Ek   X`: words with a mark after them. Two such rows stay apart, though only a frame is drawn around them. */
