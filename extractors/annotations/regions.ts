@@ -5,7 +5,7 @@ import { meetingFields } from './annotation.ts';
 import { overlap, united } from './spans.ts';
 
 /** A `history` has labels or dated heads. A `quotation` tells of another meeting in running text. */
-export type RegionKind = 'history' | 'quotation' | 'roster' | 'consent' | 'form' | 'table' | 'appendix';
+export type RegionKind = 'history' | 'quotation' | 'roster' | 'consent' | 'form' | 'table' | 'appendix' | 'footer';
 
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
@@ -27,6 +27,7 @@ const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not:
   table: { not: ['attendee', 'location'] },
   // The attendance sheet is often appended.
   appendix: { only: ['attachment', 'attendee', ...meetingFields] },
+  footer: { only: [] },
 };
 
 const holds = (region: Span, span: Span): boolean => 2 * overlap(region, span) > span.end - span.start;

@@ -7,7 +7,7 @@ import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Candidate } from '../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
-import { hasPhrase, phraseMatcher } from '../text/phrases/matcher.ts';
+import { hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { overlaps, type Span } from '../text/span.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
@@ -27,6 +27,13 @@ function withoutArticle(place: Span, { layout, lexicon }: Segmented): Span {
   return more && lexicon.language.meeting.articles.includes(word)
     ? { ...place, start: place.start + word.length + 1 }
     : place;
+}
+
+/** "Minutes of ~the meeting~" names no body, though "Annual Meeting" may. */
+function isOnlyMeeting(name: Span, segmented: Segmented): boolean {
+  const { start, end } = withoutArticle(name, segmented);
+  const word = segmented.folded.slice(start, end);
+  return !word.includes(' ') && wholeIn(meetingMatchers(segmented.lexicon).titleWords, word)?.meaning === 'meeting';
 }
 
 const placeWords = perLexicon(({ language: { meeting } }) =>
@@ -58,6 +65,7 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (candidate.verdict) return true;
+      if (role === 'body' && isOnlyMeeting(candidate, segmented)) return false;
       if (role === 'location' && isProse(candidate, segmented)) return false;
       if (role !== 'number' && !isTextField(role) && isOtherMeeting(candidate, segmented)) return false;
       if (role === 'number') return valuesIn(segmented, 'date', candidate).length === 0;

@@ -15,7 +15,9 @@ describe.skipIf(!whereShared(cases))('cases (skipped where ../shared is absent)'
 
   it.each(
     fs
-      .globSync(['reading/*.pdf', 'ordinary/{motion,attendance,vote,margin,bilingual,packet}-*.pdf'], { cwd: cases })
+      .globSync(['{reading,regions}/*.pdf', 'ordinary/{motion,attendance,vote,margin,bilingual,packet}-*.pdf'], {
+        cwd: cases,
+      })
       .sort(),
   )('%s', async (file) => {
     const { record } = await extractPages(await reader.read(path.join(cases, file)));

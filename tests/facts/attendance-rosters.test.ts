@@ -66,6 +66,10 @@ testFacts(import.meta.filename, 0, [
       'Present:/Holm, Anna, Ph.D./Ek, Bo/Dam, Carla, MP/Friis, Dan, Northfield/Gram, Eva',
       'Anna Holm present; Bo Ek present; Carla Dam present; Dan Friis present; Eva Gram present',
     ],
+    [
+      'Present:/Holm, Anna/Ek, Bo, Jr./Dam, Carla/Friis, Dan',
+      'Anna Holm present; Bo Ek, Jr. present; Carla Dam present; Dan Friis present',
+    ],
   ]),
   ...rows('da', reader('da', inColumns, statuses), [
     [

@@ -13,6 +13,7 @@ import {
   nameInOneRow,
   officeFollowsName,
   onlyPeople,
+  subheadingIsNoPerson,
   wardIsNoPerson,
 } from './names.ts';
 import { groupIsNoPerson, postIsNoPerson, rowNamesReplaced } from './neighbours.ts';
@@ -39,6 +40,7 @@ const constraints = {
   enumerationSharesStatus,
   onlyPeople,
   labelIsNoPerson,
+  subheadingIsNoPerson,
   wardIsNoPerson,
   groupIsNoPerson,
   postIsNoPerson,

@@ -106,6 +106,20 @@ export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmen
   });
 }
 
+/** A single word in bold or underlined, between plain rows of whole names, heads a group. */
+export function subheadingIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout } = segmented;
+  const isEmphasised = (span: Span): boolean =>
+    linesIn(layout, span).some(({ bold, underlined }) => bold || underlined);
+  const isPlainName = (other: Span | undefined): boolean =>
+    other !== undefined && nameLength(sliceOf(layout.text, other)) > 1 && !isEmphasised(other);
+  return readings.filter((each, i) => {
+    const [before, after] = [readings[i - 1], readings[i + 1]];
+    const isAlone = linesIn(layout, each)[0]?.words.length === 1 && after?.start === each.end + 1;
+    return !(isAlone && isEmphasised(each) && isPlainName(after) && (!before || isPlainName(before)));
+  });
+}
+
 /** Being first in a list makes nobody the chair: an office is near the name, or the person is named again. */
 export function chairHasGrounds(
   readings: readonly Attendee[],

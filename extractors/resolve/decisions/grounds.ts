@@ -185,6 +185,23 @@ export function outcomeAgreesWithVote(decisions: readonly Decision[], context: D
   });
 }
 
+/** "The amendment fell. The proposal was carried 4-3. Decision: The rate stays.": an earlier defeat is not this one's. */
+export function lastVoteCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  return decisions.map((decision) => {
+    const { verdict } = decision.candidate ?? {};
+    const item = itemAround(decision, context);
+    const last = spansIn(context.votes, item).at(-1);
+    if (verdict?.outcome !== 'rejected' || !isFormal(decision) || last?.result !== 'pass') return decision;
+    // The rules have missed the last vote, and taken the outcome from one before it.
+    const isStale = verdict.related?.length && hull(verdict.related).end <= last.start && last.end <= decision.start;
+    if (!isStale) return decision;
+    const stated = outcomeIn(context.rules.segmented, passagesOf(decision))?.outcome;
+    const isRefusal = probabilityOf(new Set(['rejected']), decision.candidate) >= maxOther;
+    const outcome = stated ?? (isRefusal ? 'unknown' : 'adopted');
+    return { ...withOutcome(decision, outcome), rival: { start: item.start, end: last.start } };
+  });
+}
+
 /** "Taget til efterretning. Sagen genoptages i maj.", "Godkendt. Et forslag om en bro faldt.": the first sentence is the result. */
 export function bareResultLeads(decisions: readonly Decision[], { rules: { segmented } }: DecisionContext): Decision[] {
   const { layout, folded, lexicon } = segmented;

@@ -14,6 +14,8 @@ import { carried, decisionAt } from './outcomes.ts';
 
 /** The network must give this probability to some decision there: "Action:" also labels tasks. */
 const minTouched = 0.2;
+/** From this confidence, a won vote implies a likely decision even if no parser can read it. */
+const sureVote = 0.7;
 
 /** "Ek moved to sell the boat. The motion was lost." */
 export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
@@ -66,7 +68,7 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
   return withLikeliest(decisions, own, own, context);
 }
 
-/** "Carried 6-0." in an item without a decision, if a parser can read the vote. */
+/** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */
 export function voteImpliesDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
   const isParsed = (vote: VoteAnnotation): boolean => {
@@ -77,7 +79,14 @@ export function voteImpliesDecision(decisions: readonly Decision[], context: Dec
   };
   const settled = context.votes.filter((vote) => (vote.result === 'pass' || vote.result === 'fail') && isParsed(vote));
   const candidates = context.candidates.filter(({ role }) => role === 'decision');
-  const found = withLikeliest(decisions, settled, candidates, context).toSorted(byStart);
+  const sure = context.votes.filter(({ result, confidence }) => result === 'pass' && confidence >= sureVote);
+  const likely = candidates.filter(({ probability }) => probability >= minTouched);
+  const found = withLikeliest(
+    withLikeliest(decisions, settled, candidates, context).toSorted(byStart),
+    sure,
+    likely,
+    context,
+  ).toSorted(byStart);
   // Without a candidate, the words of the vote are all that the minutes say.
   const stated = settled.flatMap(({ start, end, source, confidence }): Decision[] => {
     const outcome = outcomeIn(segmented, [{ start, end }])?.outcome;

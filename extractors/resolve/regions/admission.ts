@@ -58,7 +58,7 @@ export function admitted<A extends FactAnnotation>({ facts, dropped }: Resolved<
   return { facts: kept.facts, dropped: [...dropped, ...kept.dropped] };
 }
 
-/** Undefined if all is admitted. A passage that runs into a history is cut there. */
+/** Undefined if all is admitted. A passage that runs into a history or footer is cut there. */
 function admittedParts(
   role: string,
   spans: readonly Span[],
@@ -66,7 +66,8 @@ function admittedParts(
 ): Span[] | undefined {
   const binding = ['attendee', 'heading'].includes(role) ? regions : unwaived(regions, waived);
   const near = binding.filter((region) => spans.some((span) => overlaps(region, span)));
-  const cuts = ['decision', 'vote', 'operative'].includes(role) ? near.filter(({ kind }) => kind === 'history') : [];
+  const isPassage = ['decision', 'vote', 'operative'].includes(role);
+  const cuts = near.filter(({ kind }) => isPassage && (kind === 'history' || kind === 'footer'));
   const parts = spans.flatMap((span) => outside(span, cuts, rules.segmented.layout.text));
   if (
     barredBy(

@@ -2,6 +2,7 @@
 
 import type { Region } from '../../annotations/regions.ts';
 import { byStart, hull } from '../../annotations/spans.ts';
+import { layoutThresholds } from '../../layout/thresholds.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
@@ -22,6 +23,7 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   formRegions,
   tableRegions,
   appendixRegions,
+  footerRegions,
 ];
 
 const maps = new WeakMap<Tagging['candidates'], readonly Region[]>();
@@ -46,4 +48,14 @@ function consentRegions({ outline: { items, folded, lexicon } }: Survey): Region
 
 function appendixRegions({ outline: { layout, appendedFrom = layout.bodyEnd } }: Survey): Region[] {
   return appendedFrom < layout.bodyEnd ? [{ start: appendedFrom, end: layout.bodyEnd, kind: 'appendix' }] : [];
+}
+
+/** The bare number of the last page, far below its text. Layout removes only one that other pages continue. */
+function footerRegions({ outline: { layout } }: Survey): Region[] {
+  const { furnitureZone, footerGapEm } = layoutThresholds;
+  const [above, last] = layout.blocks.slice(-2).map(({ lines }) => lines.at(-1));
+  if (!above || !last || sliceOf(layout.text, hull(layout.blocks.slice(-1))) !== `${last.page}`) return [];
+  const isLow = last.baseline > (1 - furnitureZone) * (layout.pages[last.page - 1]?.height ?? Infinity);
+  const isApart = last.baseline - above.baseline > footerGapEm * last.size;
+  return isLow && isApart ? [{ ...hull(last.words), kind: 'footer' }] : [];
 }

@@ -11,6 +11,7 @@ import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { quotingRoles } from '../../validation/unexplained.ts';
+import { itemAround } from '../decisions/context.ts';
 import { isCounted, outside, read, statementsAround, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** The confidence of a vote that only the parser has found. */
@@ -42,6 +43,21 @@ export function voteEndsBeforeLabel(votes: readonly Vote[], { rules: { segmented
     const { end } = trimmed(segmented.layout.text, { start: vote.start, end: label.start });
     const kept = textOf(vote).filter(({ start }) => start < end);
     return { ...vote, end, passages: kept.map((each) => ({ start: each.start, end: Math.min(each.end, end) })) };
+  });
+}
+
+/** "Nays: none⏎3) Adjournment": the number of the next item, or of the page, is no count. */
+export function voteEndsWithItem(votes: readonly Vote[], context: VoteContext): Vote[] {
+  const footer = context.regions?.find(({ kind }) => kind === 'footer');
+  const { text } = context.rules.segmented.layout;
+  return votes.map((vote) => {
+    const limit = Math.min(itemAround(vote, context).end, footer?.start ?? Infinity);
+    const own = textOf(vote);
+    if (hull(own).end <= limit || vote.start >= limit) return vote;
+    const passages = own.flatMap(({ start, end }) =>
+      start < limit ? trimmed(text, { start, end: Math.min(end, limit) }) : [],
+    );
+    return { ...vote, end: Math.min(vote.end, hull(passages).end), passages };
   });
 }
 

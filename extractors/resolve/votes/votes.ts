@@ -10,6 +10,7 @@ import { type Constraint, constrained, type Resolved } from '../constraints.ts';
 import { isAboutAnother } from '../decisions/context.ts';
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
+  allIsNoVoter,
   brokenNameIsOneVoter,
   figuresFitBody,
   namesFitCounts,
@@ -27,6 +28,7 @@ import {
   oneVotePerTally,
   rowIsPartOfTally,
   voteEndsBeforeLabel,
+  voteEndsWithItem,
   voteWasHeld,
 } from './extent.ts';
 import { castingVoteBreaksTie, keyIsNoVote, oppositionIsNoPass, restIsOtherSide } from './sides.ts';
@@ -40,11 +42,12 @@ const constraints: Constraints = {
   defeatFollowsItsTally,
   rowIsPartOfTally,
   voteEndsBeforeLabel,
+  voteEndsWithItem,
   earlierMeetingIsNotThis,
   keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
-  ...onEach({ brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
+  ...onEach({ brokenNameIsOneVoter, allIsNoVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
   ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
   ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
 };

@@ -10,7 +10,7 @@ import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
 import { type Reading, readingOf } from './name-readings.ts';
-import { isInvertedInitials } from './name-suffixes.ts';
+import { isInvertedInitials, isSuffix } from './name-suffixes.ts';
 import { nameWordsOf } from './name-words.ts';
 
 /** One person as printed. */
@@ -137,9 +137,11 @@ export function surnameFirst(text: string, surname: NameSpan, given: NameSpan): 
 export function wholeName(surname: NameSpan, given: NameSpan): NameSpan | null {
   const [first, second] = surname.span.start < given.span.start ? [surname, given] : [given, surname];
   if (/^\p{Lu}{2,8}$/u.test(given.name) && /\p{Ll}/u.test(surname.name)) return null;
+  // "Holm, Per, Jr."
+  const [, front = given.name, suffix = ''] = /^(.{1,60}), (\p{L}{2,6}\.?)$/u.exec(given.name) ?? [];
   return {
     ...second,
-    name: `${given.name} ${surname.name}`,
+    name: isSuffix(suffix) ? `${front} ${surname.name}, ${suffix}` : `${given.name} ${surname.name}`,
     nameSpan: { start: first.nameSpan.start, end: second.nameSpan.end },
     span: { start: Math.min(first.span.start, first.nameSpan.start), end: second.span.end },
     titles: [...first.titles, ...second.titles],

@@ -167,6 +167,16 @@
       outcomes: rejected
     - en: "Holm moved to sell the ferry, seconded by Lund.\nNo vote was taken."
       results: "-"
+    - en: "Holm moved to sell the ferry, seconded by Lund.\nAYES: ALL   NAYS: NONE"
+      results: pass
+      ballots: "-"
+    - da: "Nr. 9 ønskede et nyt hegn. Afstemning: alle ja."
+      outcomes: adopted
+- topic: A labelled decision after several votes
+  cases:
+    - "no": "!Votering\nForslag fra Høyre om å halvere gebyret:\nFor stemte 3 (Anna Holm (H), Bo Falk (H) og Per Vik (FrP)). Mot stemte 4 (Peter Lund (Ap), Ida\nBerg (Ap), Liv Moe (Sp) og Eli Dahl (SV)). Forslaget falt.\nKommunedirektørens innstilling:\nFor stemte 4 (Peter Lund (Ap), Ida Berg (Ap), Liv Moe (Sp) og Eli Dahl (SV)). Mot stemte 3 (Anna Holm (H), Bo Falk (H) og Per Vik (FrP)). Innstillingen ble vedtatt.\n\n!Vedtak\nGebyret videreføres uendret."
+      outcomes: adopted
+      decidingCounts: 4 yes, 3 no
 - topic: A vote within another motion
   cases:
     - en: |-
