@@ -38,9 +38,14 @@ function factsOfParent(item: Item, parent: Item, items: readonly Item[], locate:
   const repeatsTitle = item.sections.some(
     ({ role, text }) => role === 'decision' && wordsOf(text).includes(wordsOf(`${parent.number} ${parent.title}`)),
   );
+  // "Approved on the Consent Agenda." below every sub-item is each one's own.
+  const isFormula = ({ text }: Decision): boolean =>
+    items.some(
+      (other) => other !== item && other.parent === parent.id && other.decisions.some((each) => each.text === text),
+    );
   const decisions = item.decisions.filter(
     (decision) =>
-      (isLast && (repeatsTitle || names(decision, parent, item))) ||
+      (isLast && (repeatsTitle || (names(decision, parent, item) && !isFormula(decision)))) ||
       (isOutdented && isSetOut(decision.evidence, item, locate)),
   );
   return [...decisions, ...item.attachments.filter(({ evidence }) => isSetOut(evidence, item, locate))];

@@ -28,7 +28,13 @@ export function choosesThing({ titles, lead, passages, votes }: Choice, scope: S
   const { options, electing, things, places, everybody, committees, superiors } = detailWords(lexicon);
   const isRollCall = (span: Span): boolean =>
     sharedLength(votes, [span]) > 0 && !hasCue(electing, folded, span) && hasCue(options, folded, span);
-  const sentences = sentencesOf(scope, passages).filter((each) => !isRollCall(each));
+  // "~Holm and Ek~ voted for choosing granite."
+  const afterVoters = (span: Span): Span => {
+    const [option, choice] = [options, electing].map((each) => cuesIn(each, folded, span)[0]);
+    const isVoting = option && choice && option.end <= choice.start && sharedLength(votes, [span]) > 0;
+    return isVoting ? { start: option.start, end: span.end } : span;
+  };
+  const sentences = sentencesOf(scope, passages).flatMap((each) => (isRollCall(each) ? [] : afterVoters(each)));
   const namesOffice = (span: Span): boolean =>
     officeCues(span, scope).some(({ start }) => titles.includes(span) || start > span.start + maxArticle);
   const texts = [...titles, ...sentences];

@@ -41,6 +41,7 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   notElected: listMatcher(details.notElected),
   defeated: listMatcher(details.defeated),
   withholding: listMatcher(details.withholding),
+  awaiting: listMatcher(details.awaiting),
   deciding: listMatcher(details.deciding),
   options: listMatcher(votes.options.flatMap(([, phrases]) => phrases)),
   things: listMatcher(details.things),

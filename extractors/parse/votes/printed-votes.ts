@@ -39,7 +39,7 @@ export function printedVotesIn(span: Span, { segmented, context }: Scope): Print
 /** "Against: 8 votes (Ek, Holm, …)" is a row of a tally, however long, if it names as many voters as it counts. */
 function asRow(statement: Statement, scope: Scope): Statement {
   const { kind, unit, vote } = statement;
-  if (kind !== 'other' || vote.held || !/^[\p{L} ]{2,25}: \d/u.test(unit.folded)) return statement;
+  if (kind !== 'other' || vote.held || !/^[\p{L} ]{2,25}:? \d/u.test(unit.folded)) return statement;
   const facts = factsIn([unit], scope);
   const { yes, no, abstain } = facts.counts;
   const isRow = facts.ballots.length > 0 && facts.ballots.length === (yes ?? no ?? abstain);

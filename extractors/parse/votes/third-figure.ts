@@ -7,6 +7,7 @@ import type { BallotOption } from '../../languages/vote-words.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
+import { occasionOf } from '../people/occasions.ts';
 import type { VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
 import { totalsOf } from './options.ts';
@@ -15,10 +16,8 @@ import type { VoteFacts } from './vote-facts.ts';
 /** Characters after a tally that may explain it. */
 const reach = 200;
 
-export function withThirdFigure(
-  { counts, spans, ballots }: VoteFacts,
-  { layout, folded, lexicon }: Segmented,
-): VoteCounts {
+export function withThirdFigure({ counts, spans, ballots }: VoteFacts, segmented: Segmented): VoteCounts {
+  const { layout, folded, lexicon } = segmented;
   const { yes, no, abstain } = counts;
   if (!abstain || ballots.some(({ option }) => option === 'abstain')) return counts;
   // "Yes 17, No 4, Present 21" ends with the number of all who voted.
@@ -46,6 +45,8 @@ export function withThirdFigure(
   );
   const has = (option: BallotOption): boolean => words.some(({ meaning }) => meaning === option);
   if (has('abstain') || has('blank')) return counts;
+  // "Ek was absent from the July meeting." is why he abstains.
+  if (next && occasionOf({ start: next.start, end: next.start + 1 }, segmented) === 'meeting') return counts;
   if (has('absent') || has('excused')) return { yes, no, abstain: null, absent: counts.absent ?? abstain };
   return has('recused') ? { ...counts, abstain: null } : counts;
 }

@@ -2,13 +2,13 @@
 
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { overlapIndex } from '../../annotations/spans.ts';
+import { hull, indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { degrees } from '../../languages/international.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import { columnKindOf } from '../../parse/people/labels.ts';
 import { labelRole } from '../../segment/sections/labels.ts';
-import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
 import { isSuffix } from '../../text/names/name-suffixes.ts';
 import { isPartyName, nameWordsOf } from '../../text/names/name-words.ts';
@@ -120,14 +120,27 @@ export function subheadingIsNoPerson(readings: readonly Attendee[], { rules: { s
   });
 }
 
-/** Being first in a list makes nobody the chair: an office is near the name, or the person is named again. */
-export function chairHasGrounds(
-  readings: readonly Attendee[],
-  { rules: { segmented }, isAdapted }: Tagging,
-): Attendee[] {
+/** "~Bo Ek~ moved …", "~Ann Holm~ voted against": in a decision or vote, an officer is named with the office. */
+export function officerHasOffice(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  if (tagging.isAdapted) return readings;
+  const [headings, votes] = [accepted(tagging, 'heading'), accepted(tagging, 'vote')];
+  const decisionsAt = overlapIndex(accepted(tagging, 'decision').map((each) => hull([each, each.verdict ?? each])));
+  return readings.filter((each) => {
+    const isOfficer = !['member', 'unknown'].includes(each.office);
+    const isInBusiness = spansIn(votes, each).length > 0 || (isOfficer && decisionsAt(each).length > 0);
+    if (each.entry || each.status !== 'present' || !isInBusiness) return true;
+    const around = [headings[indexAfter(headings, each.start) - 1] ?? [], spansIn(layout.blocks, each)].flat();
+    return around.some((span) => hasPhrase(officeWords(lexicon), sliceOf(folded, span)));
+  });
+}
+
+/** Being first in a list makes nobody the chair: an office is near the name, or the person is named again outside the votes. */
+export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { segmented } = tagging.rules;
   const { layout, folded, lexicon } = segmented;
   return readings.map((each, i) => {
-    if (isAdapted || each.office !== 'chair') return each;
+    if (tagging.isAdapted || each.office !== 'chair') return each;
     const [ruled, next] = [each.candidate?.verdict?.annotation, readings[i + 1]];
     const opensList =
       next && layout.text.endsWith(': ', each.start) && layout.text.slice(each.end, next.start) === ', ';
@@ -135,8 +148,10 @@ export function chairHasGrounds(
       ruled?.role === 'attendee' ? each.entry && ruled.office : opensList && next.office === 'member' && next.office;
     if (!office || office === 'chair') return each;
     const near = folded.slice(Math.max(0, each.start - officeReach), each.end + officeReach);
-    const isNamedAgain = layout.text.split(nameOf(each, segmented).split(' ').at(-1) ?? '', 3).length > 2;
-    return isNamedAgain || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office };
+    const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
+    const mentions = (text: string): number => text.split(surname).length - 1;
+    const ballots = accepted(tagging, 'vote').reduce((sum, vote) => sum + mentions(sliceOf(layout.text, vote)), 0);
+    return mentions(layout.text) - ballots > 1 || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office };
   });
 }
 

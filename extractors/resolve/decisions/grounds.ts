@@ -3,7 +3,7 @@
 import type { Outcome } from '../../../schemas/record.ts';
 import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
-import { detailWords, hasCue } from '../../assemble/details/words.ts';
+import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
@@ -216,14 +216,12 @@ export function bareResultLeads(decisions: readonly Decision[], { rules: { segme
 }
 
 /** "The committee grants the permit. It recommends keeping the tree.": advice to no higher body leaves the decision made. */
-export function adviceIsNotOutcome(
-  decisions: readonly Decision[],
-  { rules: { segmented } }: DecisionContext,
-): Decision[] {
+export function adviceIsNotOutcome(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
   const { layout, folded, lexicon } = segmented;
-  const { recommending } = decisionMatchers(lexicon);
-  const { superiors, recommendations } = detailWords(lexicon);
-  return decisions.map((decision) => {
+  const { recommending, outcomes } = decisionMatchers(lexicon);
+  const { superiors, recommendations, awaiting } = detailWords(lexicon);
+  return decisions.map((decision, i) => {
     if (decision.outcome !== 'recommended' && decision.outcome !== 'unknown') return decision;
     const [first, ...rest] = sentencesIn(layout.text, decision, lexicon);
     const advice = rest.find(
@@ -235,9 +233,18 @@ export function adviceIsNotOutcome(
       decision.outcome === 'recommended' && verdict?.rule === 'decision-formal' && verdict.outcome === 'adopted';
     if (isResolved && ![recommending, recommendations, superiors].some((each) => hasCue(each, folded, decision)))
       return withOutcome(decision, 'adopted');
-    if (!first || !advice || hasCue(superiors, folded, decision) || isMoved(first, segmented)) return decision;
+    if (!first || !advice || hasCue(superiors, folded, decision)) return decision;
+    // "It grants the proposed permit." moves nothing.
+    const stated = outcomeIn(segmented, [first]);
+    if (isMoved({ start: first.start, end: stated?.span.end ?? first.end }, segmented)) return decision;
     const isOwn = !hasCue(recommending, folded, first) && !hasCue(recommendations, folded, first);
-    return isOwn && approves([first], segmented) ? withOutcome(decision, 'adopted') : decision;
+    if (isOwn && approves([first], segmented)) return withOutcome(decision, 'adopted');
+    // In unknown words, the first sentence is what was resolved if the advice is not to approve or reject anything.
+    const advised = { start: cuesIn(recommending, folded, advice).at(-1)?.end ?? advice.end, end: advice.end };
+    const isAside = ![outcomes, awaiting, recommendations].some((each) => hasCue(each, folded, advised));
+    if (!isOwn || !isAside || !isFormal(decision) || stated) return decision;
+    const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
+    return withOutcome(decision, isWon ? 'adopted' : 'unknown');
   });
 }
 

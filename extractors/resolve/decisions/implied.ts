@@ -96,7 +96,7 @@ export function voteImpliesDecision(decisions: readonly Decision[], context: Dec
   return [...found, ...stated];
 }
 
-/** Adds the likeliest candidate of each item that has one of the `grounds` but no decision. */
+/** Adds the likeliest candidate, if possible one of the rules', to each item that has one of the `grounds` but no decision. */
 function withLikeliest(
   decisions: readonly Decision[],
   grounds: readonly Span[],
@@ -107,7 +107,8 @@ function withLikeliest(
   const added = [...items.values()].flatMap((item) => {
     if (spansIn(decisions, item).length > 0) return [];
     const own = spansIn(candidates, item).filter((each) => overlap(each, item) === each.end - each.start);
-    return own.toSorted((a, b) => b.probability - a.probability).slice(0, 1);
+    const ruled = own.filter(({ agreement, probability }) => agreement > 0 && probability >= minTouched);
+    return (ruled.length > 0 ? ruled : own).toSorted((a, b) => b.probability - a.probability).slice(0, 1);
   });
   return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
 }

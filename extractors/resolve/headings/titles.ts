@@ -1,6 +1,6 @@
 // Corrects where titles begin and end.
 
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
+import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { isWorded } from '../../segment/headings/heading.ts';
 import { filedAs } from '../../segment/numbering/marks.ts';
@@ -72,8 +72,13 @@ export function referenceIsNoTitle(headings: readonly Heading[], outline: Outlin
     heading !== undefined &&
     (isFileNumber(layout, folded, lexicon, heading) ||
       (/\d{2}/u.test(sliceOf(folded, heading)) && !isWorded(sliceOf(folded, heading))));
+  // "File No." may have its number on the next line.
+  const isLabelled = (i: number): boolean =>
+    /^[\d./-]{4,16}$/u.test(textBelow(headings, i, outline)) &&
+    lexicon.language.items.caseLabels.includes(sliceOf(folded, headings[i] ?? hull([])));
   const leads = (i: number): boolean =>
-    isReference(headings[i]) && headings[i + 1]?.number === null && textBelow(headings, i, outline) === '';
+    headings[i + 1]?.number === null &&
+    (isReference(headings[i]) ? textBelow(headings, i, outline) === '' : isLabelled(i));
   return headings.flatMap((heading, i) => {
     const above = headings[i - 1];
     if (above && leads(i - 1)) return { ...heading, from: above.from, number: above.number, level: above.level };

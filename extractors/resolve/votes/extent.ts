@@ -7,6 +7,7 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import type { VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
+import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
@@ -74,7 +75,10 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
     return printed.flatMap(({ facts, ...tally }): Vote[] => {
       const own = marked.filter((vote) => sharedLength(textOf(vote), [tally]) > 0 && free.delete(vote));
       const [best] = own.toSorted((a, b) => (b.candidate?.agreement ?? 0) - (a.candidate?.agreement ?? 0));
-      const others = printed.filter((other) => isCounted(other.facts) && differ(other.facts.counts, facts.counts));
+      // Two roll calls may have the same counts.
+      const isOther = (other: VoteFacts): boolean =>
+        differ(other.counts, facts.counts) || (other !== facts && [other, facts].every(namesSupporters));
+      const others = printed.filter((other) => isCounted(other.facts) && isOther(other.facts));
       const next = others.find((other) => other.start >= tally.end)?.start ?? Infinity;
       const around = own.flatMap(textOf).flatMap((span) => outside(span, others));
       const passages = united([tally, ...around.filter((span) => span.start < next)]);
@@ -82,8 +86,11 @@ export function oneVotePerTally(votes: readonly Vote[], context: VoteContext): V
       if (best) return [isWhole ? best : { ...best, ...hull(passages), passages }];
       // "Carried 4-2." and, further down, the same counts with the names.
       const near = facts.result === null ? marked : spansIn(marked, tally);
+      const isMerged = (vote: Vote): boolean =>
+        sharedLength(textOf(vote), [tally]) > 0 && others.some((other) => sharedLength(textOf(vote), [other]) > 0);
       const isRepeat = near.some(
-        (vote) => !differ(read(vote, context).counts, facts.counts) && isCounted(read(vote, context).facts),
+        (vote) =>
+          !differ(read(vote, context).counts, facts.counts) && isCounted(read(vote, context).facts) && !isMerged(vote),
       );
       const isNew = isCounted(facts) && !isRepeat && !isQuoted(tally, context);
       return isNew ? [{ ...tally, source: 'tagger', confidence: parsedConfidence, role: 'vote', passages }] : [];
@@ -124,6 +131,8 @@ export function rowIsPartOfTally(votes: readonly Vote[], context: VoteContext): 
   };
   return votes.filter((vote, i) => !((adjoins(vote, votes[i - 1]) || adjoins(vote, votes[i + 1])) && isRow(vote)));
 }
+
+const namesSupporters = ({ ballots }: VoteFacts): boolean => ballots.some(({ option }) => option === 'yes');
 
 function differ(one: VoteCounts, other: VoteCounts): boolean {
   return (['yes', 'no'] as const).some((key) => (one[key] ?? other[key]) !== (other[key] ?? one[key]));

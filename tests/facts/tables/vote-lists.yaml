@@ -177,6 +177,25 @@
     - "no": "!Votering\nForslag fra Høyre om å halvere gebyret:\nFor stemte 3 (Anna Holm (H), Bo Falk (H) og Per Vik (FrP)). Mot stemte 4 (Peter Lund (Ap), Ida\nBerg (Ap), Liv Moe (Sp) og Eli Dahl (SV)). Forslaget falt.\nKommunedirektørens innstilling:\nFor stemte 4 (Peter Lund (Ap), Ida Berg (Ap), Liv Moe (Sp) og Eli Dahl (SV)). Mot stemte 3 (Anna Holm (H), Bo Falk (H) og Per Vik (FrP)). Innstillingen ble vedtatt.\n\n!Vedtak\nGebyret videreføres uendret."
       outcomes: adopted
       decidingCounts: 4 yes, 3 no
+- topic: Roll calls with equal counts
+  present: Anna Holm, Peter Lund, Ida Berg, Bo Falk, Clara Dahl, Per Ole Vik, Liv Moesgård, Eva Ravnholt, Ulf Lindskov
+  cases:
+    - da: |-
+        !Beslutning
+        Venstre stillede forslag om at beholde færgen.
+        For stemte 3 medlemmer (Anna Holm (V), Peter Lund (V) og Ida Berg (V)).
+        Imod stemte 6 medlemmer (Bo Falk (A), Clara Dahl (A), Per Ole Vik (A), Liv Moesgård (C), Eva Ravnholt (C) og Ulf Lindskov (C)).
+        Forslaget blev forkastet.
+        Konservative stillede forslag om at leje en færge.
+        For stemte 3 medlemmer (Liv Moesgård (C), Eva Ravnholt (C) og Ulf Lindskov (C)).
+        Imod stemte 6 medlemmer (Anna Holm (V), Peter Lund (V), Ida Berg (V), Bo Falk (A), Clara Dahl (A) og Per Ole Vik (A)).
+        Forslaget blev forkastet.
+      counts: 3 yes, 6 no | 3 yes, 6 no
+      mismatch: "-"
+- topic: A third figure beside a remark on another meeting
+  cases:
+    - en: Motion by Holm, seconded by Lund, to approve the minutes. Motion carried 3-0-1. Ida Berg was absent from the February meeting.
+      counts: 3 yes, 0 no, 1 abstain
 - topic: A vote within another motion
   cases:
     - en: |-
