@@ -1,14 +1,15 @@
 // Chooses the fields of the meeting.
 import { type FieldAnnotation, meetingFields } from '../annotations/annotation.ts';
-import { withinLine } from '../annotations/spans.ts';
+import { hull, spansIn, withinLine } from '../annotations/spans.ts';
 import { perLexicon } from '../languages/lexicon.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import type { Segmented } from '../segment/model.ts';
+import { labelRole } from '../segment/sections/labels.ts';
 import type { Candidate } from '../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
 import { hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
@@ -19,6 +20,13 @@ const likelyPlace = 0.5;
 function isOtherMeeting(date: Span, { layout, folded, lexicon }: Segmented): boolean {
   const line = withinLine(layout.text, date, labelReach);
   return hasPhrase(meetingMatchers(lexicon).next, folded.slice(line.start, date.start));
+}
+
+/** A date below the label of a case's history gives way to one in the header. */
+function isInHistory(date: Span, dates: readonly Span[], { layout, folded, lexicon, head }: Segmented): boolean {
+  if (date.start < head.end || !dates.some(({ end }) => end <= head.end)) return false;
+  const above = spansIn(layout.blocks, { start: head.end, end: date.start });
+  return above.some(({ lines: [line] }) => line && labelRole(sliceOf(folded, hull(line.words)), lexicon) === 'history');
 }
 
 /** "held in ~the~ Pavilion" */
@@ -64,6 +72,7 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
+      if (role === 'date' && isInHistory(candidate, acceptedOnce(tagging, role), segmented)) return false;
       if (candidate.verdict) return true;
       if (role === 'body' && isOnlyMeeting(candidate, segmented)) return false;
       if (role === 'location' && isProse(candidate, segmented)) return false;

@@ -47,3 +47,14 @@ it.each(samples)('$name keeps its facts, and lists the history', async ({ plain,
   expect(after.facts).toEqual(before.facts);
   expect(after.history.filter(({ text }) => text.includes(result)).map(({ date }) => date)).toEqual(dates);
 });
+
+it.each([
+  ['whose date outweighs that of the header', 'sv-466.txt', 1],
+  ['between a decision and the title of its item', 'no-402.txt', 47],
+])('takes no fact from a history %s', async (_, name, own) => {
+  const language = name.slice(0, 2);
+  const markup = fs.readFileSync(new URL(`../../training/minutes/${language}/${name}`, import.meta.url), 'utf8');
+  const added = withHistory(markup, name, chanceOf(own).fork(language).fork(name));
+  if (!added) throw new Error(`${name} has no place for a history.`);
+  expect((await read(added.whole)).facts).toEqual((await read(added.plain)).facts);
+});

@@ -2,7 +2,7 @@
 import type { FactValues } from '../../../schemas/correction.ts';
 import type { Decision, Item } from '../../../schemas/record.ts';
 import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
-import { firstOffset, itemIndexAt, sharedLength, spansIn } from '../../annotations/spans.ts';
+import { firstOffset, hull, itemIndexAt, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { itemWithout } from '../../segment/sections/sections.ts';
 import type { Span } from '../../text/span.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
@@ -32,7 +32,9 @@ export function withDetails(
       if (!segment) return decision;
       const passages = passagesOf(segmented.layout, decision.evidence);
       // A decision that a higher source has put into a region overrules the map.
-      const barred = spansIn(barredText, segment.body).filter((span) => sharedLength([span], passages) === 0);
+      const barred = spansIn(barredText, hull([segment.body, ...passages])).filter(
+        (span) => sharedLength([span], passages) === 0,
+      );
       const own = itemWithout(segment, barred, segmented.layout.text);
       return detailed({ ...scope, decision, passages, item, segment: own, barred }, origins.get(decision.id));
     }),
