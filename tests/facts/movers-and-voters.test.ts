@@ -22,8 +22,8 @@ it.each([
 it('makes no chair of the first name in a list, if it only recurs in votes', async () => {
   const { attendance } = await read(
     ...[...head, 'Til stede: Anna Holm (A), Bo Ek (A), Ida Lund (F), Per Dam (V), Eva Gram (C)', ...decided],
-    'For stemte 3 (Anna Holm (A), Bo Ek (A) og Ida Lund (F)). Imod stemte 2 (Per Dam (V) og Eva Gram (C)).',
-    'Indstillingen blev godkendt.',
+    'For stemte 3 (Anna Holm (A), Bo Ek (A), Ida Lund (F)). Imod stemte 2 (Per Dam (V), Eva Gram (C)).',
+    'Forslaget faldt.',
   );
   expect(attendance.map(({ role }) => role)).toEqual(Array(5).fill('member'));
 });

@@ -38,15 +38,15 @@ export function withThirdFigure({ counts, spans, ballots }: VoteFacts, segmented
     { start: tally.end, end: Math.min(layout.bodyEnd, tally.end + reach) },
     lexicon,
   );
-  const words = [...spans, next ?? tally].flatMap(({ start, end }) =>
+  // "Ek was absent from the July meeting." is why he abstains.
+  const explains = next && occasionOf({ start: next.start, end: next.start + 1 }, segmented) !== 'meeting';
+  const words = [...spans, explains ? next : tally].flatMap(({ start, end }) =>
     findPhrases(voteMatchers(lexicon).sides, folded.slice(start, end)).filter(
       (match) => !isFollowedByNone(folded, start + match.end, lexicon),
     ),
   );
   const has = (option: BallotOption): boolean => words.some(({ meaning }) => meaning === option);
   if (has('abstain') || has('blank')) return counts;
-  // "Ek was absent from the July meeting." is why he abstains.
-  if (next && occasionOf({ start: next.start, end: next.start + 1 }, segmented) === 'meeting') return counts;
   if (has('absent') || has('excused')) return { yes, no, abstain: null, absent: counts.absent ?? abstain };
   return has('recused') ? { ...counts, abstain: null } : counts;
 }

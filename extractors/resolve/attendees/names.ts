@@ -143,7 +143,9 @@ export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging)
     if (tagging.isAdapted || each.office !== 'chair') return each;
     const [ruled, next] = [each.candidate?.verdict?.annotation, readings[i + 1]];
     const opensList =
-      next && layout.text.endsWith(': ', each.start) && layout.text.slice(each.end, next.start) === ', ';
+      next &&
+      layout.text.endsWith(': ', each.start) &&
+      /^(?: \(\p{Lu}{1,4}\))?, $/u.test(layout.text.slice(each.end, next.start));
     const office =
       ruled?.role === 'attendee' ? each.entry && ruled.office : opensList && next.office === 'member' && next.office;
     if (!office || office === 'chair') return each;

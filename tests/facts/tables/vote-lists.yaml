@@ -196,6 +196,8 @@
   cases:
     - en: Motion by Holm, seconded by Lund, to approve the minutes. Motion carried 3-0-1. Ida Berg was absent from the February meeting.
       counts: 3 yes, 0 no, 1 abstain
+    - en: Motion by Holm, seconded by Lund, to sell the ferry. Motion carried 3-0-1 (Berg absent). The sale returns at the next meeting.
+      counts: 3 yes, 0 no, 1 absent
 - topic: A vote within another motion
   cases:
     - en: |-
