@@ -1,14 +1,33 @@
 // Sends requests to the configured OpenAI-compatible endpoint, and to no other.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Body, blamesLimit, limitNames, refusedParameter, withBothLimits, without } from './parameters.ts';
 import { completionReply, errorReply, isTooLong, type Reply } from './reply.ts';
 import { type ModelRequest, withImages, withSchemaInPrompt } from './request.ts';
 import { checkedUrl, type Endpoint } from './settings.ts';
 
-/** Rejects only when the signal aborts, or a page cannot be rendered. */
-export type ModelClient = (request: ModelRequest, signal: AbortSignal) => Promise<Reply<unknown>>;
+/** The result of one HTTP request. */
+export interface Exchange {
+  /** Its `tokens` are those of this request alone, thinking included. */
+  readonly reply: Reply<unknown>;
+  /** The request may have been worked on although no tokens were reported, as after a time-out or a lost connection. */
+  readonly mayBeBilled?: boolean;
+}
 
-/** The client library retries time-outs, 429 and 5xx with backoff, and honours a Retry-After of up to a minute. */
+/**
+ * Every HTTP request must go through the meter, also a retry or a fallback. It checks masks, budget and rate, so it may
+ * wait, lower the output limit in the body, or reject. The client passes a rejection on, and sends nothing more.
+ */
+export type Meter = <Result extends Exchange>(body: Body, post: (body: Body) => Promise<Result>) => Promise<Result>;
+
+/** Rejects only when the signal aborts, the meter rejects, or a page cannot be rendered. */
+export type ModelClient = (request: ModelRequest, signal: AbortSignal, meter?: Meter) => Promise<Reply<unknown>>;
+
+const unmetered: Meter = (body, post) => post(body);
+
+/** Of time-outs, lost connections, 408, 409, 429 and 5xx. */
 const maxRetries = 2;
+/** In milliseconds. */
+const retryPauses = { first: 500, longest: 60_000 } as const;
 
 export async function openClient({ url, timeoutSeconds, key: given }: Endpoint): Promise<ModelClient> {
   // The library would replace an empty URL with its own default.
@@ -27,7 +46,8 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
     baseURL,
     apiKey: 'replaced below',
     logLevel: 'off',
-    maxRetries,
+    // The library's own retries would bypass the meter.
+    maxRetries: 0,
     timeout: timeoutSeconds * 1000,
     // Replacing the headers keeps OPENAI_* variables out of the request. A redirect would send the text elsewhere.
     async fetch(address, init) {
@@ -43,29 +63,46 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
       return new Response((await response.text()) || null, { status: response.status, headers: [...response.headers] });
     },
   });
-  const post = async (body: Body, { minTokens, images }: ModelRequest, signal: AbortSignal): Promise<Posted> => {
+  const postOnce = async (body: Body, { minTokens, images }: ModelRequest, signal: AbortSignal): Promise<Posted> => {
     try {
       // A signal per request, so that no listeners accumulate on the run's signal.
       const completion = await client.post('/chat/completions', { body, signal: AbortSignal.any([signal]) });
       return { reply: completionReply(completion, minTokens, images !== undefined) };
     } catch (error) {
       signal.throwIfAborted();
-      if (error instanceof APIConnectionTimeoutError) return { reply: { failure: 'timeout' } };
-      if (error instanceof SyntaxError) return { reply: completionReply(null) };
+      if (error instanceof APIConnectionTimeoutError)
+        return { reply: { failure: 'timeout' }, mayBeBilled: true, retryAfter: 0 };
+      if (error instanceof SyntaxError) return { reply: completionReply(null), mayBeBilled: true };
       if (!(error instanceof APIError)) throw error;
-      if (error.status === undefined) return { reply: { failure: 'unreachable' } };
+      if (error.status === undefined)
+        return { reply: { failure: 'unreachable' }, mayBeBilled: wasConnected(error), retryAfter: 0 };
       const text = JSON.stringify(error.error ?? error.message);
       const reply = errorReply(error.status, key ? text.replaceAll(key, '[key]') : text);
-      return error.status === 400 || error.status === 422 ? { reply, refusal: text } : { reply };
+      if (error.status === 400 || error.status === 422) return { reply, refusal: text };
+      if (error.status < 500 && ![408, 409, 429].includes(error.status)) return { reply };
+      return { reply, retryAfter: 1000 * Number(error.headers?.get('retry-after')) || 0 };
+    }
+  };
+  const post = async (body: Body, request: ModelRequest, signal: AbortSignal, meter: Meter): Promise<Posted> => {
+    for (let retries = 0; ; retries += 1) {
+      const posted = await meter(body, (admitted) => postOnce(admitted, request, signal));
+      if (posted.retryAfter === undefined || retries === maxRetries) return posted;
+      const isHonoured = posted.retryAfter > 0 && posted.retryAfter <= retryPauses.longest;
+      await sleep(isHonoured ? posted.retryAfter : retryPauses.first * 2 ** retries, null, { signal });
     }
   };
   /** Parameters that this endpoint does not take. */
   const refused = new Set<string>();
-  const ask = async (request: ModelRequest, signal: AbortSignal, hasSchema: boolean): Promise<Reply<unknown>> => {
+  const ask = async (
+    request: ModelRequest,
+    signal: AbortSignal,
+    meter: Meter,
+    hasSchema: boolean,
+  ): Promise<Reply<unknown>> => {
     let body = without(withBothLimits(request.body), refused);
     for (;;) {
       if (hasSchema || !('response_format' in body)) body = withSchemaInPrompt({ ...request, body });
-      const { reply, refusal } = await post(body, request, signal);
+      const { reply, refusal } = await post(body, request, signal, meter);
       if (refusal === undefined) return reply;
       if (isTooLong(reply)) {
         if (!blamesLimit(body, refusal)) return reply;
@@ -79,21 +116,30 @@ export async function openClient({ url, timeoutSeconds, key: given }: Endpoint):
   };
   /** Whether the endpoint is known to ignore `response_format`. Others show it by an answer that breaks the schema. */
   let needsSchema = new URL(baseURL).hostname === 'api.anthropic.com';
-  return async (planned, signal) => {
+  return async (planned, signal, meter = unmetered) => {
     const request = { ...planned, body: await withImages(planned) };
     const hadSchema = needsSchema;
-    const first = await ask(request, signal, hadSchema);
+    const first = await ask(request, signal, meter, hadSchema);
     const isInvalid = 'failure' in first && first.failure === 'invalid';
     if (!isInvalid || hadSchema || refused.has('response_format') || !('response_format' in request.body)) return first;
-    const second = await ask(request, signal, true);
+    const second = await ask(request, signal, meter, true);
     needsSchema ||= 'answer' in second;
     const [a, b] = [first.tokens, second.tokens];
     return { ...second, tokens: a && b ? { input: a.input + b.input, output: a.output + b.output } : (a ?? b) };
   };
 }
 
-interface Posted {
-  readonly reply: Reply<unknown>;
+/** Whether the connection broke after it was made. */
+function wasConnected(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  return (
+    ('code' in error && ['ECONNRESET', 'UND_ERR_SOCKET'].includes(String(error.code))) || wasConnected(error.cause)
+  );
+}
+
+interface Posted extends Exchange {
+  /** Set if a retry may succeed: the milliseconds that the server asks to wait, or 0. */
+  readonly retryAfter?: number;
   /** The server's error, if it found the request invalid. */
   readonly refusal?: string;
 }

@@ -26,7 +26,11 @@ const completion = z.object({
   choices: z.tuple([choice], z.unknown()),
   system_fingerprint: z.unknown().optional(),
   usage: z
-    .object({ prompt_tokens: z.int().positive(), completion_tokens: z.int().nonnegative() })
+    .object({
+      prompt_tokens: z.int().positive(),
+      completion_tokens: z.int().nonnegative().catch(0),
+      total_tokens: z.int().catch(0),
+    })
     .optional()
     .catch(undefined),
 });
@@ -48,7 +52,12 @@ export function completionReply(body: unknown, minTokens = 0, isPage = false): R
   const { data } = completion.safeParse(body);
   if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
   const [{ finish_reason: reason, message }] = data.choices;
-  const tokens = data.usage && { input: data.usage.prompt_tokens, output: data.usage.completion_tokens };
+  const { usage } = data;
+  // Gemini bills thinking as output, but counts it only in the total.
+  const tokens = usage && {
+    input: usage.prompt_tokens,
+    output: Math.max(usage.completion_tokens, usage.total_tokens - usage.prompt_tokens),
+  };
   if (tokens && isTruncated(tokens.input, minTokens, data.system_fingerprint)) {
     const detail = `The server read only ${tokens.input} tokens of the prompt. With Ollama, raise OLLAMA_CONTEXT_LENGTH.`;
     return { failure: 'context-overflow', detail, tokens };
