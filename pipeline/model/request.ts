@@ -51,13 +51,18 @@ const messagesOf = (system: string, content: unknown): object[] => [
   { role: 'user', content },
 ];
 
-/** The body as it is sent. */
-export async function withImages({
-  body,
-  text,
-  images,
-  instructions = current,
-}: ModelRequest): Promise<ModelRequest['body']> {
+/** Claude takes at most 16 unions in a schema. An object whose fields can all be null need not be nullable itself. */
+function withFewerUnions(format: unknown): unknown {
+  return JSON.parse(JSON.stringify(format), (_key, value) =>
+    value?.anyOf?.[0]?.type === 'object' && value.anyOf[1]?.type === 'null' ? value.anyOf[0] : value,
+  );
+}
+
+/** The body as it is sent. The request's hash stays the same, so stored answers are still found. */
+export async function withImages(request: ModelRequest): Promise<ModelRequest['body']> {
+  const { text, images, instructions = current } = request;
+  const format = request.body.response_format;
+  const body = format ? { ...request.body, response_format: withFewerUnions(format) } : request.body;
   if (images === undefined) return body;
   const parts = (await images()).map((jpeg) => ({
     type: 'image_url',
