@@ -54,14 +54,13 @@ const added = {
   answer: z.object({ otherMeetings: pointers, privatePersons: pointers }),
 };
 
+const secondAnswer = firstAnswer.extend({
+  items: z.array(item.extend({ decisions: z.array(decision.extend(added.decision.shape)), ...added.item.shape })),
+  ...added.answer.shape,
+});
+
 /** What each version of the prompt asks for. Strict structured output allows no optional field. */
-export const requestedAnswers = {
-  1: firstAnswer,
-  2: firstAnswer.extend({
-    items: z.array(item.extend({ decisions: z.array(decision.extend(added.decision.shape)), ...added.item.shape })),
-    ...added.answer.shape,
-  }),
-};
+export const requestedAnswers = { 1: firstAnswer, 2: secondAnswer, 3: secondAnswer };
 export type PromptVersion = keyof typeof requestedAnswers;
 
 const answeredItem = item.extend({

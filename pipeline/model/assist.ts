@@ -19,7 +19,7 @@ import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { consult } from './consultation.ts';
 import type { FailedReply, Reply } from './reply.ts';
-import { storedReply, storeReply } from './repository.ts';
+import { storedReply, storedReplyTo, storeReply } from './repository.ts';
 import { type ModelRequest, settingsHash } from './request.ts';
 import type { RequestSettings } from './settings.ts';
 
@@ -70,9 +70,7 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
     settings,
     async (request, isSmallest) => {
       const address = { fileId, hash: request.hash };
-      const { earlierHash } = request;
-      const earlier = earlierHash && (await storedReply(store, { fileId, hash: earlierHash }, wasReverted));
-      const stored = (await storedReply(store, address, wasReverted)) ?? (earlier && { ...earlier, earlierHash });
+      const stored = await storedReplyTo(store, fileId, request, wasReverted);
       if (stored && ('answer' in stored || !isSmallest)) return stored;
       const reply = await send(request, { id, fileId });
       if (reply === null) return null;
@@ -82,7 +80,7 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
       // Of two concurrent runs, both use the answer that was stored first.
       return 'answer' in reply ? storedReply(store, address) : reply;
     },
-    (request) => storedReply(store, { fileId, hash: request.hash }),
+    (request) => storedReplyTo(store, fileId, request),
   );
   if (typeof result === 'string') return { id, status: result };
   if (rebuilder === null) return { id, status: 'waiting' };

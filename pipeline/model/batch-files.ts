@@ -111,7 +111,8 @@ export async function readResponses(
       addTokens(usage, reply.tokens);
     }
   }
-  const send: Send = async ({ hash, earlierHash = hash }) => failures.get(hash) ?? failures.get(earlierHash) ?? null;
+  const send: Send = async (request) =>
+    [request, ...(request.earlier ?? [])].map(({ hash }) => failures.get(hash)).find(Boolean) ?? null;
   return {
     documents: [...new Set([...scans.keys(), ...documents.keys()])],
     async assist(id, rebuilder) {

@@ -12,17 +12,12 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { disclosureOf } from './disclosure.ts';
 import { promptVersion } from './prompt.ts';
 import { type FailedReply, isTooLong, type Reply } from './reply.ts';
+import type { VersionedReply } from './repository.ts';
 import { type ModelRequest, requestFor, settingsHash } from './request.ts';
 import type { RequestSettings } from './settings.ts';
 
-/**
- * Null if there is no reply yet. `isSmallest`: the request will not be split if it is too long. A reply to version 1 of
- * the prompt has `earlierHash`.
- */
-export type Ask = (
-  request: ModelRequest,
-  isSmallest: boolean,
-) => Promise<(Reply & { readonly earlierHash?: string }) | null>;
+/** Null if there is no reply yet. `isSmallest`: the request will not be split if it is too long. */
+export type Ask = (request: ModelRequest, isSmallest: boolean) => Promise<VersionedReply | null>;
 
 export interface Consultation {
   readonly input: NewInput;
@@ -80,10 +75,10 @@ export async function consult(
     const request = requestFor(chunk, blocks, settings);
     const isSmallest = splits === maxSplits || chunk.length === 1;
     const reply = await ask(request, isSmallest);
-    if (reply?.earlierHash && 'answer' in reply) version = 1;
+    version = Math.min(version, reply?.earlier?.version ?? version);
     if (reply === null) isWaiting = true;
     else if ('answer' in reply)
-      parts.push({ request: reply.earlierHash ?? request.hash, runs: anchored(chunk), answer: reply.answer });
+      parts.push({ request: (reply.earlier ?? request).hash, runs: anchored(chunk), answer: reply.answer });
     else if (isTooLong(reply) && !isSmallest)
       pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
     else return failure(reply);

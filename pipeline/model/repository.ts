@@ -5,6 +5,7 @@ import { orCorruption } from '../store/faults.ts';
 import { parseStored } from '../store/json.ts';
 import type { Store } from '../store/store.ts';
 import { isTooLong, type Reply } from './reply.ts';
+import type { ModelRequest } from './request.ts';
 import { requestSettings } from './settings.ts';
 import { type PageAnswer, pageAnswer } from './transcription/prompt.ts';
 
@@ -43,6 +44,25 @@ export async function storeReply(store: Store, address: RequestAddress, reply: R
 export async function storedReply(store: Store, address: RequestAddress, onlyChecked = false): Promise<Reply | null> {
   const answer = await read(store, keyOf(address, 'answer'), schemas.answer);
   return answer && (answer.checked || !onlyChecked) ? answer : read(store, keyOf(address, 'split'), schemas.split);
+}
+
+/** A reply to an earlier version of the prompt says which. */
+export type VersionedReply = Reply & { readonly earlier?: { readonly version: number; readonly hash: string } };
+
+/** The stored reply to a request with any version of the prompt. An answer is preferred to a failure. */
+export async function storedReplyTo(
+  store: Store,
+  fileId: string,
+  request: ModelRequest,
+  onlyChecked = false,
+): Promise<VersionedReply | null> {
+  let failed: Reply | null = null;
+  for (const earlier of [undefined, ...(request.earlier ?? [])]) {
+    const reply = await storedReply(store, { fileId, hash: (earlier ?? request).hash }, onlyChecked);
+    if (reply && 'answer' in reply) return earlier ? { ...reply, earlier } : reply;
+    failed ??= reply;
+  }
+  return failed;
 }
 
 /** The model has answered and been paid, and would answer the same again. */

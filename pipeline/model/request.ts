@@ -17,8 +17,8 @@ export interface Tokens {
 export interface ModelRequest {
   /** Of the body. */
   readonly hash: string;
-  /** Of the same request with version 1 of the prompt, whose answer is still valid. */
-  readonly earlierHash?: string;
+  /** The same request with each earlier version of the prompt, newest first. Their answers are still valid. */
+  readonly earlier?: readonly { readonly version: PromptVersion; readonly hash: string }[];
   readonly body: Readonly<Record<string, unknown>>;
   /** The part of the document that the body holds. */
   readonly text: string;
@@ -44,7 +44,8 @@ export function instructionsFor(prompt: string, answer: z.ZodType): Instructions
 
 const instructionsOf = (version: PromptVersion): Instructions =>
   instructionsFor(promptOf(version), requestedAnswers[version]);
-const [earlier, current] = [instructionsOf(1), instructionsOf(promptVersion)];
+const current = instructionsOf(promptVersion);
+const earlier = ([2, 1] as const).map((version) => ({ version, ...instructionsOf(version) }));
 
 const messagesOf = (system: string, content: unknown): object[] => [
   { role: 'system', content: system },
@@ -124,7 +125,7 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
   };
   return {
     hash: digest(body),
-    earlierHash: digest(bodyOf(earlier, content, settings)),
+    earlier: earlier.map((each) => ({ version: each.version, hash: digest(bodyOf(each, content, settings)) })),
     body,
     text: content,
     estimate,

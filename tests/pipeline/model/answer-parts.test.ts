@@ -145,21 +145,25 @@ it('suggests a private person of a rejected answer, wherever the name is now', a
   expect((await findMaskSuggestions(store, id)).privatePersons).toMatchObject([{ text: 'Dexter Oakes' }]);
 });
 
-it('computes the hashes that 0.7.0 stored', () => {
+it('computes the hashes that earlier releases stored', () => {
   const chunk = [{ start: 0, end: 7, page: 1, cell: null, run: 0, content: 'Minutes' }];
-  expect(requestFor(chunk, chunk, settings).earlierHash).toBe('df4b596d27ee3fc7c11bb58b99250dd0');
+  expect(requestFor(chunk, chunk, settings).earlier).toEqual([
+    { version: 2, hash: '0346419e9c916f41fec36b16f3e6e8c1' },
+    { version: 1, hash: 'df4b596d27ee3fc7c11bb58b99250dd0' },
+  ]);
   expect(settingsHash(settings, 1)).toBe('81e300490f479c51cd45a77b1e2d89ae');
 });
 
-it('does not pay again for an answer to version 1, whether it has just arrived or is applied', async () => {
+it.each([1, 2])('does not pay again for an answer to version %i, whether it is new or applied', async (version) => {
   const { store, id, assistWith, assist, sent } = await archiveOf(minutes());
-  await assistWith(async ({ earlierHash = '', text }) => {
-    await storeReply(store, { fileId: id, hash: earlierHash }, { answer: answerTo(text) });
+  await assistWith(async ({ earlier, text }) => {
+    const hash = earlier?.find((each) => each.version === version)?.hash ?? '';
+    await storeReply(store, { fileId: id, hash }, { answer: answerTo(text) });
     return null;
   });
   expect((await assist()).status).toBe('applied');
   expect(await readInputs(store, id)).toMatchObject([
-    { data: { promptVersion: 1, settings: settingsHash(settings, 1) } },
+    { data: { promptVersion: version, settings: settingsHash(settings, version) } },
   ]);
   expect((await assist()).status).toBe('unchanged');
   expect(sent).toEqual([]);
