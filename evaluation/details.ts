@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { isCarried } from '../extractors/assemble/details/place.ts';
 import type { Decision } from '../schemas/record.ts';
+import type { Compared } from './findings.ts';
 import { pairUp } from './pairing.ts';
 import { samePerson } from './person.ts';
 import type { Tally } from './tally.ts';
@@ -19,6 +20,14 @@ export const detailLabels = z.object({
 function tally<Gold, Got>(gold: readonly Gold[], got: readonly Got[], match: (gold: Gold, got: Got) => number): Tally {
   const { pairs, extra, missed } = pairUp(gold, got, match);
   return { right: pairs.length, wrong: extra.length, missed: missed.length };
+}
+
+/** The sums of all decisions of a document, by value. */
+export function compareAmounts(reference: Pick<Compared, 'items'>, got: Pick<Compared, 'items'>): Tally {
+  const [wanted = [], found = []] = [reference, got].map(({ items }) =>
+    items.flatMap(({ decisions }) => decisions).flatMap(({ amounts }) => amounts),
+  );
+  return tally(wanted, found, (one, other) => Number(one.value === other.value));
 }
 
 /** Facts are matched within the document, whatever their item. */

@@ -86,6 +86,12 @@ export function sum(many: readonly Tallies[]): Tallies {
   return total;
 }
 
+/** Given several tallies, one that counts all their facts. */
+export function pooled(tallies: readonly Tally[]): Tally {
+  const total = (kind: keyof Tally): number => tallies.reduce((all, tally) => all + tally[kind], 0);
+  return { right: total('right'), wrong: total('wrong'), missed: total('missed') };
+}
+
 const share = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
 
 /** Share of the facts found that are right, 0..1; null where nothing was found. */
