@@ -21,7 +21,7 @@ const isolated = [
 /** The other integration tests that depend on no lease or timeout. */
 const shared = [
   'tests/{architecture,evaluation,extractors,apps/review,exports/pdf,exports/site,pipeline/transcriptions}/**/*.integration.test.ts',
-  'tests/**/{archives,assist,corpus,layouts,transcriptions,validators}.integration.test.ts',
+  'tests/**/{archives,assist,corpus,layouts,model-routes,transcriptions,validators}.integration.test.ts',
 ];
 
 /** Milliseconds. These only end a test that hangs, so they allow for a busy machine. */

@@ -1,10 +1,12 @@
 // Assists one stored document: gets the replies that are missing, stores them as an input and rebuilds the record.
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import type { Layout } from '../../extractors/layout/model.ts';
 import { attemptsIn } from '../../extractors/sources/model/apply.ts';
+import { promptBlocks } from '../../extractors/sources/model/blocks.ts';
 import { closesItems } from '../../extractors/sources/model/closures.ts';
 import type { DocumentInput, NewInput } from '../../schemas/input.ts';
-import type { AssistResult, ModelFailure, ModelInput } from '../../schemas/model.ts';
+import type { AnsweredPart, AssistResult, ModelFailure, ModelInput } from '../../schemas/model.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { MinutebookError } from '../errors.ts';
 import { readMeeting, type StoredMeeting } from '../inputs/meeting-pages.ts';
@@ -18,16 +20,22 @@ import { markFormat5 } from '../store/format.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { consult } from './consultation.ts';
-import type { FailedReply, Reply } from './reply.ts';
-import { storedReply, storedReplyTo, storeReply } from './repository.ts';
+import { countRestrictions } from './disclosure.ts';
+import { type FailedReply, isEndpointFailure, type Reply } from './reply.ts';
+import { forgetSplit, storedReply, storedReplyTo, storeReply } from './repository.ts';
 import { type ModelRequest, settingsHash } from './request.ts';
+import type { UselessAnswers } from './run.ts';
 import type { RequestSettings } from './settings.ts';
 
+export interface SentDocument {
+  readonly id: string;
+  readonly fileId: string;
+  /** The result of `countRestrictions` before the document was read. */
+  readonly restrictions: number;
+}
+
 /** Gets the reply to a request that has no stored one. Null leaves the document waiting. */
-export type Send = (
-  request: ModelRequest,
-  document: { readonly id: string; readonly fileId: string },
-) => Promise<Reply<unknown> | null>;
+export type Send = (request: ModelRequest, document: SentDocument) => Promise<Reply<unknown> | null>;
 
 export interface Assistance {
   readonly store: Store;
@@ -35,6 +43,8 @@ export interface Assistance {
   readonly rebuilder: Pick<Rebuilder, 'rebuild'> | null;
   readonly settings: RequestSettings;
   readonly send: Send;
+  /** Is told whether each answer that was paid for can be used. */
+  readonly useless?: UselessAnswers | undefined;
 }
 
 export interface Assisted {
@@ -48,21 +58,24 @@ export interface Assisted {
   readonly dropped?: number;
 }
 
-export async function assistDocument(id: string, { store, rebuilder, settings, send }: Assistance): Promise<Assisted> {
+export async function assistDocument(id: string, assistance: Assistance): Promise<Assisted> {
+  const { store, rebuilder, settings, send } = assistance;
+  const { fileId } = await documentState(store, id);
+  const restrictions = await countRestrictions(store, fileId);
   const meeting = await readMeeting(store, id);
-  const { fileId, pages, inputs } = meeting;
+  const { pages, inputs } = meeting;
   const { segmented } = await extractRuleFacts(pages);
   const [last] = attemptsIn(inputs);
-  if (
-    last?.type === 'answer' &&
-    last.settings === settingsHash(settings, last.promptVersion) &&
-    last.text === hash('sha256', segmented.layout.text)
-  ) {
+  if (last?.type === 'answer' && last.model === settings.model && last.text === hash('sha256', segmented.layout.text)) {
     // An earlier run may have been interrupted before the rebuild.
     await rebuilder?.rebuild(id);
     const outcome = outcomeOf(await currentRecord(store, id), null);
-    return outcome.status === 'applied' ? { id, status: 'unchanged' } : outcome;
+    const hasSameSettings = last.settings === settingsHash(settings, last.promptVersion);
+    const showsMore = !hasSameSettings && settings.sendConfidential && leavesOutText(last.parts, segmented.layout);
+    if (outcome.status === 'applied' && !showsMore) return { id, status: 'unchanged' };
+    if (hasSameSettings) return outcome;
   }
+  let wasBilled = false;
   const wasReverted = last === undefined && inputs.some(isModelInput);
   const result = await consult(
     await recordNow(store, id, meeting),
@@ -72,8 +85,9 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
       const address = { fileId, hash: request.hash };
       const stored = await storedReplyTo(store, fileId, request, wasReverted);
       if (stored && ('answer' in stored || !isSmallest)) return stored;
-      const reply = await send(request, { id, fileId });
+      const reply = await send(request, { id, fileId, restrictions });
       if (reply === null) return null;
+      wasBilled ||= Boolean(reply.tokens?.input);
       if ((await store.stat(keys.original(fileId))) === null)
         throw new MinutebookError('bad_args', `Document ${id} was removed while the model read it.`);
       await storeReply(store, address, reply);
@@ -82,13 +96,24 @@ export async function assistDocument(id: string, { store, rebuilder, settings, s
     },
     (request) => storedReplyTo(store, fileId, request),
   );
+  // What may be sent has changed meanwhile.
+  if (result === 'waiting' && rebuilder && restrictions !== (await countRestrictions(store, fileId)))
+    return assistDocument(id, assistance);
   if (typeof result === 'string') return { id, status: result };
   if (rebuilder === null) return { id, status: 'waiting' };
   const [attempt] = attemptsIn([{ ...result.input, number: 1 }]);
   if (attempt?.parts && (attempt.type === 'failure' || attempt.parts.some(closesItems))) await markFormat5(store);
+  for (const request of result.splitInVain) await forgetSplit(store, fileId, request);
   await appendOnce(store, meeting, result.input);
   await rebuilder.rebuild(id);
-  return outcomeOf(await currentRecord(store, id), result.failed);
+  const outcome = outcomeOf(await currentRecord(store, id), result.failed);
+  if (wasBilled && !isEndpointFailure(outcome.failure)) assistance.useless?.count(outcome.status === 'applied');
+  return outcome;
+}
+
+function leavesOutText(parts: readonly AnsweredPart[], layout: Layout): boolean {
+  const all = promptBlocks(layout, { text: layout.text, isWithheld: () => false });
+  return parts.flatMap(({ runs }) => runs.flat()).length < all.length;
 }
 
 /** Takes the model's answers out of the record. They stay stored, so assisting again is usually free. */

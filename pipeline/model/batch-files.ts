@@ -7,7 +7,7 @@ import { listDocuments } from '../records/repository.ts';
 import { errnoOf } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { type Assistance, type Assisted, assistDocument, type Send } from './assist.ts';
-import { addTokens, type Usage } from './budget.ts';
+import { countRequest, type Usage } from './budget.ts';
 import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from './reply.ts';
 import { type NotedRequest, notedRequest, noteRequest, storePageReply, storeReply } from './repository.ts';
 import { withImages } from './request.ts';
@@ -107,8 +107,7 @@ export async function readResponses(
       await (noted.isPage ? storePageReply : storeReply)(store, { ...document, hash }, reply);
       if ('failure' in reply) failures.set(hash, reply);
       (noted.isPage ? scans : documents).set(document.id, noted.settings);
-      usage.requests += 1;
-      addTokens(usage, reply.tokens);
+      countRequest(usage, reply.tokens);
     }
   }
   const send: Send = async (request) =>

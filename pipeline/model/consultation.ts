@@ -22,6 +22,8 @@ export type Ask = (request: ModelRequest, isSmallest: boolean) => Promise<Versio
 export interface Consultation {
   readonly input: NewInput;
   readonly failed: FailedReply | null;
+  /** Requests that were too long, and of which no part was answered either. They are to be sent whole next time. */
+  readonly splitInVain: readonly ModelRequest[];
 }
 
 /** Bounds what a model that never ends its answer can cost. */
@@ -57,17 +59,22 @@ export async function consult(
 
   const pending = chunksOf(blocks, items, settings.chunkSize).map((chunk) => ({ chunk, splits: 0 }));
   const parts: AnsweredPart[] = [];
+  const tooLong = new Map<Chunk, ModelRequest>();
+  const addPart = (chunk: Chunk, request: string, answer: AnsweredPart['answer']): void => {
+    parts.push({ request, runs: anchored(chunk), answer });
+    for (const whole of tooLong.keys()) if (whole.some((block) => block === chunk[0])) tooLong.delete(whole);
+  };
   const failure = async (failed: FailedReply): Promise<Consultation> => {
     // A batch may have answered the later chunks.
     for (const { chunk } of pending) {
       const request = requestFor(chunk, blocks, settings);
       const reply = await stored?.(request);
-      if (reply && 'answer' in reply)
-        parts.push({ request: request.hash, runs: anchored(chunk), answer: reply.answer });
+      if (reply && 'answer' in reply) addPart(chunk, request.hash, reply.answer);
     }
     const kept = parts.filter((part) => closesItems(part) || part.answer.privatePersons?.length);
+    const splitInVain = isTooLong(failed) ? [...tooLong.values()] : [];
     const data: Attempt = { ...asked(), type: 'failure', reason: failed.failure };
-    return { input: inputOf(kept.length > 0 ? { ...data, parts: kept } : data), failed };
+    return { input: inputOf(kept.length > 0 ? { ...data, parts: kept } : data), failed, splitInVain };
   };
   let isWaiting = false;
   for (let next = pending.shift(); next; next = pending.shift()) {
@@ -76,12 +83,14 @@ export async function consult(
     const isSmallest = splits === maxSplits || chunk.length === 1;
     const reply = await ask(request, isSmallest);
     version = Math.min(version, reply?.earlier?.version ?? version);
+    if (reply && isTooLong(reply)) tooLong.set(chunk, request);
     if (reply === null) isWaiting = true;
-    else if ('answer' in reply)
-      parts.push({ request: (reply.earlier ?? request).hash, runs: anchored(chunk), answer: reply.answer });
+    else if ('answer' in reply) addPart(chunk, (reply.earlier ?? request).hash, reply.answer);
     else if (isTooLong(reply) && !isSmallest)
       pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
     else return failure(reply);
   }
-  return isWaiting ? 'waiting' : { input: inputOf({ ...asked(), type: 'answer', parts }), failed: null };
+  return isWaiting
+    ? 'waiting'
+    : { input: inputOf({ ...asked(), type: 'answer', parts }), failed: null, splitInVain: [] };
 }

@@ -7,7 +7,9 @@ import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Disclosure } from '../../extractors/sources/model/blocks.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { readInputs } from '../inputs/repository.ts';
 import { blackOut, maskerFor } from '../public/masking.ts';
+import type { Store } from '../store/store.ts';
 import type { RequestSettings } from './settings.ts';
 
 /** `record` must have been made from the same text, with the document's corrections and metadata. */
@@ -48,4 +50,9 @@ export function disclosureOf(
       );
     },
   };
+}
+
+/** The inputs of a file that can mask or close text. Inputs are only appended, so the number shows a change. */
+export async function countRestrictions(store: Store, fileId: string): Promise<number> {
+  return (await readInputs(store, fileId)).filter(({ kind }) => kind === 'correction' || kind === 'metadata').length;
 }

@@ -1,10 +1,10 @@
-// The files that wait for the language model. They are noted in the store, so no restart or loss of Redis forgets one.
+// The one queue of the language model. Its jobs are kept in the store, so no restart or loss of Redis forgets one.
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod';
 import { type ModelChoice, modelChoice } from '../../schemas/model-choice.ts';
 import { parseStored } from '../store/json.ts';
 import type { Store } from '../store/store.ts';
-import { addTokens, noUsage, type Usage } from './budget.ts';
+import { Budget, countRequest, noUsage, type Usage } from './budget.ts';
 import type { Tokens } from './request.ts';
 
 /** The jobs of one `enqueue`, or of one server's uploads. They share a choice and its budget. */
@@ -15,23 +15,27 @@ export interface JobGroup {
 
 export interface ModelJob {
   readonly key: string;
-  readonly fileId: string;
+  /** Of a file with all its meetings, or of one `selected` document. */
+  readonly id: string;
   readonly group: string;
-  /** The keys of the file's earlier jobs, which this one replaces. */
+  /** The keys of the earlier jobs for the same id, which this one replaces. */
   readonly replaced: readonly string[];
 }
 
 export interface JobCounts {
   readonly waiting: number;
-  /** Their budget is spent. */
+  /** Their budget is spent, or too many answers were useless. */
   readonly stopped: number;
 }
 
 const storedJob = z.object({ formatVersion: z.literal(1), choice: modelChoice });
 const empty = new Uint8Array();
 
-/** Who sends it: workers a `batch`, a server its `uploads`, and the `app` those for an endpoint that was set in it. */
-type Origin = 'batch' | 'uploads' | 'app';
+/**
+ * Workers send a `batch` of files and `selected` documents, a server its `uploads`, and the `app` those for an endpoint
+ * that was set in it.
+ */
+type Origin = 'batch' | 'selected' | 'uploads' | 'app';
 
 export const newGroup = (origin: Origin, choice: ModelChoice): JobGroup => ({
   id: `${origin}-${Date.now()}-${randomUUID()}`,
@@ -40,19 +44,20 @@ export const newGroup = (origin: Origin, choice: ModelChoice): JobGroup => ({
 
 export const isFrom = (origin: Origin, group: string): boolean => group.startsWith(`${origin}-`);
 
-export async function addJob(store: Store, fileId: string, { id, choice }: JobGroup): Promise<void> {
-  const bytes = Buffer.from(`${JSON.stringify({ formatVersion: 1, choice })}\n`);
-  await store.putIfAbsent(`model-jobs/${fileId}.${id}.json`, bytes);
+export async function addJob(store: Store, id: string, group: JobGroup): Promise<void> {
+  const bytes = Buffer.from(`${JSON.stringify({ formatVersion: 1, choice: group.choice })}\n`);
+  await store.putIfAbsent(`model-jobs/${id}.${group.id}.json`, bytes);
 }
 
-/** For each file, the job of the newest group. */
+/** For each file and each selected document, the job of the newest group. */
 export async function listJobs(store: Store): Promise<ModelJob[]> {
   const all = (await Array.fromAsync(store.list('model-jobs/'))).flatMap(({ key }) => {
-    const [, fileId, group] = /\/([0-9a-f]{64})\.([\w-]{1,60})\.json$/.exec(key) ?? [];
-    return fileId && group ? [{ key, fileId, group }] : [];
+    const [, id, group] = /\/([0-9a-f]{64})\.([\w-]{1,60})\.json$/.exec(key) ?? [];
+    return id && group ? [{ key, id, group }] : [];
   });
   const timeOf = ({ group }: { group: string }): number => Number(group.split('-')[1]) || 0;
-  return [...Map.groupBy(all, ({ fileId }) => fileId).values()].flatMap((jobs) => {
+  // The first meeting of a file has the file's id.
+  return [...Map.groupBy(all, ({ id, group }) => `${id} ${isFrom('selected', group)}`).values()].flatMap((jobs) => {
     const [newest, ...earlier] = jobs.sort((a, b) => timeOf(b) - timeOf(a));
     return newest ? [{ ...newest, replaced: earlier.map(({ key }) => key) }] : [];
   });
@@ -86,13 +91,17 @@ export async function usageOf(store: Store, group: string): Promise<Usage> {
   const usage = noUsage();
   for await (const { key } of store.list(`model-usage/${group}/`)) {
     const [, input = 0, output = 0] = key.split('.').map(Number);
-    usage.requests += 1;
-    addTokens(usage, { input, output });
+    countRequest(usage, { input, output });
   }
   return usage;
 }
 
-/** `spent`: its budget is used up. `failed`: a document got no usable answer. */
+/** The group's budget, less what any process has used of it. */
+export async function budgetOf(store: Store, { id, choice }: JobGroup): Promise<Budget> {
+  return new Budget(choice, { usage: await usageOf(store, id), onCharge: (tokens) => noteUsage(store, id, tokens) });
+}
+
+/** `spent`: it has stopped for good. `failed`: a document got no usable answer. */
 type Mark = 'spent' | 'failed';
 
 export async function markGroup(store: Store, group: string, mark: Mark): Promise<void> {

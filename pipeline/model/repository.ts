@@ -65,6 +65,10 @@ export async function storedReplyTo(
   return failed;
 }
 
+export async function forgetSplit(store: Store, fileId: string, request: ModelRequest): Promise<void> {
+  for (const { hash } of [request, ...(request.earlier ?? [])]) await store.delete(keyOf({ fileId, hash }, 'split'));
+}
+
 /** The model has answered and been paid, and would answer the same again. */
 export const isFinalFailure = (failure: ModelFailure): failure is 'truncated' | 'refused' | 'invalid' =>
   failure === 'truncated' || failure === 'refused' || failure === 'invalid';

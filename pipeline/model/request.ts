@@ -15,7 +15,7 @@ export interface Tokens {
 }
 
 export interface ModelRequest {
-  /** Of the body. */
+  /** Of the body with the default output limit, because no limit changes an answer that is complete. */
   readonly hash: string;
   /** The same request with each earlier version of the prompt, newest first. Their answers are still valid. */
   readonly earlier?: readonly { readonly version: PromptVersion; readonly hash: string }[];
@@ -110,6 +110,10 @@ export function bodyOf(
   };
 }
 
+function withDefaultLimit({ max_tokens: _limit, ...body }: ModelRequest['body']): ModelRequest['body'] {
+  return { ...body, max_completion_tokens: defaultParameters.max_completion_tokens };
+}
+
 /** `all` are the blocks of the whole document. */
 export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings): ModelRequest {
   const content = [
@@ -124,8 +128,14 @@ export function requestFor(chunk: Chunk, all: Chunk, settings: RequestSettings):
     output: Math.ceil(outputTokens.fixed + document * outputTokens.perDocumentToken),
   };
   return {
-    hash: digest(body),
-    earlier: earlier.map((each) => ({ version: each.version, hash: digest(bodyOf(each, content, settings)) })),
+    hash: digest(withDefaultLimit(body)),
+    earlier: earlier.flatMap((each) => {
+      const asSent = bodyOf(each, content, settings);
+      return Array.from(new Set([asSent, withDefaultLimit(asSent)].map(digest)), (hash) => ({
+        version: each.version,
+        hash,
+      }));
+    }),
     body,
     text: content,
     estimate,

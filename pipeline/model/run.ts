@@ -1,4 +1,5 @@
-// Works through the documents for the model a few at a time, until the budget or the endpoint stops it.
+// Works through the documents for the model a few at a time, until the budget, the endpoint or useless answers stop it.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { MinutebookError } from '../errors.ts';
 import { isTransient } from '../run/result.ts';
 import type { Assisted } from './assist.ts';
@@ -8,10 +9,29 @@ import { isEndpointFailure } from './reply.ts';
 /** After this many in a row, the next documents would fail too. */
 const maxEndpointFailures = 3;
 
+/** Useless answers in a row that end a run. A model that has given a usable one gets more chances. */
+const maxUseless = { atFirst: 3, later: 5 } as const;
+/** Milliseconds between two checks for the first usable answer. */
+const checkInterval = 50;
+
+/** Counts the documents and pages whose answers were paid for but could not be used. */
+export class UselessAnswers {
+  hadUsable = false;
+  areTooMany = false;
+  #inRow = 0;
+
+  count(isUsable: boolean): void {
+    this.hadUsable ||= isUsable;
+    this.#inRow = isUsable ? 0 : this.#inRow + 1;
+    this.areTooMany ||= this.#inRow >= (this.hadUsable ? maxUseless.later : maxUseless.atFirst);
+  }
+}
+
 export interface AssistRun {
   readonly jobs: number;
   readonly signal: AbortSignal;
   readonly usage: Usage;
+  readonly useless?: UselessAnswers | undefined;
   /** Whether failures come from a live endpoint, and so can end the run. */
   readonly isLive: boolean;
   assist(id: string): Promise<Assisted>;
@@ -26,11 +46,16 @@ export async function assistEach(ids: readonly string[], run: AssistRun): Promis
   const errors: unknown[] = [];
   const stop = (): AssistStop => {
     if (run.signal.aborted) return 'interrupted';
-    if (run.isLive && failuresInRow >= maxEndpointFailures) return 'endpoint';
+    if (run.useless?.areTooMany || (run.isLive && failuresInRow >= maxEndpointFailures)) return 'endpoint';
     return run.usage.budgetReached ? 'budget' : null;
   };
-  const work = async (): Promise<void> => {
+  const work = async (slot: number): Promise<void> => {
     while (next < ids.length && errors.length === 0 && stop() === null) {
+      // Until an answer has been usable, only a few documents are paid for at once.
+      if (slot >= maxUseless.atFirst && run.useless?.hadUsable === false) {
+        await sleep(checkInterval);
+        continue;
+      }
       const id = ids[next++] ?? '';
       const result = await run.assist(id).catch((error) => failedDocument(id, error));
       if (isEndpointFailure(result.failure)) failuresInRow += 1;
@@ -38,7 +63,7 @@ export async function assistEach(ids: readonly string[], run: AssistRun): Promis
       run.onDocument(result);
     }
   };
-  await Promise.all(Array.from({ length: run.jobs }, () => work().catch((error) => errors.push(error))));
+  await Promise.all(Array.from({ length: run.jobs }, (_, slot) => work(slot).catch((error) => errors.push(error))));
   if (errors.length > 0 && !run.signal.aborted) throw errors[0];
   return stop();
 }

@@ -37,13 +37,17 @@ export async function documentsIn(store: Store, scope: Scope): Promise<Map<strin
   return found;
 }
 
+/** A document that has failed comes last, so that a few of them cannot stop every run. */
+const rankOf = ({ extraction, issues }: MinutesRecord): number =>
+  (extraction.quality ?? 0) + Number(issues.some(({ code }) => code === 'MODEL_FAILED'));
+
 /** Lowest estimated quality first, so that a budget is spent where it gains most. */
 export async function selectDocuments(store: Store, { ids, filter }: Selection): Promise<string[]> {
-  const rated: { id: string; quality: number }[] = [];
+  const rated: { id: string; rank: number }[] = [];
   // A damaged record is selected, so that the run reports it.
   for await (const { id, record } of recordsOf(store, ids))
-    if (!record || filters[filter](record)) rated.push({ id, quality: record?.extraction.quality ?? 0 });
-  return rated.sort((a, b) => a.quality - b.quality).map(({ id }) => id);
+    if (!record || filters[filter](record)) rated.push({ id, rank: record ? rankOf(record) : 0 });
+  return rated.sort((a, b) => a.rank - b.rank).map(({ id }) => id);
 }
 
 /** Counts the documents that only the tagger has read and that were not selected, and the undecided disputes. */

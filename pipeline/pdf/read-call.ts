@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { documentInfo, type PageModel, type ReadDocument } from '../../schemas/pages.ts';
 import { pagesPerTimeLimit, type ReadLimits } from '../limits.ts';
-import { processorFactor } from '../sandbox/sandbox.ts';
+import { maxProcessorSeconds } from '../sandbox/sandbox.ts';
 import type { SandboxCall } from '../sandbox/supervisor.ts';
 import type { ReaderRequest } from './messages.ts';
 import { packedPage, unpacked } from './packed-page.ts';
@@ -37,7 +37,7 @@ export function readCall(path: string, limits: ReadLimits): SandboxCall<ReadDocu
       const isWorn =
         pages.length >= retireAfterPages ||
         peakBytes() > limits.memoryBytes * retireAt.memory ||
-        processorSeconds > limits.totalSeconds * processorFactor * retireAt.cpu;
+        processorSeconds > maxProcessorSeconds(limits) * retireAt.cpu;
       if (isWorn) retire();
       return { info, pages: unpackAll(pages) };
     },

@@ -66,22 +66,18 @@ export function taskOf(queue: QueueName, { id, name, size, attemptsBefore, pages
 }
 
 /** A job is away as soon as it has ended: the store knows how. Until then its number keeps a second one out. */
-export function optionsOf(jobId: string, priority: Priority): JobsOptions {
+export function stageOptionsOf(jobId: string, priority: Priority): JobsOptions {
   return {
     jobId,
     priority: priorities[priority],
-    attempts: queueLimits.modelAttempts,
-    backoff: { type: 'exponential', delay: queueLimits.backoffMilliseconds, jitter: queueLimits.jitter },
+    attempts: queueLimits.attempts,
+    // The workers use `backoffAfter`.
+    backoff: { type: 'custom' },
     removeOnComplete: true,
     removeOnFail: true,
     keepLogs: 0,
     stackTraceLimit: 0,
   };
-}
-
-/** For the four stages, whose workers use `backoffAfter`. */
-export function stageOptionsOf(jobId: string, priority: Priority): JobsOptions {
-  return { ...optionsOf(jobId, priority), attempts: queueLimits.attempts, backoff: { type: 'custom' } };
 }
 
 /** In milliseconds. BullMQ's own exponential backoff has no maximum, and its jitter only shortens a wait. */

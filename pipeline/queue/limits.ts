@@ -9,8 +9,6 @@ export const queueLimits = {
   stalls: 5,
   /** Attempts of a job after transient errors. The waits are 2, 4, 8, 16 and then 30 s: nine minutes in all. */
   attempts: 22,
-  /** Attempts of a job for a language model, each of which may cost money. */
-  modelAttempts: 8,
   backoffMilliseconds: 2_000,
   maxBackoffMilliseconds: 30_000,
   /** Share by which a wait is randomly longer or shorter, so that a hundred jobs do not return at once. */

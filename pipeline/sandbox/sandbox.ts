@@ -1,5 +1,6 @@
 // Detects the protections that this machine offers, and builds the command line of a sandboxed process.
 import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import type { ReadLimits } from '../limits.ts';
@@ -36,10 +37,18 @@ export interface ProgramSource {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
+/** A process cannot raise the hard limits that it inherits, such as those of an account on a shared machine. */
+const inherited = existsSync('/proc/self/limits') ? readFileSync('/proc/self/limits', 'utf8') : '';
+
+function withinInherited(name: 'cpu time' | 'data size', wanted: number): number {
+  const [, hard = Infinity] = new RegExp(`^Max ${name} +\\S+ +(\\d+)`, 'm').exec(inherited) ?? [];
+  return Math.min(wanted, Number(hard));
+}
+
 const tools = {
   unshare: ['-rn'],
   setpriv: ['--pdeathsig', 'KILL'],
-  prlimit: ['--cpu=60'],
+  prlimit: [`--cpu=${withinInherited('cpu time', 60)}`],
 } as const;
 
 let known: Promise<Sandbox> | null = null;
@@ -73,7 +82,11 @@ async function works(tool: string, options: readonly string[]): Promise<boolean>
 }
 
 /** Processor seconds a process may use before the kernel ends it, per second a document may take. */
-export const processorFactor = 4;
+const processorFactor = 4;
+
+/** The processor time of a process's whole life. */
+export const maxProcessorSeconds = ({ totalSeconds }: Pick<ReadLimits, 'totalSeconds'>): number =>
+  withinInherited('cpu time', Math.ceil(totalSeconds * processorFactor));
 
 /** Bytes of data Node reserves before it does anything; nearly all of it is never touched. */
 const nodeReservedBytes = 640 * 2 ** 20;
@@ -97,8 +110,8 @@ export function sandboxCommand({
     ...(sandbox.boundedByKernel
       ? [
           'prlimit',
-          `--data=${nodeReservedBytes + limits.memoryBytes + reservedBytes}`,
-          `--cpu=${Math.ceil(limits.totalSeconds * processorFactor)}`,
+          `--data=${withinInherited('data size', nodeReservedBytes + limits.memoryBytes + reservedBytes)}`,
+          `--cpu=${maxProcessorSeconds(limits)}`,
           '--core=0',
         ]
       : []),

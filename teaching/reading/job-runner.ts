@@ -1,22 +1,21 @@
 // Works through the store's jobs for the language model, in a server or a worker, as their files are imported.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { currentRecord } from '../../pipeline/model/assist.ts';
-import { billedTokens } from '../../pipeline/model/budget.ts';
+import { type Assisted, currentRecord } from '../../pipeline/model/assist.ts';
 import type { ModelClient } from '../../pipeline/model/client.ts';
 import type { Coordination } from '../../pipeline/model/coordination.ts';
 import {
+  budgetOf,
   groupOf,
   isFrom,
   isMarked,
   listJobs,
   type ModelJob,
   markGroup,
-  noteUsage,
   removeJob,
-  usageOf,
 } from '../../pipeline/model/jobs.ts';
-import { type FailedReply, isEndpointFailure } from '../../pipeline/model/reply.ts';
+import { isEndpointFailure } from '../../pipeline/model/reply.ts';
+import { UselessAnswers } from '../../pipeline/model/run.ts';
 import { documentState, listedMeetings } from '../../pipeline/records/repository.ts';
 import { baseVersion } from '../../pipeline/records/versions.ts';
 import { faultOf } from '../../pipeline/run/result.ts';
@@ -24,13 +23,15 @@ import type { Store } from '../../pipeline/store/store.ts';
 import type { AssistReport } from './report.ts';
 import { type Reading, readWithModel } from './run.ts';
 
-export interface JobRunner extends Omit<Reading, 'choice' | 'mode' | 'send'> {
+export interface JobRunner extends Omit<Reading, 'choice'> {
   readonly client: ModelClient;
   /** Takes the jobs of this group. Default: those for workers. */
   readonly group?: string;
   readonly exclusively?: Coordination['exclusively'] | undefined;
   /** Milliseconds to wait after a failure, if not the default. */
   readonly retryPause?: number;
+  /** For each document that `assist --enqueue` selected. */
+  onDocument?(result: Assisted): void;
   onReport(report: AssistReport): void;
   onError(message: string): void;
 }
@@ -42,18 +43,20 @@ const maxAttempts = 3;
 /** A wrong key or address, an empty account or an outage: no document causes these. */
 const endpointStatuses: ReadonlySet<number | undefined> = new Set([401, 402, 403, 404, 502, 503, 529]);
 
-/** Of the jobs that are tried again. */
+/** What a group remembers from one pass to the next. */
 interface Failures {
+  /** By job. */
   readonly attempts: Map<string, number>;
-  /** By group and request: answers that were paid for, but are of no use and so not stored. */
-  readonly unusable: Map<string, FailedReply>;
+  /** By document: an answer that is of no use is not stored, and must not be paid for again with its file's job. */
+  readonly unusable: Map<string, Assisted>;
+  readonly useless: UselessAnswers;
 }
 
 /** Resolves after the signal aborts. */
 export async function runJobs(runner: JobRunner): Promise<void> {
   const { store, signal, retryPause = pauses.afterFailure, exclusively = (work) => work(signal) } = runner;
   const readySince = new Map<string, number>();
-  const failures: Failures = { attempts: new Map(), unusable: new Map() };
+  const failures = new Map<string, Failures>();
   let pause: number = pauses.idle;
   const onFailure = (error: unknown): void => {
     if (!signal.aborted) runner.onError(faultOf(error, 'model').message);
@@ -62,15 +65,17 @@ export async function runJobs(runner: JobRunner): Promise<void> {
   const pass = async (lost: AbortSignal): Promise<void> => {
     const run = { ...runner, signal: AbortSignal.any([signal, lost]) };
     for (const [group, jobs] of Map.groupBy(await listJobs(store), (job) => job.group)) {
-      const isOwn = runner.group ? runner.group === group : isFrom('batch', group);
+      const isOwn = runner.group ? runner.group === group : isFrom('batch', group) || isFrom('selected', group);
       if (run.signal.aborted || !isOwn || (await isMarked(store, group, 'spent'))) continue;
-      const ready = await imported(store, jobs, run.signal);
+      const ready = isFrom('selected', group) ? jobs : await imported(store, jobs, run.signal);
       if (ready.length === 0) continue;
       const since = readySince.get(group) ?? performance.now();
       readySince.set(group, since);
       if (ready.length < jobs.length && performance.now() - since < pauses.gather) continue;
       readySince.delete(group);
-      if (await runGroup(ready, run, failures).catch(onFailure)) pause = retryPause;
+      const known = failures.get(group) ?? { attempts: new Map(), unusable: new Map(), useless: new UselessAnswers() };
+      failures.set(group, known);
+      if (await runGroup(ready, run, known).catch(onFailure)) pause = retryPause;
     }
     // Within the lock, so that the other nodes pause too.
     if (pause > pauses.idle) await sleep(pause, null, { signal });
@@ -87,7 +92,7 @@ async function imported(store: Store, jobs: readonly ModelJob[], signal: AbortSi
   const ready: ModelJob[] = [];
   for (const job of jobs) {
     signal.throwIfAborted();
-    const { record, failure, pending } = await documentState(store, job.fileId);
+    const { record, failure, pending } = await documentState(store, job.id);
     // An answer that was stored just before a crash leaves its file pending, and the run rebuilds it.
     if (pending === null ? (record ?? failure) : record && baseVersion(record.version) === baseVersion(pending))
       ready.push(job);
@@ -96,37 +101,49 @@ async function imported(store: Store, jobs: readonly ModelJob[], signal: AbortSi
 }
 
 /** True if the endpoint failed. Those files keep their jobs. */
-async function runGroup(jobs: readonly ModelJob[], run: JobRunner, { attempts, unusable }: Failures): Promise<boolean> {
-  const { store, client, signal } = run;
+async function runGroup(jobs: readonly ModelJob[], run: JobRunner, failures: Failures): Promise<boolean> {
+  const [{ store }, { attempts, unusable, useless }] = [run, failures];
   const group = jobs[0] && (await groupOf(store, jobs[0]));
   if (!group) return false;
+  const isSelected = isFrom('selected', group.id);
+  const open = new Map(jobs.map((job) => [job.id, job]));
   const [failed, suspected] = [new Set<string>(), new Set<string>()];
-  const send: Reading['send'] = async (request, { fileId }) => {
-    const known = unusable.get(`${group.id} ${request.hash}`);
-    if (known) return { ...known, tokens: { input: 0, output: 0 } };
-    const reply = await client(request, signal);
-    await noteUsage(store, group.id, billedTokens(request, reply));
-    if ('answer' in reply) return reply;
+  const onReply: Reading['onReply'] = (reply, document) => {
+    if ('answer' in reply || !isEndpointFailure(reply.failure)) return;
     const { failure, status } = reply;
-    if (isEndpointFailure(failure)) failed.add(fileId);
-    else unusable.set(`${group.id} ${request.hash}`, reply);
-    if (failure === 'timeout' || (failure === 'http-error' && !endpointStatuses.has(status))) suspected.add(fileId);
-    return reply;
+    const id = isSelected ? document.id : document.fileId;
+    failed.add(id);
+    if (failure === 'timeout' || (failure === 'http-error' && !endpointStatuses.has(status))) suspected.add(id);
   };
-  const files = new Set(jobs.map(({ fileId }) => fileId));
-  const usage = run.usage ?? (await usageOf(store, group.id));
-  const report = await readWithModel({ files }, { ...run, choice: group.choice, mode: 'endpoint', send, usage });
+  const guard: Reading['guard'] = async (id, assist) => {
+    const result = unusable.get(id) ?? (await (run.guard ? run.guard(id, assist) : assist()));
+    if (result.failure && !isEndpointFailure(result.failure)) unusable.set(id, result);
+    const job = isSelected && result.status !== 'waiting' && open.get(id);
+    if (job) run.onDocument?.(result);
+    if (job && result.status !== 'failed' && open.delete(id)) await removeJob(store, job);
+    return result;
+  };
+  const ids = new Set(open.keys());
+  const report = await readWithModel(isSelected ? { ids } : { files: ids }, {
+    ...run,
+    ...(isSelected && { byDefault: 'all' }),
+    choice: group.choice,
+    budget: run.budget ?? (await budgetOf(store, group)),
+    useless,
+    guard,
+    onReply,
+  });
   run.onReport(report);
-  if (report.documents.failed && failed.size === 0) await markGroup(store, group.id, 'failed');
-  for (const job of jobs) {
-    const { key, fileId } = job;
-    if (suspected.has(fileId)) attempts.set(key, (attempts.get(key) ?? 0) + 1);
-    const isDone = report.stop === null ? !failed.has(fileId) : await isAnswered(store, fileId, report);
+  if (useless.areTooMany || (report.documents.failed && failed.size === 0)) await markGroup(store, group.id, 'failed');
+  for (const job of open.values()) {
+    const { key, id } = job;
+    if (suspected.has(id)) attempts.set(key, (attempts.get(key) ?? 0) + 1);
+    const isDone = report.stop === null ? !failed.has(id) : !isSelected && (await isAnswered(store, id, report));
     const isGivenUp = (attempts.get(key) ?? 0) >= maxAttempts;
     if (isGivenUp) await markGroup(store, group.id, 'failed');
     if (isDone || isGivenUp) await removeJob(store, job);
   }
-  if (report.stop === 'budget') await markGroup(store, group.id, 'spent');
+  if (report.stop === 'budget' || useless.areTooMany) await markGroup(store, group.id, 'spent');
   return failed.size > 0;
 }
 

@@ -14,17 +14,10 @@ export type LocalRun = Pick<Reading, 'store' | 'jobs' | 'signal' | 'onStep' | 'b
 
 export async function readLocally(scope: Scope, plan: ModelPlan, run: LocalRun): Promise<AssistReport> {
   const { request: settings, endpoint, choice, requestFile } = plan;
-  const client = endpoint && (await openClient(endpoint));
+  const client = endpoint ? await openClient(endpoint) : undefined;
   const file = requestFile === undefined ? null : await openRequestFile(requestFile, run.store, settings);
   const rebuilder = openRebuilder({ ...run, jobs: Math.min(run.jobs, availableParallelism()) });
-  const report = await readWithModel(scope, {
-    ...run,
-    rebuilder,
-    settings,
-    choice,
-    mode: file ? 'requests' : client ? 'endpoint' : 'dry-run',
-    send: file?.send ?? (async (request) => client?.(request, run.signal) ?? null),
-  })
+  const report = await readWithModel(scope, { ...run, rebuilder, settings, choice, client, write: file?.send })
     .finally(rebuilder.close)
     .finally(file?.close);
   return file ? { ...report, requestFiles: file.paths } : report;

@@ -3,10 +3,10 @@
 import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
 import { requireAppliedMasks } from '../../pipeline/masks/repository.ts';
 import { type Assisted, assistDocument, type Send } from '../../pipeline/model/assist.ts';
-import { costOf, noUsage, type Usage, withinBudget } from '../../pipeline/model/budget.ts';
-import { assistEach } from '../../pipeline/model/run.ts';
+import { Budget, costOf } from '../../pipeline/model/budget.ts';
+import { assistEach, UselessAnswers } from '../../pipeline/model/run.ts';
 import { documentsIn, openWork, type Scope, selectDocuments } from '../../pipeline/model/selection.ts';
-import type { RequestSettings } from '../../pipeline/model/settings.ts';
+import { openSender, type Route } from '../../pipeline/model/sender.ts';
 import { openTranscriber } from '../../pipeline/model/transcription/transcribe.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import type { ModelChoice } from '../../schemas/model-choice.ts';
@@ -21,43 +21,46 @@ export interface Steps {
   readonly signal: AbortSignal;
   /** Goes on when the endpoint keeps failing, so that every record says so. */
   readonly triesAll?: boolean;
+  readonly useless?: UselessAnswers | undefined;
   /** Called as each step starts. The report fills as the run goes on. */
   onStep?(total: number, report: AssistReport): { add(result?: StepResult): void; end?(): void };
 }
 
-export interface Reading extends Steps {
-  readonly settings: RequestSettings;
+export interface Reading extends Steps, Omit<Route, 'budget'> {
   readonly choice: ModelChoice;
   /** What is read if the choice names nothing. No profile is learned then. Default: `doubtful`. */
   readonly byDefault?: 'all' | 'doubtful' | undefined;
-  readonly mode: 'endpoint' | 'dry-run' | 'requests';
-  readonly send: Send;
-  /** What earlier runs have used of the same budget. */
-  readonly usage?: Usage;
+  /** One that is shared with other runs. Default: that of the choice. */
+  readonly budget?: Budget | undefined;
   /** For servers and workers, which learn in another process. */
   openTeaching?(ids: ReadonlySet<string>, signal: AbortSignal): ModelTeaching;
   /** Lets the caller skip a document, or join a request that is under way. */
   guard?(id: string, assist: () => Promise<Assisted>): Promise<Assisted>;
 }
 
+type Run = Reading & { readonly send: Send };
+
 /** Repeating a run resumes it. An interruption is reported as its `stop`; a failure of the store rejects. */
 export async function readWithModel(scope: Scope, given: Reading): Promise<AssistReport> {
-  const { store, settings, choice, mode, signal } = given;
-  const report = emptyReport(mode, given.usage ?? noUsage());
+  const {
+    store,
+    settings,
+    choice,
+    signal,
+    client,
+    budget = new Budget(choice),
+    useless = new UselessAnswers(),
+  } = given;
+  const report = emptyReport(client ? 'endpoint' : given.write ? 'requests' : 'dry-run', budget.usage);
+  // A mask that is added meanwhile ends the run, instead of failing each document.
   const blocked = new AbortController();
-  const checked: Send = async (request, document) => {
-    // A mask that is added meanwhile ends the run, instead of failing each document.
-    if (!settings.sendConfidential) await requireAppliedMasks(store).catch((error) => blocked.abort(error));
-    blocked.signal.throwIfAborted();
-    return mode === 'dry-run' ? null : given.send(request, document);
-  };
-  // One at a time keeps the lines of a request file, and what a budget admits, in the same order on every run.
-  const jobs = mode === 'endpoint' ? given.jobs : 1;
   const run = {
     ...given,
-    jobs,
+    useless,
+    // One at a time keeps the lines of a request file, and what a budget admits, in the same order on every run.
+    jobs: client ? given.jobs : 1,
     signal: AbortSignal.any([signal, blocked.signal]),
-    send: withinBudget(checked, report.usage, choice),
+    send: openSender({ ...given, budget, useless, onBlocked: (error) => blocked.abort(error) }),
   };
   if (!settings.sendConfidential) await requireAppliedMasks(store);
   try {
@@ -73,11 +76,11 @@ export async function readWithModel(scope: Scope, given: Reading): Promise<Assis
 }
 
 /** Returns the documents that can be read. A transcription may divide its file into other meetings. */
-async function transcribe(scope: Scope, run: Reading, report: AssistReport): Promise<Set<string>> {
-  const { store, choice, mode } = run;
+async function transcribe(scope: Scope, run: Run, report: AssistReport): Promise<Set<string>> {
+  const { store, choice } = run;
   const before = await documentsIn(store, scope);
   if (!choice.transcribe) return new Set(before.keys());
-  const rebuilder = mode === 'dry-run' ? null : run.rebuilder;
+  const rebuilder = report.mode === 'dry-run' ? null : run.rebuilder;
   const transcriber = openTranscriber({
     ...run,
     rebuilder,
@@ -102,8 +105,9 @@ async function transcribe(scope: Scope, run: Reading, report: AssistReport): Pro
 }
 
 /** Returns the documents that it selected. */
-async function read(ids: ReadonlySet<string>, run: Reading, report: AssistReport): Promise<Set<string>> {
-  const { store, choice, mode, signal, guard = (_id, assist) => assist() } = run;
+async function read(ids: ReadonlySet<string>, run: Run, report: AssistReport): Promise<Set<string>> {
+  const { store, choice, signal, guard = (_id, assist) => assist() } = run;
+  const { mode } = report;
   const reads = choice.modelReads ?? run.byDefault ?? 'doubtful';
   const teaching = run.openTeaching?.(ids, signal) ?? openModelTeaching(store, ids, signal);
   const assistance = { ...run, rebuilder: mode === 'dry-run' ? null : run.rebuilder };
@@ -129,7 +133,7 @@ export const learnsProfiles = ({ modelReads }: ModelChoice): boolean => modelRea
 /** Does nothing once the run has stopped. */
 export async function runStep(
   ids: readonly string[],
-  { jobs, signal, onStep, triesAll }: Steps,
+  { jobs, signal, onStep, triesAll, useless }: Steps,
   report: AssistReport,
   assist: (id: string) => Promise<StepResult>,
 ): Promise<void> {
@@ -141,7 +145,9 @@ export async function runStep(
     progress?.add(result);
   };
   const [usage, isLive] = [report.usage, report.mode === 'endpoint' && !triesAll];
-  report.stop = await assistEach(ids, { jobs, signal, usage, isLive, assist, onDocument }).finally(progress?.end);
+  report.stop = await assistEach(ids, { jobs, signal, usage, useless, isLive, assist, onDocument }).finally(
+    progress?.end,
+  );
 }
 
 /** Learns profiles from the stored answers, and applies them. Rejects when the signal aborts. */

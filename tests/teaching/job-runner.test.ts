@@ -1,18 +1,25 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { addJob, isMarked, listJobs, newGroup } from '../../pipeline/model/jobs.ts';
+import { addJob, countJobs, isMarked, listJobs, newGroup } from '../../pipeline/model/jobs.ts';
 import { errorReply, type Reply } from '../../pipeline/model/reply.ts';
 import { runJobs } from '../../teaching/reading/job-runner.ts';
 import { answerTo, archiveOf, minutes, settings } from '../pipeline/model/samples.ts';
 
-/** A worker on a volume of two meetings. */
-async function work(origin: Parameters<typeof newGroup>[0], replyTo: (text: string, earlier: number) => Reply) {
-  const { store, rebuilder, id } = await archiveOf(minutes(2031), minutes(2032));
+/** A worker on a volume of several meetings. */
+async function work(
+  origin: Parameters<typeof newGroup>[0],
+  replyTo: (text: string, earlier: number) => Reply,
+  length = 2,
+) {
+  const { store, rebuilder, id } = await archiveOf(...Array.from({ length }, (_, i) => minutes(2031 + i)));
   const group = newGroup(origin, {});
   await addJob(store, id, group);
   const [stop, sent, passes] = [new AbortController(), [] as string[], vi.fn()];
   const running = runJobs({
     ...{ store, rebuilder, settings, jobs: 1, signal: stop.signal, byDefault: 'all', retryPause: 0 },
-    client: async ({ text }) => replyTo(text, sent.push(text) - 1),
+    async client({ body, text }, _signal, meter) {
+      const post = async () => ({ reply: replyTo(text, sent.push(text) - 1) });
+      return (await (meter?.(body, post) ?? post())).reply;
+    },
     exclusively: (pass) => pass(stop.signal).then(passes),
     onReport: () => undefined,
     onError: (message) => expect.unreachable(message),
@@ -21,7 +28,8 @@ async function work(origin: Parameters<typeof newGroup>[0], replyTo: (text: stri
     stop.abort();
     return running;
   });
-  const hasEnded = async () => (origin === 'batch' ? (await listJobs(store)).length === 0 : passes.mock.calls.length);
+  const hasEnded = async () =>
+    ['batch', 'selected'].includes(origin) ? (await countJobs(store)).waiting === 0 : passes.mock.calls.length;
   await vi.waitUntil(hasEnded, 55_000);
   return { sent, hasFailed: await isMarked(store, group.id, 'failed') };
 }
@@ -46,4 +54,19 @@ it('gives up on a request that keeps failing, and pays for an unusable answer on
   );
   expect(['2031', '2032'].map((year) => sent.filter((text) => text.includes(year)).length)).toEqual([1, 3]);
   expect(hasFailed).toBe(true);
+});
+
+it('sends only the selected meeting, and keeps the job of its file', async () => {
+  const { store, id } = await archiveOf(minutes());
+  await addJob(store, id, newGroup('batch', { transcribe: 'all' }));
+  await addJob(store, id, newGroup('selected', {}));
+  expect(await listJobs(store)).toHaveLength(2);
+  expect((await work('selected', (text) => ({ answer: answerTo(text) }))).sent).toEqual([
+    expect.stringContaining('2031'),
+  ]);
+});
+
+it('stops a group after three useless answers', async () => {
+  const { sent, hasFailed } = await work('batch', () => ({ failure: 'invalid' }), 5);
+  expect([sent.length, hasFailed]).toEqual([3, true]);
 });

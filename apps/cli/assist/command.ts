@@ -107,22 +107,19 @@ async function assist(options: AssistOptions, command: Command): Promise<void> {
   }
 }
 
-/** A choice makes a job of each file in the store. Without one, single documents go to the queue in Redis. */
+/** A choice for the whole store makes a job of each file, and the worker selects. Otherwise each document is a job. */
 async function enqueue(ids: ReadonlySet<string> | null, choice: ModelChoice, context: RunContext): Promise<void> {
   const { store, settings, byDefault } = context;
-  const hasChoice = Object.keys(choice).length > 0;
-  if (hasChoice && ids)
-    throw new MinutebookError(
-      'bad_args',
-      'With --where, --enqueue takes no --model-reads, --transcribe or budget. Leave out --enqueue.',
-    );
-  const redis = await demandRedis();
-  const queued = hasChoice
+  if (ids && choice.transcribe)
+    throw new MinutebookError('bad_args', 'With --where, --enqueue takes no --transcribe. Leave out --enqueue.');
+  // The workers need it.
+  await demandRedis();
+  const isBatch = !ids && Object.keys(choice).length > 0;
+  const queued = isBatch
     ? [...new Set((await documentsIn(store, null)).values())]
     : await selectDocuments(store, { ids, filter: byDefault === 'all' ? 'unreviewed' : 'doubtful' });
-  const group = newGroup('batch', { modelReads: byDefault, ...choice });
-  if (hasChoice) for (const fileId of queued) await addJob(store, fileId, group);
-  else await (await import('../../../pipeline/model/queue.ts')).enqueueForModel(redis, store, queued);
+  const group = isBatch ? newGroup('batch', { modelReads: byDefault, ...choice }) : newGroup('selected', choice);
+  for (const id of queued) await addJob(store, id, group);
   if (settings.json) printJson({ queued: queued.length });
   else if (!settings.quiet) print(`Queued ${counted(queued.length, 'document')} for \`minutebook work --model NAME\`.`);
 }

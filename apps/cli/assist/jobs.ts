@@ -22,7 +22,7 @@ const intervals = { look: 1, line: 10 } as const;
 export function jobsText({ waiting, stopped, usage, cost, hasFailures }: GroupStatus): string {
   return [
     row('model jobs', waiting, pc.yellow, 'waiting for `minutebook work --model NAME` or the server'),
-    row('over budget', stopped, pc.yellow, 'not sent to the model; enqueue them again, or restart the server'),
+    row('not sent', stopped, pc.yellow, 'over budget or after useless answers; enqueue again, or restart the server'),
     hasFailures && "Some documents got no usable answer. The workers' logs say why.",
     usage?.requests && usageText({ mode: 'endpoint', usage, cost }),
   ]
@@ -30,12 +30,12 @@ export function jobsText({ waiting, stopped, usage, cost, hasFailures }: GroupSt
     .join('\n');
 }
 
-/** Includes the queue of `assist --enqueue`, if Redis is configured and answers. */
+/** Includes those that an earlier release queued in Redis, if it is configured and answers. */
 export async function allJobs(store: Store): Promise<JobCounts> {
   const { waiting, stopped } = await countJobs(store);
   const queued = await configuredServices()
     .then(async ({ redis }) =>
-      redis ? (await import('../../../pipeline/model/queue.ts')).countQueued(redis, store) : 0,
+      redis ? (await import('../../../pipeline/model/legacy-queue.ts')).countLegacyJobs(redis, store) : 0,
     )
     .catch(() => 0);
   return { waiting: waiting + queued, stopped };

@@ -22,7 +22,8 @@ const statusLabels: Record<Assisted['status'], string> = {
 
 const stopMessages: Record<NonNullable<AssistStop>, string> = {
   budget: 'Stopped at the budget. Run the command again to continue, or raise --max-cost or --max-tokens.',
-  endpoint: 'Stopped because the endpoint keeps failing. Run the command again to continue.',
+  endpoint:
+    'Stopped because the endpoint keeps failing, or its answers cannot be used. Fix the cause, and run the command again to continue.',
   interrupted: 'Interrupted. Run the command again to continue.',
 };
 

@@ -1,9 +1,9 @@
-// The part of `minutebook work` that serves the language model: the store's jobs, and the queue of `assist --enqueue`.
+// The part of `minutebook work` that serves the language model.
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
-import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
+import { openClient } from '../../../pipeline/model/client.ts';
 import { openCoordination } from '../../../pipeline/model/coordination.ts';
-import { openModelWorker } from '../../../pipeline/model/queue.ts';
+import { moveLegacyJobs } from '../../../pipeline/model/legacy-queue.ts';
 import type { ModelSettings } from '../../../pipeline/model/settings.ts';
 import { openStore } from '../../../pipeline/store/address.ts';
 import { runJobs } from '../../../teaching/reading/job-runner.ts';
@@ -20,34 +20,35 @@ export async function startModelWork(
   const { json, quiet, jobs } = settings;
   const log = (kind: string, event: object): void =>
     notice(JSON.stringify({ time: new Date().toISOString(), kind, ...event }));
-  const show = (event: { readonly name?: string; readonly message?: string }): void => {
-    if (json) log('model', event);
-    else if (event.message && !quiet) notice(oneLine(`${event.name ?? 'model'}: ${event.message}`, Infinity));
+  const onError = (message: string): void => {
+    if (json) log('model', { message });
+    else if (!quiet) notice(oneLine(`model: ${message}`, Infinity));
   };
   const [redis, store] = [await demandRedis(), await openStore(address, { create: false })];
-  const direct = await openClient(model.endpoint);
+  const client = await openClient(model.endpoint);
   const coordination = openCoordination(redis, store);
-  const client: ModelClient = async (request, signal) => {
-    await coordination.awaitTurn(modelRate, signal);
-    return direct(request, signal);
-  };
   const closing = new AbortController();
   const { signal } = closing;
   const rebuilder = openRebuilder({ store, address });
-  const onError = (message: string): void => show({ message });
-  const shared = { store, rebuilder, client, settings: model.request, jobs, signal, onError };
-  const queue = openModelWorker({ ...shared, redis, requestsPerMinute: modelRate, onDocument: show });
+  const legacyQueue = moveLegacyJobs(redis, store, onError);
   const running = runJobs({
-    ...shared,
+    store,
+    rebuilder,
+    client,
+    settings: model.request,
+    jobs,
+    signal,
+    onError,
+    onDocument: (result) => json && log('model', result),
+    awaitTurn: (stopped) => coordination.awaitTurn(modelRate, stopped),
     exclusively: coordination.exclusively,
     openTeaching: openLearnerProcess(address, signal).openTeaching,
     onReport: (report) => (json ? log('model-run', report) : showAssistReport(report, settings, {}, notice)),
   });
   return {
     async close() {
-      const closed = queue.close();
       closing.abort();
-      await Promise.all([closed, running]);
+      await Promise.all([legacyQueue[Symbol.asyncDispose](), running]);
       await rebuilder.close();
       coordination.close();
     },

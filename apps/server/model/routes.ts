@@ -1,7 +1,8 @@
 // Routes that let a reviewer send a document to the configured language model, and take its answer out again.
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { requireAppliedMasks } from '../../../pipeline/masks/repository.ts';
 import { assistDocument, revertDocument, type Send } from '../../../pipeline/model/assist.ts';
+import { Budget } from '../../../pipeline/model/budget.ts';
+import { openSender } from '../../../pipeline/model/sender.ts';
 import { assistResult, configuredModel } from '../../../schemas/model.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
@@ -49,11 +50,13 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
     async ({ params: { id } }) => {
       await requireRecord(context, id);
       const texts: string[] = [];
-      const send: Send = async ({ text }) => {
+      const write: Send = async ({ text }) => {
         texts.push(text);
         return null;
       };
-      await assistDocument(id, { store, rebuilder: null, settings: service.requireModel().request, send });
+      const settings = service.requireModel().request;
+      const send = openSender({ store, settings, signal: closing, budget: new Budget(), write });
+      await assistDocument(id, { store, rebuilder: null, settings, send });
       return { texts };
     },
   );
@@ -70,8 +73,13 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
     async ({ params: { id } }) => {
       await requireRecord(context, id);
       const reading = service.reading(closing);
-      if (!reading.settings.sendConfidential) await requireAppliedMasks(store);
-      const { status, message = null } = await service.guard(id, () => assistDocument(id, reading));
+      const send = openSender({ ...reading, budget: service.budget });
+      const { status, message = null } = await service.guard(id, () => assistDocument(id, { ...reading, send }));
+      if (status === 'waiting')
+        throw new MinutebookError(
+          'conflict',
+          "The server's budget is spent. Its operator can restart it with a new one.",
+        );
       if (status === 'failed') throw new MinutebookError('model_failed', message ?? '');
       return { status, message };
     },

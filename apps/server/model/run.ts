@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { listDocumentPage } from '../../../catalogue/browse/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { type Assisted, currentRecord, revertDocument } from '../../../pipeline/model/assist.ts';
-import { costOf, noUsage } from '../../../pipeline/model/budget.ts';
-import { newGroup } from '../../../pipeline/model/jobs.ts';
+import { Budget, costOf, noUsage } from '../../../pipeline/model/budget.ts';
+import { newGroup, noteUsage } from '../../../pipeline/model/jobs.ts';
 import { documentsIn } from '../../../pipeline/model/selection.ts';
 import { choiceOf } from '../../../pipeline/model/settings.ts';
 import type { ModelChoice } from '../../../schemas/model-choice.ts';
@@ -42,7 +42,7 @@ export class ModelRun {
     this.start('estimate', async (signal) => {
       this.ids = await this.select();
       const choice = { ...this.choice, maxCost: undefined, maxTokens: undefined };
-      const report = await this.read({ ...service.reading(signal), choice, mode: 'dry-run' }, async (id, assist) => {
+      const report = await this.read({ ...service.reading(signal), choice, client: undefined }, async (id, assist) => {
         const result = await assist();
         if (result.status === 'waiting') this.planned.push(id);
         return result;
@@ -59,10 +59,14 @@ export class ModelRun {
       throw new MinutebookError('conflict', 'Only a finished estimate can be sent. Make a new one.');
     const { service, choice } = this;
     const uploads = this.request.uploads && !service.context.intake.modelJobs ? newGroup('app', choice) : undefined;
+    const budget = new Budget(choice, {
+      parent: service.budget,
+      onCharge: uploads && ((tokens) => noteUsage(service.context.store, uploads.id, tokens)),
+    });
     const planned = new Set(this.planned);
     if (!choice.transcribe && choice.modelReads !== 'sample') this.ids = planned;
     this.start('send', (signal) =>
-      this.read({ ...service.reading(signal, uploads), choice, mode: 'endpoint' }, async (id, assist) => {
+      this.read({ ...service.reading(signal), choice, budget }, async (id, assist) => {
         // Transcription makes meetings that no estimate could count.
         if (!planned.has(id) && !choice.transcribe) return unchanged(id);
         this.touched.push(id);

@@ -1,8 +1,8 @@
 // The server's language model: its endpoint, its budget, and the uploads that go to it.
 import type { FastifyBaseLogger } from 'fastify';
 import PQueue from 'p-queue';
-import type { Assisted, Send } from '../../../pipeline/model/assist.ts';
-import { BudgetSpent, billedTokens, noUsage, withinBudget } from '../../../pipeline/model/budget.ts';
+import type { Assisted } from '../../../pipeline/model/assist.ts';
+import { Budget } from '../../../pipeline/model/budget.ts';
 import { type ModelClient, openClient } from '../../../pipeline/model/client.ts';
 import { openCoordination } from '../../../pipeline/model/coordination.ts';
 import {
@@ -26,8 +26,10 @@ const concurrency = 2;
 
 export class ModelService {
   readonly context: ServerContext;
-  /** Holds the operator's choice, whose budget covers all that this server sends. */
+  /** Holds the operator's choice. */
   readonly group: JobGroup;
+  /** The operator's. It covers all that this server sends. */
+  readonly budget: Budget;
   /** The latest failure with an upload. */
   problem: string | null = null;
   #model: ModelSettings | undefined;
@@ -35,13 +37,14 @@ export class ModelService {
   #following: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
   readonly #log: FastifyBaseLogger;
   readonly #learner: ReturnType<typeof openLearnerProcess>;
-  readonly #usage = noUsage();
   readonly #queue = new PQueue({ concurrency });
   readonly #running = new Map<string, Promise<Assisted>>();
 
   constructor(context: ServerContext, log: FastifyBaseLogger) {
     this.context = context;
     this.group = newGroup(context.model ? 'uploads' : 'batch', context.modelChoice ?? {});
+    const { id, choice } = this.group;
+    this.budget = new Budget(choice, { onCharge: (tokens) => noteUsage(context.store, id, tokens) });
     this.#model = context.model;
     this.#log = log;
     this.#learner = openLearnerProcess(context.store.place, context.closing);
@@ -69,23 +72,15 @@ export class ModelService {
     return result;
   };
 
-  /** What every run on this server shares. The tokens count for `group`. */
-  reading(signal: AbortSignal, group: JobGroup = this.group): Omit<Reading, 'choice' | 'mode'> {
+  /** What every run on this server shares. */
+  reading(signal: AbortSignal): Omit<Reading, 'choice'> & { readonly client: ModelClient } {
     const { store, rebuilder } = this.context;
-    const client = this.#connect();
-    const noted: Send = async (request) => {
-      const reply = await client(request, signal);
-      await noteUsage(store, group.id, billedTokens(request, reply));
-      return reply;
-    };
-    const limited: Send = async (...call) => {
-      const reply = await withinBudget(noted, this.#usage, this.group.choice)(...call);
-      if (reply) return reply;
-      throw new BudgetSpent('conflict', "The server's budget is spent. Its operator can restart it with a new one.");
-    };
-    const [settings, send] = [this.requireModel().request, limited];
+    const { request: settings, endpoint } = this.requireModel();
+    this.#client ??= openClient(endpoint);
+    const opened = this.#client;
+    const client: ModelClient = async (...call) => (await opened)(...call);
     const { openTeaching } = this.#learner;
-    return { store, rebuilder, settings, send, signal, jobs: concurrency, openTeaching, guard: this.guard };
+    return { store, rebuilder, settings, client, signal, jobs: concurrency, openTeaching, guard: this.guard };
   }
 
   /** Follows the operator's choice, also for the uploads that an earlier server left unfinished. */
@@ -93,8 +88,8 @@ export class ModelService {
     const { store } = this.context;
     const { modelReads, transcribe } = this.group.choice;
     if (!modelReads && !transcribe) return;
-    for (const { fileId, group } of await listJobs(store))
-      if (this.#model && isFrom('uploads', group)) await addJob(store, fileId, this.group);
+    for (const { id, group } of await listJobs(store))
+      if (this.#model && isFrom('uploads', group)) await addJob(store, id, this.group);
     this.follow(this.group);
   }
 
@@ -104,14 +99,14 @@ export class ModelService {
     intake.modelJobs = group;
     if (!this.#model) return;
     const stop = new AbortController();
-    const reading = { ...this.reading(AbortSignal.any([stop.signal, closing])), client: this.#connect() };
+    const reading = this.reading(AbortSignal.any([stop.signal, closing]));
     const run = async (): Promise<void> => {
       await ready;
       const coordination = redis && openCoordination(redis, store);
       await runJobs({
         ...reading,
         group: group.id,
-        ...(group === this.group && { usage: this.#usage }),
+        ...(group === this.group && { budget: this.budget }),
         exclusively: coordination?.exclusively,
         onError: (message) => {
           this.problem = message;
@@ -146,11 +141,5 @@ export class ModelService {
   async #stop(): Promise<void> {
     this.#following?.stop.abort();
     await this.#following?.ended;
-  }
-
-  #connect(): ModelClient {
-    this.#client ??= openClient(this.requireModel().endpoint);
-    const opened = this.#client;
-    return async (request, signal) => (await opened)(request, signal);
   }
 }

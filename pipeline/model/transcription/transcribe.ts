@@ -10,7 +10,8 @@ import { nameInResult } from '../../records/backlog.ts';
 import { documentState } from '../../records/repository.ts';
 import { keys } from '../../store/keys.ts';
 import { type NewPage, supplyTranscription } from '../../transcriptions/repository.ts';
-import type { Assistance, Assisted } from '../assist.ts';
+import type { Assistance, Assisted, Send } from '../assist.ts';
+import { countRestrictions } from '../disclosure.ts';
 import type { FailedReply, Reply } from '../reply.ts';
 import { isFinalFailure, notedRequest, storedPageReply, storePageReply } from '../repository.ts';
 import type { ModelRequest } from '../request.ts';
@@ -53,6 +54,7 @@ interface OpenFile extends TranscriberOptions {
   readonly id: string;
   readonly path: string;
   readonly writer: PdfWriter;
+  readonly restrictions: number;
 }
 
 const maxMessages = 3;
@@ -64,6 +66,7 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
     async transcribe(fileId) {
       const named = await documentState(store, fileId);
       const id = named.fileId;
+      const restrictions = await countRestrictions(store, id);
       let file = id === fileId ? named : await documentState(store, id);
       if (rebuilder && file.pending !== null && (file.record ?? file.failure)) {
         // An earlier run may have been interrupted before the rebuild.
@@ -76,7 +79,7 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
       opened ??= openPdfWriter(store, { signal });
       const writer = await opened;
       const outcomes = await writer.withOriginal(id, (path) =>
-        transcribePages(pages, { ...options, id, path, writer }),
+        transcribePages(pages, { ...options, id, path, writer, restrictions }),
       );
       const earlier = new Map(selected.map(({ page, over }) => [page.number, over]));
       const accepted = outcomes.flatMap((outcome) =>
@@ -96,7 +99,14 @@ async function transcribePages(pages: readonly PageModel[], file: OpenFile): Pro
   let { send } = file;
   const tasks = pages.map((page) => async (): Promise<Outcome> => {
     try {
-      const outcome = await transcribePage(page, { ...file, send });
+      let wasBilled = false;
+      const watched: Send = async (...call) => {
+        const reply = await send(...call);
+        wasBilled = Boolean(reply?.tokens?.input);
+        return reply;
+      };
+      const outcome = await transcribePage(page, { ...file, send: watched });
+      if (wasBilled && outcome.kind !== 'waiting') file.useless?.count(outcome.kind !== 'refused');
       if ('failed' in outcome) send = async () => null;
       return outcome;
     } catch (error) {
@@ -140,11 +150,14 @@ async function transcribePage(page: PageModel, file: OpenFile): Promise<Outcome>
   return { kind: 'transcribed', page: storedPage(number, settings.model, answer, ink, placeLines(answer, ink)) };
 }
 
-async function replyTo(request: ModelRequest, { id, store, send }: OpenFile): Promise<Reply<PageAnswer> | null> {
+async function replyTo(
+  request: ModelRequest,
+  { id, store, send, restrictions }: OpenFile,
+): Promise<Reply<PageAnswer> | null> {
   const address = { fileId: id, hash: request.hash };
   const stored = await storedPageReply(store, address);
   if (stored) return stored;
-  const reply = await send(request, { id, fileId: id });
+  const reply = await send(request, { id, fileId: id, restrictions });
   if (reply === null) return null;
   if ((await store.stat(keys.original(id))) === null)
     throw new MinutebookError('bad_args', `Document ${id} was removed while the model read it.`);

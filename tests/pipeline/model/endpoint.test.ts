@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { noUsage, withinBudget } from '../../../pipeline/model/budget.ts';
+import { noUsage } from '../../../pipeline/model/budget.ts';
 import { openClient } from '../../../pipeline/model/client.ts';
 import type { ModelRequest } from '../../../pipeline/model/request.ts';
 import { assistEach } from '../../../pipeline/model/run.ts';
@@ -81,17 +81,6 @@ describe('recovery', () => {
     const { run, record } = await against((text, earlier) => completion(earlier > 1 ? fenced(text) : ''));
     expect([(await run()).status, (await run()).status]).toEqual(['failed', 'applied']);
     expect(modelIssues(await record())).toEqual([]);
-  });
-
-  it('stops at the budget, and resumes within a document', async () => {
-    const { assistWith, send, received } = await against(good);
-    const usage = noUsage();
-    expect((await assistWith(withinBudget(send, usage, { maxTokens: 4000 }), { chunkSize: 300 })).status).toBe(
-      'waiting',
-    );
-    expect(usage).toEqual({ requests: 1, inputTokens: 2000, outputTokens: 300, budgetReached: true });
-    expect((await assistWith(send, { chunkSize: 300 })).status).toBe('applied');
-    expect(received).toHaveLength(2);
   });
 
   it('ends a run whose endpoint keeps failing', async () => {

@@ -24,7 +24,7 @@ export const setupMessages = defineMessages({
     follow: 'Do the same with later uploads, until I disconnect or the app stops',
     following: (host: string | undefined) => `Uploads are sent to the language model${host ? ` at ${host}` : ''}.`,
     waiting: (count: number) => `Files waiting: ${count}.`,
-    stopped: (count: number) => `The budget is spent. Files not sent: ${count}.`,
+    stopped: (count: number) => `The budget is spent, or the answers could not be used. Files not sent: ${count}.`,
     spent: (cost: string) => `Cost so far: ${cost}.`,
   },
   da: {
@@ -49,7 +49,7 @@ export const setupMessages = defineMessages({
     follow: 'Gør det samme med senere filer, til jeg afbryder, eller programmet stopper',
     following: (host) => `Nye filer sendes til sprogmodellen${host ? ` på ${host}` : ''}.`,
     waiting: (count) => `Filer, der venter: ${count}.`,
-    stopped: (count) => `Budgettet er brugt. Filer, der ikke er sendt: ${count}.`,
+    stopped: (count) => `Budgettet er brugt, eller svarene kunne ikke bruges. Filer, der ikke er sendt: ${count}.`,
     spent: (cost) => `Pris indtil nu: ${cost}.`,
   },
 });
