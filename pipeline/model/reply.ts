@@ -1,6 +1,7 @@
 // Classifies what an endpoint or a batch file returned for one request.
 import * as z from 'zod';
 import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/model.ts';
+import { answerIn, message } from './answer-text.ts';
 import type { Tokens } from './request.ts';
 import { pageAnswer } from './transcription/prompt.ts';
 import { isTruncated } from './truncation.ts';
@@ -9,7 +10,7 @@ export interface FailedReply {
   readonly failure: ModelFailure;
   /** The server's own message. It is shown but never stored. */
   readonly detail?: string | undefined;
-  /** Of an `http-error`. */
+  /** Of an error, even if it came inside a response with status 200. */
   readonly status?: number | undefined;
 }
 
@@ -19,11 +20,14 @@ export type Reply<Answer = ModelAnswer> = ({ readonly answer: Answer } | FailedR
 };
 
 const choice = z.object({
-  finish_reason: z.string().nullish(),
-  message: z.object({ content: z.string().nullish(), refusal: z.string().nullish() }),
+  finish_reason: z.string().catch(''),
+  message: message.nullish(),
+  error: z.unknown().optional(),
 });
 const completion = z.object({
-  choices: z.tuple([choice], z.unknown()),
+  choices: z.tuple([choice], z.unknown()).optional().catch(undefined),
+  error: z.unknown().optional(),
+  object: z.unknown().optional(),
   system_fingerprint: z.unknown().optional(),
   usage: z
     .object({
@@ -38,7 +42,12 @@ const completion = z.object({
 const maxDetailLength = 300;
 
 /** Servers share no code for it. These are the codes and messages of OpenAI, llama.cpp, vLLM and others. */
-const overflow = /context[ _](?:length|size|window)|maximum model length|(?:prompt|input) is too long/i;
+const overflow =
+  /context[ _](?:length|size|window|limit)|maximum model length|(?:prompt|input) is too long|input token count.{0,30}exceeds|request too large/i;
+/** Codes and finish reasons of content filters. Those in capitals are Gemini's. */
+const filtered =
+  /content[_ ](?:filter(?!_error)|policy|management policy)|was flagged|flagged_input|safety system|^refusal$|PROHIBITED_CONTENT|SAFETY\b|RECITATION|BLOCKLIST|SPII/;
+const cutOff = /^(?:length|model_length|max_tokens)$/i;
 
 /** A shorter request may succeed. */
 export const isTooLong = (reply: Reply<unknown>): boolean =>
@@ -48,38 +57,65 @@ export const isTooLong = (reply: Reply<unknown>): boolean =>
 export const isEndpointFailure = (failure: ModelFailure | undefined): boolean =>
   failure === 'unreachable' || failure === 'http-error' || failure === 'rate-limited' || failure === 'timeout';
 
+/** Gemini puts an error into a list. */
+const unlisted = (body: unknown): unknown => (Array.isArray(body) ? body[0] : body);
+
 export function completionReply(body: unknown, minTokens = 0, isPage = false): Reply<unknown> {
-  const { data } = completion.safeParse(body);
-  if (!data) return { failure: 'http-error', detail: 'The response is not a chat completion.' };
-  const [{ finish_reason: reason, message }] = data.choices;
-  const { usage } = data;
+  const { data } = completion.safeParse(unlisted(body));
+  const { choices: [first] = [], usage, error, system_fingerprint } = data ?? {};
   // Gemini bills thinking as output, but counts it only in the total.
   const tokens = usage && {
     input: usage.prompt_tokens,
     output: Math.max(usage.completion_tokens, usage.total_tokens - usage.prompt_tokens),
   };
-  if (tokens && isTruncated(tokens.input, minTokens, data.system_fingerprint)) {
+  // OpenRouter sends status 200 before its provider has answered.
+  const inner = error || first?.error || (data?.object === 'error' && body);
+  if (inner) return { ...errorReply(statusOf(inner), { error: inner }), tokens };
+  if (!first || first.finish_reason === 'error') {
+    const detail = first
+      ? 'The provider broke off the answer.'
+      : 'The response is not a chat completion. Check the URL.';
+    return { failure: 'http-error', status: 500, detail, tokens };
+  }
+  if (tokens && isTruncated(tokens.input, minTokens, system_fingerprint)) {
     const detail = `The server read only ${tokens.input} tokens of the prompt. With Ollama, raise OLLAMA_CONTEXT_LENGTH.`;
     return { failure: 'context-overflow', detail, tokens };
   }
-  if (message.refusal || reason === 'content_filter') return { failure: 'refused', tokens };
-  if (reason === 'length') return { failure: 'truncated', tokens };
-  // A server that does not enforce the schema may put reasoning or a code fence around the object.
-  const text = message.content?.split('</think>').at(-1) ?? '';
-  const answer = (isPage ? pageAnswer : modelAnswer).safeParse(
-    parseJson(text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)),
-  ).data;
+  if (first.message?.refusal || filtered.test(first.finish_reason)) return { failure: 'refused', tokens };
+  if (cutOff.test(first.finish_reason)) return { failure: 'truncated', tokens };
+  const [schema, list] = isPage ? [pageAnswer, 'regions'] : [modelAnswer, 'items'];
+  const answer = first.message && answerIn(first.message, schema, list);
   return answer ? { answer, tokens } : { failure: 'invalid', tokens };
 }
 
-export function errorReply(status: number | undefined, error: unknown): FailedReply {
-  const text = typeof error === 'string' ? error : JSON.stringify(error ?? null);
-  const detail = `${status ? `HTTP ${status}: ` : ''}${text.slice(0, maxDetailLength)}`;
-  if (status === 429) return { failure: 'rate-limited', detail };
-  if (status === 413 || overflow.test(text)) return { failure: 'context-overflow', detail };
-  if (text.includes('content_filter')) return { failure: 'refused', detail };
-  const advice = text.includes('temperature') ? ` Leave it out with --model-parameters '{"temperature": null}'.` : '';
-  return { failure: 'http-error', detail: detail + advice, status };
+const statusCode = z.coerce.number().min(400).max(599).optional().catch(undefined);
+const reportedError = z.object({ code: statusCode, status: statusCode });
+
+/** The status that an error inside a response with status 200 stands for. */
+function statusOf(error: unknown): number {
+  const { code, status } = reportedError.safeParse(error).data ?? {};
+  const text = JSON.stringify(error);
+  return code ?? status ?? (/rate.?limit|quota/i.test(text) ? 429 : text.includes('invalid_request') ? 400 : 500);
+}
+
+/** `body` is parsed if it is JSON. */
+export function errorReply(status: number | undefined, body: unknown): FailedReply {
+  const error = (unlisted(body) as { error?: unknown } | null | undefined)?.error;
+  const shown = typeof error === 'object' && error !== null ? error : body;
+  const text = typeof shown === 'string' ? shown : JSON.stringify(shown ?? null);
+  const detail = `${status ? `HTTP ${status}: ` : ''}${text.replace(/\s+/g, ' ').slice(0, maxDetailLength)}`;
+  if (status === 413 || overflow.test(text)) return { failure: 'context-overflow', detail, status };
+  if (status === 429) return { failure: 'rate-limited', detail, status };
+  // A web page that speaks of a content filter comes from the office's proxy, and would be the same for any text.
+  if (typeof shown !== 'string' && filtered.test(text)) return { failure: 'refused', detail, status };
+  return { failure: 'http-error', detail: detail + adviceFor(status, text), status };
+}
+
+function adviceFor(status: number | undefined, error: string): string {
+  if (status === 401) return ' Check the key in MINUTEBOOK_MODEL_KEY.';
+  if (status === 404)
+    return " Check the model's name and the URL, which usually ends in /v1, and at Azure in /openai/v1.";
+  return error.includes('temperature') ? ` Leave it out with --model-parameters '{"temperature": null}'.` : '';
 }
 
 /** Undefined if the text is not JSON. */

@@ -24,8 +24,8 @@ export interface ModelRequest {
   readonly text: string;
   /** Default: those for the facts of a text. */
   readonly instructions?: Instructions;
-  /** Only for the transcription of a page: renders the JPEG files, in base64, that `withImages` adds to the body. */
-  readonly images?: () => Promise<string[]>;
+  /** Only for the transcription of a page: renders at most so many JPEG files, in base64, with a text that describes them. */
+  readonly images?: (max: number) => Promise<{ readonly jpegs: readonly string[]; readonly text: string }>;
   readonly estimate: Tokens;
   /** A server that counts fewer prompt tokens has not read the whole prompt. */
   readonly minTokens: number;
@@ -52,6 +52,10 @@ const messagesOf = (system: string, content: unknown): object[] => [
   { role: 'user', content },
 ];
 
+/** The content of each message: a text, or a list of parts. */
+export const contentsOf = ({ messages }: ModelRequest['body']): (string | object[])[] =>
+  (messages as { content: string | object[] }[]).map(({ content }) => content);
+
 /** Claude takes at most 16 unions in a schema. An object whose fields can all be null need not be nullable itself. */
 function withFewerUnions(format: unknown): unknown {
   return JSON.parse(JSON.stringify(format), (_key, value) =>
@@ -60,12 +64,13 @@ function withFewerUnions(format: unknown): unknown {
 }
 
 /** The body as it is sent. The request's hash stays the same, so stored answers are still found. */
-export async function withImages(request: ModelRequest): Promise<ModelRequest['body']> {
-  const { text, images, instructions = current } = request;
+export async function withImages(request: ModelRequest, maxImages = Infinity): Promise<ModelRequest['body']> {
+  const { images, instructions = current } = request;
   const format = request.body.response_format;
   const body = format ? { ...request.body, response_format: withFewerUnions(format) } : request.body;
   if (images === undefined) return body;
-  const parts = (await images()).map((jpeg) => ({
+  const { jpegs, text } = await images(maxImages);
+  const parts = jpegs.map((jpeg) => ({
     type: 'image_url',
     image_url: { url: `data:image/jpeg;base64,${jpeg}`, detail: 'high' },
   }));
@@ -73,9 +78,9 @@ export async function withImages(request: ModelRequest): Promise<ModelRequest['b
 }
 
 /** For an endpoint that does not pass `response_format` on to the model. The request's hash stays the same. */
-export function withSchemaInPrompt({ body, text, instructions = current }: ModelRequest): ModelRequest['body'] {
+export function withSchemaInPrompt({ body, instructions = current }: ModelRequest): ModelRequest['body'] {
   const system = `${instructions.prompt}\n\n# JSON Schema of the answer\n${JSON.stringify(instructions.schema)}`;
-  return { ...body, messages: messagesOf(system, Array.isArray(body.messages) ? body.messages.at(-1)?.content : text) };
+  return { ...body, messages: messagesOf(system, contentsOf(body).at(-1)) };
 }
 
 /** The output limit ends a model that repeats itself. */

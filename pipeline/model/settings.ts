@@ -44,13 +44,26 @@ export function checkedUrl(text: string | undefined): string {
       'bad_args',
       'The model needs an endpoint: set --model-url or MINUTEBOOK_MODEL_URL to the base URL of an OpenAI-compatible API, such as http://localhost:8080/v1.',
     );
-  if (url.username || url.password || url.search)
+  if (url.username || url.password || [...url.searchParams.keys()].some((name) => name !== 'api-version'))
     throw new MinutebookError(
       'bad_args',
-      'The model URL cannot have credentials or a query. Put the key in MINUTEBOOK_MODEL_KEY.',
+      'The model URL cannot have credentials, or a query other than api-version. Put the key in MINUTEBOOK_MODEL_KEY.',
     );
-  return url.origin + url.pathname.replace(/(?:\/chat\/completions)?\/?$/, '');
+  const path = url.pathname.replace(/(?:\/chat\/completions|\/responses)?\/?$/, '');
+  // Azure's portal shows the address of a resource, or of its Responses API.
+  if (isAzure(url) && (path === '/openai' || (path === '' && azureHost.test(url.hostname))))
+    return `${url.origin}/openai/v1`;
+  return url.origin + path + (url.search || (azureDeployment.test(path) ? `?api-version=${azureVersion}` : ''));
 }
+
+const azureHost = /\.(?:openai|cognitiveservices|services\.ai)\.azure\.(?:com|us|cn)$/;
+const azureDeployment = /\/openai\/deployments\//;
+/** A deployment answers 404 without a version. This is the first stable one with structured output. */
+const azureVersion = '2024-10-21';
+
+/** A gateway in front of Azure has another host, but keeps the path or the query. */
+export const isAzure = ({ hostname, pathname, search }: URL): boolean =>
+  azureHost.test(hostname) || search !== '' || /\/openai\/(?:v1|deployments)\//.test(pathname);
 
 /** The options of the commands and of the library. */
 export interface ModelOptions extends ModelChoice {

@@ -22,7 +22,10 @@ const maxRows = 5;
 const instructions = instructionsFor(pagePrompt, pageAnswer);
 
 /** The whole page, and then strips of it from top to bottom. A wide page has two columns of strips. */
-export function viewsOf({ width, height, images }: Pick<PageModel, 'width' | 'height' | 'images'>): PageView[] {
+export function viewsOf(
+  { width, height, images }: Pick<PageModel, 'width' | 'height' | 'images'>,
+  maxViews = Infinity,
+): PageView[] {
   const scanned = images.reduce(
     (finest, { box, pixelWidth, pixelHeight }) =>
       Math.max(finest, Math.sqrt((pixelWidth * pixelHeight) / Math.max(1, box[2] * box[3]))),
@@ -36,8 +39,9 @@ export function viewsOf({ width, height, images }: Pick<PageModel, 'width' | 'he
   const fitting = Math.min(maxSide.short / Math.min(width, height), maxSide.long / Math.max(width, height));
   const whole = view([0, 0, width, height], fitting);
   const reach = (count: number, side: number): number => count * (side - overlap) + overlap;
-  const across = reach(width > height ? 2 : 1, maxSide.long) / width;
-  const scale = Math.min(scanned, across, reach(maxRows, maxSide.short) / height);
+  const columns = width > height && maxViews > 4 ? 2 : 1;
+  const rows = Math.min(maxRows, Math.floor((maxViews - 1) / columns));
+  const scale = Math.min(scanned, reach(columns, maxSide.long) / width, reach(rows, maxSide.short) / height);
   if (scale < minEnlargement * fitting) return [whole];
   const divided = (points: number, side: number): [start: number, length: number][] => {
     const count = Math.max(1, Math.ceil((Math.round(points * scale) - overlap) / (side - overlap)));
@@ -60,12 +64,14 @@ export function pageRequest(
   const views = viewsOf(page);
   const share = (from: number, length: number, all: number): string =>
     [from, from + length].map((at) => Math.round((1000 * at) / all)).join(' to ');
-  const text = views
-    .map(
-      ({ box: [x, y, width, height] }, index) =>
-        `Image ${index + 1}: x ${share(x, width, page.width)}, y ${share(y, height, page.height)}`,
-    )
-    .join('\n');
+  const described = (shown: readonly PageView[]): string =>
+    shown
+      .map(
+        ({ box: [x, y, width, height] }, index) =>
+          `Image ${index + 1}: x ${share(x, width, page.width)}, y ${share(y, height, page.height)}`,
+      )
+      .join('\n');
+  const text = described(views);
   const body = bodyOf(instructions, text, settings);
   const pixels = views.reduce((sum, { width, height }) => sum + width * height, 0);
   return {
@@ -73,7 +79,10 @@ export function pageRequest(
     body,
     text,
     instructions,
-    images: () => render(views),
+    async images(max) {
+      const shown = viewsOf(page, max);
+      return { jpegs: await render(shown), text: described(shown) };
+    },
     estimate: { input: Math.ceil(instructionTokens(instructions) + pixels / pixelsPerToken), output: outputTokens },
     minTokens: minTokensOf(pagePrompt),
   };
