@@ -34,11 +34,16 @@ export function closedTextTest(
   const signatures = [...Object.values(record.meeting.evidence), ...record.attendance.map(({ evidence }) => evidence)]
     .flat()
     .filter(({ rule }) => rule.endsWith(signatureMark));
+  // The wording of a closure without items may be a note in the header about another, private meeting.
+  const notes = closures
+    .flatMap((closure) => (closure.scope === 'part' && closure.items.length === 0 ? closure.evidence : []))
+    .filter(({ end }) => end <= (headings[0]?.start ?? Infinity));
+  const closedText = [...(review?.closedText ?? []), ...notes];
   // Page furniture follows the body in the canonical text. That of an open page is open.
   return ({ start, end, page }) => {
     if (unchecked.includes(page)) return true;
     if (signatures.some((span) => span.start <= start && end <= span.end)) return false;
-    if (review?.closedText.some((span) => span.start < end && start < span.end)) return true;
+    if (closedText.some((span) => span.start < end && start < span.end)) return true;
     const heading = headings.findLast((candidate) => candidate.start <= start);
     return heading?.closed === true && page >= heading.page;
   };

@@ -7,6 +7,7 @@ import { evidenceOf } from '../text/span.ts';
 import { type Finding, Findings } from './findings.ts';
 import { scanHeader, scanStamps } from './header-closures.ts';
 import { scanItem } from './item-closures.ts';
+import { applyLegends, withoutLegends } from './marked-items.ts';
 import { type Scanned, type Source, type Stamp, sourceOf } from './source.ts';
 
 /** Adds `closures` to a new record and sets `public` on the items that they cover. */
@@ -62,15 +63,18 @@ function stampsOf(layout: Layout): Stamp[] {
   return [...own, ...outside.map((stamp) => ({ ...stamp, span: { start: 0, end: 0 }, isNote: false }))];
 }
 
-function scan(source: Source): { found: Finding[]; open: ReadonlySet<string> } {
+function scan(printed: Source): { found: Finding[]; open: ReadonlySet<string> } {
+  const { source, legends } = withoutLegends(printed);
   const findings = new Findings();
   scanHeader(source, findings);
   for (const entry of source.items) scanItem(source, entry, findings);
+  applyLegends(source, legends, findings);
   scanStamps(source, findings);
   const found = findings.all
     .filter(
       (finding) =>
         finding === findings.active ||
+        finding === findings.note ||
         finding.scope === 'document' ||
         finding.items.length + finding.suspectedItems.length > 0,
     )

@@ -24,7 +24,11 @@ export class Findings {
   readonly open = new Set<string>();
   /** The closure that applies at the current position. */
   active: Finding | null = null;
+  /** The note in the header about a private meeting that was held beforehand. */
+  note: Finding | null = null;
   inOpenPart = false;
+  /** The closures that began while `active` applied. A reviewer who ends that one does not end these. */
+  private repeated: Finding[] = [];
   /** Ids of the items since the last reopening. */
   private entered: string[] = [];
   private announced: Announced[] = [];
@@ -35,11 +39,17 @@ export class Findings {
     return finding;
   }
 
-  /** Closes everything from here on, unless it is closed already. */
+  /** Closes everything from here on. */
   close(scope: Closure['scope'], span: Span): Finding {
     this.inOpenPart = false;
-    this.active ??= this.add(scope, span);
-    return this.active;
+    if (this.active === null) {
+      this.active = this.add(scope, span);
+      this.repeated = [];
+    }
+    if (this.active.items.length === 0) return this.active;
+    const finding = this.add(scope, span);
+    this.repeated.push(finding);
+    return finding;
   }
 
   announce(finding: Finding, from: string | undefined, goesOn: boolean): void {
@@ -72,13 +82,15 @@ export class Findings {
   /** The items from the last one with closed business up to the current one, or else only the current one. */
   sinceLastHint(): string[] {
     const hinted = new Set(this.all.flatMap(({ items, suspectedItems }) => [...items, ...suspectedItems]));
-    return this.entered.slice(this.entered.findLastIndex((id) => hinted.has(id)));
+    const last = this.entered.findLastIndex((id) => hinted.has(id));
+    // The private meeting of the note may have lasted until here.
+    return this.entered.slice(this.note ? Math.max(0, last) : last);
   }
 
   /** Applies the current state to an item. */
   enter(id: string): void {
     this.entered.push(id);
-    this.active?.items.push(id);
+    if (this.active) for (const { items } of [this.active, ...this.repeated]) items.push(id);
     for (const { finding, from, goesOn, since } of this.announced) {
       since.push(id);
       if (goesOn && (from === undefined || since.includes(from))) finding.suspectedItems.push(id);

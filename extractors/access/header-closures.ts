@@ -6,10 +6,12 @@
 
 import { fold } from '../text/folding.ts';
 import { wholeIn } from '../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
+import { noteAround } from './other-meeting.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
+import { isDefeated, resumptionIn } from './session-end.ts';
 import { isOpening, signalOf } from './signals.ts';
 import type { ScannedItem, Source } from './source.ts';
 import { statementsIn } from './statements.ts';
@@ -87,7 +89,12 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
     const tagged = taggedSignal(source, span);
     // Wording about one item closes nothing here unless it names that item.
     const isPlaced = tagged !== null && (tagged.kind !== 'item-marker' || referencedItems(sentence, record).length > 0);
-    const signal = signalOf(sentence, record.language, 'meta') ?? (isPlaced ? tagged : null);
+    const listed = signalOf(sentence, record.language, 'meta');
+    const signal = listed ?? (isPlaced ? tagged : null);
+    if (findings.active?.scope === 'session' && resumptionIn(sentence) !== null) {
+      if (!isDefeated(text.slice(span.end, line.end).split(/(?<=\.) /u), record.language)) findings.reopen();
+      continue;
+    }
     if (signal === null || isColumnTitle(sentence, text.slice(line.start, line.end))) continue;
     if (isOpening(signal)) {
       if (signal.kind !== 'open-marker' || findings.active === null) findings.reopen();
@@ -97,7 +104,14 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
     // "Jens Krog deltog ikke i den lukkede del" is about a person, not about the document.
     const isRemark =
       signal.kind === 'mention' && record.attendance.some(({ name }) => sentence.slice(0, signal.at).includes(name));
+    const isInNote =
+      findings.note?.span && overlaps(findings.note.span, span) && (listed?.kind ?? 'mention') === 'mention';
+    const note = items.length === 0 && !findings.note && !findings.active && noteAround(source, line, span, listed);
     if (items.length > 0) findings.add('item', span, items);
+    else if (note) {
+      const before = source.items.filter(({ heading }) => heading.end < note.end).map(({ item }) => item.id);
+      findings.note = findings.add('part', note, [], before);
+    } else if (isInNote) continue;
     else if (signal.kind === 'whole-document') findings.add('document', span);
     else if (!isRemark) findings.close(signal.kind === 'closing' ? 'session' : 'document', span);
   }

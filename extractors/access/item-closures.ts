@@ -10,8 +10,10 @@ import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
+import { isHeldBeforehand } from './other-meeting.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
-import { isOpening, type Signal, signalOf } from './signals.ts';
+import { approvesClosedMinutes, isDefeated, resumptionIn } from './session-end.ts';
+import { isOpening, type Position, type Signal, signalOf } from './signals.ts';
 import type { ItemText, Source } from './source.ts';
 import { statementsIn } from './statements.ts';
 import { tableValuesIn } from './table-values.ts';
@@ -21,6 +23,8 @@ import { taggedSignal } from './tagged-signals.ts';
 const metaSentences = 6;
 /** Maximum characters of a sentence that only reports a result: "Motion carried unanimously." */
 const resultLength = 32;
+/** Sentences after a motion in which its result is looked for. */
+const resultSentences = 3;
 
 const phrases = perLexicon(({ language }) => ({
   none: listMatcher(language.general.none),
@@ -51,21 +55,37 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const isValue = (span: Span): boolean => values.some((value) => overlaps(value, span));
   const listed = statementsIn(source.text, entry.body, lexicon).map((span, index) => {
     const text = sliceOf(source.text, span);
-    const signal = signalOf(text, language, index < metaSentences ? 'meta' : 'text');
+    const signal = itemSignal(text, language, index < metaSentences ? 'meta' : 'text');
     if (signal?.kind !== 'marker' || !isValue(span)) return { span, text, signal };
     if (values.some((value) => !value.isCertain && overlaps(value, span)))
       findings.add('item', span, [], [entry.item.id]);
     return { span, text, signal: null };
   });
   const listedTitle =
-    signalOf(sliceOf(source.text, entry.heading), language, 'title') ?? signalOf(entry.item.title, language, 'title');
+    itemSignal(sliceOf(source.text, entry.heading), language, 'title') ??
+    itemSignal(entry.item.title, language, 'title');
   const isUnderstood = [listedTitle, ...listed.map(({ signal }) => signal)].some(
     (signal) => signal && !isOpening(signal),
   );
   const isOneWord = (span: Span): boolean => !sliceOf(source.text, span).includes(' ');
   const tagged = (span: Span): Signal | null =>
-    isUnderstood || (isValue(span) && isOneWord(span)) ? null : taggedSignal(source, span);
-  const title = listedTitle ?? tagged(entry.heading);
+    isUnderstood || (isValue(span) && isOneWord(span)) || approvesClosedMinutes(sliceOf(source.text, span))
+      ? null
+      : taggedSignal(source, span);
+  const texts = [entry.item.title, ...listed.map(({ text }) => text)];
+  let mayBeClosed = findings.active !== null;
+  /** Settles whether the title (0) or a sentence (from 1) ends a closed session. Call it in that order. */
+  const withSessionEnd = (signal: Signal | null, index: number): Signal | null => {
+    const text = texts[index] ?? '';
+    const closes = signal !== null && !isOpening(signal);
+    mayBeClosed ||= closes;
+    const isDocument = findings.active?.scope === 'document' || signal?.kind === 'whole-document';
+    const at = mayBeClosed && !isDocument ? resumptionIn(text) : null;
+    if (at === null && signal?.kind !== 'reopening') return signal;
+    if (isDefeated(texts.slice(index + 1, index + 1 + resultSentences), language)) return closes ? signal : null;
+    return at === null || signal?.kind === 'reopening' ? signal : { kind: 'reopening', bare: !closes, at };
+  };
+  const title = withSessionEnd(listedTitle ?? tagged(entry.heading), 0);
   const isMotion = title?.kind === 'closing';
   const withAnnouncement = ({ span, text, signal }: Sentence): Sentence => {
     const mayAnnounce = signal && findings.active === null && (isMotion || signal.kind === 'closing');
@@ -76,7 +96,9 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
       announcement: mayAnnounce ? announcementIn(text, signal, entry.item, source.record) : null,
     };
   };
-  const sentences = listed.map((one) => withAnnouncement({ ...one, signal: one.signal ?? tagged(one.span) }));
+  const sentences = listed.map((one, i) =>
+    withAnnouncement({ ...one, signal: withSessionEnd(one.signal ?? tagged(one.span), i + 1) }),
+  );
   const heading = withAnnouncement({ span: entry.heading, text: entry.item.title, signal: title });
   const isProcedure = ({ text, signal, announcement }: Sentence): boolean =>
     Boolean(announcement) ||
@@ -90,7 +112,10 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const scan = { source, entry, findings, isMotion, content };
   const isUnused =
     content.length === 1 && wholeIn(phrases(lexicon).none, fold(content[0]?.text ?? '').replace(/\.$/u, '')) !== null;
-  if (title?.kind === 'reopening' || (title?.kind === 'open-part' && findings.active)) findings.reopen();
+  // A motion to reopen that has no title of its own is the first business of the open meeting.
+  const [first] = sentences;
+  const reopens = first?.signal?.kind === 'reopening' && first.signal.bare && findings.active && hasNoSubject(scan);
+  if (title?.kind === 'reopening' || (title?.kind === 'open-part' && findings.active) || reopens) findings.reopen();
   findings.enter(entry.item.id);
   if (isMotion && [heading, ...sentences].some(({ announcement }) => announcement)) {
     if (heading.announcement) applyAnnouncement(scan, heading.span, heading.announcement);
@@ -98,7 +123,23 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   }
   // "Executive session: None."
   else if (title && !isOpening(title) && !(isUnused && (title.bare || isMotion))) applyTitle(scan, title);
-  for (const sentence of sentences) if (sentence.signal) applySentence(scan, sentence, sentence.signal);
+  for (const sentence of sentences.slice(reopens ? 1 : 0))
+    if (sentence.signal) applySentence(scan, sentence, sentence.signal);
+}
+
+/** As `signalOf`, but a closed session at another time closes no more than the item that reports it. */
+function itemSignal(text: string, language: string, position: Position): Signal | null {
+  const signal = signalOf(text, language, position);
+  if (signal?.kind === 'mention' && approvesClosedMinutes(text)) return null;
+  const isOver = signal?.kind === 'closing' && isHeldBeforehand(text, signal, language);
+  return isOver ? { kind: 'mention', bare: false, at: signal.at } : signal;
+}
+
+/** The title is only a number, or the names of the attendees who move the motion. */
+function hasNoSubject({ source, entry }: Scan): boolean {
+  const wordsOf = (text: string): string[] => fold(text).match(/\p{L}{2,}/gu) ?? [];
+  const names = new Set(source.record.attendance.flatMap(({ name }) => wordsOf(name)));
+  return wordsOf(entry.item.title).every((word) => names.has(word));
 }
 
 function applyTitle({ source, entry: { item, heading }, findings, content, isMotion }: Scan, title: Signal): void {

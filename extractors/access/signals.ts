@@ -8,6 +8,7 @@
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase, type PhraseMatch } from '../text/phrases/matcher.ts';
 import type { Span } from '../text/span.ts';
+import { blanked, harmlessIn } from './harmless.ts';
 import { omissionNoteIn } from './omission-notes.ts';
 import { accessPhrases, closedLabels, type PhraseKind, triggerPhrases } from './phrases.ts';
 
@@ -48,7 +49,12 @@ const headingLength = 120;
 
 /** Null if the sentence says nothing about access. */
 export function signalOf(text: string, language: string, position: Position): Signal | null {
-  const printed = withoutLetterSpacing(text.trim());
+  const signal = apparentSignal(withoutLetterSpacing(text.trim()), language, position);
+  const harmless = signal && !isOpening(signal) ? harmlessIn(text, language) : [];
+  return harmless.length > 0 ? apparentSignal(blanked(text, harmless).trim(), language, position) : signal;
+}
+
+function apparentSignal(printed: string, language: string, position: Position): Signal | null {
   const folded = fold(printed);
   const found = findPhrases(triggerPhrases(language), folded);
   const listed = found.length > 0 ? listedSignal(printed, folded, found, position) : null;
@@ -180,6 +186,6 @@ function isUsedAsMarker(sentence: Sentence, match: Span, position: Position): bo
   return position === 'meta' || /^[)\]]/u.test(after) || isBare(sentence);
 }
 
-export function isOpening({ kind }: Signal): boolean {
+export function isOpening({ kind }: Pick<Signal, 'kind'>): boolean {
   return kind === 'reopening' || kind === 'open-part' || kind === 'open-marker';
 }

@@ -54,6 +54,30 @@ export const accessWords = z.strictObject({
   exceptions: phrases,
   /** Further exceptions, which are no feature of the tagger: "no items were confidential". */
   denials: phrases,
+  /** Further statements that a closed session ends. Keep them narrow. This and the next eleven are no features of the tagger. */
+  resumptions: phrases,
+  /** Words that make such a statement a plan, in addition to `hypothetical`. */
+  expected: phrases,
+  /** The closed option of a form or legend: "confidential". */
+  closedWords: phrases,
+  /** Its open option: "public". */
+  publicWords: phrases,
+  /** The answer "no", and words that negate an option. */
+  negatives: phrases,
+  /** Names of the edition for the public: "public version". */
+  publicVersions: phrases,
+  /** Words that say that this edition lacks the closed business: "removed". */
+  removals: phrases,
+  /** Labels of a list that explains symbols. */
+  legends: phrases,
+  /** Words of a sentence that explains a symbol: "items marked * are exempt". */
+  marked: phrases,
+  /** Words that put a private meeting before the one that the minutes record. */
+  beforehand: phrases,
+  /** Words that show that such a sentence may be about these minutes after all. */
+  ownMeeting: phrases,
+  /** Statements that the minutes of an earlier closed session are approved, which is open business. */
+  minutesApproved: phrases,
   /** Words before the numbers of items. */
   itemWords: phrases,
   /** Words between the ends of a range of numbers. */

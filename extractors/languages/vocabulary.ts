@@ -22,6 +22,18 @@ const closureContext: readonly string[] = [
   'later',
   'immediate',
   'onwards',
+  'resumptions',
+  'expected',
+  'closedWords',
+  'publicWords',
+  'negatives',
+  'publicVersions',
+  'removals',
+  'legends',
+  'marked',
+  'beforehand',
+  'ownMeeting',
+  'minutesApproved',
 ];
 
 /** Every word of every list of phrases of a language, and its months, folded. */

@@ -68,6 +68,33 @@ intended: [foresl*, forslag, beslut*, vedt*, vil, ville, skal, skulle, lukkes]
 later: [senere, (sidst|til sidst) (på|i) mødet]
 immediate: [nu, straks, herefter, derefter, indtil, forlod, blev … lukket, lukkedes]
 onwards: [fra, efter, før]
+resumptions: [
+  '(åbne|åbent|offentlige|offentligt) (møde|del) [af mødet] [blev] [herefter|derefter] (genoptaget|genoptoges|genoptages|fortsatte|fortsattes|fortsætter)',
+  '(genoptog|genoptoges|genoptages|genoptage|genoptager|fortsatte|fortsattes) [man|vi|*rådet|bestyrelsen|udvalget|formanden] (det|den) (åbne|offentlige) (møde|del)',
+  '(mødet|vi|*rådet|bestyrelsen|udvalget) [blev] [herefter|derefter] (genoptog*|genoptage*|fortsatte|fortsattes|fortsætter|overgik) [mødet] [herefter|derefter|igen] (som|i|til|for|med) [et|det] (åbent møde|åbne møde|offentligt møde|åbne døre)',
+  (fortsatte|fortsattes|genoptoges) mødet (for åbne døre|som åbent møde),
+  '(vendte|gik|vender|går) [herefter] tilbage til [det|den|et] (åbne|åbent|offentlige) (møde|del|dagsorden)',
+  'blev (dørene [igen|atter] (åbnet|genåbnet)|mødet (genåbnet|åbnet igen))', dørene (åbnes|genåbnes),
+  mødet (er|var|blev) (igen|atter) (åbent|offentligt),
+  mødet (åbnedes|åbnes|genåbnedes|genåbnes) (igen|for offentligheden),
+  '(tilhørerne|offentligheden|pressen) (blev [igen] (lukket|kaldt) ind|fik (igen|atter) adgang|kom (ind igen|tilbage))',
+  'lukkede (møde|del) [af mødet] [blev] (sluttede|afsluttet|ophævet)']
+expected: [forvent*, planlagt, kan, bagefter, efterfølgende]
+closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
+publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']
+negatives: [nej, ikke, ej]
+publicVersions: ['[dette er] [den|det] (offentlig*|åben|åbne|anonymiseret) (udgave|version|referat|protokol)',
+  (udgave|version) til (offentliggørelse|hjemmesiden|offentligheden)]
+removals: [udeladt, fjernet, uden, taget ud]
+legends: [signaturforklaring, tegnforklaring, symbolforklaring, forklaring]
+marked: [markeret, mærket, angiver, betyder]
+beforehand: ['(før|inden|forud for) [det] [ordinære|åbne|offentlige] (*mødet|møde|generalforsamlingen)', forinden,
+  formøde*, tidligere på (dagen|aftenen)]
+ownMeeting: [dette (lukkede|er|var|dokument), '*referat*', protokol*, nedenstående, følgende, holde, afholde]
+minutesApproved: [
+  '(referat*|protokol*) (af|fra) [det|den|sidste|seneste] (lukkede|lukket) (*møde|del) … [#.] … (blev godkendt|godkendtes|godkendes|blev underskrevet)',
+  (lukkede|fortrolige) (referat|protokol) … (blev godkendt|godkendtes|godkendes),
+  '(godkendelse af|godkendte) [det] ((referat*|protokol*) (af|fra) [det] (lukkede|lukket) *møde|(lukket|lukkede) referat)']
 itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]

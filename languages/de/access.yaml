@@ -52,6 +52,34 @@ intended: [beantrag*, antrag, schlägt, vorgeschlagen, beschlie*, beschloss*, so
 later: [später, zu einem späteren zeitpunkt, am ende der sitzung]
 immediate: [jetzt, nun, sofort, sodann, vorgezogen, verließ*, verlassen, wurde … ausgeschlossen]
 onwards: [ab, nach (top|punkt|tagesordnungspunkt), vor (top|punkt|tagesordnungspunkt)]
+resumptions: [
+  'öffentliche (sitzung|teil) [der sitzung] (wird|wurde) … (fortgesetzt|fortgeführt|wieder aufgenommen|wiederaufgenommen|wieder eröffnet|wiedereröffnet)',
+  (wird|wurde) (die|der) öffentliche (sitzung|teil) … (fortgesetzt|fortgeführt|wieder aufgenommen|wiederaufgenommen|wieder eröffnet),
+  '(sitzung (wird|wurde)|(wird|wurde) die sitzung) [um {time} uhr] [wieder|anschließend|danach] (öffentlich|in öffentlicher sitzung) (fortgesetzt|fortgeführt|weitergeführt)',
+  (setzt|setzte) die (öffentliche sitzung|sitzung öffentlich) … fort,
+  (fortsetzung|wiederaufnahme|wiedereröffnung) (der|des) öffentlichen (sitzung|teils),
+  (wiedereintritt|rückkehr) (in die|in den|zur|zum) öffentliche* (sitzung|teil),
+  (kehrt|kehrte|kehren) … (zur|zum|in die) öffentliche* (sitzung|teil) zurück, sitzung (ist|war) wieder öffentlich,
+  nichtöffentlichkeit (wird|wurde) … aufgehoben,
+  (zuhörer|zuschauer|gäste|presse) (werden|wurden|wird|wurde) wieder (zugelassen|hereingebeten|eingelassen),
+  (nichtöffentliche|nicht öffentliche) (sitzung|teil) (endet|endete|(ist|wird|wurde) beendet)]
+expected: [voraussichtlich, geplant, vorgesehen, kann]
+closedWords: [nichtöffentlich*, nicht öffentlich*, nicht-öffentlich*, nichtoeffentlich*, vertraulich*, geheim,
+  geschlossen*, intern]
+publicWords: ['(öffentlich|öffentliche|öffentlicher|öffentlichen|öffentlichem|öffentliches) [sitzung|teil]']
+negatives: [nein, nicht]
+publicVersions: [
+  '[dies ist die] (öffentliche*|veröffentlichte|geschwärzte|nicht vertrauliche) (*version|*fassung|ausgabe|ausfertigung|protokoll|niederschrift)',
+  (version|fassung) (zur veröffentlichung|für die öffentlichkeit)]
+removals: [entfernt, geschwärzt, weggelassen, ohne]
+legends: [legende, zeichenerklärung, erläuterung*]
+marked: [gekennzeichnet*, markiert*, bedeutet]
+beforehand: ['(vor|vor beginn|im vorfeld) der [öffentlichen|eigentlichen|heutigen] (*sitzung|*versammlung)', zuvor,
+  vorab, vorher, vorausgegangen*, vorangegangen*, vorbesprechung, ging … voraus]
+ownMeeting: [(diese|dieser|dies) (nichtöffentliche*|ist|war), niederschrift, folgende*, nachstehend*]
+minutesApproved: [
+  '(niederschrift|*protokoll) (der|über die|des) [letzten|letzte] (nichtöffentliche*|nicht öffentliche*) (sitzung|teils) … [#.] … (wird|wurde) … (genehmigt|angenommen|gebilligt)',
+  '(genehmigung|genehmigt) (der|des|die|das) (niederschrift|protokoll*) (der|über die) [letzten|letzte] (nichtöffentliche*|nicht öffentliche*) sitzung']
 itemWords: [top, tops, tagesordnungspunkt*, punkt*]
 rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,

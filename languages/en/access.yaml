@@ -2,6 +2,9 @@
 parts:
   copy: '[the|this] (public|published|circulated|posted|website|online|noticeboard|members''|open) (copy|copies|version|minutes|notes|record)'
   omitted: '(omitted|removed|redacted|withheld|excluded|deleted|left out|left off|kept out|kept off|not recorded|not included|not reproduced)'
+  leave: '((move*|go|went|come|came|adjourn*) out of|(return*|emerge*) from|exit*|leave|left|end|ended|adjourn|adjourned|conclude*)'
+  open: '(open|public|regular) [public|council|board] (session|meeting)'
+  closed: '((closed|executive|private|confidential|non-public|nonpublic|in camera|in-camera) (session|meeting)|in camera|in-camera)'
 ambiguous: [in private, nonpublic, closed, exempt, restricted, private]
 itemMarkers: [(confidential|exempt|closed|restricted|private) (item|matter|minute)]
 markers: [strictly confidential, (private|privileged) (and|&) confidential, non-public, nonpublic, not public,
@@ -93,7 +96,8 @@ exceptions: ['(member|# members) of the public [then] withdrew', '(hearing|nomin
 denials: ['no (item|items|business|matters) (was|were) [deemed|considered] (confidential|exempt)',
   'no (item|items|business) (required|requiring) the exclusion of the [press and] (press|public)',
   '(unnecessary|not necessary|no need) to exclude the [press and] (public|press)',
-  nothing … require … (closed|executive) session, 'review of (closed|executive) [session] minutes']
+  nothing … require … (closed|executive) session, 'review of (closed|executive) [session] minutes',
+  reserved matters … (application|approval), application (for|of) … reserved matters]
 everyday: [closed, exempt, restricted, private]
 classified: [public, unrestricted,
   access, classification, publication, confidentiality, report*, paper*, document*, appendi*, annex*, agenda,
@@ -106,6 +110,42 @@ later: [later (in|on|for|during|to|when|that evening|this evening), later., (wil
 immediate: [now, immediately, forthwith, at this (point|stage), until, (brought|bring|moved) forward,
   '(was|were) [*] (excluded|asked)', left, withdrew, went, entered]
 onwards: ['from [agenda] item', after, following, onward*, (starting|beginning) (at|with), before, prior to]
+resumptions: ['(resum*|reconven*|revert*) [back] [the meeting] (to|in|into|as) [a|an|the|our|its] <open>',
+  '(we|council|board|committee|commission|members|trustees|meeting) [do|now|then|be|was|is] [now|then] (return*|move*|go|went|came|come|called) [back] (to|into) [a|an|the|our|its] <open>',
+  '(go|going|went|move*|moving|came|come|coming) back (to|in|into) [a|an|the] <open>',
+  '(motion|moved|voted|resolved) to (return|revert) to [a|an|the] <open>',
+  '(resum*|reconven*|reopen*|re-open*) [of] (the|our|its) <open>',
+  '<open> [be|was|is] [then|now] (resumed|reconvened|reopened|re-opened|called back to order)',
+  '(meeting|council|board|committee|commission) [be|was|is] [then|now] (resume*|reconvene*|continue*) in (public|open)',
+  'meeting (be|was|is) [then|now] (opened|open|reopened|re-opened) [again] to the (public|press) again',
+  'meeting (be|is) [now] (reopened|re-opened) to the (public|press)',
+  (reopen*|re-open*) the meeting to the (public|press),
+  '(rise|rises|rose|arise|arose|risen|rising) [and report] from [the|its|our] <closed>',
+  '(council|board|committee|commission|members|trustees|meeting|we) [do|now|then] [now] <leave> [the|its|our] <closed>',
+  '(motion|moved|voted|resolved) … to <leave> [the|its|our] <closed>', <closed> (was|is|be) (terminated|lifted),
+  'end of [the] <closed> :',
+  '(public|press) [were|was|are|be] [then|now] (readmitted|re-admitted|allowed back|let back|returned to the (room|meeting|chamber)|rejoined the meeting|re-joined the meeting)',
+  (readmit|re-admit) the (press|public), doors (were|be) (reopened|re-opened)]
+expected: [expect*, intend*, intent*, plan, plans, planned, anticipat*,
+  (may|might|can|could|must) (resume|reconvene|return|revert), once, thereafter, afterwards]
+closedWords: ['(confidential|exempt|restricted|non-public|nonpublic) [information|content]', confidentiality, closed,
+  private, in camera, in-camera, not public, secret, executive]
+publicWords: ['(public|open|unrestricted) [session|meeting|part]']
+negatives: ['no', not, 'non', 'false']
+publicVersions: [
+  '[this is the] (public|open|published|redacted|non-confidential|website) (version|edition|copy|minutes)',
+  (version|edition|copy|redacted|edited) for (publication|the public|the website)]
+removals: [removed, omitted, redacted, left out, without, excluding, excludes, not included]
+legends: [key, key to symbols, legend, symbols]
+marked: [marked, asterisk*, denotes, indicates]
+beforehand: [(before|prior to|ahead of|preceding) (the|this|tonight's) … (meeting|session), prior to … council,
+  beforehand, meeting was preceded by, pre-meeting, earlier (that|in the|the same) (day|evening|afternoon)]
+ownMeeting: [(this|these) (private|closed|confidential|was|is|are|were|document|record),
+  (business|matter*|item*|report*|paper*) before, minutes, notes, record of, following, below, decid*, voted, hold]
+minutesApproved: [
+  'minutes (of|from) [the] [*] <closed> [meeting] … … (be|were|was|are) (adopted|approved|confirmed|accepted|signed)',
+  '(<closed>|confidential|exempt|closed|in camera|in-camera) [meeting] minutes … … (be|were|was|are) (adopted|approved|confirmed|accepted|signed)',
+  '(adopt*|approv*|confirm*|accept*) [of] [the] (minutes (of|from) [the] <closed>|(<closed>|confidential|exempt|closed) [meeting] minutes)']
 itemWords: [item, items]
 rangeWords: [to, through]
 idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),

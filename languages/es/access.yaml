@@ -39,6 +39,27 @@ intended: [propon*, propuesta, acuerda, acordó, será]
 later: [más (tarde|adelante), al final de la sesión]
 immediate: [ahora, inmediatamente, seguidamente, abandon*]
 onwards: [a partir de*, desde, tras, después, antes]
+resumptions: [
+  '(reanuda|reanudó|reanudar|reanudamos|retoma|retomó|reabrió|restablece|vuelve a|volver a|volvió a|regresa a) [la] (sesión|reunión) (pública|abierta)',
+  '(reanuda|reanudó|continúa|continuó|prosigue) [la sesión|la reunión] (en público|en sesión pública|con carácter público|a puerta abierta|de forma pública)',
+  (sesión|reunión) pública se (reanuda|reanudó|reabre),
+  (levanta|levantó) el (secreto de la sesión|carácter (secreto|reservado) de la sesión),
+  (finaliza|finalizó|concluye|concluyó|termina|terminó|fin de) la sesión (secreta|reservada|a puerta cerrada) y se (reanuda|reanudó),
+  público (vuelve a entrar|volvió a entrar|regresa a la sala|es readmitido|fue readmitido),
+  (reabren|reabrieron|abren de nuevo) las puertas]
+expected: [previst*, podrá, prevé]
+closedWords: [confidencial*, reservad*, secret*, privad*, cerrad*, '[a] puerta cerrada', no públic*]
+publicWords: ['[sesión] (público|pública|abierta|abierto)']
+negatives: ['no']
+publicVersions: ['[esta es la] (versión|edición|copia|acta) (pública|publicada|no confidencial|para [su] publicación)']
+removals: [omitid*, suprimid*, eliminad*, sin]
+legends: [leyenda]
+marked: [marcad*, señalad*, asterisco, significa]
+beforehand: ['(antes de|previamente a|previo a|con anterioridad a) [la|iniciar la] (sesión|reunión)', antes del pleno,
+  previamente, con carácter previo, precedida (de|por)]
+ownMeeting: [(esta|este) (sesión|reunión|es|documento), acta, siguiente*, celebrar]
+minutesApproved: [acta de la (sesión|reunión) (secreta|reservada|a puerta cerrada) … (es|fue|queda) aprobada,
+  (aprobación del|aprueba el|aprobó el|aprobar el) acta de la (sesión|reunión) (secreta|reservada|a puerta cerrada)]
 itemWords: [punto, puntos]
 rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,

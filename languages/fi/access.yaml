@@ -35,6 +35,26 @@ intended: [ehdot*, esitti, päätti, päätettiin]
 later: [myöhemmin, kokouksen lopussa]
 immediate: [nyt, heti, poistui*]
 onwards: [alkaen, lähtien, jälkeen, ennen]
+resumptions: [(julkinen|avoin) (kokous|istunto|osa|osuus) (jatkui|jatkuu|alkoi uudelleen),
+  (julkista|avointa) (kokousta|istuntoa) (jatkettiin|jatketaan),
+  (jatkettiin|jatketaan) (julkista|avointa) (kokousta|istuntoa),
+  '(kokous|kokousta) (jatkuu|jatketaan|jatkui|jatkettiin) [jälleen] (julkisena|avoimena)',
+  (palattiin|palataan|palasi|siirryttiin takaisin) (julkiseen|avoimeen) (kokoukseen|istuntoon|käsittelyyn),
+  kokous (muuttui|oli|on) (jälleen|taas) julki*, yleisö (palasi|päästettiin takaisin|kutsuttiin takaisin),
+  ovet avataan, suljettu (kokous|istunto|osa|osuus) päättyi]
+expected: [tarkoitus, voidaan, arviolta]
+closedWords: [salainen, suljettu, luottamuksellinen, salassa pidettävä, ei julkinen, ei-julkinen]
+publicWords: ['(julkinen|avoin) [kokous|osa]']
+negatives: [ei]
+publicVersions: ['[tämä on] (julkinen|julkaistava) (versio|pöytäkirja|kappale)', verkkoversio, julkisuusversio]
+removals: [poistettu, peitetty, ilman]
+legends: [selite, selitteet, merkkien selitykset]
+marked: [merkityt, merkitty, tarkoittaa]
+beforehand: ['ennen [varsinaista|julkista] *kokousta', kokousta (ennen|edelsi), ennen kokouksen alkua,
+  aiemmin samana päivänä]
+ownMeeting: [tämä (suljettu|on|oli|asiakirja), pöytäkirja*, seuraav*, alla, pitää]
+minutesApproved: ['suljetun (kokouksen|istunnon) pöytäkirja … [#.] … (hyväksyttiin|tarkastettiin)',
+  (hyväksyttiin|tarkastettiin) … suljetun (kokouksen|istunnon) pöytäkirja]
 itemWords: [pykälä*, asia, asiat, kohta, kohdat]
 rangeWords: []
 idLabels: [henkilötunnu*, hetu, sotu, sosiaaliturvatunnu*, passin numero]

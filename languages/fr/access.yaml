@@ -39,6 +39,29 @@ intended: [propos*, décid*, demand*, sera, seront]
 later: [plus tard, ultérieurement, en fin de séance]
 immediate: [maintenant, immédiatement, aussitôt, quitte*]
 onwards: [à partir d*, après, avant]
+resumptions: [(reprend|reprenons|reprendre|reprennent|rouvre|réouverture de|rouvrir) (la|sa) (séance|réunion) publique,
+  '(séance|réunion|conseil) (reprend|a repris|se poursuit|est reprise|est rouverte) [à {time}] (en public|publiquement|au public|en séance publique)',
+  (revient|revenir|revenons|retourne|repasse|retour) (en|à la) (séance|réunion) publique,
+  (séance|réunion) publique (a repris|a été reprise|reprend|est reprise),
+  '(lève|lever|levé|met fin au|mettre fin au|sort du|sortie du) [le] (huis clos|huis-clos)',
+  (huis clos|huis-clos) (prend fin|a pris fin|a été levé|est terminé),
+  public (est (de nouveau|à nouveau) admis|a été réadmis|regagne la salle|revient dans la salle|est invité à (revenir|rentrer)),
+  portes sont rouvertes]
+expected: [prévu*, pourra, devrait]
+closedWords: ['[à] (huis clos|huis-clos)', confidenti*, privé, privée, non publi*, secret, secrète]
+publicWords: ['[séance] (public|publique)']
+negatives: ['non']
+publicVersions: [
+  '[ceci est la] (version|édition|copie|procès-verbal|compte rendu) (publique|public|publiée|expurgée|non confidentielle|pour publication|destinée au public)']
+removals: [retiré*, supprimé*, occulté*, omis*, sans]
+legends: [légende]
+marked: [marqué*, signalé*, astérisque, signifie]
+beforehand: ['(avant|préalablement à|en amont de) [l''ouverture de] la (séance|réunion)', au préalable, auparavant,
+  précédée (d'une|par)]
+ownMeeting: [(cette|ceci|ce) (séance|réunion|est|document), procès-verbal, compte rendu, suivant*, ci-dessous, tenir]
+minutesApproved: [
+  '(procès-verbal|compte rendu) (de la [dernière] (séance|réunion) à|du) (huis clos|huis-clos) … (est|a été|soit) (approuvé|adopté)',
+  '(approbation du|adoption du|approuve le|adopte le) (procès-verbal|compte rendu) (de la [dernière] (séance|réunion) à|du) (huis clos|huis-clos)']
 itemWords: [point, points]
 rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,

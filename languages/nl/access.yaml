@@ -44,6 +44,32 @@ intended: [stelt voor, voorgesteld, voorstel, besluit, zal, zullen]
 later: [later (in|op|te), aan het (eind|einde) van de vergadering]
 immediate: [nu, direct, vervolgens, totdat, verlaat, verliet*]
 onwards: [vanaf, na]
+resumptions: [
+  '(vergadering|zitting) (wordt|werd) [om {time} uur] [weer|opnieuw] (in het openbaar|in openbaarheid|openbaar|in openbare zitting) (voortgezet|hervat|verdergezet)',
+  (vergadering|zitting) (wordt|werd) (voortgezet|hervat|verdergezet) (in het openbaar|in openbaarheid|in openbare zitting),
+  '(openbare|openbaar) (vergadering|zitting|deel|gedeelte) (wordt|werd) [om {time} uur] [weer] (hervat|heropend|voortgezet|hernomen)',
+  (wordt|werd) (de|het) openbare (vergadering|zitting|deel|gedeelte) (hervat|heropend|voortgezet),
+  '(hervat|hervatte|heropent|heropende|hervatting|heropening|hervatten) [van|wij|we] (de|het) openbare (vergadering|zitting|deel|gedeelte)',
+  (keert|keerde|keren) terug naar de openbare (vergadering|zitting),
+  '(worden|werden) de deuren [weer|opnieuw] (geopend|heropend)', beslotenheid (wordt|werd|is) opgeheven,
+  heft de beslotenheid op, publiek (wordt|werd) (weer|opnieuw) (toegelaten|binnengelaten),
+  'einde [van] [de|het] besloten (vergadering|zitting|deel|gedeelte)',
+  (sluit|sloot|beëindigt) (de|het) besloten (vergadering|zitting|deel|gedeelte) en heropent]
+expected: [verwacht*, gepland, kan, na afloop]
+closedWords: [besloten, vertrouwelijk*, geheim*, niet openba*, niet-openba*]
+publicWords: ['(openbaar|openbare) [vergadering|zitting|deel|gedeelte]']
+negatives: [nee, neen, niet]
+publicVersions: ['[dit is de] (openbare|openbaar|publieke|publiek|geanonimiseerde) (versie|editie|verslag|notulen)',
+  publieksversie, versie voor (publicatie|de website)]
+removals: [weggelaten, verwijderd, weggelakt, zonder]
+legends: [legenda, legende, 'verklaring [van de] (tekens|symbolen)']
+marked: [gemarkeerd*, aangeduid*, betekent]
+beforehand: ['(voorafgaand aan|vóór|voor aanvang van|voor) (de|deze) [openbare] (*vergadering|zitting)', vooraf,
+  voorafgegaan door, vooroverleg, eerder (die|op de) (dag|avond)]
+ownMeeting: [(deze|dit) (besloten|is|was|document), notulen, verslag, volgende, onderstaande, te houden]
+minutesApproved: [
+  '(notulen|verslag|besluitenlijst) van de [vorige] besloten (vergadering|zitting) … (worden|wordt|werden|werd) … (goedgekeurd|vastgesteld)',
+  '(goedkeuring|vaststelling|vaststellen) [van] [de|het] (notulen|verslag) [van] [de] besloten (vergadering|zitting)']
 itemWords: [punt, punten, agendapunt*]
 rangeWords: [tot, t/m]
 idLabels: [bsn*, burgerservicen*, sofinummer, sofi-nummer, rijksregistern*, insz, paspoortn*]

@@ -52,6 +52,33 @@ intended: [foresl*, forslag, vedt*, vil, ville, skal, lukkes]
 later: [senere, seinare, på slutten av møtet]
 immediate: [nå, straks, deretter, inntil, forlot, (ble|vart|blei) (lukket|lukka)]
 onwards: [fra, frå, etter, før]
+resumptions: [
+  '(åpne|åpent|opne|ope|offentlige) (møte|møtet|del|delen) [ble|vart|blei] [deretter|så] (gjenopptatt|gjenopptas|fortsatte|fortsetter)',
+  (gjenopptok|gjenopptar|gjenoppta) (det|den) (åpne|offentlige) (møtet|delen),
+  'møtet [ble|vart|blei] [deretter|så] (gjenopptatt|fortsatte|fortsetter|heldt fram) [deretter|så] (som|i|for) [et|eit] (åpent møte|ope møte|åpne dører|opne dører)',
+  (fortsatte|fortsetter) møtet (for åpne dører|som åpent møte),
+  '(gikk|går|vendte) tilbake til [det] (åpent|åpne) (møte|møtet)',
+  '(ble|vart|blei) (møtet (gjenåpnet|gjenopna|åpnet igjen|opna att|opna igjen)|dørene [igjen] (åpnet|opna))',
+  møtet (åpnes igjen|gjenåpnes|åpnet igjen|(ble|vart|blei) igjen (åpnet|opna)), (åpnet|opna) møtet (igjen|att),
+  gjenåpnet møtet, (publikum|tilhørerne|pressen) (ble sluppet inn|slapp inn igjen|kom tilbake|fikk komme inn),
+  '(lukkede|lukka) (møtet|delen) [ble|vart] (avsluttet|avslutta|hevet)']
+expected: [forvent*, planlagt, kan, vil, etterpå]
+closedWords: [lukket, lukka, lukkede, fortrolig*, konfidensiel*, unntatt offentlighet*, ikke offentlig*,
+  ikkje offentleg*, gradert]
+publicWords: ['(åpen|åpent|åpne|ope|offentlig|offentlige|offentleg) [møte|del]']
+negatives: [nei, ikke, ikkje]
+publicVersions: [
+  '[dette er] [den] (offentlig*|offentleg*|åpen|sladdet) (versjon*|utgave*|utgåve*|protokoll|møtebok|referat)',
+  (versjon|utgave) for (publisering|offentligheten)]
+removals: [utelatt, fjernet, sladdet, uten, utan, tatt ut]
+legends: [tegnforklaring, teiknforklaring, symbolforklaring, forklaring]
+marked: [merket, merka, markert, betyr]
+beforehand: ['(før|forut for|i forkant av) [det] [ordinære|åpne] (*møtet|møte)', på forhånd, formøte*,
+  tidligere på (dagen|kvelden)]
+ownMeeting: [dette (lukkede|er|var|dokumentet), '*protokoll*', møtebok*, følgende, nedenfor, holde]
+minutesApproved: [
+  '(*protokoll*|referat*) (fra|frå) [det|forrige] (lukket|lukka|lukkede) (møte*|del*) … [#.] … ((ble|vart|blei) godkjent|godkjennes)',
+  '(godkjenning av|godkjente) (*protokoll*|referat*) (fra|frå) [det] (lukket|lukka|lukkede) møte*']
 itemWords: [sak, sakene, saker, ps]
 rangeWords: [til]
 idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]

@@ -41,6 +41,25 @@ intended: [propõe, propôs, propost*, deliber*, será]
 later: [mais tarde, no (final|fim) da (reunião|sessão)]
 immediate: [agora, imediatamente, de seguida, saiu]
 onwards: [a partir d*, após, depois, antes]
+resumptions: [
+  '(retoma|retomou|retomar|retomamos|retoma-se|reabriu|reabre|reabertura da|regressou à|voltou à|regresso à) [a] (sessão|reunião) (pública|aberta)',
+  '(sessão|reunião) [foi|é] (retomada|prosseguiu|prossegue|continuou|continua) (em público|publicamente|em sessão pública|à porta aberta|com a presença do público)',
+  (sessão|reunião) pública (é (retomada|reaberta)|recomeçou),
+  (sessão|reunião) (volta a ser pública|é reaberta ao público),
+  público (voltou a entrar|regressou à sala|voltou à sala|é readmitido), (portas foram reabertas|reabertas as portas)]
+expected: [previst*, poderá, prevê]
+closedWords: [confidencia*, reservad*, sigilos*, secret*, privad*, fechad*, '[à] porta fechada', não públic*]
+publicWords: ['[sessão|reunião] (público|pública|aberta|aberto)']
+negatives: [não]
+publicVersions: [
+  '[esta é a] (versão|edição|cópia|ata|acta) (pública|publicada|não confidencial|para (publicação|divulgação))']
+removals: [omitid*, suprimid*, retirad*, sem]
+legends: [legenda]
+marked: [assinalad*, marcad*, asterisco, significa]
+beforehand: [(antes da|antes do início da|previamente à) (sessão|reunião), previamente, precedida (de|por)]
+ownMeeting: [(esta|este) (sessão|reunião|é|documento), ata, acta, seguinte*, realizar]
+minutesApproved: [(ata|acta) da (sessão|reunião) (secreta|reservada|privada|à porta fechada) … (foi|é) aprovada,
+  (aprovação da|aprovou a|aprovada a|aprovar a) (ata|acta) da (sessão|reunião) (secreta|reservada|privada|à porta fechada)]
 itemWords: [ponto, pontos]
 rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,

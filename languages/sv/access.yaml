@@ -48,6 +48,30 @@ intended: [föresl*, förslag, beslut*, ska, skall, kommer att]
 later: [senare, i slutet av (mötet|sammanträdet)]
 immediate: [nu, genast, därefter, tills, lämnade, stängdes]
 onwards: [från, efter, före]
+resumptions: [(öppna|offentliga) (sammanträdet|mötet|delen) (återupptogs|återupptas|fortsatte|fortsätter),
+  (återupptog*|återupptas|återuppta|återupptar) (det|den) (öppna|offentliga) (sammanträdet|mötet|delen),
+  '(sammanträdet|mötet) (återupptogs|återupptas|fortsatte|fortsätter) [därefter] (offentligt|(som|i) [ett] (öppet|offentligt) (sammanträde|möte)|(inför|för|med) öppna dörrar)',
+  '(återgick|återgår|återgå) [styrelsen|nämnden|mötet] till [det|ett] (öppet|öppna|offentligt|offentliga) (sammanträde*|möte*)',
+  (öppnades|öppnas) (dörrarna|(sammanträdet|mötet) (åter|igen|för allmänheten)), dörrarna öppnas,
+  (sammanträdet|mötet) (öppnas (åter|igen|för allmänheten)|(är|var|blev) (åter|återigen) (öppet|offentligt)),
+  (allmänheten|åhörarna) (släpptes in|släpps in|fick komma in|återvände|kom tillbaka),
+  (slutna|stängda) (sammanträdet|mötet|delen) (avslutades|avslutas)]
+expected: [förvänt*, planera*, kan, kommer att, efteråt]
+closedWords: [sluten, slutet, slutna, stängd, stängt, stängda, sekretess, sekretessbelag*, konfidentiel*, hemlig*,
+  (ej|icke|inte) offentlig*]
+publicWords: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) [sammanträde|möte|del]']
+negatives: [nej, inte, ej, icke]
+publicVersions: ['[detta är] [den|det] (offentlig*|publik*|öppen|maskad) (version*|utgåva*|protokoll*)',
+  version för (publicering|webben|allmänheten)]
+removals: [utelämnade, utelämnats, borttagna, maskade, utan]
+legends: [teckenförklaring, symbolförklaring, förklaring]
+marked: [markerade, markerat, märkta, betyder]
+beforehand: ['(före|innan|inför) [det] [ordinarie|öppna] (*sammanträdet|*mötet|*stämman)', dessförinnan, förmöte*,
+  föregicks av, tidigare (under|på) (dagen|kvällen)]
+ownMeeting: [detta (slutna|stängda|är|var|dokument), följande, nedan, hålla]
+minutesApproved: [
+  'protokoll* från [det|föregående] (slutna|slutet|stängda|stängt) (sammanträde*|möte*) … (godkändes|godkänns|justerades)',
+  '(godkännande av|justering av|godkände) protokoll* från [det] (slutna|slutet|stängda|stängt) (sammanträde*|möte*)']
 itemWords: [ärende, ärendena, punkt*]
 rangeWords: [till]
 idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]

@@ -1,5 +1,6 @@
 // The public view of the text that belongs to no item: the header, appendices, or a whole document without items.
 import { closuresOf } from '../../extractors/access/closures.ts';
+import { blanked, harmlessIn } from '../../extractors/access/harmless.ts';
 import { lexiconFor } from '../../extractors/access/phrases.ts';
 import { isOpening, signalOf } from '../../extractors/access/signals.ts';
 import { uncheckedPages } from '../../extractors/access/unchecked.ts';
@@ -24,8 +25,9 @@ export function publicTextOutsideItems(
   if (view.withheld.length > 0 || closuresOf(record, text).length > 0) return null;
   if (uncheckedPages(record).length > 0) return null;
   if (review !== undefined && review.closedText.length + review.closedNames.length > 0) return null;
-  const sentences = lines.flatMap((line) => sentencesIn(text, line, lexiconFor(language)));
-  const signals = sentences.flatMap((sentence) => signalOf(sliceOf(text, sentence), language, 'meta') ?? []);
+  const rest = blanked(text, harmlessIn(text, language));
+  const sentences = lines.flatMap((line) => sentencesIn(rest, line, lexiconFor(language)));
+  const signals = sentences.flatMap((sentence) => signalOf(sliceOf(rest, sentence), language, 'meta') ?? []);
   if (!signals.every(isOpening)) return null;
   return blackOut(maskerFor(record, [], [text])(text), review?.masks ?? []);
 }

@@ -2,6 +2,7 @@
 //
 //   Punkt 21: Lukket: Køb af ejendom     ← closed
 import type { Item } from '../../../schemas/record.ts';
+import { harmlessIn } from '../../access/harmless.ts';
 import { signalOf } from '../../access/signals.ts';
 import { tableValuesIn } from '../../access/table-values.ts';
 import type { ItemSegment, Segmented } from '../../segment/model.ts';
@@ -27,6 +28,9 @@ export function itemMetaOf(item: ItemSegment, segmented: Segmented): ItemMeta {
   };
 }
 
+/** Characters after a label that show whether its value is "No". */
+const maxAnswerLength = 40;
+
 interface Access {
   readonly open: boolean;
   readonly reason: string | null;
@@ -36,7 +40,15 @@ interface Access {
 function accessOf(item: ItemSegment, segmented: Segmented): Access | null {
   const values = tableValuesIn(segmented.layout, item.body, segmented.lexicon.language.code);
   const lines = metaLines(item, segmented).filter((line) => !values.some((value) => overlaps(value, line)));
-  const own = [item.title, ...lines].flatMap((span, i) => markIn(segmented, span, i === 0));
+  // "Confidential: No", whose answer may be in the next cell or line.
+  const isDenied = ({ start, end }: Span): boolean =>
+    harmlessIn(
+      segmented.layout.text.slice(start, Math.min(item.body.end, end + maxAnswerLength)),
+      segmented.lexicon.language.code,
+    ).some((span) => span.start <= 1);
+  const own = [item.title, ...lines].flatMap((span, i) =>
+    markIn(segmented, span, i === 0).filter(({ open }) => open || i === 0 || !isDenied(span)),
+  );
   return own[0] ?? null;
 }
 

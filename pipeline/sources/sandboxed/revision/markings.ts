@@ -1,4 +1,5 @@
 // Selects the markings of a text that matter for publication, and draws them in the top margin of their pages.
+import { blanked, harmlessIn } from '../../../../extractors/access/harmless.ts';
 import { isOpening, signalOf } from '../../../../extractors/access/signals.ts';
 import { watermarkStatus } from '../../../../extractors/languages/watermark-status.ts';
 import type { PageModel } from '../../../../schemas/pages.ts';
@@ -22,7 +23,7 @@ export function closes(text: string): boolean {
 /** Every watermark, and what closes the text or calls it a draft. Other running lines would only add public words. */
 export function relevantMarkings(markings: readonly Marking[]): Marking[] {
   const found = markings.flatMap(({ text: all, kind }) =>
-    all
+    (kind === 'watermark' ? all : blanked(all, harmlessIn(all, 'und')))
       .split(kind === 'watermark' ? '\f' : /[\n\f\t]| {3}/)
       .flatMap((line) => [...wrap(printable(line.replace(/\s+/g, ' ')).trim(), maxLength)])
       .flatMap((text): Marking[] => {
