@@ -125,7 +125,13 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('merge'), fact }).describe('joins an item to the one before it'),
   z.strictObject({ op: z.literal('split'), selection }).describe('starts an item with the selection as its heading'),
   z.strictObject({ op: z.literal('close'), fact }).describe('an item or attachment'),
-  z.strictObject({ op: z.literal('open'), fact }).describe('an item or attachment'),
+  z
+    .strictObject({
+      op: z.literal('open'),
+      fact,
+      onward: z.boolean().optional().describe('also the later items that are withheld for the same reason'),
+    })
+    .describe('an item or attachment'),
   z
     .strictObject({
       op: z.literal('mask'),

@@ -26,6 +26,7 @@ export function withCorrectedAccess(
   const withheld = idsIn(withheldText);
   const closed = idsIn(replay(earlier.closed, 'heading', 'close'));
   const opened = idsIn(replay([], 'heading', 'open')).difference(withheld);
+  const chosen = idsIn(replay([], 'heading', 'close'));
   const closedFiles = replay(
     earlier.attachments.flatMap((file) => (file.public === false ? file.evidence.slice(0, 1) : [])),
     'attachment',
@@ -45,7 +46,7 @@ export function withCorrectedAccess(
       attachments: item.attachments.map(withAccess),
     })),
     attachments: record.attachments.map(withAccess),
-    closures: correctedClosures(record.closures ?? [], { closed, withheld, opened }),
+    closures: correctedClosures(record.closures ?? [], { closed, withheld, opened, chosen }),
   };
   const listed = attachmentsOf(corrected).flatMap(({ evidence }) => evidence);
   const dismissedSuggestions = dismissals.flatMap(({ role, passages }) =>
@@ -84,7 +85,7 @@ function replayed(start: readonly Span[], changes: readonly AccessChange[], op: 
 
 function correctedClosures(
   closures: readonly Closure[],
-  { closed, withheld, opened }: Record<'closed' | 'withheld' | 'opened', Set<string>>,
+  { closed, withheld, opened, chosen }: Record<'closed' | 'withheld' | 'opened' | 'chosen', Set<string>>,
 ): Closure[] {
   const idsOf = ({ items, suspectedItems }: Closure): string[] => [...items, ...suspectedItems];
   const kept = closures
@@ -97,7 +98,11 @@ function correctedClosures(
         suspectedItems: closure.suspectedItems.filter((id) => !opened.has(id)),
       }),
     );
-  const rest = withheld.difference(new Set(kept.flatMap(idsOf)));
+  const listed = (some: readonly Closure[]): Set<string> => new Set(some.flatMap(idsOf));
+  // What a reviewer closed within a closed session is listed too, so that it outlasts the reopening of that session.
+  const rest = withheld
+    .difference(listed(kept))
+    .union(chosen.difference(listed(kept.filter(({ scope }) => scope === 'item'))));
   if (rest.size === 0) return kept;
   return [
     ...kept,

@@ -14,13 +14,17 @@ export function withInheritedClosures<Record extends { items: readonly ScannedIt
 ): Record {
   if (!earlier) return record;
   const own = record.closures;
-  const covered = new Set(own.flatMap((closure) => [...closure.items, ...closure.suspectedItems]));
+  const coveredBy = (closures: readonly Closure[]): Set<string> =>
+    new Set(closures.flatMap((closure) => [...closure.items, ...closure.suspectedItems]));
+  const covered = coveredBy(own);
+  // An item's own closure is kept within a closed session, so that it outlasts the reopening of that session.
+  const singlyCovered = coveredBy(own.filter(({ scope }) => scope === 'item'));
   const itemsAt = overlapIndex(segmented.items.map((item) => ({ ...itemSpan(item), id: item.id })));
   const idsIn = (spans: readonly Span[]): Set<string> => new Set(spans.flatMap(itemsAt).map(({ id }) => id));
   const inherited = earlier.closures
     .map(({ scope, closed, suspected, evidence }) => ({
       scope,
-      items: [...idsIn(closed).difference(covered)],
+      items: [...idsIn(closed).difference(scope === 'item' ? singlyCovered : covered)],
       suspectedItems: [...idsIn(suspected).difference(covered)],
       evidence,
     }))

@@ -27,6 +27,22 @@ export function withheldItems(
   return reasons;
 }
 
+/** The ids of an item, and of the later ones that are withheld only by the closures that withhold it. */
+export function withheldOnward({ items }: Pick<Scanned, 'items'>, closures: readonly Closure[], id: string): string[] {
+  const covers = (closure: Closure, item: string): boolean =>
+    closure.items.includes(item) || closure.suspectedItems.includes(item);
+  const ended = closures.filter((closure) => covers(closure, id));
+  const later = items
+    .slice(items.findIndex((item) => item.id === id) + 1)
+    .map((item) => (ended.some((closure) => covers(closure, item.id)) ? { ...item, public: null } : item));
+  const before = withheldItems({ items }, closures);
+  const after = withheldItems(
+    { items: later },
+    closures.filter((closure) => !ended.includes(closure)),
+  );
+  return [id, ...later.flatMap((item) => (before.has(item.id) && !after.has(item.id) ? item.id : []))];
+}
+
 /** A subheading or list entry within a closed item may have been taken for a new item. It breaks the numbering. */
 function mayContinue(closed: ScannedItem, next: ScannedItem): boolean {
   if (next.public === true || !/\d/u.test(closed.number ?? '')) return false;

@@ -1,4 +1,6 @@
 // Checks edits against the current record and turns them into anchored changes.
+import { closuresOf } from '../../extractors/access/closures.ts';
+import { withheldItems, withheldOnward } from '../../extractors/access/withheld.ts';
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { sharedLength } from '../../extractors/annotations/spans.ts';
 import { valuesIn } from '../../extractors/parse/meeting/field-values.ts';
@@ -99,6 +101,7 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   if (edit.op === 'close' || edit.op === 'open') {
     if (fact.role !== 'heading' && fact.role !== 'attachment')
       throw invalid('Only an item or attachment can be closed or opened.');
+    if (edit.op === 'open' && edit.onward) return openingsFrom(source, fact);
     const subItems = source.record.items
       .filter(({ parent }) => edit.op === 'close' && parent === fact.id)
       .map(({ id }) => findFact(source.record, id));
@@ -116,6 +119,17 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
   if (Object.keys(edit.values).length === 0) throw invalid('Give at least one value to set.');
   checkValues(fact.role, edit.values);
   return [{ op: 'set', ...target, values: edit.values }];
+}
+
+function openingsFrom(source: LaidOutRecord, { id, role }: RecordFact): Change[] {
+  const { record, layout } = source;
+  const closures = closuresOf(record, layout.text);
+  if (role !== 'heading' || !withheldItems(record, closures).has(id))
+    throw invalid(`${id} is not a withheld item. Choose the first withheld item that was dealt with in public.`);
+  return withheldOnward(record, closures, id).map((each) => ({
+    op: 'open',
+    ...accessTarget(source, findFact(record, each)),
+  }));
 }
 
 /** Gives ordinary changes, which hold whatever either reader says later. */

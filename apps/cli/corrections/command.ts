@@ -67,6 +67,11 @@ const editCommands: readonly (readonly [
   ],
   ['open <id> <fact...>', 'make items or attachments public', (facts) => facts.map((fact) => ({ op: 'open', fact }))],
   [
+    'open-from <id> <item>',
+    'end a closed session or part: make an item public, and the later ones that are withheld with it',
+    ([fact]) => ({ op: 'open', fact, onward: true }),
+  ],
+  [
     'mask <id> <quote...>',
     'hide quoted text in all public output',
     (quotes, place, everywhere) => quotes.map((quote) => ({ op: 'mask', selection: { quote, ...place }, everywhere })),
@@ -151,6 +156,7 @@ export function addCorrections(program: Command): void {
     ['corrections set 47fd6b i2.d1 outcome=rejected', 'changes the outcome of a decision'],
     ['corrections add 47fd6b attendee "Alma Quill" status=excused', 'adds a person who was missed'],
     ['corrections mask 47fd6b "Alma Quill" --everywhere', 'hides a name from the public'],
+    ['corrections open-from 47fd6b i9', 'says that the meeting was public again from item i9'],
     ['corrections gold labelled/', 'writes the reviewed documents as gold records'],
   ]);
 }

@@ -3,7 +3,7 @@ import { publicView } from '../../../pipeline/public/view.ts';
 import type { Edit } from '../../../schemas/correction.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { add } from './guild.ts';
-import { openMeeting } from './meeting.ts';
+import { openLines, openMeeting } from './meeting.ts';
 
 const published = (record: MinutesRecord) => JSON.stringify(publicView(record));
 
@@ -63,4 +63,27 @@ it('keeps a typed header value withheld if its closed text is no longer found', 
   const { correct, extract } = await openMeeting();
   await correct(add('location', '900 pounds', { value: 'Typed hush' }));
   expect(published(await extract({ misread: (line) => line.replace('900 pounds', '') }))).not.toContain('hush');
+});
+
+const unclear = [
+  'Minutes of the Hollowbrook Parish Council',
+  ...['Bench', 'Salary', 'Pond', 'Lease (confidential)', 'Hedge', 'Gate', 'Complaint'].flatMap((title, i) => [
+    `!${i + 1}. ${title}`,
+    'The council spoke of the work and of the costs that are to come with it.',
+    ...(i === 0 || i === 5 ? ['The press and public were excluded.'] : []),
+  ]),
+];
+const titles = (record: MinutesRecord) => publicView(record).record?.items.map(({ title }) => title);
+
+it('opens from an item onward, but not what is closed for another reason', async () => {
+  const { original, correct } = await openLines(unclear);
+  expect(titles(original)).toEqual(['Bench']);
+  expect(titles(await correct({ op: 'open', fact: 'i3', onward: true }))).toEqual(['Bench', 'Pond', 'Hedge', 'Gate']);
+  await expect(correct({ op: 'open', fact: 'i1', onward: true })).rejects.toThrow('not a withheld item');
+});
+
+it('does not open onward what a reviewer has closed', async () => {
+  const { correct } = await openLines(unclear);
+  await correct({ op: 'close', fact: 'i5' });
+  expect(titles(await correct({ op: 'open', fact: 'i3', onward: true }))).toEqual(['Bench', 'Pond', 'Gate']);
 });

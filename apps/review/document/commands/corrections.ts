@@ -136,15 +136,17 @@ function factCommands(workspace: Workspace): Commands {
     editor.save([...editsOf('delete'), ...selected.filter(({ kind }) => kind !== 'mask').flatMap(dismissalOf)]);
     moveOn(workspace);
   };
-  const save = (op: 'merge' | 'close' | 'open') => (): void => {
-    cursor.mark([]);
-    editor.save(editsOf(op), ({ record }) => {
-      const remaining = new Set(factsOf(record).map(({ key }) => key));
-      const isKept = (fact: Fact): boolean =>
-        remaining.has(fact.key) || (!!fact.suggestion && !selected.includes(fact));
-      cursor.follow(listed.slice(listed.indexOf(cursor.fact ?? first)).find(isKept) ?? listed.findLast(isKept));
-    });
-  };
+  const save =
+    (op: 'merge' | 'close' | 'open', edits = editsOf(op)) =>
+    (): void => {
+      cursor.mark([]);
+      editor.save(edits, ({ record }) => {
+        const remaining = new Set(factsOf(record).map(({ key }) => key));
+        const isKept = (fact: Fact): boolean =>
+          remaining.has(fact.key) || (!!fact.suggestion && !selected.includes(fact));
+        cursor.follow(listed.slice(listed.indexOf(cursor.fact ?? first)).find(isKept) ?? listed.findLast(isKept));
+      });
+    };
   const reasonOf = ({ kind, item }: Fact): string | undefined =>
     kind === 'heading' ? withheld.get(item?.id ?? '') : undefined;
   const isClosed = (fact: Fact): boolean | undefined =>
@@ -163,5 +165,7 @@ function factCommands(workspace: Workspace): Commands {
       stored.some((fact) => !isClosed(fact) || reasonOf(fact) === 'possibly-closed') &&
       save('close'),
     open: isAll((fact) => isClosed(fact) !== undefined) && stored.some(isClosed) && save('open'),
+    openOnward:
+      selected.length === 1 && isAll(reasonOf) && save('open', [{ op: 'open', fact: first.pointer, onward: true }]),
   };
 }

@@ -54,6 +54,7 @@ export const keyGroups = {
     split: ['S'],
     close: ['C'],
     open: ['O'],
+    openOnward: ['Shift+O'],
     undo: ['U', 'Ctrl+Z'],
     review: ['R'],
   },

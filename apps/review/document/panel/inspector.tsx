@@ -85,6 +85,7 @@ function Selected(): ReactNode {
             'merge',
             'close',
             'open',
+            'openOnward',
             'unmask',
             ...(fact.mask ? ['maskArchive' as const] : []),
             ...(fact.kind === 'mask' ? ['preview' as const] : []),
