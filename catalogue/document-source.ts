@@ -30,9 +30,10 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
   const { version } = inputs.record;
   const text = await textOf(store, loaded.record, version);
   const { record, passages } = isPublic ? await publicParts(store, loaded.record, text) : allParts(loaded.record, text);
-  if (record === null) return { ...noRows, documents: [unreadRow(inputs.id, 0, null)] };
+  if (record === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
   // The hash of the full record would let a reader confirm guesses at masked text.
-  const rows = recordRows(record, version, isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256);
+  const sha256 = isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256;
+  const rows = recordRows(record, version, sha256, loaded.record.items.length - record.items.length);
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({ ...row, review: loaded.record.review?.status ?? row.review }));
   return { ...rows, documents, passages, failures, record };

@@ -14,6 +14,8 @@ export interface Shown {
   readonly sha256: string;
   /** Ids of the items that are new or have changed, null for all: formats of whole documents need not look. */
   readonly changed: ReadonlySet<string> | null;
+  /** The number of items that the public view leaves out. */
+  readonly withheldItems: number;
 }
 
 /** What an earlier export may have written and what is not to be shown any more. */

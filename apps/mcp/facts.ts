@@ -70,7 +70,7 @@ export function facts(db: DatabaseSync, table: FactTable, condition: string, id:
 
 /** What a citation needs of the meeting that a row belongs to. */
 export function sourceOf(db: DatabaseSync, id: string, moreColumns: readonly string[] = []): Row | undefined {
-  const sql = `SELECT ${['organization, body, date, name AS file, superseded_by', ...moreColumns].join()},
+  const sql = `SELECT ${['organization, body, date, name AS file, superseded_by', 'nullif(withheld_items, 0) AS withheld_items', ...moreColumns].join()},
     (SELECT group_concat(role) FROM disputes WHERE document = m.id AND role IN ('date', 'body') AND NOT decided) AS disputed
     FROM meetings m JOIN documents d USING (id) WHERE id = ?`;
   return select(db, sql, documentOf(id))[0];

@@ -9,6 +9,7 @@ import { searchLimits } from '../../catalogue/search/limits.ts';
 import { dateOrder, type SearchOptions, search } from '../../catalogue/search/search.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { documentOf, type FactTable, facts, itemSummary, select, sourceOf } from './facts.ts';
+import { hiddenMeetingsNote, withheldSummary } from './withheld.ts';
 
 type Results = Generator<object>;
 
@@ -25,7 +26,7 @@ export function* searchResults(db: DatabaseSync, words: string, options: SearchO
   for (const limit of searchSteps) {
     const { hits, total, suggestion } = search(db, words, options, limit);
     const note = total < searchLimits.ranked ? undefined : 'More may match than are listed. Add filters, or use sql.';
-    if (seen.size === 0) yield { type: 'count', total, suggestion, note };
+    if (seen.size === 0) yield { type: 'count', total, suggestion, note, withheld: withheldSummary(db, options) };
     for (const { item, document, snippet } of hits.filter((hit) => !seen.has(hit.item))) {
       seen.add(item);
       const match = snippet && { quote: snippet.text, page: snippet.page };
@@ -43,12 +44,13 @@ function* filteredItems(db: DatabaseSync, options: SearchOptions): Results {
   const items = select(db, sql, ...conditions.flatMap(({ values }) => values))
     .map(({ item }) => String(item))
     .filter((item) => !isPassages(item));
-  yield { type: 'count', total: items.length };
+  yield { type: 'count', total: items.length, withheld: withheldSummary(db, options) };
   for (const item of items) yield itemSummary(db, item);
 }
 
 export function* meetingResults(db: DatabaseSync, typed: string): Results {
-  const { id } = onlyMatch(documentsNamed(db, typed), 'meeting', typed, 'Give an id or a file name from search.');
+  const advice = `Give an id or a file name from search.${hiddenMeetingsNote(db)}`;
+  const { id } = onlyMatch(documentsNamed(db, typed), 'meeting', typed, advice);
   const header = 'm.title, date_page, body_page, start_time, location, kind, approval, status, review, shelf_mark';
   yield { type: 'meetings', meeting: id, ...sourceOf(db, id, [header]) };
   yield* listed(db, ['attendance', 'attendance_changes'], 'meeting = ?1', id);

@@ -1,7 +1,9 @@
 // Defines the MCP tools. Their descriptions are all that an assistant knows of the archive.
 import * as z from 'zod';
 import { typedText } from '../../catalogue/browse/parameters.ts';
+import { hasSecondStatement } from '../../catalogue/query/query.ts';
 import { sortOrders } from '../../catalogue/search/search.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { outcome } from '../../schemas/record.ts';
 import { named } from '../cli/views/table-view.ts';
 import type { Archive } from './archive.ts';
@@ -41,7 +43,8 @@ export const tools: Readonly<Record<string, Tool>> = {
     Each has decisions with outcome, operative (the proposal that the outcome applies to), vote (the deciding tally,
     and the opponents in against), dissent and amounts. votes quotes every vote, also on amendments. Only an amount
     with counted = 1 is adopted expenditure; for totals use sql. Cite the quote, file and page, and tell the user if
-    review is unreviewed or disputed. A missing fact may have been overlooked: read the text with item.`,
+    review is unreviewed or disputed. A missing fact may have been overlooked: read the text with item. The first
+    result says what is withheld: mention it if you find nothing.`,
     {
       query: typedText
         .default('')
@@ -92,9 +95,15 @@ export const tools: Readonly<Record<string, Tool>> = {
     views, which skip superseded drafts: body_years (what the archive covers), decisions_with_meeting,
     votes_with_ballots, voting_record, decision_amounts and expenditure_totals. Sum only amounts WHERE counted, by
     currency, and say how many were left out as unknown. To cite a row, select its text or verbatim, its page, and review from
-    documents (id = meeting), or pass its item to the item tool. NULL means unknown, never zero.`,
+    documents (id = meeting), or pass its item to the item tool. NULL means unknown, never zero. Before you
+    say that a meeting or item does not exist, see withheld and withheld_items in documents.`,
     { sql: z.string().trim().min(1).max(20_000) },
     async ({ sql }, { archive, page, signal }) => {
+      if (hasSecondStatement(sql))
+        throw new MinutebookError(
+          'bad_args',
+          'Only one SQL statement can be run at a time. Send each in its own call.',
+        );
       let columns: readonly string[] = [];
       for await (const part of archive.query(sql, signal))
         if ('columns' in part) columns = part.columns;

@@ -15,6 +15,17 @@ export interface Question extends Query {
 /** Heap limit of the child; rows pass through it in small batches. */
 const heapMebibytes = 256;
 
+const advice = 'Check that every join has a condition, and restrict the rows with WHERE or LIMIT.';
+
+/** Comments, strings and quoted names, in which a semicolon ends nothing. */
+const quotedOrComment = /--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?/gs;
+
+/** SQLite runs the first statement and ignores the rest. */
+export function hasSecondStatement(sql: string): boolean {
+  const code = sql.replace(quotedOrComment, (token) => (/^[-/]/.test(token) ? ' ' : 'x'));
+  return code.split(';').filter((statement) => statement.trim() !== '').length > 1;
+}
+
 /**
  * Queries a catalogue. Rejects with `bad_args` when the SQL cannot be run, or would write, and with `limit`
  * when it took longer than `seconds`. Ends the process when the caller stops iterating.
@@ -24,10 +35,11 @@ export async function* ask({ seconds = limits.querySeconds, signal, ...query }: 
     execArgv: [`--max-old-space-size=${heapMebibytes}`],
     env: { PATH: process.env.PATH },
     stderr: 'ignore',
-    exitError: () => new MinutebookError('limit', 'The query exceeded its memory limit. Select fewer rows or columns.'),
+    exitError: () =>
+      new MinutebookError('limit', 'The query exceeded its memory limit. Select fewer rows or columns.', { advice }),
   });
   const tooSlow = `The query took longer than ${seconds} s and was stopped. Narrow the query or raise --timeout.`;
-  using _timer = setTimeout(() => child.kill(new MinutebookError('limit', tooSlow)), seconds * 1000);
+  using _timer = setTimeout(() => child.kill(new MinutebookError('limit', tooSlow, { advice })), seconds * 1000);
   using _onAbort = signal && addAbortListener(signal, () => child.kill());
   try {
     for (let part = await child.call('next', query); part !== undefined; ) {

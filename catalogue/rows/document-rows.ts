@@ -47,10 +47,11 @@ const unknown = {
   cleared: null,
   withheld: null,
   transcribed_by: null,
+  withheld_items: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
-export function documentRow(record: MinutesRecord, version: string, sha256: string): DocumentRow {
+export function documentRow(record: MinutesRecord, version: string, sha256: string, withheldItems = 0): DocumentRow {
   const { file, extraction, supplied } = record;
   const { coverage } = extraction;
   return {
@@ -94,6 +95,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     cleared: isCleared(record) ? 1 : 0,
     withheld: isWithheld(record) ? 1 : 0,
     transcribed_by: transcribedBy(record),
+    withheld_items: withheldItems,
   };
 }
 

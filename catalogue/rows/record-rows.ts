@@ -64,14 +64,14 @@ export const noRows: DocumentRows = {
  * The rows of a record, each with all columns. Links between documents (bodies, people, cases) are null: they are found
  * by `links/` when all documents are there. Passages come from the canonical text instead.
  */
-export function recordRows(record: MinutesRecord, version: string, sha256: string): DocumentRows {
+export function recordRows(record: MinutesRecord, version: string, sha256: string, withheldItems = 0): DocumentRows {
   const ids = idsOf(record);
   const { items, language } = record;
   const decisions = items.flatMap((item) => item.decisions);
   const closed = closedItems(items);
   const keywords = keywordsOf(record);
   return {
-    documents: [documentRow(record, version, sha256)],
+    documents: [documentRow(record, version, sha256, withheldItems)],
     failures: [],
     meetings: [meetingRow(record, ids)],
     attendance: attendanceRows(record, ids),

@@ -90,7 +90,7 @@ export function bodiesNamed(db: DatabaseSync, name: string): string[] {
   return found;
 }
 
-function scopesNamed(db: DatabaseSync, name: string): string[] {
+export function scopesNamed(db: DatabaseSync, name: string): string[] {
   const rows = db
     .prepare(`SELECT scope, organization FROM bodies WHERE organization IS NOT NULL
       UNION SELECT scope, organization FROM meetings WHERE organization IS NOT NULL`)

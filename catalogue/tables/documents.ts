@@ -51,6 +51,7 @@ export const documents = table({
     cleared: optional('integer', '1 if it is cleared for publication'),
     withheld: optional('integer', '1 if the public gets nothing of it, even if it is cleared, else 0'),
     transcribed_by: optional('text', 'the language models that transcribed any of its pages, separated by commas'),
+    withheld_items: optional('integer', 'items that the public view leaves out; 0 in other views'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

@@ -8,6 +8,7 @@
 // http://docs.oasis-open.org/legaldocml/akn-core/v1.0/os/part2-specs/
 import { transcriptionNote } from '../../pipeline/transcriptions/machine-label.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { withheldNote } from '../output/withheld-list.ts';
 import { element, type Markup, xmlDocument } from '../xml/markup.ts';
 import { identification } from './identification.ts';
 import { itemSections, papers } from './item-section.ts';
@@ -19,9 +20,9 @@ import { votings } from './voting.ts';
 const namespace = 'http://docs.oasis-open.org/legaldocml/ns/akn/3.0';
 
 /** A whole XML document, valid against the official schema. */
-export function akomaNtosoDocument(record: MinutesRecord): string {
+export function akomaNtosoDocument(record: MinutesRecord, withheldItems = 0): string {
   const references = openReferences(record.id);
-  const opening = preface(record, references);
+  const opening = preface(record, references, withheldNote(withheldItems));
   const body = element(
     'debateBody',
     {},
@@ -36,7 +37,11 @@ export function akomaNtosoDocument(record: MinutesRecord): string {
   return xmlDocument(element('akomaNtoso', { xmlns: namespace }, debate));
 }
 
-function preface({ meeting, approvalStatus, extraction }: MinutesRecord, references: References): Markup {
+function preface(
+  { meeting, approvalStatus, extraction }: MinutesRecord,
+  references: References,
+  withheld: string | null,
+): Markup {
   const note = transcriptionNote({ extraction });
   const { organization, body, classification, number, title, location } = meeting;
   const line = (content: Markup | null): Markup | null => content && element('p', {}, content);
@@ -62,6 +67,7 @@ function preface({ meeting, approvalStatus, extraction }: MinutesRecord, referen
         : element('location', { refersTo: references.to('Location', 'place', location) }, location),
     ),
     note && element('p', { class: 'transcription' }, note),
+    withheld && element('p', { class: 'withheld' }, withheld),
   );
 }
 

@@ -16,10 +16,12 @@ async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
   const items = await folder.file('items.ndjson');
   const removals = openRemovals(folder);
   return {
-    async add({ record, changed }: Shown) {
+    async add({ record, changed, withheldItems }: Shown) {
       await records.write(`${JSON.stringify(record)}\n`);
+      const gaps = withheldItems > 0 && { withheldItems };
       for (const item of record.items)
-        if (changed === null || changed.has(item.id)) await items.write(`${JSON.stringify(itemLine(record, item))}\n`);
+        if (changed === null || changed.has(item.id))
+          await items.write(`${JSON.stringify({ ...itemLine(record, item), ...gaps })}\n`);
     },
     remove: removals.add,
     async finish() {

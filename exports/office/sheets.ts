@@ -27,6 +27,8 @@ export const trailingColumns: readonly Column[] = [
 ];
 /** Not in a public workbook, because the public view leaves out reviews. */
 export const reviewedColumn: Column = column('Reviewed', 'Gennemgået', 15);
+/** Only in a public workbook that leaves out items. */
+export const withheldColumn: Column = column('Items withheld from the meeting', 'Udeladte punkter i mødet', 30);
 /** Only in a workbook that has such a document. */
 export const transcribedColumn: Column = column('Machine-transcribed by', 'Maskintransskriberet af', 26);
 

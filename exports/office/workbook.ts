@@ -17,7 +17,10 @@ import {
   trailingColumns,
   transcribedColumn,
   type Value,
+  withheldColumn,
 } from './sheets.ts';
+
+export const workbookName = 'minutebook.xlsx';
 
 /** Excel calls a file with a longer cell damaged. */
 const maxCellLength = 32_767;
@@ -29,6 +32,7 @@ interface Entry {
   /** Null in the public view. */
   readonly isReviewed: boolean | null;
   readonly models: string | null;
+  readonly withheldItems: number;
   /** By sheet. */
   readonly rows: readonly Value[][][];
 }
@@ -47,27 +51,35 @@ export const workbook: ExportFormat = {
     let rowCount = 0;
     return {
       async add(shown) {
-        const { record } = shown;
+        const { record, withheldItems } = shown;
         const rows = sheets.map((sheet) => sheet.rows(record, language));
         rowCount += rows.flat().length;
         if (rowCount > maxRows) throw new MinutebookError('bad_args', tooLarge);
         gathering.add(shown);
         const isReviewed = onlyPublic ? null : record.review?.status === 'reviewed';
-        entries.set(record.id, { file: record.file.name, isReviewed, models: transcribedBy(record), rows });
+        entries.set(record.id, {
+          file: record.file.name,
+          isReviewed,
+          models: transcribedBy(record),
+          withheldItems,
+          rows,
+        });
       },
       remove: async () => undefined,
       async finish(edits = []) {
         gathering.link(edits);
         const meetings = meetingsOf(gathering);
+        const hasWithheld = entries.values().some(({ withheldItems }) => withheldItems > 0);
         const trailing = [
           ...trailingColumns,
           ...(onlyPublic ? [] : [reviewedColumn]),
+          ...(hasWithheld ? [withheldColumn] : []),
           ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
         ];
         const byMeeting = (sheet: Heading, own: (id: string) => Value[][] | undefined) => {
           const rows = meetings.flatMap((meeting) => {
             const id = String(meeting.id);
-            return rowsOf(meeting, entries.get(id), own(id) ?? [], language);
+            return rowsOf(meeting, entries.get(id), own(id) ?? [], language, hasWithheld);
           });
           return worksheet({ ...sheet, columns: [...leadingColumns, ...sheet.columns, ...trailing] }, rows, language);
         };
@@ -89,7 +101,7 @@ export const workbook: ExportFormat = {
           fontFamily: 'Calibri',
           fontSize: 11,
           features: [filterButtons(content)],
-        }).toFile(await folder.filePath('minutebook.xlsx'));
+        }).toFile(await folder.filePath(workbookName));
       },
     };
   },
@@ -130,6 +142,7 @@ function rowsOf(
   entry: Entry | undefined,
   rows: readonly Value[][],
   language: OfficeLanguage,
+  hasWithheld: boolean,
 ): Value[][] {
   if (!entry) return [];
   const text = (name: string): Value => meeting[name]?.toString();
@@ -141,6 +154,7 @@ function rowsOf(
     entry.file,
     text('id')?.toString().slice(0, 12),
     ...(entry.isReviewed === null ? [] : [answer(entry.isReviewed)]),
+    ...(hasWithheld ? [entry.withheldItems] : []),
     ...(entry.models ? [entry.models] : []),
   ];
   return rows.map((row) => [...leading, ...row, ...trailing]);

@@ -17,13 +17,17 @@ export interface OParlDocument {
   readonly paper: readonly OParlObject[];
 }
 
-export function oparlDocument(record: MinutesRecord, { baseUrl, timeZone }: ExportSettings): OParlDocument {
+export function oparlDocument(
+  record: MinutesRecord,
+  { baseUrl, timeZone }: ExportSettings,
+  withheldItems = 0,
+): OParlDocument {
   const addresses = addressesBelow(baseUrl);
   return {
     body: bodyOf(record, addresses, baseUrl),
     organization: organizationsOf(record, addresses),
     person: peopleOf(record, addresses),
-    meeting: meetingOf(record, addresses, timeZone),
+    meeting: { ...meetingOf(record, addresses, timeZone), ...known('minutebook:withheldItems', withheldItems || null) },
     paper: record.items.flatMap((item) => papersOf(item, record, addresses)),
   };
 }

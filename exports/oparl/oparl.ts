@@ -18,8 +18,8 @@ export const oparl: ExportFormat = {
     const timesOf = await readTimestamps(store);
     const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
       withTimestamps(value, timesOf(shared.has(kind) ? null : record.file.sha256));
-    const files = documentFiles(folder, 'json', (record) => {
-      const parts = Object.entries(oparlDocument(record, settings)).map(([kind, value]) => [
+    const files = documentFiles(folder, 'json', (record, withheldItems) => {
+      const parts = Object.entries(oparlDocument(record, settings, withheldItems)).map(([kind, value]) => [
         kind,
         stamped(record, kind, value),
       ]);
@@ -31,7 +31,7 @@ export const oparl: ExportFormat = {
       async add(shown) {
         await files.add(shown);
         const { record } = shown;
-        const document = oparlDocument(record, settings);
+        const document = oparlDocument(record, settings, shown.withheldItems);
         for (const kind of ['body', ...bodyLists] as const) {
           const objects = [document[kind]].flat().filter(({ id }) => !listed.has(id));
           if (shared.has(kind)) for (const { id } of objects) listed.add(id);

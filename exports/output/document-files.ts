@@ -9,13 +9,13 @@ import { openRemovals } from './removals.ts';
 export function documentFiles(
   folder: OutFolder,
   extension: string,
-  contentOf: (record: MinutesRecord) => string,
+  contentOf: (record: MinutesRecord, withheldItems: number) => string,
 ): ExportWriter {
   const removals = openRemovals(folder);
   return {
-    async add({ record }) {
+    async add({ record, withheldItems }) {
       const shard = record.id.slice(0, exportLimits.shardDigits);
-      await folder.put(`${shard}/${record.id}.${extension}`, contentOf(record));
+      await folder.put(`${shard}/${record.id}.${extension}`, contentOf(record, withheldItems));
     },
     remove: removals.add,
     finish: removals.finish,

@@ -9,6 +9,12 @@ export interface WithheldList {
   finish(): Promise<number>;
 }
 
+/** For the formats that have only free text for it. */
+export function withheldNote(items: number): string | null {
+  if (items === 0) return null;
+  return items === 1 ? '1 item is not public and is left out.' : `${items} items are not public and are left out.`;
+}
+
 export function openWithheldList(folder: OutFolder): WithheldList {
   let file: TextFile | null = null;
   let count = 0;

@@ -5,6 +5,7 @@
 import { transcriptionNote } from '../../pipeline/transcriptions/machine-label.ts';
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingStart } from '../date-time.ts';
+import { withheldNote } from '../output/withheld-list.ts';
 import { type Motion, motionsOf, type VoteEvent, voteEventsOf } from './motions.ts';
 import { type Organization, openRoster, type Person, type Roster } from './roster.ts';
 
@@ -44,12 +45,15 @@ export interface PopoloDocument {
 /** Those who were there, if only in part or from afar. */
 const attending = new Set<Attendance['status']>(['present', 'partial', 'remote']);
 
-export function popoloDocument(record: MinutesRecord, timeZone?: string): PopoloDocument {
+export function popoloDocument(record: MinutesRecord, timeZone?: string, withheldItems = 0): PopoloDocument {
   // Minutes rarely time a motion or vote, and Popolo requires a time with the date.
   const start = meetingStart(record.meeting, timeZone);
   const roster = openRoster(record);
   const memberships = record.attendance.map((entry) => membershipOf(entry, record, roster));
-  const events = [meetingEvent(record, roster), ...record.items.map((item) => itemEvent(item, record, roster))];
+  const events = [
+    meetingEvent(record, roster, withheldItems),
+    ...record.items.map((item) => itemEvent(item, record, roster)),
+  ];
   const motions = record.items.flatMap((item) => motionsOf(item, record, roster, start));
   const voteEvents = record.items.flatMap((item) => voteEventsOf(item, record, roster, start));
   return {
@@ -76,12 +80,13 @@ function membershipOf(entry: Attendance, record: MinutesRecord, roster: Roster):
 function meetingEvent(
   { id, meeting, attendance, approvalStatus, extraction }: MinutesRecord,
   roster: Roster,
+  withheldItems: number,
 ): PopoloEvent {
   const { title, classification, date, startTime, endTime, location, number } = meeting;
   return {
     id,
     name: title,
-    description: transcriptionNote({ extraction }),
+    description: [transcriptionNote({ extraction }), withheldNote(withheldItems)].filter(Boolean).join(' ') || null,
     classification: classification === null ? 'meeting' : `meeting: ${classification}`,
     start_date: date,
     end_date: null,

@@ -8,5 +8,9 @@ export const popolo: ExportFormat = {
   summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
   publicByDefault: false,
   open: async (folder, { timeZone }) =>
-    documentFiles(folder, 'json', (record) => `${JSON.stringify(popoloDocument(record, timeZone), null, 2)}\n`),
+    documentFiles(
+      folder,
+      'json',
+      (record, withheldItems) => `${JSON.stringify(popoloDocument(record, timeZone, withheldItems), null, 2)}\n`,
+    ),
 };

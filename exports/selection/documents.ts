@@ -42,7 +42,8 @@ export async function* documentsOf(store: Store, selection: Selection): AsyncIte
       if (found === null || !matches(selection.filter, found.record)) yield { passed: id };
       else {
         const { record, sha256, ...rest } = await visible(store, found, version, selection);
-        yield { shown: record && { sha256, record, version, changed: null }, ...rest };
+        const withheldItems = found.record.items.length - (record?.items.length ?? 0);
+        yield { shown: record && { sha256, record, version, changed: null, withheldItems }, ...rest };
       }
     }
 }
@@ -77,10 +78,11 @@ async function* changedDocuments(store: Store, selection: Selection, since: stri
     const left = new Set(record?.items.map(({ id }) => id));
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
+    const withheldItems = found.record.items.length - left.size;
     // A clearance changes no item, but makes all of them new to the reader.
     yield {
       gone,
-      shown: record && { sha256, record, version, changed: selection.onlyCleared ? left : changed },
+      shown: record && { sha256, record, version, changed: selection.onlyCleared ? left : changed, withheldItems },
       ...rest,
     };
   }

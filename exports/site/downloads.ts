@@ -16,9 +16,12 @@ const meetingColumns = ['meeting', 'organization', 'body', 'date', 'reviewed', '
 /** The columns of each table after `meetingColumns`, and its rows with the id of their item. */
 const tables = {
   meetings: {
-    columns: ['start_time', 'location', 'kind', 'approval', 'language', 'items'],
-    rows: ({ meeting, documentKind, approvalStatus, language, items }: MinutesRecord): [string, ...Cell[]][] => [
-      ['', meeting.startTime, meeting.location, documentKind, approvalStatus, language, items.length],
+    columns: ['start_time', 'location', 'kind', 'approval', 'language', 'items', 'withheld_items'],
+    rows: (
+      { meeting, documentKind, approvalStatus, language, items }: MinutesRecord,
+      { withheldItems }: Meeting,
+    ): [string, ...Cell[]][] => [
+      ['', meeting.startTime, meeting.location, documentKind, approvalStatus, language, items.length, withheldItems],
     ],
   },
   decisions: {
@@ -89,7 +92,7 @@ function* csvPieces(archive: Archive, meetings: readonly Meeting[], name: keyof 
     const shared = [id, body.organization ?? record.meeting.organization, body.name, date, Number(reviewed)];
     const link = (item: string): string => [paths.meeting(id), anchors.get(item)].filter(Boolean).join('#');
     yield tables[name]
-      .rows(withoutGuesses(record))
+      .rows(withoutGuesses(record), meeting)
       .map(([item, ...cells]) => csvLine([...shared, link(item), ...cells]))
       .join('');
   }

@@ -42,7 +42,7 @@ export function openGathering(file: string): Gathering {
   const writeSignature = signatureWriter(db);
   return {
     add(shown) {
-      const found = recordRows(shown.record, shown.version, shown.sha256);
+      const found = recordRows(shown.record, shown.version, shown.sha256, shown.withheldItems);
       const rows = hasRepeatedIds(found) ? damaged(shown) : found;
       for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
       if (rows === found) writeSignature(shown.record);

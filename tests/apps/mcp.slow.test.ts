@@ -156,6 +156,23 @@ it.each([
   expect((await open.call(name, values)).text).not.toMatch(/kanariefugl|070761/i);
 });
 
+it('says how much is withheld', async () => {
+  const [count] = await open.results('search', { query: 'ukendt', from: '2024' });
+  expect(count.withheld).toMatchObject({
+    items: 1,
+    latest: [{ meeting: council.id, date: '2024-03-04', withheld_items: 1 }],
+    whole_meetings_of_any_date: 1,
+  });
+  expect((await open.results('search', { to: '2023', body: 'Byrådet' }))[0].withheld).toMatchObject({ items: 0 });
+  expect((await open.results('meeting', { id: council.id }))[0].withheld_items).toBe(1);
+  expect((await open.call('meeting', { id: restricted.id })).text).toContain('withheld whole');
+  expect((await full.results('search'))[0].withheld).toBeUndefined();
+});
+
+it('refuses a second SQL statement', async () => {
+  await expect(open.results('sql', { sql: 'SELECT 1; SELECT 2' })).rejects.toThrow('Only one SQL statement');
+});
+
 it('runs SQL on a file without private text, and cannot open the other', async () => {
   const store = await openStore(folder, { create: false });
   const damaged = keys.record(sha256('damaged'), inventedVersion);

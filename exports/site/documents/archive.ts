@@ -31,6 +31,7 @@ export interface Meeting {
   readonly kind: DocumentKind;
   readonly approval: ApprovalStatus;
   readonly reviewed: boolean;
+  readonly withheldItems: number;
 }
 
 export interface Archive {
@@ -38,6 +39,8 @@ export interface Archive {
   /** The preferred version of each, the latest first and the undated last. */
   readonly meetings: readonly Meeting[];
   readonly byId: ReadonlyMap<string, Meeting>;
+  /** The number of documents that are withheld whole or not cleared. */
+  readonly unpublished: number;
   contentOf(meeting: Meeting): Content;
 }
 
@@ -58,7 +61,8 @@ export function readArchive(db: DatabaseSync): Archive {
   );
   const other = { id: null, key: bodyKey(null), name: null, organization: null };
   const rows = db.prepare(
-    `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval
+    `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
+        d.withheld_items
       FROM meetings m JOIN documents d USING (id) JOIN site_documents s USING (id)
       WHERE m.preferred ORDER BY m.date DESC, m.start_time DESC, id`,
   );
@@ -75,12 +79,17 @@ export function readArchive(db: DatabaseSync): Archive {
     kind: row.kind as DocumentKind,
     approval: row.approval as ApprovalStatus,
     reviewed: row.reviewed === 1,
+    withheldItems: Number(row.withheld_items),
   }));
+  const unpublished = db.prepare(
+    "SELECT count(*) AS count FROM site_documents WHERE reason NOT IN ('filtered', 'no-record', 'damaged')",
+  );
   const content = db.prepare('SELECT content FROM site_contents WHERE id = ?');
   return {
     db,
     meetings,
     byId: new Map(meetings.map((meeting) => [meeting.id, meeting])),
+    unpublished: Number(unpublished.get()?.count),
     contentOf: ({ id }) => JSON.parse(inflateRawSync(content.get(id)?.content as Uint8Array).toString()),
   };
 }

@@ -50,7 +50,7 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
 
 function homePage(site: Site): SiteFile {
   const { text, archive } = site;
-  const content = html`<p class="lead">${text.homeLead}</p>
+  const content = html`<p class="lead">${text.homeLead}</p>${archive.unpublished > 0 && html`<p class="withheld">${text.unpublished(archive.unpublished)}</p>`}
 <form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
 <div class="columns"><section><h2>${text.bodies}</h2>${bodyList(site)}</section>
 <section><h2>${text.latest}</h2>${meetingList(site, '', archive.meetings.slice(0, latestCount))}
@@ -106,7 +106,7 @@ function agendaList(site: Site, meetings: readonly Meeting[]): Html {
         html`<li><a href="../../${link}"><span class="number">${number}</span> <span>${title}</span></a></li>`,
     );
     return html`<li><p><a href="../../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a>${kindLabel(site, meeting)}</p>
-${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}</li>\n`;
+${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}${meeting.withheldItems > 0 && html`<p class="withheld">${site.text.withheldItems(meeting.withheldItems)}</p>`}</li>\n`;
   });
   return html`<ul class="rows dated">${entries}</ul>`;
 }
