@@ -30,6 +30,7 @@ export const isTypesetPdf = (bytes: Uint8Array): boolean =>
   Buffer.from(typesetStart, 'latin1').equals(bytes.subarray(0, typesetStart.length));
 
 const asPdf = 'Save it as PDF, DOCX or plain text, and import that.';
+const asWord = 'Save it as DOCX and import that with --text-files. If it is not a text document, save it as PDF.';
 const asScan = 'Convert it to TIFF, PNG, JPEG or PDF, and import that.';
 const asDocx = 'Save it as PDF. A DOCX file is read if its name ends in .docx; an upload needs textFiles=true.';
 const asXml =
@@ -37,12 +38,12 @@ const asXml =
 
 /** By the start of the file, as Latin-1. */
 const otherFormats: readonly (readonly [RegExp, string, string])[] = [
-  [/^ÐÏ.à¡±/s, 'an old or password-protected Office document', asPdf],
-  [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, 'an OpenDocument file', asPdf],
+  [/^ÐÏ.à¡±/s, 'an old or password-protected Office document', asWord],
+  [/^PK.{28}mimetypeapplication\/vnd\.oasis/s, 'an OpenDocument file', asWord],
   [/^PK.{28}mimetypeapplication\/epub/s, 'an EPUB book', asPdf],
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|word\/|xl\/|ppt\/)/s, 'an Office document', asDocx],
-  [/^\{\\rtf/, 'in Rich Text Format', asPdf],
-  [/^ÿWPC/, 'a WordPerfect document', asPdf],
+  [/^\{\\rtf/, 'in Rich Text Format', asWord],
+  [/^ÿWPC/, 'a WordPerfect document', asWord],
   [/^AT&TFORM/, 'a DjVu document', asScan],
   [/^(?:GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:hei[cx]|mif1|avif))/s, 'a GIF, WebP, HEIC or AVIF image', asScan],
   [/^.{0,9}<\?xml(?!.{0,500}<html)/is, 'XML', asXml],

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../catalogue/query/child.ts';
-import { ask } from '../../catalogue/query/query.ts';
+import { ask, hasSecondStatement } from '../../catalogue/query/query.ts';
 import { linkedRecords, testFolder, updated } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 
@@ -56,6 +56,23 @@ describe('a question in SQL', () => {
       expect(fs.existsSync(out)).toBe(false);
     },
   );
+
+  it.each([
+    ['SELECT 1; SELECT 2', true],
+    [`SELECT 'it''s'; /* next */ SELECT 2;`, true],
+    ['SELECT 1;;\n-- done; really', false],
+    [`SELECT ';' AS "a;b", 2 AS [c;d] /* e; f */;`, false],
+  ])('%j has a second statement: %s', (sql, expected) => {
+    expect(hasSecondStatement(sql)).toBe(expected);
+  });
+
+  it('is not told about PDFs when it takes too long', async () => {
+    const endless = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
+    await expect(answered(await catalogue(), endless, 0.1)).rejects.toMatchObject({
+      code: 'limit',
+      advice: expect.stringContaining('join'),
+    });
+  });
 
   it('runs its first statement only', async () => {
     const file = await catalogue();

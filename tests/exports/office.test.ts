@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import readExcelFile from 'read-excel-file/node';
@@ -6,6 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import { exportStore } from '../../exports/export.ts';
 import { pdfNamer } from '../../exports/office/pdf-names.ts';
 import { workbook } from '../../exports/office/workbook.ts';
+import { exportWorkbookFile, isWorkbookFile } from '../../exports/office/workbook-file.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { emptyFolder, removeFolders, selection } from './exporting.ts';
 import { decision, idOf, inventedRecord, item, storeOf } from './invented.ts';
@@ -76,4 +77,21 @@ it('gives PDFs distinct names that every system takes', () => {
   expect(named(null, '../Plan/Miljø: "A"?\n')).toBe('Undated Plan Miljø A.pdf');
   expect(named('1950-03-04', '█████')).toBe('1950-03-04.pdf');
   expect(Buffer.byteLength(named('1950-03-04', '𝒜'.repeat(300)))).toBeLessThan(255);
+});
+
+it('writes a workbook to a file, and replaces only its own', async () => {
+  const folder = emptyFolder();
+  const out = path.join(folder, 'minutes.xlsx');
+  const store = await storeOf([inventedRecord('one')]);
+  const { signal } = new AbortController();
+  const order = { store, format: workbook, selection, settings: { baseUrl: '' }, out, signal, onDocument() {} };
+  expect(await isWorkbookFile(order)).toBe(true);
+  await exportWorkbookFile(order);
+  await exportWorkbookFile(order);
+  expect(readdirSync(folder)).toEqual(['minutes.xlsx']);
+  expect((await readExcelFile(out))[0]?.sheet).toBe('Decisions');
+  writeFileSync(out, 'my notes');
+  await expect(exportWorkbookFile(order)).rejects.toThrow('not an unchanged export');
+  mkdirSync(path.join(folder, 'earlier.xlsx'));
+  expect(await isWorkbookFile({ ...order, out: path.join(folder, 'earlier.xlsx') })).toBe(false);
 });

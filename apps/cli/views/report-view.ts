@@ -92,7 +92,10 @@ function duplicatesText(duplicates: Report['duplicates']): string {
   return ['\nidentical files', ...lines, ...(more > 0 ? [pc.dim(`    and ${more} more`)] : [])].join('\n');
 }
 
-const unsupportedExtension = /\.(?:doc|odt|rtf|wpd|pages|epub|djvu?|gif|webp|heic|avif|bmp)$/;
+const unsupportedFormats = [
+  [/\.(?:doc|odt|rtf|wpd|pages)$/, 'Save them as DOCX, and add --text-files.'],
+  [/\.(?:epub|djvu?|gif|webp|heic|avif|bmp)$/, 'Save them as PDF.'],
+] as const;
 
 export function skipWarnings(skipped: readonly Skipped[]): string[] {
   return skipped.flatMap(({ path, warning }) =>
@@ -107,15 +110,16 @@ export function skippedText(skipped: readonly Skipped[]): string {
       const named = reason === skipReasons['cannot be opened'] ? files : files.slice(0, maxSkipped);
       const more = files.length - named.length;
       const texts = files.filter(({ isText }) => isText).length;
-      const unsupported = new Set(files.flatMap(({ path }) => unsupportedExtension.exec(path.toLowerCase()) ?? []));
+      const unsupported = unsupportedFormats.flatMap(([pattern, advice]) => {
+        const extensions = new Set(files.flatMap(({ path }) => pattern.exec(path.toLowerCase()) ?? []));
+        return extensions.size > 0 ? `    Formats that are not read: ${[...extensions].join(', ')}. ${advice}` : [];
+      });
       return [
         row('ignored', files.length, String, reason),
         ...named.map(({ path }) => `    ${printable(path)}`),
         ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
         ...(texts > 0 ? [`    Add --text-files to import ${counted(texts, 'text file')} among them.`] : []),
-        ...(unsupported.size > 0
-          ? [`    Formats that are not read: ${[...unsupported].join(', ')}. Save them as PDF.`]
-          : []),
+        ...unsupported,
       ];
     })
     .join('\n');

@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { limits } from '../../../../catalogue/limits.ts';
-import { ask } from '../../../../catalogue/query/query.ts';
+import { ask, hasSecondStatement } from '../../../../catalogue/query/query.ts';
 import { tables } from '../../../../catalogue/tables/tables.ts';
 import { views } from '../../../../catalogue/tables/views.ts';
 import { type Cell, csvLine } from '../../../../exports/csv/csv.ts';
@@ -52,6 +52,10 @@ export function addQuery(program: Command): void {
 }
 
 async function answer(file: string, sql: string, format: Format, { timeout }: QueryOptions): Promise<void> {
+  if (hasSecondStatement(sql))
+    notice(
+      `${pc.yellow('warning')} Only the first SQL statement is run. Run each of the others as a query of its own.`,
+    );
   const interruption = listenForInterruption();
   const write = writerFor(format);
   for await (const part of ask({ file, sql, seconds: timeout, signal: interruption.signal })) {

@@ -7,6 +7,7 @@ import { parseBagField } from '../../../../exports/bagit/bag-info.ts';
 import { offsetFormat } from '../../../../exports/date-time.ts';
 import { checkSelection, type ExportSummary, exportStore } from '../../../../exports/export.ts';
 import { exportFormats } from '../../../../exports/formats.ts';
+import { exportWorkbookFile, isWorkbookFile } from '../../../../exports/office/workbook-file.ts';
 import { unknownAddress } from '../../../../exports/oparl/addresses.ts';
 import { mayHaveOlderIndex } from '../../../../exports/opensearch/older-index.ts';
 import { countDocuments, type Selection } from '../../../../exports/selection/documents.ts';
@@ -53,7 +54,7 @@ export function addExport(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(new Option('--to <format>', 'export format').choices(names).makeOptionMandatory())
-    .requiredOption('--out <dir>', 'output folder: new, empty or an earlier export')
+    .requiredOption('--out <dir>', 'output folder: new, empty or an earlier export; for a workbook also NAME.xlsx')
     .option('--body <name>', 'only bodies whose name contains these words or this text')
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--from <date>', 'only meetings in or after this year, month or day: 2024, 2024-01 or 2024-01-31')
@@ -76,7 +77,7 @@ export function addExport(program: Command): void {
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);
   addExamples(command, [
-    ['export --to xlsx --out workbook/', 'writes workbook/minutebook.xlsx'],
+    ['export --to xlsx --out minutes.xlsx', 'writes an Excel workbook'],
     ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
     ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
@@ -141,10 +142,11 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
       onDocument: counting.add,
       onStaleFeed: warnOfStaleFeed,
     };
-    const summary = await exportStore(order).finally(counting.end);
+    const isFile = await isWorkbookFile(order);
+    const summary = await (isFile ? exportWorkbookFile(order) : exportStore(order)).finally(counting.end);
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
-    else if (!settings.quiet) print(summaryText(summary, options.out, !format.refuses?.since));
+    else if (!settings.quiet) print(summaryText(summary, options.out, !format.refuses?.since, isFile));
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;
@@ -161,7 +163,7 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
   };
 }
 
-function summaryText(summary: ExportSummary, out: string, isIncremental: boolean): string {
+function summaryText(summary: ExportSummary, out: string, isIncremental: boolean, isFile: boolean): string {
   const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles, unchanged, skipped } = summary;
   const { included, omitted } = summary.filesWithoutRecord ?? {};
   return [
@@ -176,7 +178,9 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
     skipped ? `${counted(skipped, 'document')} skipped; problems.ndjson gives the reasons.` : '',
     removed > 0 ? `${counted(removed, 'document')} with deletions.` : '',
     passed > 0 ? `${counted(passed, 'document')} excluded by the filter.` : '',
-    withheld ? `${counted(withheld, 'closed part')} withheld; withheld.ndjson gives the reasons.` : '',
+    withheld
+      ? `${counted(withheld, 'closed part')} withheld${isFile ? '' : '; withheld.ndjson gives the reasons'}.`
+      : '',
     unclearedText(summary),
     outdatedText(summary),
     isIncremental ? `Next incremental export: --since ${cursor}` : '',

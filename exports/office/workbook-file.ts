@@ -1,0 +1,31 @@
+// Exports a workbook as a single file, for an output path such as `minutes.xlsx`.
+import { readFile, rename, rm, stat } from 'node:fs/promises';
+import path from 'node:path';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { outputFault } from '../../pipeline/store/faults.ts';
+import { type ExportOrder, type ExportSummary, exportStore } from '../export.ts';
+import { workbook, workbookName } from './workbook.ts';
+
+/** A folder with such a name is an earlier export, and stays a folder. */
+export async function isWorkbookFile({ format, out }: Pick<ExportOrder, 'format' | 'out'>): Promise<boolean> {
+  return format === workbook && /\.xlsx$/iu.test(out) && !(await stat(out).catch(() => null))?.isDirectory();
+}
+
+/** As `exportStore`. Rejects with `bad_args` rather than replace a file that another program has saved. */
+export async function exportWorkbookFile(order: ExportOrder): Promise<ExportSummary> {
+  const target = path.resolve(order.out);
+  const earlier = await readFile(target).catch(() => null);
+  // Spreadsheet programs add document properties, which an exported workbook lacks.
+  if (earlier?.length && (!earlier.includes('xl/workbook.xml') || earlier.includes('docProps/')))
+    throw new MinutebookError('bad_args', `${target} is not an unchanged export; delete it or choose another name.`);
+  const folder = path.join(path.dirname(target), `.${path.basename(target)}.${process.pid}`);
+  try {
+    const summary = await exportStore({ ...order, out: folder });
+    await rename(path.join(folder, workbookName), target).catch((error: unknown) => {
+      throw outputFault(error, `Writing ${target}`);
+    });
+    return summary;
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
