@@ -28,6 +28,8 @@ export interface Consultation {
 
 /** Bounds what a model that never ends its answer can cost. */
 const maxSplits = 3;
+/** An answer of so many times its estimate is cut off by thinking or repetition. Its text is halved only once more. */
+const runawayFactor = 5;
 
 /** `withheld`: there is no text that may be sent. `waiting`: some requests have no reply yet. */
 export async function consult(
@@ -84,10 +86,13 @@ export async function consult(
     const reply = await ask(request, isSmallest);
     version = Math.min(version, reply?.earlier?.version ?? version);
     if (reply && isTooLong(reply)) tooLong.set(chunk, request);
+    const isRunaway = (reply?.tokens?.output ?? 0) > runawayFactor * request.estimate.output;
     if (reply === null) isWaiting = true;
     else if ('answer' in reply) addPart(chunk, (reply.earlier ?? request).hash, reply.answer);
     else if (isTooLong(reply) && !isSmallest)
-      pending.unshift(...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: splits + 1 })));
+      pending.unshift(
+        ...splitChunk(chunk, items).map((half) => ({ chunk: half, splits: isRunaway ? maxSplits : splits + 1 })),
+      );
     else return failure(reply);
   }
   return isWaiting

@@ -19,6 +19,8 @@ export interface ModelRequest {
   readonly hash: string;
   /** The same request with each earlier version of the prompt, newest first. Their answers are still valid. */
   readonly earlier?: readonly { readonly version: PromptVersion; readonly hash: string }[];
+  /** Of a page, whose `hash` covers the output limit: the hash with the default one. An answer to that is valid too. */
+  readonly defaultHash?: string;
   readonly body: Readonly<Record<string, unknown>>;
   /** The part of the document that the body holds. */
   readonly text: string;
@@ -115,7 +117,7 @@ export function bodyOf(
   };
 }
 
-function withDefaultLimit({ max_tokens: _limit, ...body }: ModelRequest['body']): ModelRequest['body'] {
+export function withDefaultLimit({ max_tokens: _limit, ...body }: ModelRequest['body']): ModelRequest['body'] {
   return { ...body, max_completion_tokens: defaultParameters.max_completion_tokens };
 }
 

@@ -28,6 +28,9 @@ export interface Route {
   onReply?(reply: Reply<unknown>, document: SentDocument): void;
 }
 
+/** A proxy gave up waiting, while the model may have gone on. */
+const gatewayTimeouts: ReadonlySet<number | undefined> = new Set([504, 524]);
+
 /** Ends the client's attempts, and leaves the document waiting. */
 class HeldBack extends Error {}
 
@@ -96,5 +99,7 @@ function billedTokens({ reply, mayBeBilled }: Exchange, { expected, held }: Rese
   if ('answer' in reply) return expected;
   // The model may have gone on writing until its output limit.
   if (reply.failure === 'timeout' || reply.failure === 'truncated') return held;
-  return mayBeBilled || reply.failure === 'invalid' ? expected : { input: 0, output: 0 };
+  return mayBeBilled || reply.failure === 'invalid' || gatewayTimeouts.has(reply.status)
+    ? expected
+    : { input: 0, output: 0 };
 }

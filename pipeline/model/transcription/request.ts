@@ -1,7 +1,7 @@
 // Builds the request for one page, and divides the page into images that no provider scales down.
 import type { Box, PageModel } from '../../../schemas/pages.ts';
 import type { PageView } from '../../pdf-output/messages.ts';
-import { bodyOf, digest, instructionsFor, instructionTokens, type ModelRequest } from '../request.ts';
+import { bodyOf, digest, instructionsFor, instructionTokens, type ModelRequest, withDefaultLimit } from '../request.ts';
 import type { RequestSettings } from '../settings.ts';
 import { minTokensOf } from '../truncation.ts';
 import { pageAnswer, pagePrompt } from './prompt.ts';
@@ -76,6 +76,7 @@ export function pageRequest(
   const pixels = views.reduce((sum, { width, height }) => sum + width * height, 0);
   return {
     hash: digest([fileId, page.number, body]),
+    defaultHash: digest([fileId, page.number, withDefaultLimit(body)]),
     body,
     text,
     instructions,

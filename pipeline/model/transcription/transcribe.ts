@@ -157,6 +157,8 @@ async function replyTo(
   const address = { fileId: id, hash: request.hash };
   const stored = await storedPageReply(store, address);
   if (stored) return stored;
+  const earlier = await storedPageReply(store, { fileId: id, hash: request.defaultHash ?? request.hash });
+  if (earlier && 'answer' in earlier) return earlier;
   const reply = await send(request, { id, fileId: id, restrictions });
   if (reply === null) return null;
   if ((await store.stat(keys.original(id))) === null)

@@ -68,6 +68,7 @@ describe('a budget', () => {
   it.each<[string, Script]>([
     ['a time-out', () => undefined],
     ['a lost connection', (_text, _earlier, response) => void response.destroy()],
+    ["a gateway's time-out", () => ({ status: 504, body: {} })],
     ['an answer that breaks the schema', () => thinking(completion('These are minutes.'), 500)],
   ])('that covers one request allows no second after %s', async (name, script) => {
     const { run, received } = await against(script, meetings(1), name === 'a time-out' ? 2 : 50);
@@ -116,6 +117,11 @@ describe('useless answers', () => {
     expect(yearsIn(received).size).toBe(3);
     await run();
     expect(yearsIn(received).size).toBe(4);
+  });
+
+  it('of a model that only thinks cost two requests a document', async () => {
+    const { run } = await against(() => thinking(cutOff, 12_000));
+    expect(await run()).toMatchObject({ documents: { failed: 1 }, usage: { requests: 2 } });
   });
 
   it('do not stop a run that has had usable ones as soon', async () => {
