@@ -5,6 +5,7 @@ import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { barredSpans } from '../annotations/regions.ts';
 import { byStart, overlap } from '../annotations/spans.ts';
+import { isHeadedAsAgenda, isIndexOfMeetings } from '../parse/meeting/document-kind.ts';
 import { meetingMatchers } from '../parse/meeting/matchers.ts';
 import { participationOf } from '../parse/people/participants.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
@@ -78,6 +79,9 @@ function draftOf(input: Annotated): Draft {
     (isHeld && meeting.body !== null) ||
     (segmented.layout.info.slice ? hasDecisions || isDated : hasDecisions && (isOld || attendance.length > 0));
   const decides = segmented.kind === 'agenda' ? hasDecisions : segmented.kind === 'other' && isUntitled;
+  const isEmpty = attendance.length === 0 && !hasDecisions && items.every(({ votes }) => votes.length === 0);
+  const isAgenda = isEmpty && segmented.kind === 'minutes' && isHeadedAsAgenda(segmented);
+  const isIndex = meeting.date === null && isIndexOfMeetings(segmented);
   const holder = (role: Attendance['role']): string | null => attendance.find((each) => each.role === role)?.id ?? null;
   const byId = (facts: readonly { id: string }[], origins: readonly FactAnnotation[]) =>
     facts.flatMap(({ id }, i) => (origins[i] ? [[id, origins[i]] as const] : []));
@@ -90,7 +94,7 @@ function draftOf(input: Annotated): Draft {
   return {
     ...notes,
     ...scope,
-    kind: notes.kind ?? (decides ? 'minutes' : segmented.kind),
+    kind: isIndex ? 'other' : (notes.kind ?? (isAgenda ? 'agenda' : decides ? 'minutes' : segmented.kind)),
     approvalStatus: reading.approvalStatus,
     meeting: { ...meeting, chair: holder('chair'), secretary: holder('secretary'), quorum: reading.quorum },
     attendance,

@@ -54,6 +54,8 @@ export const meetingWords = z.strictObject({
   labels: rows(headLabel),
   /** Beginnings of lines that end the title block: lists of people, the agenda. */
   headEnds: phrases,
+  /** What a stamp says was done with the minutes after the meeting: approved, signed, received, published. */
+  filing: phrases,
   /** Words near a date that is not the meeting's: sent out, approved, printed, earlier minutes, signed. */
   otherDates: phrases,
   /** Directly before the date for which a meeting was first called. */

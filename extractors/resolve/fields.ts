@@ -10,6 +10,7 @@ import type { Candidate } from '../sources/tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../sources/tagger/decode/choice.ts';
 import { hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { resolveDate } from './meeting-date.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
@@ -69,6 +70,13 @@ function bodyInOrganization(tagging: Tagging): Candidate | undefined {
 }
 
 export function resolveFields(tagging: Tagging): FieldAnnotation[] {
+  const fields = likeliestFields(tagging);
+  const likeliest = fields.find(({ role }) => role === 'date');
+  const date = resolveDate(likeliest, tagging);
+  return date === likeliest ? fields : [...fields.filter((field) => field !== likeliest), ...(date ? [date] : [])];
+}
+
+function likeliestFields(tagging: Tagging): FieldAnnotation[] {
   const { segmented, reading } = tagging.rules;
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {

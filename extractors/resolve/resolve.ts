@@ -2,6 +2,7 @@
 import { type Annotation, meetingFields, rejectOthers } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
 import { isAccepted, type Tagging } from '../sources/tagger/decode/choice.ts';
+import { agendaDecidesNothing } from './agendas.ts';
 import { resolveAttachments } from './attachments/attachments.ts';
 import { resolveAttendees } from './attendees/attendees.ts';
 import { resolveClosures } from './closures.ts';
@@ -20,7 +21,11 @@ export function resolve(given: Tagging): Annotation[] {
   const headings = admitted(resolveHeadings(tagging), tagging);
   const outlined = { ...tagging, headings: headings.facts };
   const votes = admitted(resolveVotes({ ...outlined, attendees: attendees.facts }), tagging);
-  const decisions = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
+  const decided = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
+  const decisions = {
+    ...decided,
+    facts: agendaDecidesNothing(decided.facts, [...attendees.facts, ...votes.facts], outlined),
+  };
   const attachments = resolveAttachments(outlined);
   return [
     ...factRoles.map((role) => rejectOthers(role, 'tagger')),

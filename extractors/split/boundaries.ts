@@ -15,6 +15,7 @@ import { recurringOpenings } from './recurrence.ts';
 import { foldedText, keyOf, type RowText, rowTextOf, wordsOf } from './rows.ts';
 import { hasKnownTemplate, listsAttendees, type Signals, scoreOf, signalsOf } from './signals.ts';
 import { splitThresholds as t } from './thresholds.ts';
+import { wholeMinutes } from './whole-minutes.ts';
 
 export interface MeetingStart {
   /** Null within newspaper columns, where no horizontal cut separates the meetings. */
@@ -100,10 +101,11 @@ export function findHeaders(text: RowText, model: SplitModel): Headers {
     : titledMeetings(text, first, learned, t.sureOpening);
   if (found.isPacket) return found;
   const { openings, alike } = recurringOpenings(text, first, learned, found.headers.length <= t.bookOpenings);
-  const headers = withoutInnerHeadings(text, withRecurring(text, found.headers, openings, learned), learned);
+  const all = withoutInnerHeadings(text, withRecurring(text, found.headers, openings, learned), learned);
+  const headers = wholeMinutes(text, all);
   if (headers.length > 1) return { headers, isPacket: false, suspected: [] };
-  const short = shortBook(text, first, learned);
-  if (short) return { headers: short, isPacket: false, suspected: [] };
+  const short = wholeMinutes(text, shortBook(text, first, learned) ?? []);
+  if (short.length > 1) return { headers: short, isPacket: false, suspected: [] };
   const laterFrom = (probability: number): Header[] => {
     if (learned.every((each) => each.probability < probability)) return [];
     const { headers, isPacket } = titledMeetings(text, first, learned, probability);

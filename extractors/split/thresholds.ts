@@ -6,6 +6,8 @@ export const splitThresholds = {
   headerRows: 12,
   /** Rows from the title on that may hold the attendance and the first item: about one and a half pages. */
   openingRows: 60,
+  /** Rows that may precede the heading of minutes, such as a guest's talk before the meeting: about three pages. */
+  preambleRows: 120,
   /** Rows before a header in which the previous meeting's closing or signatures count. */
   closingRows: 25,
   /** Rows at the top or bottom of a page that may hold its number, or the label of an appendix. */

@@ -261,3 +261,18 @@ export function nextDayAfter(iso: string, month: number, day: number): string | 
   const same = isoDate(year, month, day);
   return same !== null && same >= iso ? same : isoDate(year + 1, month, day);
 }
+
+const millisecondsPerDay = 86_400_000;
+
+/** The days from one ISO date to another; negative if that is earlier. */
+export function daysBetween(from: string, to: string): number {
+  return (Date.parse(to) - Date.parse(from)) / millisecondsPerDay;
+}
+
+/** The ISO date with this day and month that is nearest to another. */
+export function nearestWithDay(iso: string, month: number, day: number): string | null {
+  const year = Number(iso.slice(0, 4));
+  const distance = (other: string): number => Math.abs(daysBetween(iso, other));
+  const dates = [year - 1, year, year + 1].flatMap((each) => isoDate(each, month, day) ?? []);
+  return dates.sort((one, other) => distance(one) - distance(other))[0] ?? null;
+}

@@ -49,6 +49,7 @@ rescheduledFrom: [(flyttet|udsat|udskudt|rykket|ændret|fremrykket) fra,
   '(oprindelig|oprindeligt) [planlagt|indkaldt|berammet|fastsat|dato|mødedato]', '(i stedet for|erstatter) [mødet]',
   aflyste møde, skulle have været (afholdt|holdt)]
 rescheduledTo: ['\((aflyst|udsat) [… *]\)', '[blev] (flyttet|udsat|udskudt|rykket|ændret) til', '[blev] afholdt']
+filing: [godkendt, underskrevet, modtaget, journaliseret, offentliggjort, publiceret, udsendt, udskrevet, rettet]
 otherDates: [næste, kommende, udsendt*, udsendelsesdato, publiceret, udskr*, opdateret, offentliggjort, godkendt,
   godkendes, underskr*, indkaldt*, senest, frist, inden, pr., oprettet, trykt, version, rettet, revideret den,
   gældende fra, ikrafttræd*, årsregnskab*, født, tinglyst, deadline, svarfrist, sidste, forrige, foregående,

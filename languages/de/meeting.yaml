@@ -67,6 +67,8 @@ headEnds: [anwesend, 'anwesend:', anwesende, anwesende mitglieder, anw. mitglied
 rescheduledFrom: [(verschoben|verlegt|vertagt|vorverlegt) (vom|von),
   'ursprünglich* [geplant|vorgesehen|angesetzt|anberaumt|termin]', (anstatt|anstelle|ersatztermin für), '\(statt']
 rescheduledTo: ['\((abgesagt|ausgefallen) [… *]\)', (verschoben|verlegt) auf, abgehalten]
+filing: [genehmigt, bestätigt, angenommen, unterzeichnet, unterschrieben, eingegangen, eingang, veröffentlicht,
+  ausgehängt, versandt, gedruckt]
 otherDates: [nächste*, nächsten, kommenden, versandt, versendet, veröffentlicht, gedruckt, aktualisiert, genehmigt,
   unterschrieben, unterzeichnet, einladung vom, eingeladen am, bis zum, frist, spätestens, per, erstellt, stand,
   version, fassung, geändert, in kraft, gültig ab, geboren, eingetragen, letzte, letzten, vorigen, vom vorstand,

@@ -63,6 +63,8 @@ rescheduledFrom: [
 rescheduledTo: ['\((cancelled|canceled|postponed) [… *]\)',
   '[meeting] (rescheduled|re-scheduled|postponed|moved|rearranged|changed) (to|for|until)',
   '[postponed and|rescheduled and|actually] held']
+filing: [approved, adopted, confirmed, ratified, accepted, signed, certified, received, filed, posted, published,
+  printed, amended, corrected]
 otherDates: [next, approved, confirmed, adopted, posted, published, printed, updated, signed, due, deadline, dated,
   effective, copyright, revised, circulated, received, filed, issued, prepared, scheduled for, will be held, ending,
   ended, through, until, expire*, since, as of, no later than, before, respectfully submitted, continued (to|from),

@@ -57,6 +57,8 @@ headEnds: [asistentes, (señores|señoras|sres.|sres|sres./as|señores/as) (asis
 rescheduledFrom: [(aplazad*|trasladad*|pospuest*) (del|desde),
   '(inicialmente|originalmente) [previst*|convocad*|programad*] [para]', en lugar del, fecha original]
 rescheduledTo: ['\((cancelada|desconvocada) [… *]\)', (aplazad*|trasladad*|pospuest*) (al|para|hasta)]
+filing: [aprobada, aprobado, ratificada, firmada, firmado, recibido, recibida, registro de entrada, publicada,
+  publicado]
 otherDates: [fecha firma, firmado, publicad*, aprobad* el, convocatoria de, próxim*, ley, decreto, real decreto,
   de fecha, con fecha, resolución, bop, boe, hasta el, antes del, plazo, desde el, a partir del, vigente, nacid*, vence,
   anterior, artículo, expediente, número, registro, orden de, acta de la sesión anterior, acuerdo de, periodo,

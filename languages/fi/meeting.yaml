@@ -46,6 +46,7 @@ headEnds: [läsnä, läsnäolijat, läsnä olleet, paikalla, saapuvilla, saapuvi
   otsikko sivu, päätöshistoria, tiivistelmä]
 rescheduledFrom: [siirretty (päivältä|päivästä), (alun perin|alunperin), alkuperäinen (aika|ajankohta|kokouspäivä)]
 rescheduledTo: ['\(peruttu [… *]\)', 'siirretty [pidettäväksi|päivälle]', sijaan]
+filing: [tarkastettu, hyväksytty, allekirjoitettu, saapunut, vastaanotettu, julkaistu, nähtävillä, tulostettu]
 otherDates: [seuraava*, tarkastettu, tarkastetaan, nähtävä*, nähtävillä, julkaistu, julkaistaan, tulostettu,
   allekirjoitettu, laadittu, päivitetty, viimeistään, mennessä, ennen, määräaika, voimassa, alkaen, lähetetty, tiedoksi,
   edelli*, syntynyt, kokouskutsu, päivätty, saapunut, ajalla, kokouksessaan, valitus*, tilikau*]

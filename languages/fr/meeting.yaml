@@ -66,6 +66,7 @@ headEnds: ['(étaient|etaient|était|etait|sont) [également] (présent*|absent*
 rescheduledFrom: [(reporté*|déplacé*|ajourné*|report) du, 'initialement [prévu*|fixé*|convoqué*] [pour]', date initiale,
   (au lieu|en remplacement de la séance) du]
 rescheduledTo: ['\(annulé* [… *]\)', (reporté*|déplacé*) au]
+filing: [approuvé, approuvée, adopté, adoptée, validé, signé, reçu, envoyé, transmis, publié, affiché, certifié]
 otherDates: [convocation*, convoqué* (le|en date), affich*, préfecture, publi*, transmis*, notifi*, signé*, approuvé*,
   reçu* le, envoyé* le, prochain*, avant le, au plus tard, échéance, à compter du, à partir du, jusqu'au, depuis le,
   en vigueur, précédent*, dernier*, dernière*, loi (du|n°), décret, délibération (du|n°), arrêté du, code, né le,

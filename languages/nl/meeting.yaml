@@ -55,6 +55,7 @@ headEnds: [aanwezig*, afwezig*, verontschuldigd*, afgemeld, samenstelling, agend
 rescheduledFrom: [(verplaatst|verzet|uitgesteld|verdaagd|verschoven) van,
   'oorspronkelijk* [gepland|voorzien|datum] [voor]', in plaats van]
 rescheduledTo: ['\((afgelast|vervallen) [… *]\)', (verplaatst|verzet|uitgesteld|verschoven) (naar|tot), gehouden]
+filing: [vastgesteld, goedgekeurd, ondertekend, ontvangen, ingekomen, gepubliceerd, bekendgemaakt, verzonden, afgedrukt]
 otherDates: [vastgesteld, goedgekeurd, verzonden, gepubliceerd, afgedrukt, ondertekend, uiterlijk, voor, vanaf, tot,
   t/m, volgende, vorige, sinds, per, ingaande, kenmerk, brief, d.d., geboren, deadline, ontvangen, opgesteld, versie,
   gewijzigd, notulen van, verslag van, decreet, wet van, besluit van, ingang, bekendgemaakt, jaarrekening, begroting,

@@ -62,6 +62,7 @@ headEnds: [til stede, tilstede, til stades, møtende, møtende medlemmer, framm�
 rescheduledFrom: [(flyttet|flytta|utsatt|utsett|endret|framskyndet) (fra|frå),
   '(opprinnelig|opphavleg) [planlagt|innkalt|berammet|fastsatt|dato|møtedato]', '(i stedet for|erstatter) [møtet]']
 rescheduledTo: ['\((avlyst|utsatt) [… *]\)', (flyttet|flytta|utsatt|utsett|endret) til, avholdt]
+filing: [godkjent, godkjend, signert, underskrevet, mottatt, journalført, publisert, utsendt, utskrevet, rettet]
 otherDates: [neste, kommende, utsendt*, sendt ut, publisert, utskr*, oppdatert, offentliggjort, godkjent, godkjennes,
   godkjend, underskr*, signert*, signer*, innkalt*, senest, seinast, frist, innen, innan, pr., per, opprettet, trykt,
   versjon, revidert, gjelder fra, trer i kraft, årsregnskap*, født, tinglyst, svarfrist, forrige, førre, siste,

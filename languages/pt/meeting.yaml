@@ -48,6 +48,7 @@ headEnds: [presentes, presenças, ausentes, ausências, faltas, ordem de trabalh
 rescheduledFrom: [(adiad*|transferid*|remarcad*|reagendad*) (de|do),
   '(inicialmente|originalmente) [previst*|marcad*|agendad*|convocad*] [para]', em vez de, data original]
 rescheduledTo: ['\(cancelada [… *]\)', (adiad*|transferid*|remarcad*|reagendad*) para]
+filing: [aprovada, aprovado, ratificada, assinada, assinado, recebido, recebida, publicada, publicado, afixada]
 otherDates: [publicad*, aprovad* em, assinad*, convocatória de, próxim*, lei, decreto, decreto-lei, despacho, datad* de,
   com data de, edital, até, prazo, a partir de, desde, em vigor, nascid*, anterior, artigo, processo, registo, ofício,
   portaria, diário da república, ata da reunião de, exercício, mandato, validade, requerimento, apresentad*,

@@ -64,6 +64,8 @@ rescheduledFrom: [(flyttat|flyttad|framflyttat|framflyttad|uppskjutet|ajournerat
   '(ursprungligen|ursprungligt) [planerat|utsatt|kallat|datum] [till]',
   '(i stället för|istället för|ersätter) [mötet|sammanträdet]']
 rescheduledTo: ['\((inställt|uppskjutet) [… *]\)', (flyttat|flyttad|framflyttat|uppskjutet|ändrat) till, hållet]
+filing: [justerat, justerad, justering, justeringsdatum, godkänt, godkänd, undertecknat, signerat, inkom, inkommen,
+  ankom, anslaget, publicerat, utskrivet]
 otherDates: [nästa, kommande, justerat, justeras, justering*, justerad, publicera*, utskr*, uppdaterad, anslag*, anslås,
   tas ned, sätts upp, överklaga*, underteckna*, underskr*, signera*, utsänd*, kallelse*, senast, före, deadline,
   sista (dag|datum), per den, skapad, version, reviderad, gäller fr*, träder i kraft, räkenskapsår*, född, daterad,

@@ -6,6 +6,8 @@ export const meetingThresholds = {
   titleLines: 30,
   /** Lines of the head looked at in all. */
   headLines: 80,
+  /** Blocks above the list of attendees that may be the heading. */
+  headingBlocks: 12,
   /** Lines looked at from the top of the paper even where the first item starts higher. */
   topLines: 6,
   /** Characters of an opening or closing passage of an item that may tell of the meeting's start or end. */

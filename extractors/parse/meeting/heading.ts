@@ -1,0 +1,107 @@
+// Finds the heading of the minutes, and the dates in it that may be the meeting's.
+//
+//   APPROVED BY THE BOARD                 ← a stamp
+//   20 March 2024
+//   Minutes of the Harbour Board          ← the heading, from its title …
+//   Wednesday 21 February 2024
+//   Present: …                            ← … down to the attendees
+import { hull, withinLine } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import type { Segmented } from '../../segment/model.ts';
+import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { labelOf } from '../people/labels.ts';
+import { headZoneOf } from './head-zone.ts';
+import { looseDates } from './loose-dates.ts';
+import { meetingMatchers } from './matchers.ts';
+import { type HeadDate, headDatesIn, weekdayBefore } from './printed-dates.ts';
+import { meetingThresholds as t } from './thresholds.ts';
+
+const stampMatchers = perLexicon(({ language: { meeting } }) => ({
+  filing: listMatcher(meeting.filing),
+  titles: listMatcher(meeting.titles),
+}));
+
+/** Undefined if nothing near the top names minutes or a meeting. */
+export function headingOf(segmented: Segmented): Span | undefined {
+  const { layout, folded, lexicon } = segmented;
+  const blocks = layout.blocks.slice(0, t.headLines);
+  const firstItem = segmented.items.find(({ numberSpan }) => numberSpan !== null)?.heading.start ?? Infinity;
+  const fromTitle = (spans: readonly Span[]): Span | undefined => {
+    const title = spans.findIndex(
+      (span) =>
+        !isStampLine(segmented, span) &&
+        hasPhrase(meetingMatchers(lexicon).titleWords, sliceOf(folded, span).slice(0, t.titleLineChars)),
+    );
+    return title < 0 ? undefined : hull(spans.slice(title));
+  };
+  const aboveList = (kind: 'present' | 'office'): Span | undefined => {
+    const list = blocks.findIndex((block) => labelKindOf(segmented, block) === kind);
+    const above = blocks.slice(Math.max(0, list - t.headingBlocks), Math.max(0, list));
+    const short = above.slice(above.findLastIndex(({ start, end }) => end - start > t.titleBlockChars) + 1);
+    return short.every(({ end }) => end <= firstItem) ? fromTitle(short) : undefined;
+  };
+  const listed = aboveList('present') ?? aboveList('office');
+  const top = fromTitle(headZoneOf(segmented).head.flatMap(({ span, title }) => (title ? span : [])));
+  // A title at the top belongs to the heading, unless a preamble lies between them.
+  if (!listed || !top) return listed ?? top;
+  return top.end + t.titleBlockChars >= listed.start ? hull([top, listed]) : listed;
+}
+
+/** `Present:`, or `Chair:` where the list of attendees has no label of its own. */
+export function labelKindOf({ folded, lexicon, layout }: Segmented, { start, end }: Span): 'present' | 'office' | null {
+  const [printed = ''] = layout.text.slice(start, Math.min(end, start + t.titleLineChars)).split(/[:\t\n]/u, 1);
+  const label = labelOf(folded.slice(start, start + printed.length), lexicon, false);
+  if (label?.kind === 'office') return 'office';
+  return label?.kind === 'list' && label.status === 'present' ? 'present' : null;
+}
+
+/** The dates of a heading in printed order, without those of stamps and of other meetings. */
+export function datesOfHeading(segmented: Segmented, heading: Span): HeadDate[] {
+  const { lexicon } = segmented;
+  const folded = sliceOf(segmented.folded, heading);
+  const strict = headDatesIn(segmented, heading, true);
+  const loose = looseDates(folded, lexicon.calendar).flatMap(({ start, end, iso, month, day }): HeadDate[] => {
+    const span = { start: heading.start + start, end: heading.start + end };
+    if (strict.some((date) => overlaps(date.span, span))) return [];
+    const weekday = weekdayBefore(folded, start, lexicon);
+    return [{ span, printed: [span], iso, month, day, weekday, ambiguous: false, short: false }];
+  });
+  return [...strict, ...loose]
+    .filter(({ span }) => !isStamped(segmented, span, heading) && !isOfOtherEvent(segmented, span))
+    .sort((one, other) => one.span.start - other.span.start);
+}
+
+/** Words such as "approved" precede the date, on its line or the one above. Above the heading they may also follow it. */
+export function isStamped(segmented: Segmented, date: Span, heading: Span): boolean {
+  const { folded, layout } = segmented;
+  const line = withinLine(layout.text, date, t.dateContext);
+  const lineAt = (offset: number): Span => withinLine(layout.text, { start: offset, end: offset }, t.titleLineChars);
+  const before = { start: line.start, end: date.start };
+  if (isStampLine(segmented, before)) return true;
+  const opensLine = !hasPhrase(meetingMatchers(segmented.lexicon).titleWords, sliceOf(folded, before));
+  const near = [
+    ...(opensLine && line.start > 0 ? [lineAt(line.start - 1)] : []),
+    ...(date.end <= heading.start ? [{ start: date.end, end: line.end }, lineAt(line.end + 1)] : []),
+  ];
+  return near.some((span) => isStampLine(segmented, span) && headDatesIn(segmented, span, false).length === 0);
+}
+
+/** "Minutes approved" and "Approved at the meeting of" are, but the title "Approved minutes" is not. */
+function isStampLine({ folded, lexicon }: Segmented, span: Span): boolean {
+  const text = sliceOf(folded, span);
+  const titles = findPhrases(stampMatchers(lexicon).titles, text);
+  const filing = findPhrases(stampMatchers(lexicon).filing, text).at(-1);
+  return filing !== undefined && text.length <= t.titleLineChars && !titles.some(({ end }) => end > filing.end);
+}
+
+/** "Next meeting: 4 May", "Agenda circulated 2 April". A title may hold such words too, so only those after it count. */
+function isOfOtherEvent({ layout, folded, lexicon }: Segmented, date: Span): boolean {
+  const { next, otherDates, titleWords, labels } = meetingMatchers(lexicon);
+  const before = folded.slice(withinLine(layout.text, date, t.dateContext).start, date.start);
+  const afterTitle = before.slice(findPhrases(titleWords, before).at(-1)?.end ?? 0);
+  const isLabelled = findPhrases(labels, before).some(
+    ({ meaning, end }) => meaning === 'previous' && before[end] === ':',
+  );
+  return isLabelled || hasPhrase(next, before) || hasPhrase(otherDates, afterTitle);
+}
