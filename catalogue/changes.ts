@@ -8,6 +8,7 @@ import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
+import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
@@ -105,6 +106,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
   const writeSignature = signatureWriter(db);
+  const writeDateEvidence = dateEvidenceWriter(db);
   const writeFilterText = filterTextWriter(db);
   return (inputs, { record, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
@@ -112,7 +114,10 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
     fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
-    if (record !== undefined && rows === found) writeSignature(record);
+    if (record !== undefined && rows === found) {
+      writeSignature(record);
+      writeDateEvidence(record, rows);
+    }
     writeFilterText(rows);
     indexItems(index, rows);
   };

@@ -4,6 +4,7 @@ import { writeCounted } from './amount-writing.ts';
 import { resolveBodies } from './bodies/resolution.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
+import { writeDates } from './dates/writing.ts';
 import { editBodies, editsOfSpellings } from './edits/bodies.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { linkAcrossBodies, writePeople } from './people-writing.ts';
@@ -16,8 +17,9 @@ import { writeVersions } from './version-writing.ts';
  * meetings were deleted; new and moved meetings are detected here.
  */
 export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: readonly Placement[] = []): void {
+  const redated = writeDates(db);
   const resolution = resolveBodies(readSignatures(db), editsOfSpellings(edits));
-  const affected = [...stale, ...writeBodies(db, editBodies(resolution, edits))];
+  const affected = [...stale, ...redated, ...writeBodies(db, editBodies(resolution, edits))];
   const distinct = (column: string): string[] =>
     [...new Set(affected.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
   unlinkMoved(db, distinct('id'));

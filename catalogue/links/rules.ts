@@ -26,6 +26,18 @@ export const rules = {
   /** Share of the titles that a revision keeps, and of the shorter text. */
   sameItems: 0.65,
   revisedText: 0.3,
+  /** Other meetings of a body, on either side, that show its standing wording, and how many of them must have it. */
+  standingNeighbours: 3,
+  standingMeetings: 2,
+  /** Word pairs beyond the standing wording that a document needs for them to show its business. */
+  minBusiness: 8,
+  /** Amounts, dates and references that two documents need for them to be compared, and the share that versions keep. */
+  minFigures: 4,
+  sameFigures: 0.5,
+  /** Attendees that show two documents to be of one meeting, although they name different bodies. */
+  sameAttendees: 3,
+  /** Minutes between the starts of two sittings on one day. Meetings that start closer may be one that is misdated. */
+  sittingMinutes: 10,
   /** Colleagues that two spellings of a name must share where no party is printed. */
   sharedColleagues: 2,
   /** Years around a person's known meetings in which initials or a misread letter may mean that person: one term. */

@@ -1,79 +1,68 @@
 // Marks the preferred version of each meeting.
 import { hash } from 'node:crypto';
-import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import { entriesOfMeetings } from '../search/definitions.ts';
-import { wordsOf } from '../search/folding.ts';
 import type { Placement } from './bodies/writing.ts';
 import { textOrNull } from './values.ts';
-import { linkVersions, type Version } from './versions.ts';
+import { type Row, type VersionReader, versionReader } from './version-reading.ts';
+import { linkVersions } from './versions.ts';
 
-type Row = Record<string, SQLOutputValue>;
+const statusRank = `5 * (d.kind = 'decision-list') +
+  CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
+const preference = 'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
 
-const preference = `d.kind = 'decision-list',
-  CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END,
-  d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id`;
+const sameDayWarning = 'another meeting of the body has the same date, but other business';
 
-/** Relinks the documents of each affected body and day. */
+/** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
 export function writeVersions(db: DatabaseSync, affected: readonly Placement[]): void {
   const documents = db.prepare(
-    `SELECT m.id, m.start_time, m.number, m.classification, m.superseded_by, m.meeting_key, m.version_reason, d.kind, d.characters
-      FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND +m.body_id IS ? AND m.date IS ? ORDER BY ${preference}`,
+    `SELECT m.id, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.superseded_by,
+      m.meeting_key, m.version_reason, m.version_warning, m.same_day_as, d.kind, d.characters, ${statusRank} AS status_rank
+      FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,
   );
   const update = db.prepare(
-    'UPDATE meetings SET preferred = ?1 IS NULL, superseded_by = ?1, meeting_key = ?2, version_reason = ?3 WHERE id = ?4',
+    `UPDATE meetings SET preferred = ?1 IS NULL, superseded_by = ?1, meeting_key = ?2, version_reason = ?3,
+      same_day_as = ?4, version_warning = ?5 WHERE id = ?6`,
   );
   const updateIndex = db.prepare(
     `UPDATE search_items SET preferred = ?1 IS NULL WHERE item IN (${entriesOfMeetings('m.id = ?2')})`,
   );
-  const read = versionReader(db);
-  const write = (rows: readonly Row[], isIdentified: boolean): void => {
-    const links = rows.length > 1 ? linkVersions(rows.map(read), isIdentified) : null;
+  const reader = versionReader(db);
+  const write = (rows: readonly Row[], isDated: boolean): void => {
+    const links = rows.length > 1 ? linkVersions(rows.map(reader.versionOf), isDated) : null;
     for (const row of rows) {
       const id = String(row.id);
-      const { supersededBy = null, meetingKey = id, reason = null } = links?.get(id) ?? {};
-      if (row.superseded_by === supersededBy && row.meeting_key === meetingKey && row.version_reason === reason)
-        continue;
-      update.run(supersededBy, meetingKey, reason, id);
+      const { supersededBy = null, meetingKey = id, reason = null, rival = null } = links?.get(id) ?? {};
+      const values = [supersededBy, meetingKey, reason, rival, rival && sameDayWarning];
+      const old = [row.superseded_by, row.meeting_key, row.version_reason, row.same_day_as, row.version_warning];
+      if (values.every((value, index) => value === old[index])) continue;
+      update.run(...values, id);
       updateIndex.run(supersededBy, id);
     }
   };
-  const days = new Map(affected.map((row) => [`${row.scope} ${row.body_id} ${row.date}`, row]));
-  for (const { scope = null, body_id: body = null, date = null } of days.values()) {
-    const rows = documents.all(scope, body, date);
-    if (date !== null) write(rows, body !== null);
-    else for (const copies of identicalTexts(rows, read)) write(copies, false);
+  for (const [scope, date] of daysOf(affected, reader)) {
+    const rows = documents.all(scope, date);
+    if (date !== null) write(rows, true);
+    else for (const copies of identicalTexts(rows, reader)) write(copies, false);
   }
 }
 
-/** Annual meetings can repeat each other almost word for word, so undated documents must be identical. */
-function identicalTexts(rows: readonly Row[], read: (row: Row) => Version): Row[][] {
-  return [...Map.groupBy(rows, ({ characters }) => characters).values()].flatMap((same) =>
-    same.length === 1
-      ? [same]
-      : [...Map.groupBy(same, (row) => hash('sha256', [...read(row).shingles].join())).values()],
-  );
+type ScopeAndDate = readonly [string | null, string | null];
+
+function daysOf(affected: readonly Placement[], { daysAround }: VersionReader): ScopeAndDate[] {
+  const days = affected.flatMap((row) => {
+    const [scope, date] = [textOrNull(row.scope), textOrNull(row.date)];
+    const around = daysAround(textOrNull(row.body_id), date).map((day) => day.date);
+    return [date, ...around].map((each): ScopeAndDate => [scope, each]);
+  });
+  return [...new Map(days.map((day) => [day.join(' '), day])).values()];
 }
 
-function versionReader(db: DatabaseSync): (row: Row) => Version {
-  const items = db.prepare(
-    `SELECT number, title, case_number, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
-      FROM items i WHERE meeting = ? ORDER BY position`,
+/** Annual meetings can repeat each other almost word for word, so undated documents must be identical. */
+function identicalTexts(rows: readonly Row[], { versionOf }: VersionReader): Row[][] {
+  return [...Map.groupBy(rows, ({ characters, body_id: body }) => `${characters} ${body}`).values()].flatMap((same) =>
+    same.length === 1
+      ? [same]
+      : [...Map.groupBy(same, (row) => hash('sha256', [...versionOf(row).content().shingles].join())).values()],
   );
-  return (row) => {
-    const rows = items.all(String(row.id));
-    const words = rows.flatMap(({ title, text }) => wordsOf(`${title}\n${text ?? ''}`, 'und'));
-    return {
-      id: String(row.id),
-      isAgenda: row.kind === 'agenda',
-      header: [row.start_time, row.number, row.classification].map(textOrNull),
-      headings: rows
-        .filter(({ level }) => level === 1)
-        .map((item) => ({
-          number: textOrNull(item.number),
-          title: String(item.title),
-          caseNumber: textOrNull(item.case_number),
-        })),
-      shingles: new Set(words.map((word, index) => `${word} ${words[index + 1] ?? ''}`)),
-    };
-  };
 }

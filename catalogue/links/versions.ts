@@ -1,4 +1,4 @@
-// Decides which documents of one body and day are versions of each other, and which are parts of one meeting.
+// Decides which documents of one organization and day are versions of each other, and which are parts of one meeting.
 import { extraWords, isMisspelled } from './bodies/name-similarity.ts';
 import { titleJaccard } from './item-references.ts';
 import { nameWords, slug } from './names.ts';
@@ -10,64 +10,134 @@ interface Heading {
   readonly caseNumber: string | null;
 }
 
-export interface Version {
-  readonly id: string;
-  readonly isAgenda: boolean;
-  /** Start time, number and classification. Different values indicate two meetings. */
-  readonly header: readonly (string | null)[];
+export interface Content {
   readonly headings: readonly Heading[];
   /** The word pairs of its items. */
   readonly shingles: ReadonlySet<string>;
+  /** The numbers in their text, such as amounts, dates and references. */
+  readonly figures: ReadonlySet<string>;
+}
+
+/** What is slow to read is a function, because most documents of a day are never compared. */
+export interface Version {
+  readonly id: string;
+  readonly body: string | null;
+  /** It has no body, or one that meets on no other day: the name may be misread. */
+  readonly isStray: boolean;
+  readonly isAgenda: boolean;
+  /** Lower for a corrected or approved version than for a draft. */
+  readonly statusRank: number;
+  /** Different values of these indicate two meetings. */
+  readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>>;
+  attendees(): ReadonlySet<string>;
+  content(): Content;
+  /** The word pairs that its body also prints on other days. */
+  standing(): ReadonlySet<string>;
 }
 
 export interface VersionLink {
   readonly supersededBy: string | null;
   readonly meetingKey: string;
   readonly reason: string | null;
+  /** Another meeting of its body and day, if one of the two may be misdated or a version after all. */
+  readonly rival: string | null;
 }
 
 /** Takes the documents in order of preference. Unless body and date are known, only close copies are linked. */
-export function linkVersions(documents: readonly Version[], isIdentified: boolean): Map<string, VersionLink> {
-  const longest = Math.max(...documents.map(({ headings }) => headings.length));
-  // An approved extract must not displace the complete draft.
-  const rank = ({ isAgenda, headings }: Version): number => (isAgenda ? 2 : Number(2 * headings.length <= longest));
+export function linkVersions(documents: readonly Version[], isDated: boolean): Map<string, VersionLink> {
   const kept: { document: Version; meetingKey: string }[] = [];
   const links = new Map<string, VersionLink>();
-  for (const document of documents.toSorted((one, other) => rank(one) - rank(other))) {
+  for (const document of ranked(documents)) {
     const [copy] = kept.flatMap(({ document: preferred, meetingKey }) => {
-      const reason = supersedes(preferred, document, isIdentified);
-      return reason === null ? [] : [{ supersededBy: preferred.id, meetingKey, reason }];
+      const reason = supersedes(preferred, document, isDated);
+      return reason === null ? [] : [{ supersededBy: preferred.id, meetingKey, reason, rival: null }];
     });
-    const main = isIdentified ? kept.find((other) => arePartsOfOne(other.document, document)) : undefined;
+    const own = kept.filter((other) => isDated && document.body !== null && other.document.body === document.body);
+    const main = copy ? undefined : own.find((other) => arePartsOfOne(other.document, document));
+    const rival = main ? undefined : own.find((other) => !areTwoSittings(other.document, document));
     const meetingKey = main?.meetingKey ?? document.id;
-    links.set(
-      document.id,
-      copy ?? { supersededBy: null, meetingKey, reason: main ? 'other items of the same meeting' : null },
-    );
+    const reason = main ? 'other items of the same meeting' : null;
+    links.set(document.id, copy ?? { supersededBy: null, meetingKey, reason, rival: rival?.document.id ?? null });
     if (copy === undefined) kept.push({ document, meetingKey });
   }
   return links;
 }
 
-function supersedes(preferred: Version, other: Version, isIdentified: boolean): string | null {
-  if (hasOtherItems(preferred, other)) return null;
-  const shared = other.shingles.intersection(preferred.shingles).size;
-  if (shared >= rules.sameText * Math.max(1, other.shingles.size, preferred.shingles.size)) return 'same text';
-  if (!isIdentified || (!other.isAgenda && headersDiffer(preferred, other))) return null;
-  const matched = other.headings.filter(({ title }) =>
-    preferred.headings.some((heading) => titleJaccard(title, heading.title) >= rules.sameTitle),
-  ).length;
-  if (other.isAgenda && matched >= rules.sameItems * other.headings.length) return 'agenda of the meeting';
-  if (shared >= rules.containedText * Math.max(1, other.shingles.size) && matched > 0)
+/** An approved extract must not displace the complete draft, nor a copy with a misread body its equal. */
+function ranked(documents: readonly Version[]): Version[] {
+  const ranks = new Map(
+    [...Map.groupBy(documents, ({ body }) => body).values()].flatMap((own) => {
+      const lengths = own.map((each) => (own.length > 1 ? each.content().headings.length : 1));
+      const longest = Math.max(...lengths);
+      return own.map((each, i) => [each, each.isAgenda ? 2 : Number(2 * (lengths[i] ?? 0) <= longest)] as const);
+    }),
+  );
+  return documents.toSorted(
+    (one, other) =>
+      (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0) ||
+      one.statusRank - other.statusRank ||
+      Number(one.isStray) - Number(other.isStray),
+  );
+}
+
+function supersedes(preferred: Version, other: Version, isDated: boolean): string | null {
+  const isSameBody = preferred.body === other.body;
+  if (!isSameBody && !mayBeOneBody(preferred, other)) return null;
+  const [own, others] = [preferred.content(), other.content()];
+  if (hasOtherItems(own, others)) return null;
+  const shared = others.shingles.intersection(own.shingles).size;
+  const holds = (share: number): boolean => shared >= share * Math.max(1, others.shingles.size);
+  const isSameText = holds(rules.sameText) && shared >= rules.sameText * own.shingles.size;
+  if (isSameText && hasSameBusiness(preferred, other, rules.containedText)) return 'same text';
+  const isPlaced = isDated && (preferred.body ?? other.body) !== null;
+  if (!isPlaced || (!other.isAgenda && headersDiffer(preferred, other))) return null;
+  const matched = matchedTitles(own, others);
+  if (other.isAgenda && matched >= rules.sameItems * others.headings.length) return 'agenda of the meeting';
+  // An extract for a committee is in its council's minutes too, so a copy under another name must be about as long.
+  const isContained = holds(rules.containedText) && (isSameBody || shared >= rules.containedText * own.shingles.size);
+  if (isContained && matched > 0 && hasSameBusiness(preferred, other, rules.revisedText))
     return 'its text is in the preferred version';
-  const isRevised = shared >= rules.revisedText * Math.min(other.shingles.size, preferred.shingles.size);
-  return isRevised && matched >= rules.sameItems * Math.max(1, other.headings.length, preferred.headings.length)
-    ? 'same items, revised text'
-    : null;
+  const isRevised =
+    isSameBody &&
+    shared >= rules.revisedText * Math.min(others.shingles.size, own.shingles.size) &&
+    matched >= rules.sameItems * Math.max(1, others.headings.length, own.headings.length);
+  return isRevised && hasSameBusiness(preferred, other, rules.revisedText) ? 'same items, revised text' : null;
+}
+
+/** A committee and its council may treat the same cases on one day, so equal text alone does not show a misread name. */
+function mayBeOneBody(one: Version, other: Version): boolean {
+  if (headersDiffer(one, other)) return false;
+  if (one.isStray !== other.isStray || one.body === null || other.body === null) return true;
+  const [own, others] = [one.attendees(), other.attendees()];
+  return own.size >= rules.sameAttendees && own.symmetricDifference(others).size === 0;
+}
+
+/**
+ * The minutes of any two meetings of a body share its standing titles and formulas. Versions also share their figures,
+ * and at least `share` of the remaining wording.
+ */
+function hasSameBusiness(preferred: Version, other: Version, share: number): boolean {
+  const [own, others] = [preferred.content(), other.content()];
+  if (others.shingles.isSubsetOf(own.shingles)) return true;
+  const figures = Math.min(own.figures.size, others.figures.size);
+  if (figures >= rules.minFigures && own.figures.intersection(others.figures).size < rules.sameFigures * figures)
+    return false;
+  const standing = preferred.standing().union(other.standing());
+  const [business, otherBusiness] = [own.shingles.difference(standing), others.shingles.difference(standing)];
+  // A short document with nothing but standing wording is no evidence that a longer one is about the same.
+  const size = business.size < rules.minBusiness ? otherBusiness.size : Math.min(business.size, otherBusiness.size);
+  if (Math.max(business.size, otherBusiness.size) < rules.minBusiness) return !headersDiffer(preferred, other);
+  return business.intersection(otherBusiness).size >= share * Math.max(1, size);
+}
+
+function matchedTitles(own: Content, other: Content): number {
+  return other.headings.filter(({ title }) =>
+    own.headings.some((heading) => titleJaccard(title, heading.title) >= rules.sameTitle),
+  ).length;
 }
 
 /** Extracts on similar cases can be almost all boilerplate, so their headings decide before their text. */
-function hasOtherItems(preferred: Version, other: Version): boolean {
+function hasOtherItems(preferred: Content, other: Content): boolean {
   const [only, second] = other.headings;
   if (areDisjoint(preferred, other, 'number')) return true;
   if (only === undefined || second !== undefined) return false;
@@ -84,22 +154,39 @@ function isSameTitle(one: string, other: string): boolean {
   );
 }
 
-function areDisjoint(one: Version, other: Version, field: 'number' | 'caseNumber'): boolean {
-  const valuesOf = ({ headings }: Version): Set<string> =>
+function areDisjoint(one: Content, other: Content, field: 'number' | 'caseNumber'): boolean {
+  const valuesOf = ({ headings }: Content): Set<string> =>
     new Set(headings.flatMap((heading) => heading[field] ?? []).map(slug));
   const [values, others] = [valuesOf(one), valuesOf(other)];
   return values.size > 0 && others.size > 0 && values.isDisjointFrom(others);
 }
 
-function headersDiffer(one: Version, other: Version): boolean {
-  return one.header.some((value, index) => value !== null && (other.header[index] ?? value) !== value);
+function differ(one: string | null, other: string | null): boolean {
+  return one !== null && other !== null && one !== other;
 }
 
-/** Two documents that both number several items from 1 are two meetings. */
+function headersDiffer({ header: own }: Version, { header: other }: Version): boolean {
+  return (['startTime', 'number', 'classification', 'previousMeeting'] as const).some((key) =>
+    differ(own[key], other[key]),
+  );
+}
+
+/** Two documents that both number several items from 1, or have the same standing items, are two meetings. */
 function arePartsOfOne(main: Version, other: Version): boolean {
   if (headersDiffer(main, other)) return false;
-  const [first, second] = other.headings;
-  return (
-    other.isAgenda || main.headings.length <= 1 || second === undefined || first?.number !== main.headings[0]?.number
-  );
+  const [own, others] = [main.content(), other.content()];
+  const [first, second] = others.headings;
+  if (other.isAgenda) return true;
+  if (own.headings.length <= 1 || second === undefined) return own.headings.length + others.headings.length > 0;
+  return first?.number !== own.headings[0]?.number && matchedTitles(own, others) <= 1;
+}
+
+/** They are of different kinds or start at different times. An agenda is no rival of minutes. */
+function areTwoSittings(
+  { header: own, isAgenda }: Version,
+  { header: other, isAgenda: isOtherAgenda }: Version,
+): boolean {
+  const minutesOf = (time: string | null): number => Date.parse(`2000-01-01T${time}Z`) / 60_000;
+  const isApart = Math.abs(minutesOf(own.startTime) - minutesOf(other.startTime)) >= rules.sittingMinutes;
+  return isAgenda || isOtherAgenda || isApart || differ(own.classification, other.classification);
 }

@@ -5,7 +5,8 @@ import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/m
 import type { Ids } from './ids.ts';
 import { optionalFlag, placeOf } from './places.ts';
 
-export function meetingRow({ id, meeting }: MinutesRecord, ids: Ids): MeetingRow {
+export function meetingRow(record: MinutesRecord, ids: Ids): MeetingRow {
+  const { id, meeting } = record;
   return {
     id,
     scope: null,
@@ -35,7 +36,20 @@ export function meetingRow({ id, meeting }: MinutesRecord, ids: Ids): MeetingRow
     meeting_key: id,
     version_reason: null,
     body_reason: null,
+    date_source: dateSourceOf(record),
+    date_inferred: meeting.yearInferred ? 1 : 0,
+    document_date: meeting.date,
+    date_warning: null,
+    version_warning: null,
+    same_day_as: null,
   };
+}
+
+function dateSourceOf({ meeting, supplied }: MinutesRecord): string | null {
+  if (meeting.date === null) return null;
+  const isCorrected = meeting.evidence.date?.some(({ rule }) => rule.startsWith('correction'));
+  if (isCorrected || meeting.typed?.includes('date')) return 'correction';
+  return supplied?.date === meeting.date ? 'metadata' : 'document';
 }
 
 export function attendanceRows(record: MinutesRecord, ids: Ids): AttendanceRow[] {

@@ -4,6 +4,7 @@ import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { addIndices, defineTables, openForWriting } from '../../catalogue/database.ts';
 import { damagedRows } from '../../catalogue/document-source.ts';
 import { type Insert, insertInto } from '../../catalogue/inserts.ts';
+import { dateEvidenceWriter } from '../../catalogue/links/dates/evidence.ts';
 import type { LinkEdit } from '../../catalogue/links/edits/repository.ts';
 import { relink } from '../../catalogue/links/relinking.ts';
 import { signatureWriter } from '../../catalogue/links/signature.ts';
@@ -40,12 +41,15 @@ export function openGathering(file: string): Gathering {
   db.exec('BEGIN');
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const writeSignature = signatureWriter(db);
+  const writeDateEvidence = dateEvidenceWriter(db);
   return {
     add(shown) {
       const found = recordRows(shown.record, shown.version, shown.sha256, shown.withheldItems);
       const rows = hasRepeatedIds(found) ? damaged(shown) : found;
       for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
-      if (rows === found) writeSignature(shown.record);
+      if (rows !== found) return;
+      writeSignature(shown.record);
+      writeDateEvidence(shown.record, rows);
     },
     link(edits) {
       addIndices(db);

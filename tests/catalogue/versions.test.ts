@@ -109,3 +109,52 @@ describe('versions of a meeting', () => {
     expect(await counted(minutes('a', { meeting: { ...meeting, startTime: '10:00' } }), other)).toEqual(['a', 'b']);
   });
 });
+
+describe('two sets of minutes with the same standing items', () => {
+  const standing = ['Velkomst', 'Økonomi', 'Eventuelt'];
+  const monthly = (name: string, date: string, business: (at: number) => string, said: Partial<Said> = {}) =>
+    minutes(
+      name,
+      {
+        items: standing.map((title, at) =>
+          item(at + 1, title, { sections: [section(`${prose(title)} ${business(at)}`)] }),
+        ),
+      },
+      { date, ...said },
+    );
+  const matters = (seed: string) => (at: number) => prose(`${seed}${'abc'[at]}`).split(' ').slice(0, 12).join(' ');
+  const others = ['01', '02', '04'].map((month) => monthly(month, `2024-${month}-04`, matters(`m${month}`)));
+  const march = monthly('march', '2024-03-04', matters('march'));
+
+  it('both count, with a warning, if one is misdated', async () => {
+    const file = await catalogueOf(...others, march, monthly('may', '2024-03-04', matters('may')));
+    expect(rowsOf(file, 'SELECT meetings FROM body_years')).toEqual([{ meetings: 5 }]);
+    const warned =
+      'SELECT o.date FROM meetings m JOIN meetings o ON o.id = m.same_day_as WHERE m.version_warning NOT NULL';
+    expect(rowsOf(file, warned)).toEqual([{ date: '2024-03-04' }]);
+  });
+
+  it('both count if only their figures differ', async () => {
+    const bills = (sum: number) => (at: number) => `${sum + at},50 kr. og ${2 * sum + at},25 kr.`;
+    const records = [monthly('a', '2024-03-04', bills(410)), monthly('b', '2024-03-04', bills(730))];
+    expect(await counted(...records)).toEqual(['a', 'b']);
+  });
+
+  it('count without a warning if they are two sittings', async () => {
+    const sitting = (name: string, startTime: string) => {
+      const record = monthly(name, '2024-03-04', matters(name));
+      return { ...record, meeting: { ...record.meeting, startTime } };
+    };
+    const file = await catalogueOf(...others, sitting('first', '17:00'), sitting('second', '19:30'));
+    const sql = 'SELECT count(DISTINCT meeting_key) AS meetings, count(version_warning) AS warnings FROM meetings';
+    expect(rowsOf(file, sql)).toEqual([{ meetings: 5, warnings: 0 }]);
+  });
+
+  it.each(['Kulturudvalget', null])(
+    'are versions if their business is the same, although one names %s',
+    async (body) => {
+      const copy = monthly('copy', '2024-03-04', matters('march'), { body });
+      expect(await counted(...others, march, copy)).toHaveLength(4);
+    },
+  );
+});

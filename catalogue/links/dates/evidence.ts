@@ -1,0 +1,118 @@
+// Stores what each document says about its date, for those whose date is missing, incomplete or contradicted.
+import type { DatabaseSync } from 'node:sqlite';
+import { findDates, weekdayOf } from '../../../extractors/text/dates.ts';
+import { fold } from '../../../extractors/text/folding.ts';
+import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { DocumentRows } from '../../rows/record-rows.ts';
+import { calendarFor, weekdaysFor } from './calendars.ts';
+import { covers, type NamedDate, readFileName } from './file-names.ts';
+
+/** `agreed_orders` lists the readings of the name that fit the record's date; it is null if either has no date. */
+export const dateDefinitions: readonly string[] = [
+  `CREATE TABLE link_dates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, series TEXT NOT NULL,
+    agreed_orders TEXT, doubt TEXT) STRICT`,
+  'CREATE INDEX link_dates_series ON link_dates(series)',
+];
+
+export interface PrintedDay {
+  readonly day: number;
+  readonly month: number;
+  readonly year: number | null;
+  /** 0 for Sunday. */
+  readonly weekday: number | null;
+}
+
+export interface Doubt {
+  /** As in the record. */
+  readonly date: string | null;
+  readonly isYearInferred: boolean;
+  readonly confidence: number | null;
+  readonly page: number | null;
+  /** The dates near the top of the document, in order. */
+  readonly printed: readonly PrintedDay[];
+  readonly named: readonly NamedDate[];
+  /** A year, month or interval from metadata. */
+  readonly period: string | null;
+  /** The day on which the PDF was made. */
+  readonly created: string | null;
+}
+
+/** Characters from the top in which the date of the meeting is looked for. */
+const headLength = 1_000;
+/** Characters before a date that may hold its weekday. */
+const weekdayReach = 24;
+
+export function dateEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, rows: DocumentRows) => void {
+  const insert = db.prepare('INSERT INTO link_dates VALUES (?, ?, ?, ?)');
+  return (record, rows) => {
+    const { id, file, language, meeting, documentKind } = record;
+    // The meetings of a volume are dated together, when it is split.
+    if (file.part || documentKind === 'other') return;
+    const { pattern, readings } = readFileName(file.path ?? file.name, language);
+    const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
+    const orders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
+    const doubt = doubtOf(record, rows, readings, orders === '');
+    insert.run(id, `${language} ${pattern}`, orders, doubt && JSON.stringify(doubt));
+  };
+}
+
+/** Null if nothing speaks against the record's date, or a person has settled it. */
+function doubtOf(
+  { meeting, language, supplied, file }: MinutesRecord,
+  { meetings: [row], documents: [document], passages }: DocumentRows,
+  named: readonly NamedDate[],
+  hasOtherName: boolean,
+): Doubt | null {
+  const { date, previousMeeting, yearInferred = false } = meeting;
+  if (row === undefined || (date !== null && (row.date_source !== 'document' || document?.review === 'reviewed')))
+    return null;
+  const head = passages.flatMap(({ text, text_start: start }) => (start < headLength ? text : []));
+  const all = printedDays([meeting.title ?? '', ...head].join('\n').slice(0, headLength), language);
+  const hasOtherWeekday = all.some((each) => date !== null && isDayOf(each, date) && !fitsWeekday(each, date));
+  const isTooEarly = date !== null && previousMeeting !== null && previousMeeting >= date;
+  if (date !== null && !yearInferred && !hasOtherName && !hasOtherWeekday && !isTooEarly) return null;
+  // A reviewer may have deleted a printed date.
+  const isCorrected = date === null && (document?.review ?? 'unreviewed') !== 'unreviewed';
+  return {
+    date,
+    isYearInferred: yearInferred,
+    confidence: row.date_confidence,
+    page: row.date_page,
+    printed: isCorrected ? all.filter(({ year }) => year === null) : all,
+    named: isCorrected && all.some(({ year }) => year !== null) ? [] : named,
+    period: supplied?.date ?? null,
+    created: file.createdAt?.slice(0, 10) ?? null,
+  };
+}
+
+/** Includes `5/4` without a year. Where day and month may be swapped, both readings are given. */
+function printedDays(text: string, language: string): PrintedDay[] {
+  const [folded, calendar] = [fold(text), calendarFor(language)];
+  const slashed = [...folded.matchAll(/(?<![\d./:-])(\d{1,2})\/(\d{1,2})(?![\d/-]|\.\d)/gu)].map(
+    ({ 1: day, 2: month, index: start }) => ({
+      start,
+      day: Number(day),
+      month: Number(month),
+      year: null,
+      ambiguous: calendar.order === null,
+    }),
+  );
+  return [...findDates(folded, calendar), ...slashed]
+    .sort((one, other) => one.start - other.start)
+    .flatMap(({ start, day, month, year, ambiguous }) => {
+      const before = folded.slice(Math.max(0, start - weekdayReach), start);
+      const index = weekdaysFor(language).findIndex((name) => before.includes(name));
+      const weekday = index < 0 ? null : index;
+      return [{ day, month, year, weekday }, ...(ambiguous ? [{ day: month, month: day, year, weekday }] : [])];
+    })
+    .filter(({ day, month }) => month >= 1 && month <= 12 && day >= 1 && day <= 31);
+}
+
+export function isDayOf({ day, month }: PrintedDay, iso: string): boolean {
+  return month === Number(iso.slice(5, 7)) && day === Number(iso.slice(8));
+}
+
+/** True if no weekday is printed. */
+export function fitsWeekday({ weekday }: PrintedDay, iso: string): boolean {
+  return weekday === null || weekday === weekdayOf(iso);
+}

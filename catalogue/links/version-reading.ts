@@ -1,0 +1,120 @@
+// Reads what the comparison of versions needs from the catalogue's tables.
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { memoised } from '../memoised.ts';
+import { wordsOf } from '../search/folding.ts';
+import { slug } from './names.ts';
+import { rules } from './rules.ts';
+import { textOrNull } from './values.ts';
+import type { Content, Version } from './versions.ts';
+
+export type Row = Readonly<Record<string, SQLOutputValue>>;
+
+interface Day {
+  readonly date: string;
+  /** The id of its longest document. */
+  readonly id: string;
+}
+
+export interface VersionReader {
+  /** The nearest other days on which a body met. */
+  daysAround(body: string | null, date: string | null): Day[];
+  versionOf(row: Row): Version;
+}
+
+export function versionReader(db: DatabaseSync): VersionReader {
+  const days = db.prepare(
+    `SELECT date, id, max(printf('%012d', characters) || id) FROM meetings JOIN documents USING (id)
+      WHERE body_id = ? AND date NOT NULL GROUP BY date ORDER BY date`,
+  );
+  const daysOf = memoised((body) =>
+    days.all(body).map(({ date, id }): Day => ({ date: String(date), id: String(id) })),
+  );
+  const daysAround: VersionReader['daysAround'] = (body, date) => {
+    if (body === null || date === null) return [];
+    const all = daysOf(body);
+    const at = firstFrom(all, date);
+    const after = at + Number(all[at]?.date === date);
+    return [
+      ...all.slice(Math.max(0, at - rules.standingNeighbours), at),
+      ...all.slice(after, after + rules.standingNeighbours),
+    ];
+  };
+  const contentOf = contentReader(db);
+  const attendance = db.prepare('SELECT name FROM attendance WHERE meeting = ?');
+  return {
+    daysAround,
+    versionOf(row) {
+      const [id, body] = [String(row.id), textOrNull(row.body_id)];
+      const around = daysAround(body, textOrNull(row.date));
+      return {
+        id,
+        body,
+        isStray: around.length === 0,
+        isAgenda: row.kind === 'agenda',
+        statusRank: Number(row.status_rank),
+        header: {
+          startTime: textOrNull(row.start_time),
+          number: textOrNull(row.number),
+          classification: textOrNull(row.classification),
+          previousMeeting: textOrNull(row.previous_meeting),
+        },
+        attendees: once(() => new Set(attendance.all(id).map(({ name }) => slug(String(name))))),
+        content: once(() => contentOf(id)),
+        standing: once(() => recurring(around.map((day) => contentOf(day.id).shingles))),
+      };
+    },
+  };
+}
+
+function once<Value>(compute: () => Value): () => Value {
+  let value: Value | undefined;
+  return () => {
+    value ??= compute();
+    return value;
+  };
+}
+
+/** The index of the first day that is not before the date. */
+function firstFrom(days: readonly Day[], date: string): number {
+  let [low, high] = [0, days.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((days[middle]?.date ?? '') < date) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** One misdated copy among the neighbours does not make a meeting's own business standing wording. */
+function recurring(texts: readonly ReadonlySet<string>[]): Set<string> {
+  const counts = new Map<string, number>();
+  for (const text of texts) for (const shingle of text) counts.set(shingle, (counts.get(shingle) ?? 0) + 1);
+  return new Set(counts.keys().filter((shingle) => (counts.get(shingle) ?? 0) >= rules.standingMeetings));
+}
+
+/** A document without items is compared by its other text. */
+function contentReader(db: DatabaseSync): (id: string) => Content {
+  const items = db.prepare(
+    `SELECT number, title, case_number, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
+      FROM items i WHERE meeting = ? ORDER BY position`,
+  );
+  const passages = db.prepare("SELECT '' AS title, text FROM passages WHERE meeting = ? ORDER BY position");
+  return (id) => {
+    const rows = items.all(id);
+    const text = (rows.length > 0 ? rows : passages.all(id))
+      .map(({ title, text }) => `${title}\n${text ?? ''}`)
+      .join('\n');
+    const words = wordsOf(text, 'und');
+    return {
+      headings: rows
+        .filter(({ level }) => level === 1)
+        .map((item) => ({
+          number: textOrNull(item.number),
+          title: String(item.title),
+          caseNumber: textOrNull(item.case_number),
+        })),
+      shingles: new Set(words.map((word, index) => `${word} ${words[index + 1] ?? ''}`)),
+      figures: new Set(text.match(/(?<![\p{L}\d])\d[\d.,/-]{1,30}\d(?![\p{L}\d])/gu)),
+    };
+  };
+}
