@@ -58,6 +58,8 @@ interface OpenFile extends TranscriberOptions {
 }
 
 const maxMessages = 3;
+/** Status 400 may be about one image. After so many in a row, it is about the model. */
+const maxBadRequests = 3;
 
 export function openTranscriber(options: TranscriberOptions): Transcriber {
   const { store, rebuilder, settings, signal } = options;
@@ -97,6 +99,7 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
 async function transcribePages(pages: readonly PageModel[], file: OpenFile): Promise<Outcome[]> {
   const queue = new PQueue({ concurrency: file.jobs ?? 1 });
   let { send } = file;
+  let badRequests = 0;
   const tasks = pages.map((page) => async (): Promise<Outcome> => {
     try {
       let wasBilled = false;
@@ -107,7 +110,10 @@ async function transcribePages(pages: readonly PageModel[], file: OpenFile): Pro
       };
       const outcome = await transcribePage(page, { ...file, send: watched });
       if (wasBilled && outcome.kind !== 'waiting') file.useless?.count(outcome.kind !== 'refused');
-      if ('failed' in outcome) send = async () => null;
+      const failed = outcome.kind === 'waiting' ? outcome.failed : undefined;
+      if (failed?.status === 400) badRequests += 1;
+      else if (wasBilled) badRequests = 0;
+      if (failed && (failed.status !== 400 || badRequests >= maxBadRequests)) send = async () => null;
       return outcome;
     } catch (error) {
       if (error instanceof MinutebookError && error.code === 'malformed') return refused(page, 'it cannot be rendered');

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { PDFDocument } from '@cantoo/pdf-lib';
 import { createCanvas, loadImage } from '@napi-rs/canvas';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { noMetadata } from '../../../extractors/sources/metadata/state.ts';
@@ -174,6 +175,15 @@ it('serves a file whose OCR failed, after an outage, from an endpoint that ignor
   await transcribe();
   expect(images(2)).toHaveLength(4);
   expect(decisionsOf(await record())).toEqual([decision]);
+});
+
+it('goes on after a page that is filtered, and one that the endpoint does not take', async () => {
+  const book = await PDFDocument.create();
+  for (const page of await book.copyPages(await PDFDocument.load(scan), [0, 0, 0])) book.addPage(page);
+  const refusal = (code: string) => ({ status: 400, body: { error: { code } } });
+  const replies = [...['content_policy_violation', 'bad_image', 'bad_image'].map(refusal), completion(answerOf())];
+  const { transcribe } = await archiveOf({ bytes: await book.save(), replies });
+  expect((await transcribe()).pages).toMatchObject({ refused: 1, waiting: 1, transcribed: 1 });
 });
 
 const planOnly = { send: async () => null, rebuilder: null, pages: 'all' } as const;
