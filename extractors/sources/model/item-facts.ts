@@ -9,27 +9,61 @@ import {
   type VotePart,
 } from '../../annotations/annotation.ts';
 import { textKey, tokensOf, withPunctuation } from '../../annotations/quotes.ts';
-import { byStart, disjoint, factSpan, hull, overlap, spanDice, spansIn } from '../../annotations/spans.ts';
+import {
+  byStart,
+  disjoint,
+  factSpan,
+  hull,
+  overlap,
+  sameSpan,
+  sharedLength,
+  spanDice,
+  spansIn,
+} from '../../annotations/spans.ts';
 import type { Draft } from '../../assemble/draft.ts';
 import type { NamedVote } from '../../parse/votes/ballots.ts';
 import { countAt } from '../../parse/votes/vote-text.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf, spanKey } from '../../text/span.ts';
 import { parseVote } from '../contribution.ts';
+import { extentOf } from './extent.ts';
 import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 
 /** Span similarity from which the rules found the same decision. */
 const sameDecision = 0.75;
 
-export function decisionOf(
-  { text, outcome, operative, amounts }: AnsweredItem['decisions'][number],
+/** The decisions and votes of an item. A vote stays linked to the decision from whose text it was taken out. */
+export function motionsOf(
+  item: AnsweredItem,
+  draft: Draft,
+  pointers: Pointers,
+): (DecisionAnnotation | VoteAnnotation)[] {
+  const texts = item.decisions.map(({ text }) => {
+    const found = text.flatMap((pointer) => pointers.resolve(pointer) ?? []);
+    // Part of a decision could say the opposite of the whole.
+    const isWhole = found.length === text.length;
+    return isWhole ? disjoint(found.map((span) => withPunctuation(draft.segmented.layout.text, span))) : [];
+  });
+  const votes = item.votes.flatMap((vote) => voteOf(vote, draft, pointers) ?? []);
+  const decisions = item.decisions.flatMap((decision, i) => {
+    const pointed = texts[i] ?? [];
+    if (pointed.length === 0) return [];
+    const others = texts.filter((other) => other.length > 0 && !sameSpan(hull(other), hull(pointed)));
+    const found = decisionOf(decision, extentOf(pointed, others.flat(), draft), draft, pointers);
+    const at = votes.findLastIndex((vote) => overlap(vote, found) === 0 && sharedLength([vote], pointed) > 0);
+    const vote = votes[at];
+    if (vote) votes[at] = { ...vote, link: spanKey(found) };
+    return [vote ? { ...found, link: spanKey(found) } : found];
+  });
+  return [...decisions, ...votes];
+}
+
+function decisionOf(
+  { outcome, operative, amounts }: AnsweredItem['decisions'][number],
+  passages: readonly Span[],
   { segmented: { layout }, items }: Draft,
   pointers: Pointers,
-): DecisionAnnotation | null {
-  const found = text.flatMap((pointer) => pointers.resolve(pointer) ?? []);
-  // Part of a decision could say the opposite of the whole.
-  if (found.length === 0 || found.length < text.length) return null;
-  const passages = disjoint(found.map((span) => withPunctuation(layout.text, span))).sort(byStart);
+): DecisionAnnotation {
   const span = hull(passages);
   const referred = operative?.flatMap((pointer) => pointers.resolve(pointer) ?? []);
   const sums = amounts?.flatMap(({ at, kind }) => {
@@ -63,7 +97,7 @@ export function attachmentOf(pointer: string, facts: Draft, pointers: Pointers):
 }
 
 /** A count is used only if that number is printed in the vote's passage, and a voter only if the name is. */
-export function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnotation | null {
+function voteOf(vote: AnsweredVote, facts: Draft, pointers: Pointers): VoteAnnotation | null {
   const span = pointers.resolve(vote.at);
   if (!span) return null;
   const ballots = ballotsIn(span, vote, facts, pointers);

@@ -7,9 +7,10 @@ import type { Draft } from '../../assemble/draft.ts';
 import { type Span, spanKey } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../rules/reread.ts';
+import { withConsentEntries } from './consent.ts';
 import { attendeeAnnotations, fieldAnnotations } from './header.ts';
 import { headingOf } from './headings.ts';
-import { attachmentOf, decisionOf, voteOf } from './item-facts.ts';
+import { attachmentOf, motionsOf } from './item-facts.ts';
 import { type PointerCounts, type Pointers, placeBlocks, pointersInto } from './pointers.ts';
 import { fromModel } from './source.ts';
 
@@ -22,7 +23,7 @@ export interface Reading extends Readonly<PointerCounts> {
   readonly privatePersons: Span[];
 }
 
-const listRoles = ['attendee', 'decision', 'vote', 'attachment'] as const;
+const itemRoles = ['decision', 'vote', 'attachment'] as const;
 
 /** The share of the text that the model saw which must still be in its place. */
 const minPlacedShare = 0.8;
@@ -46,12 +47,12 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
     answer.items.map((item) => ({ item, pointers, heading: headingOf(item, base.segmented, pointers) })),
   );
   const headings = disjoint(items.flatMap(({ heading }) => heading ?? []));
-  const ruled = assemble(
-    reread(base.segmented, withSource(base.input, 'model', [...replacing('heading'), ...headings])),
-  );
+  // All minutes have items and a date, so an answer without them has skipped them, and they stay as they were.
+  const outline = headings.length > 0 ? [...replacing('heading'), ...headings] : [];
+  const ruled = assemble(reread(base.segmented, withSource(base.input, 'model', outline)));
   const found = unique([
-    ...items.flatMap(({ item, pointers, heading }) =>
-      factsOf(item, ruled, pointers).map((fact) => (heading ? { ...fact, under: heading.start } : fact)),
+    ...withConsentEntries(
+      items.map(({ item, pointers, heading }) => ({ heading, facts: factsOf(item, ruled, pointers) })),
     ),
     ...parts
       .flatMap(({ answer, pointers }) =>
@@ -60,8 +61,11 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
       .map((fact) => ({ ...fact, under: null })),
   ]);
   const chosen = [...fieldAnnotations(parts, ruled), ...attendeeAnnotations(parts, ruled), ...found];
-  const unstated = meetingFields.filter((field) => parts.every(({ answer }) => answer.meeting[field] === null));
-  const annotations = [...[...listRoles, ...unstated].flatMap(replacing), ...chosen];
+  const unstated = meetingFields.filter(
+    (field) => field !== 'date' && parts.every(({ answer }) => answer.meeting[field] === null),
+  );
+  const replaced = ['attendee', ...(items.length > 0 ? itemRoles : []), ...unstated] as const;
+  const annotations = [...replaced.flatMap(replacing), ...chosen];
   const pointed = (list: 'otherMeetings' | 'privatePersons'): Span[] =>
     disjoint(
       parts.flatMap(({ answer, pointers }) => answer[list]?.flatMap((each) => pointers.resolve(each) ?? []) ?? []),
@@ -86,12 +90,9 @@ function joined(blocks: readonly Span[]): Span[] {
   return ranges;
 }
 
-function factsOf({ decisions, votes, attachments }: AnsweredItem, ruled: Draft, pointers: Pointers): FactAnnotation[] {
-  return [
-    ...decisions.map((decision) => decisionOf(decision, ruled, pointers)),
-    ...votes.map((vote) => voteOf(vote, ruled, pointers)),
-    ...attachments.map((pointer) => attachmentOf(pointer, ruled, pointers)),
-  ].filter((fact) => fact !== null);
+function factsOf(item: AnsweredItem, ruled: Draft, pointers: Pointers): FactAnnotation[] {
+  const attachments = item.attachments.flatMap((pointer) => attachmentOf(pointer, ruled, pointers) ?? []);
+  return [...motionsOf(item, ruled, pointers), ...attachments];
 }
 
 function unique(facts: readonly FactAnnotation[]): FactAnnotation[] {

@@ -140,7 +140,7 @@ it.each(['Footpaths', 'Little Marsh'])('keeps a closure when the chunk with "%s"
 
 it('suggests a private person of a rejected answer, wherever the name is now', async () => {
   const { assist, store, id } = await archiveOf(minutes(2031, 'Dexter Oakes wants a gate.'));
-  const { status } = await assist((text) => ({ ...answerTo(text), items: [], privatePersons: ['1|Dexter Oakes'] }));
+  const { status } = await assist(() => ({ ...answerTo(''), privatePersons: ['1|Dexter Oakes'] }));
   expect(status).toBe('rejected');
   expect((await findMaskSuggestions(store, id)).privatePersons).toMatchObject([{ text: 'Dexter Oakes' }]);
 });

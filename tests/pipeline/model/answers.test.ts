@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
 import { revertDocument } from '../../../pipeline/model/assist.ts';
+import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
 import type { ModelAnswer } from '../../../schemas/model.ts';
 import { club } from '../profiles/samples.ts';
@@ -46,9 +47,6 @@ describe('an answer', () => {
   it.each([
     ['is empty', () => answerTo('')],
     ['is mostly invented', replacing(/\|[^"]{1,80}/g, '|nowhere printed')],
-    ['has no items', (text: string) => ({ ...answerTo(text), items: [] })],
-    ['stops after one item', (text: string) => ({ ...answerTo(text), items: answerTo(text).items.slice(0, 1) })],
-    ['has no people', (text: string) => ({ ...answerTo(text), attendance: [] })],
     ['points at one block throughout', replacing(/\d{1,2}\|[^"]{1,80}/g, '2')],
     ['contradicts itself', replacing('"yes":2,"no":1', '"yes":1,"no":2')],
   ])('that %s leaves the facts as they were', async (_fault, answer) => {
@@ -57,6 +55,43 @@ describe('an answer', () => {
     expect((await archive.assist(answer)).status).toBe('rejected');
     expect(factsOf(await archive.record())).toEqual(before);
     expect(modelIssues(await archive.record())).toEqual(['MODEL_REJECTED']);
+  });
+
+  it('is used although it leaves out most of what the tagger found, and the rest is disputed', async () => {
+    const archive = await archiveOf(minutes());
+    const answer = (text: string) => ({ ...answerTo(text), attendance: [], items: answerTo(text).items.slice(1, 2) });
+    expect((await archive.assist(answer)).status).toBe('applied');
+    const record = await archive.record();
+    expect([record.attendance, decisionsOf(record)]).toEqual([[], [missed]]);
+    expect(record.disputes?.map(({ readings }) => readings?.text)).toEqual(
+      expect.arrayContaining(['Ada Finch', 'Boris Plum', 'Cora Reed', 'Previous minutes', 'Footpaths']),
+    );
+  });
+
+  it('without a date keeps its other facts, and the record keeps its date', async () => {
+    const archive = await archiveOf(minutes());
+    await archive.assist((text) => ({ ...answerTo(text), meeting: { ...answerTo(text).meeting, date: null } }));
+    const record = await archive.record();
+    expect([record.meeting.date, modelIssues(record)]).toEqual(['2031-03-04', []]);
+    expect(decisionsOf(record)).toContain(missed);
+  });
+
+  it('without items keeps its other facts, and the record keeps its items', async () => {
+    const archive = await archiveOf(minutes());
+    const before = await archive.record();
+    await archive.assist((text) => ({ ...replacing('"member"', '"guest"')(text), items: [] }));
+    const after = await archive.record();
+    expect(after.attendance.map(({ role }) => role)).toEqual(['chair', 'guest', 'guest']);
+    expect(after.items.map(({ title }) => title)).toEqual(['Previous minutes', 'Duck pond', 'Footpaths']);
+    expect(decisionsOf(after)).toEqual(decisionsOf(before));
+  });
+
+  it('that leaves out a closed item does not open it', async () => {
+    const closed = ['!4. Lease (confidential)', 'The public was excluded.', 'RESOLVED that Zebulon be evicted.'];
+    const archive = await archiveOf(minutes(2031, ...closed));
+    const first = (text: string) => ({ ...answerTo(text), items: answerTo(text).items.slice(0, 1) });
+    expect((await archive.assist(first, { sendConfidential: true })).status).toBe('applied');
+    expect(JSON.stringify(publicView(await archive.record()))).not.toContain('Zebulon');
   });
 
   it('titles an item that has only a number with its first sentence', async () => {

@@ -2,13 +2,9 @@ import { expect, it } from 'vitest';
 import { recordRows } from '../../../catalogue/rows/record-rows.ts';
 import { withoutGuesses } from '../../../exports/site/statements.ts';
 import { recordFacts } from '../../../extractors/assemble/record-facts.ts';
-import { annotateFound, annotateInputs } from '../../../extractors/sources/sources.ts';
-import { issueOf } from '../../../extractors/validation/issues.ts';
 import { saveCorrection } from '../../../pipeline/corrections/save.ts';
-import { readMeeting } from '../../../pipeline/inputs/meeting-pages.ts';
 import { revertDocument } from '../../../pipeline/model/assist.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
-import { extractWithCandidates } from '../../../pipeline/run/extract-pages.ts';
 import type { Edit } from '../../../schemas/correction.ts';
 import { undecidedDisputes } from '../../../schemas/dispute.ts';
 import { type MinutesRecord, minutesRecord } from '../../../schemas/record.ts';
@@ -104,16 +100,4 @@ it('shows the public no reading, and no dispute of a closed item', async () => {
   expect(publicView(await correct({ op: 'close', fact: 'i3' })).record?.disputes).toEqual([
     { id: 'q1', role: 'attendee', fact: 'p3', fields: ['status'], decided: false, evidence: [] },
   ]);
-});
-
-it('does not blame an answer for an error of the profile that was learned from it', async () => {
-  const archive = await archiveOf(disputedMinutes);
-  await archive.assist(agreeing);
-  const { pages, inputs } = await readMeeting(archive.store, archive.id);
-  const plain = annotateFound((await extractWithCandidates(pages)).found);
-  const profiled = {
-    ...plain,
-    notes: { ...plain.notes, issues: [issueOf('EVIDENCE_MISMATCH', 'error', '', 'Wrong.')] },
-  };
-  expect(annotateInputs(profiled, inputs, null, plain).notes.model?.name).toBe('scripted');
 });

@@ -1,0 +1,43 @@
+// Keeps the entries of a consent agenda apart from each other and from the motion that passes them.
+import type { FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
+import { overlap, sameSpan } from '../../annotations/spans.ts';
+import { fromModel } from './source.ts';
+
+export interface AnsweredFacts {
+  readonly heading: HeadingAnnotation | null;
+  readonly facts: readonly FactAnnotation[];
+}
+
+/**
+ * Where sub-items share one decision, each gets its title as the text and keeps the outcome. The shared text and vote go
+ * to the item above. A sum that a sub-item has is not counted again for that item.
+ */
+export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotation[] {
+  let parent = 0;
+  const families = Map.groupBy(items, ({ heading }) => (heading?.level === 2 ? parent : ++parent));
+  return [...families.values()].flatMap(([head, ...entries]) => {
+    const all = entries.flatMap(({ facts }) => facts);
+    const isShared = (fact: FactAnnotation): boolean =>
+      fact.role !== 'attachment' &&
+      entries.filter(({ facts }) => facts.some((other) => other.role === fact.role && sameSpan(other, fact))).length >
+        1;
+    const own = entries.flatMap(({ heading, facts }) =>
+      facts.flatMap((fact): FactAnnotation[] => {
+        if (!heading || !isShared(fact)) return [under(heading, fact)];
+        if (fact.role !== 'decision') return [];
+        const { outcome, amounts } = fact;
+        return [under(heading, { ...fromModel(heading), role: 'decision', outcome, ...(amounts && { amounts }) })];
+      }),
+    );
+    const sums = own.flatMap((fact) => (fact.role === 'decision' && fact.amounts) || []);
+    const above = [...(head?.facts ?? []), ...all.filter(isShared)].map((fact) => {
+      if (fact.role !== 'decision' || !fact.amounts) return fact;
+      return { ...fact, amounts: fact.amounts.filter((sum) => sums.every((other) => overlap(sum, other) === 0)) };
+    });
+    return [...above.map((fact) => under(head?.heading ?? null, fact)), ...own];
+  });
+}
+
+function under<Fact extends FactAnnotation>(heading: HeadingAnnotation | null, fact: Fact): Fact {
+  return heading ? { ...fact, under: heading.start } : fact;
+}
