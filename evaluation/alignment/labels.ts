@@ -7,7 +7,7 @@ import { type Label, type Labels, type Role, roles } from '../../extractors/sour
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 
-/** `annotations` are the alignment of `gold`. They name the parts of a vote only where the parsers fail. */
+/** `annotations` are the alignment of `gold`. They name the counts of a vote only where the parsers fail. */
 export function labelsOf(gold: GoldRecord, annotations: readonly Annotation[], layout: Layout): Labels {
   const attachments = [gold, ...(gold.items ?? [])].flatMap((each) => each.attachments ?? []);
   const names = [...(gold.attendance ?? []), ...attachments].map(({ name }) => name);

@@ -1,7 +1,7 @@
 // Finds labelled votes. They have no text, so their counts, voting words and decisions locate them.
 import { countedOptions, type VoteAnnotation, type VotePart } from '../../extractors/annotations/annotation.ts';
 import { findQuote, type Token, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
+import { factSpan, hull, overlap, sharedLength, spansIn } from '../../extractors/annotations/spans.ts';
 import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import { voteDistance } from '../../extractors/assemble/placement.ts';
 import { statementsIn } from '../../extractors/parse/statements/text-statements.ts';
@@ -10,7 +10,6 @@ import { sentencesIn } from '../../extractors/text/sentences.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { GoldVote } from '../../schemas/gold.ts';
 import type { Vote } from '../../schemas/record.ts';
-import { samePerson } from '../person.ts';
 import { bestOf, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 import type { AlignedItem } from './headings.ts';
 
@@ -18,7 +17,6 @@ type Parts = Partial<Record<VotePart, Span>>;
 
 interface Candidate extends Scored {
   readonly parts?: Parts;
-  readonly confirmed?: Vote;
 }
 
 const weights = { rules: 3, counts: 3, votingWords: 2, decisionEnd: 0.5, nearDecision: 2, subItem: -2 } as const;
@@ -52,7 +50,7 @@ export function alignVotes(item: AlignedItem, decisions: readonly Span[], facts:
     });
     const best = bestOf(ranked, found);
     if (!best) continue;
-    const parts = { ...best.parts, ...proposers(gold, best, tokens) };
+    const parts = { ...best.parts, ...proposers(gold, best, tokens, facts, item.own) };
     found.push({ ...labelledSpan(best), role: 'vote', parts, result: gold.result, under: item.heading.start });
   }
   return found;
@@ -63,7 +61,7 @@ function agreeing({ counts }: GoldVote, votes: readonly Vote[]): Candidate[] {
   const score = weights.rules + (printed.length > 0 ? weights.counts : 0);
   return votes
     .filter((vote) => printed.every((option) => vote.counts[option] === counts[option]))
-    .map((confirmed) => ({ ...factSpan(confirmed), score, confirmed }));
+    .map((vote) => ({ ...factSpan(vote), score }));
 }
 
 /** Places where the labelled counts are printed close together, preferably in the order yes, no, abstain. */
@@ -84,16 +82,19 @@ function tallies({ counts }: GoldVote, tokens: readonly Token[], { segmented }: 
   });
 }
 
-/** The mover and seconder nearest to the vote, unless the rules already have them. */
-function proposers(gold: GoldVote, vote: Candidate, tokens: readonly Token[]): Parts {
+/** The mover and seconder nearest to the vote. They are often named in its roll call too, which is nearer still. */
+function proposers(gold: GoldVote, vote: Candidate, tokens: readonly Token[], facts: MinutesFacts, item: Span): Parts {
+  const read = statementsIn(item, facts.segmented, facts.context).map((statement) => statement.vote);
+  const ballots = read.flatMap((each) => each.ballots.map(({ name }) => name));
   const parts: Parts = {};
   for (const part of ['mover', 'seconder'] as const) {
     const name = gold[part];
-    if (name === null || samePerson(name, vote.confirmed?.[part] ?? '') > 0) continue;
-    const mentions = findQuote(tokens, name, t.quote).map((span) => ({
-      ...span,
-      score: span.similarity * reach - voteDistance(span, vote),
-    }));
+    if (name === null) continue;
+    const ruled = read.flatMap((each) => each[part] ?? []);
+    const mentions = findQuote(tokens, name, t.quote).map((span) => {
+      const rank = Number(sharedLength([span], ruled) > 0) / 2 - Number(sharedLength([span], ballots) > 0);
+      return { ...span, score: (span.similarity + rank) * reach - voteDistance(span, vote) };
+    });
     const best = bestOf(mentions, Object.values(parts));
     if (best) parts[part] = best;
   }

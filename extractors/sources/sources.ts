@@ -14,7 +14,7 @@ import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
 import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
-import { withModel } from './model/apply.ts';
+import { type Taught, withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
 import { waivedIn } from './profile/residual/targets.ts';
 import { withTagged } from './tagger/apply.ts';
@@ -54,14 +54,13 @@ type InputSource = (draft: Draft, inputs: readonly DocumentInput[], range: Meeti
 /** Each picks the inputs of its kind. */
 const inputSources: readonly InputSource[] = [withMetadata, withCorrections, withPublication];
 
-/** A model's answer is checked against `checker`, by default `found`. */
 export function annotateInputs(
   found: Annotated,
   inputs: readonly DocumentInput[],
   range: MeetingRange | null,
-  checker?: Annotated,
+  taught?: Taught,
 ): Annotated {
   if (inputs.length === 0) return found;
-  const answered = withModel(assemble(found), inputs, checker && assemble(checker));
+  const answered = withModel(assemble(found), inputs, taught);
   return inputSources.reduce((lower, add) => add(assemble(lower), inputs, range), answered);
 }

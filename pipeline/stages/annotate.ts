@@ -28,8 +28,11 @@ export const annotate: Stage<Carried<Tagged>, Carried<AnnotatedMeeting>> = {
     const { template, learned } = selection?.profile ?? {};
     const isAnswered = inputs.some(({ kind }) => kind === 'model');
     const isExample = isAnswered && learned && template && isExampleOf(fingerprintOf(segmented.layout), template);
-    const checker = isExample ? withVolumeDate(annotateFound(found), meeting?.date) : undefined;
-    const annotated = annotateInputs(profiled, inputs, range, checker);
+    const taught =
+      isExample && selection
+        ? { profile: selection.profile, tagged: withVolumeDate(annotateFound(found), meeting?.date) }
+        : undefined;
+    const annotated = annotateInputs(profiled, inputs, range, taught);
     onAnnotated?.(found, annotated);
     if (selection === null) return { original, content: { annotated } };
     const { profile, similarity } = selection;

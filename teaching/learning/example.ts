@@ -17,12 +17,15 @@ import { foundFrom } from '../../pipeline/stages/tag.ts';
 import { installedNetwork } from '../../pipeline/tagger/network.ts';
 import type { GoldRecord } from '../../schemas/gold.ts';
 import type { Profile } from '../../schemas/profile.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 
 /** All examples are held in memory. */
 export const maxExamples = 30;
 
 export interface Example {
   readonly gold: GoldRecord;
+  /** The stored record that the gold was made from, which also has amounts and names its answer. */
+  readonly record?: MinutesRecord;
   /** What the rules find. */
   readonly rules: Annotated;
   /** What the tagger finds without a profile. */

@@ -1,8 +1,11 @@
 // Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes clearly worse.
 
 import { compareRecord } from '../../evaluation/comparison.ts';
-import { f1, type Group, mean, overall, overallGroups, sum, type Tallies, type Tally } from '../../evaluation/tally.ts';
+import { compareAmounts } from '../../evaluation/details.ts';
+import { f1, type Group, mean, overall, overallGroups, pooled, sum, type Tally } from '../../evaluation/tally.ts';
 import { assemble } from '../../extractors/assemble/assemble.ts';
+import type { Draft } from '../../extractors/assemble/draft.ts';
+import { settledDisputes, settledModel } from '../../extractors/sources/model/held-out.ts';
 import { fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
 import { templateOf } from '../../extractors/sources/profile/template/template.ts';
 import { annotateFound } from '../../extractors/sources/sources.ts';
@@ -21,14 +24,24 @@ export interface Learned {
   readonly profile: Profile;
   /** Null with one example. The groups are scored before the fallback to the tagger, the overall figure after it. */
   readonly leaveOneOut: (Record<string, ScorePair> & { overall: ScorePair }) | null;
-  /** Held-out F1 over all facts. In a mean of groups, the only vote of a template would count as much as all its items. */
+  /** Held-out F1 over all facts and details. In a mean of groups, a template's only vote would count as much as all its items. */
   readonly agreement: ScorePair;
+}
+
+type Measure = Group | 'amounts';
+
+/** How the examples were read. */
+interface Trial {
+  readonly facts: ReadonlyMap<Example, Draft>;
+  readonly tallies: Readonly<Record<Measure, Tally>>;
 }
 
 /** With more examples than this, several are left out at a time. */
 const maxFolds = 5;
 /** F1. A trial learns from fewer examples than the profile and scores few facts, so a smaller loss is mostly chance. */
 const tolerance = 0.15;
+/** Details are few, so a loss must also be so many further errors. */
+const minDetailErrors = 3;
 
 const scoredAs: Record<ProfileGroup, readonly Group[]> = {
   meeting: ['meeting'],
@@ -39,26 +52,40 @@ const scoredAs: Record<ProfileGroup, readonly Group[]> = {
   attachments: ['attachments'],
 };
 
+/** Each is judged alone, so that a gain in its group does not hide its loss. */
+const details: Partial<Record<ProfileGroup, readonly Measure[]>> = {
+  decisions: ['amounts'],
+  votes: ['votes.movers', 'ballots'],
+};
+
 /** Needs at least one example. `start` gives the name, and editable lists to keep. */
 export function learnProfile(examples: readonly Example[], start: Profile): Learned {
   const { learned: _learned, template: previous, useRules: _useRules, ...base } = start;
-  const plain = talliesOf(examples);
-  const trained = train(examples);
-  // A single example can only be tested on itself, which still shows a group that fails outright.
-  const crossValidate =
-    examples.length > 1 ? crossValidation(examples, maxFolds) : (own: Profile) => talliesOf(examples, trained(own));
-  const trial = crossValidate(base);
-  const isWorse = (tallies: Tallies, group: ProfileGroup): boolean =>
-    (scoreOf(tallies, group) ?? 1) + tolerance < (scoreOf(plain, group) ?? 1);
+  const plain = trialOf([[examples]]);
+  const isCrossValidated = examples.length > 1;
+  const crossValidate = crossValidation(examples, maxFolds);
+  const validate = (useRules: ProfileGroup[], hasMovers = true): Trial =>
+    crossValidate({ ...base, useRules }, hasMovers);
+  const trial = validate([]);
   // Wrong headings cost the facts under them, so the other groups are judged under the outline that will be used.
-  const outline: ProfileGroup[] = isWorse(trial, 'items') ? ['items'] : [];
-  const outlined = outline.length > 0 ? crossValidate({ ...base, useRules: outline }) : trial;
-  const useRules = profileGroup.options.filter((group) => outline.includes(group) || isWorse(outlined, group));
-  const final = useRules.length > outline.length ? crossValidate({ ...base, useRules }) : outlined;
+  const outline: ProfileGroup[] = isWorse(trial, plain, 'items') ? ['items'] : [];
+  const complete = outline.length > 0 ? validate(outline) : trial;
+  // Without its weights for movers and seconders, a profile still finds the votes.
+  const moverless = errorsIn(complete, 'votes.movers') > errorsIn(plain, 'votes.movers') && validate(outline, false);
+  const hasMovers = !moverless || errorsIn(moverless, 'votes.movers') > errorsIn(complete, 'votes.movers');
+  const outlined = hasMovers ? complete : moverless;
+  const useRules = profileGroup.options.filter((group) => outline.includes(group) || isWorse(outlined, plain, group));
+  const final = useRules.length > outline.length ? validate(useRules, hasMovers) : outlined;
 
-  const { learned, ...editable } = trained({ ...base, useRules });
+  const { learned, ...editable } = withMovers(train(examples)({ ...base, useRules }), hasMovers);
   const template = templateOf(examples.map((example) => fingerprintOf(example.rules.segmented.layout)));
-  const score = examples.length > 1 ? overall(final) : null;
+  const score = isCrossValidated ? overall(final.tallies) : null;
+  const settled = examples.flatMap((example) => {
+    const [tagged, heldOut] = [plain.facts.get(example), final.facts.get(example)];
+    return isCrossValidated && example.record && tagged && heldOut
+      ? settledDisputes(example.record, tagged, heldOut)
+      : [];
+  });
   const groups = profileGroup.options.map((group) => [
     group,
     { rules: scoreOf(plain, group), profile: scoreOf(group === 'items' ? trial : outlined, group) },
@@ -67,13 +94,16 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
     profile: {
       ...editable,
       template: { ...template, minSimilarity: (previous ?? template).minSimilarity },
-      learned: learned && { ...learned, score: score && Number(score.toFixed(3)) },
+      learned: learned && {
+        ...learned,
+        score: score && Number(score.toFixed(3)),
+        models: { ...learned.models, ...settledModel(settled) },
+      },
     },
-    agreement: { rules: pooled(plain), profile: examples.length > 1 ? pooled(final) : null },
-    leaveOneOut:
-      examples.length > 1
-        ? { ...Object.fromEntries(groups), overall: { rules: overall(plain), profile: score } }
-        : null,
+    agreement: { rules: agreementIn(plain), profile: isCrossValidated ? agreementIn(final) : null },
+    leaveOneOut: isCrossValidated
+      ? { ...Object.fromEntries(groups), overall: { rules: overall(plain.tallies), profile: score } }
+      : null,
   };
 }
 
@@ -83,32 +113,60 @@ export function gainsFromExamples(
   start: Profile,
   { profile, agreement }: Learned,
 ): boolean {
-  const halved = crossValidation(examples, 2)({ ...start, useRules: profile.useRules ?? [] });
-  return (agreement.profile ?? 0) > (pooled(halved) ?? 0);
+  const hasMovers = moverModels.some((name) => profile.learned?.models[name]);
+  const halved = crossValidation(examples, 2)({ ...start, useRules: profile.useRules ?? [] }, hasMovers);
+  return (agreement.profile ?? 0) > (agreementIn(halved) ?? 0);
 }
 
-function crossValidation(examples: readonly Example[], count: number): (base: Profile) => Tallies {
+/** Reads each example with the profile of the others. A single one is read with its own, which still shows an outright failure. */
+function crossValidation(examples: readonly Example[], count: number): (base: Profile, hasMovers: boolean) => Trial {
   const folds = [...Map.groupBy(examples, (_, i) => i % count).values()].map((heldOut) => ({
     heldOut,
-    trained: train(examples.filter((each) => !heldOut.includes(each))),
+    trained: train(examples.filter((each) => examples.length === 1 || !heldOut.includes(each))),
   }));
-  return (base) => sum(folds.map(({ heldOut, trained }) => talliesOf(heldOut, trained(base))));
+  return (base, hasMovers) =>
+    trialOf(folds.map(({ heldOut, trained }) => [heldOut, withMovers(trained(base), hasMovers)]));
 }
 
-function talliesOf(examples: readonly Example[], profile?: Profile): Tallies {
-  return sum(
-    examples.flatMap((example) => {
-      const facts = assemble(annotateFound(foundIn(example, profile), profile));
-      return weighted(example, compareRecord(example.gold, factsOutside(example.unlabelled ?? [], facts)).tallies);
-    }),
-  );
+const moverModels = ['tagger.mover', 'tagger.seconder'];
+
+function withMovers(profile: Profile, hasMovers: boolean): Profile {
+  if (hasMovers || !profile.learned) return profile;
+  const models = Object.entries(profile.learned.models).filter(([name]) => !moverModels.includes(name));
+  return { ...profile, learned: { ...profile.learned, models: Object.fromEntries(models) } };
 }
 
-function pooled(tallies: Tallies): number | null {
-  const total = (kind: keyof Tally): number => overallGroups.reduce((all, group) => all + tallies[group][kind], 0);
-  return f1({ right: total('right'), wrong: total('wrong'), missed: total('missed') });
+function trialOf(folds: readonly (readonly [readonly Example[], Profile?])[]): Trial {
+  const facts = new Map<Example, Draft>();
+  const read = folds.flatMap(([examples, profile]) => examples.map((example) => ({ example, profile })));
+  const compared = read.flatMap(({ example, profile }) => {
+    const { gold, record, unlabelled = [] } = example;
+    const draft = assemble(annotateFound(foundIn(example, profile), profile));
+    facts.set(example, draft);
+    const scored = factsOutside(unlabelled, draft);
+    const amounts = record ? [compareAmounts(factsOutside(unlabelled, record), scored)] : [];
+    return weighted(example, { tallies: compareRecord(gold, scored).tallies, amounts });
+  });
+  const amounts = pooled(compared.flatMap((each) => each.amounts));
+  return { facts, tallies: { ...sum(compared.map(({ tallies }) => tallies)), amounts } };
 }
 
-function scoreOf(tallies: Tallies, group: ProfileGroup): number | null {
+function isWorse(trial: Trial, plain: Trial, group: ProfileGroup): boolean {
+  const loses = (score: (each: Trial) => number | null): boolean =>
+    (score(trial) ?? 1) + tolerance < (score(plain) ?? 1);
+  const losesDetail = (name: Measure): boolean =>
+    loses(({ tallies }) => f1(tallies[name])) && errorsIn(trial, name) >= errorsIn(plain, name) + minDetailErrors;
+  return loses((each) => scoreOf(each, group)) || (details[group] ?? []).some(losesDetail);
+}
+
+function errorsIn({ tallies }: Trial, name: Measure): number {
+  return tallies[name].wrong + tallies[name].missed;
+}
+
+function agreementIn({ tallies }: Trial): number | null {
+  return f1(pooled([...overallGroups, ...Object.values(details).flat()].map((name) => tallies[name])));
+}
+
+function scoreOf({ tallies }: Trial, group: ProfileGroup): number | null {
   return mean(scoredAs[group].map((name) => f1(tallies[name])));
 }

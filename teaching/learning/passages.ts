@@ -36,7 +36,7 @@ export function passagesOf(example: Example, window: ScoredWindow, design: Desig
   const withSpans = (extent: Span, spans: readonly Span[]): Passage[] =>
     passage(extent, (range) => spanLoss(rangesIn(window, range, spans)));
   const part = voteParts.find((each) => each === role);
-  // The parts of a vote are aligned only where the parsers fail, so the other votes say nothing about them.
+  // A vote whose part was not found on the page says nothing about that part.
   if (part) {
     const votes = example.alignment.annotations.filter((each) => each.role === 'vote').filter(isOwn);
     const spans = votes.flatMap(({ parts }) => parts?.[part] ?? []);

@@ -54,7 +54,7 @@ export async function readExamples(store: Store, ids: readonly string[], signal?
     const record = isStale ? (await extractPages(pages, undefined, undefined, undefined, inputs)).record : stored;
     const evidence = record.items.flatMap(({ decisions }) => decisions.map((decision) => decision.evidence));
     const example = await exampleOf(goldOf(factsOutside(unlabelled, record)), rules, evidence);
-    examples.push({ ...example, unlabelled, weight: isReviewed ? reviewWeight : 1 });
+    examples.push({ ...example, record, unlabelled, weight: isReviewed ? reviewWeight : 1 });
   }
   if (examples.length === 0)
     throw new MinutebookError(

@@ -184,13 +184,29 @@ const placing = (place: string) => (text: string) => {
   };
 };
 
-it('keeps the disputes of the answers that it learns from', async () => {
-  const store = await storeOf(plainYears(2));
-  await send(store, await idsIn(store), disputing);
-  const before = (await meetingsIn(store)).map(({ disputes }) => disputes);
-  expect(before[0]?.length).toBeGreaterThan(1);
-  expect((await sample(store)).outdated).toHaveLength(2);
-  expect((await meetingsIn(store)).map(({ disputes }) => disputes)).toEqual(before);
+it('keeps the disputes of an answer that the others do not bear out, although it learns from it', async () => {
+  const store = await storeOf(plainYears(3));
+  const [odd = '', ...others] = await idsIn(store);
+  await send(store, [odd], disputing);
+  await send(store, others, agreeing);
+  const disputed = async () => (await meetingsIn(store)).find(({ id }) => id === odd)?.disputes;
+  const before = await disputed();
+  expect(before?.length).toBeGreaterThan(1);
+  expect((await sample(store)).outdated).toHaveLength(3);
+  expect(await disputed()).toEqual(before);
+});
+
+it('settles a dispute that the tagger has with every answer', async () => {
+  const store = await storeOf(plainYears(3));
+  await send(store, await idsIn(store), (text) => {
+    const answer = agreeing(text);
+    return { ...answer, meeting: { ...answer.meeting, startTime: null } };
+  });
+  const disputed = async () =>
+    (await meetingsIn(store)).flatMap(({ disputes = [] }) => disputes.map(({ role }) => role));
+  expect(await disputed()).toEqual(['startTime', 'startTime', 'startTime']);
+  await sample(store);
+  expect(await disputed()).toEqual([]);
 });
 
 it('withdraws its profile when new answers make it harmful', async () => {

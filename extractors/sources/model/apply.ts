@@ -2,12 +2,15 @@
 import type { Issue, IssueCode } from '../../../schemas/codes.ts';
 import type { DocumentInput } from '../../../schemas/input.ts';
 import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/model.ts';
+import type { Profile } from '../../../schemas/profile.ts';
 import { sharedLength } from '../../annotations/spans.ts';
+import { assemble } from '../../assemble/assemble.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../validation/issues.ts';
 import { draftRecord, objectionTo } from './acceptance.ts';
 import { withAnsweredClosures } from './closures.ts';
 import { compareReadings } from './comparison.ts';
+import { withoutSettled } from './held-out.ts';
 import { readAnswer } from './reading.ts';
 
 export type Attempt = Exclude<ModelInput, { type: 'revert' }>;
@@ -32,29 +35,34 @@ export function attemptsIn(inputs: readonly DocumentInput[]): Attempt[] {
     .reverse();
 }
 
-/** The answer is checked against `checker`, which must not have learned from it. */
-export function withModel(base: Draft, inputs: readonly DocumentInput[], checker: Draft = base): Annotated {
+/** For a meeting that its profile was learned from: that profile, and the facts without it. */
+export interface Taught {
+  readonly profile: Profile;
+  readonly tagged: Annotated;
+}
+
+export function withModel(base: Draft, inputs: readonly DocumentInput[], taught?: Taught): Annotated {
   const attempts = attemptsIn(inputs);
   // A later request lacks what an earlier answer closed, so the closures of every answer hold.
   const parts = attempts.flatMap((attempt) => attempt.parts ?? []);
-  return withAnsweredClosures(withNewestUsable(base, attempts, checker), parts);
+  return withAnsweredClosures(withNewestUsable(base, attempts, taught), parts);
 }
 
-function withNewestUsable(base: Draft, attempts: readonly Attempt[], checker: Draft): Annotated {
+function withNewestUsable(base: Draft, attempts: readonly Attempt[], taught?: Taught): Annotated {
   const problems: Issue[] = [];
   const reported = (input: Annotated): Annotated => {
     const issues = [...(base.issues ?? []), ...problems.slice(0, 1)];
     return problems.length === 0 ? input : { ...input, notes: { ...input.notes, issues } };
   };
   for (const attempt of attempts) {
-    const result = applyAttempt(base, attempt, checker);
+    const result = applyAttempt(base, attempt, taught);
     if ('annotations' in result) return reported(result);
     problems.push(result);
   }
   return reported(base.input);
 }
 
-function applyAttempt(base: Draft, attempt: Attempt, checker: Draft): Annotated | Issue {
+function applyAttempt(base: Draft, attempt: Attempt, taught?: Taught): Annotated | Issue {
   // A warning would lower the grade of a record whose facts have not changed.
   const issue = (code: IssueCode, message: string): Issue => issueOf(code, 'info', '', message);
   if (attempt.type === 'failure') return issue('MODEL_FAILED', failureMessages[attempt.reason]);
@@ -63,11 +71,8 @@ function applyAttempt(base: Draft, attempt: Attempt, checker: Draft): Annotated 
   if (!reading)
     return issue('MODEL_STALE', `The text has changed since ${name} answered. Run minutebook assist again.`);
   const { facts, anchored, dropped, openings, privatePersons } = reading;
-  const [before, after] = [draftRecord(checker), draftRecord(facts)];
-  const objection = objectionTo(reading, before, after);
-  // The fault may be the profile's, and learning from an answer must not undo it.
-  const unprofiled = objection && checker !== base && applyAttempt(checker, attempt, checker);
-  if (unprofiled) return unprofiled;
+  const [before, after] = [draftRecord(taught ? assemble(taught.tagged) : base), draftRecord(facts)];
+  const objection = objectionTo(parts, reading, before, after);
   if (objection) return issue('MODEL_REJECTED', `The answer of ${name} was not used: ${objection}.`);
   const model = {
     name,
@@ -77,9 +82,10 @@ function applyAttempt(base: Draft, attempt: Attempt, checker: Draft): Annotated 
     dropped,
     ...(privatePersons.length > 0 && { privatePersons }),
   };
-  // In withheld text, only the profile differs from the checker.
-  const compared = compareReadings(before, after, base.segmented.layout.text).filter(
-    ({ fact }) => checker === base || sharedLength(fact.evidence, reading.ranges) > 0,
+  const differences = compareReadings(before, after, base.segmented.layout.text);
+  // In withheld text, only the profile differs from the tagger.
+  const compared = withoutSettled(differences, model.requests, taught?.profile).filter(
+    ({ fact }) => !taught || sharedLength(fact.evidence, reading.ranges) > 0,
   );
   // The facts that the tagger may have missed say nothing about the model's reading.
   return { ...facts.input, notes: { ...facts.input.notes, model, compared, openings, missed: {} } };
