@@ -45,3 +45,25 @@ export type Dispute = z.infer<typeof dispute>;
 export function undecidedDisputes({ disputes = [] }: { readonly disputes?: Dispute[] | undefined }): Dispute[] {
   return disputes.filter(({ decided }) => !decided);
 }
+
+/** Equal for disputes with the same readings of the same wording, apart from case and figures. Null in the public view. */
+export function recurrenceOf({ role, readings }: Dispute): string | null {
+  if (!readings) return null;
+  const { title: _title, name: _name, number: _number, ...tagger } = readings.tagger;
+  const wording = readings.text
+    .toLowerCase()
+    .replaceAll(/\p{N}+/gu, '0')
+    .replaceAll(/[^\p{L}\p{M}0]+/gu, ' ');
+  return JSON.stringify([role, wording.trim(), readings.model, tagger]);
+}
+
+/** The edits that decide each recurrence of a dispute in a record. */
+export function decisionsLike(
+  example: Dispute,
+  reading: 'model' | 'tagger',
+  record: Parameters<typeof undecidedDisputes>[0],
+): { op: 'decide'; dispute: string; reading: typeof reading }[] {
+  return undecidedDisputes(record)
+    .filter((other) => recurrenceOf(other) === recurrenceOf(example))
+    .map(({ id }) => ({ op: 'decide', dispute: id, reading }));
+}

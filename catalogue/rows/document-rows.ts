@@ -1,9 +1,11 @@
 // Builds the document, failure and issue rows.
 
+import { hash } from 'node:crypto';
 import { isCleared } from '../../pipeline/public/clearance.ts';
 import { isWithheld } from '../../pipeline/public/view.ts';
 import { summarise } from '../../pipeline/records/summary.ts';
 import { transcribedBy } from '../../pipeline/transcriptions/machine-label.ts';
+import { recurrenceOf } from '../../schemas/dispute.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
@@ -125,17 +127,22 @@ export function issueRows(record: MinutesRecord, ids: Ids): IssueRow[] {
 }
 
 export function disputeRows({ id: document, disputes = [] }: MinutesRecord, ids: Ids): DisputeRow[] {
-  return disputes.map(({ id, role, fact, readings, decided, evidence }) => ({
-    id: ids.of(id),
-    document,
-    role,
-    fact: fact === null || fact === role ? null : ids.of(fact),
-    text: readings?.text ?? null,
-    model: readings?.model ? JSON.stringify(readings.model) : null,
-    tagger: readings ? JSON.stringify(readings.tagger) : null,
-    decided: decided ? 1 : 0,
-    ...placeOf(evidence),
-  }));
+  return disputes.map((dispute) => {
+    const { id, role, fact, readings, decided, evidence } = dispute;
+    const recurrence = recurrenceOf(dispute);
+    return {
+      id: ids.of(id),
+      document,
+      role,
+      fact: fact === null || fact === role ? null : ids.of(fact),
+      text: readings?.text ?? null,
+      model: readings?.model ? JSON.stringify(readings.model) : null,
+      tagger: readings ? JSON.stringify(readings.tagger) : null,
+      decided: decided ? 1 : 0,
+      ...placeOf(evidence),
+      recurrence: recurrence && hash('sha256', recurrence).slice(0, 16),
+    };
+  });
 }
 
 /** `/items/3/votes/0` → the id of the fourth item. */

@@ -105,6 +105,7 @@ export const disputes = table({
     tagger: optional('json', "the tagger's values"),
     decided: column('flag', '1 if a correction, a review or supplied metadata decided it'),
     ...place,
+    recurrence: optional('text', 'equal for disputes with the same readings of the same wording'),
   },
   indices: [],
 });

@@ -69,7 +69,7 @@ function summaryText(report: AssistReport, choice: ModelChoice): string {
     ...(taught?.templates ?? []).map(templateText),
     taught?.rebuilt && `Updated ${counted(taught.rebuilt, 'record')} with profiles.`,
     disputes &&
-      `The model and the tagger differ on ${counted(disputes, 'fact')}. \`minutebook review\` shows both readings.`,
+      `The model and the tagger differ on ${counted(disputes, 'fact')}. \`minutebook review\` shows both readings, and \`minutebook corrections disputes\` those that recur.`,
   ]
     .filter(Boolean)
     .join('\n');

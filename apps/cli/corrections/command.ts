@@ -11,6 +11,7 @@ import { counted, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
+import { decideEverywhere, listRecurring } from './recurring.ts';
 import {
   exportGold,
   listCorrections,
@@ -114,7 +115,10 @@ export function addCorrections(program: Command): void {
     .option('--revision <revision>', 'fail with a conflict unless the document still has this revision')
     .option('--page <number>', 'the page of a quote', Number)
     .option('--occurrence <number>', 'which occurrence of a quote, from 1', Number)
-    .option('--everywhere', 'mask a quote wherever it occurs in the file; `masks add` covers the archive');
+    .option(
+      '--everywhere',
+      'decide a dispute in every meeting that has it, or mask a quote throughout its file (`masks add` covers the archive)',
+    );
   command
     .command('list [id]')
     .description("list corrected documents, or one document's corrections")
@@ -124,9 +128,9 @@ export function addCorrections(program: Command): void {
     .description('list the facts of a document with their ids')
     .action((id: string) => listFacts(id, command));
   command
-    .command('disputes <id>')
-    .description('list the undecided disputes between a language model and the tagger')
-    .action((id: string) => listDisputes(id, command));
+    .command('disputes [id]')
+    .description('list the undecided disputes between a language model and the tagger; without an id, grouped')
+    .action((id: string | undefined) => (id === undefined ? listRecurring(command) : listDisputes(id, command)));
   command
     .command('suggest-masks <id>')
     .description('list the e-mail addresses and telephone numbers that the public can read')
@@ -157,12 +161,15 @@ export function addCorrections(program: Command): void {
     ['corrections add 47fd6b attendee "Alma Quill" status=excused', 'adds a person who was missed'],
     ['corrections mask 47fd6b "Alma Quill" --everywhere', 'hides a name from the public'],
     ['corrections open-from 47fd6b i9', 'says that the meeting was public again from item i9'],
+    ['corrections decide 47fd6b model q1 --everywhere', 'decides a recurring dispute in all meetings'],
     ['corrections gold labelled/', 'writes the reviewed documents as gold records'],
   ]);
 }
 
 async function save(id: string, edits: unknown, command: Command): Promise<void> {
   const request = parseRequest(edits);
+  const isDecision = request.edits.every(({ op }) => op === 'decide');
+  if (isDecision && command.opts().everywhere) return decideEverywhere(id, request.edits, command);
   const { author = request.author, revision = request.revision } = command.opts();
   const store = await storeOf(command);
   const { record, ...state } = await correctOnce(store, id, {

@@ -179,10 +179,15 @@ export async function exportGold(folder: string, command: Command): Promise<void
 }
 
 async function* correctedMeetings(store: Store, command: Command): AsyncIterable<CorrectedMeeting> {
+  for await (const meeting of meetingsWithInputs(store, command))
+    if (meeting.state.corrections.length > 0) yield meeting;
+}
+
+export async function* meetingsWithInputs(store: Store, command: Command): AsyncIterable<CorrectedMeeting> {
   for await (const { id, version } of currentRecords(store)) {
     if (inputsOfVersion(version) === null) continue;
     const meeting = await orCorruption(readCorrections(store, id));
     if (meeting instanceof Error) reportSkipped(id, meeting, settingsOf(command));
-    else if (meeting.state.corrections.length > 0) yield meeting;
+    else yield meeting;
   }
 }

@@ -1,5 +1,6 @@
 // Routes that list documents and failures, count them, and retry a failure.
 import * as z from 'zod';
+import { recurrences, recurrencesOf, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
 import {
   documentPage,
   documentsQuery,
@@ -37,6 +38,14 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     response: meetingDates,
     hasPublicView: false,
     run: (db, { file }) => meetingDatesOf(db, file),
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/disputes',
+    summary: 'List the documents in which a dispute recurs',
+    query: recurrencesQuery,
+    response: recurrences,
+    hasPublicView: false,
+    run: recurrencesOf,
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/failures',

@@ -24,6 +24,7 @@ import { publishingMessages } from '../messages/publishing.ts';
 import { useWorkspace } from '../workspace.ts';
 import { ClosureCause } from './privacy.tsx';
 import { Readings } from './readings.tsx';
+import { Recurring } from './recurring.tsx';
 
 export function Inspector(): ReactNode {
   const t = useMessages(messages);
@@ -68,6 +69,7 @@ function Selected(): ReactNode {
         ) : (
           <Choices kind={fact.kind} />
         )}
+        {fact.dispute?.readings && marked.length === 0 && <Recurring key={fact.key} dispute={fact.dispute} />}
         <CommandRow
           names={[
             // On a warning, Y only dismisses.
