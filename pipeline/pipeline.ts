@@ -31,6 +31,9 @@ const rules = startWith(segment).to(extract);
 const facts = rules.to(tag).to(annotate).to(assemble);
 const meeting = facts.to(validate);
 
+/** From a stored PDF, taken as one meeting, to its text and outline. */
+export const segmentation = pageReading.to(layout).to(segment);
+
 /** From a stored PDF, taken as one meeting, to the facts that the rules find. */
 export const ruleExtraction = pageReading.to(layout).join(rules);
 

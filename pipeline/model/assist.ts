@@ -13,14 +13,13 @@ import { readMeeting, type StoredMeeting } from '../inputs/meeting-pages.ts';
 import { inputsIn } from '../inputs/plan.ts';
 import type { Rebuilder } from '../inputs/rebuild.ts';
 import { appendInput } from '../inputs/repository.ts';
-import { currentProfiles } from '../profiles/repository.ts';
 import { documentState, readRecord } from '../records/repository.ts';
-import { extractPages, extractRuleFacts } from '../run/extract-pages.ts';
 import { markFormat5 } from '../store/format.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { consult } from './consultation.ts';
 import { countRestrictions } from './disclosure.ts';
+import { outlineNow, recordNow } from './reading-now.ts';
 import { type FailedReply, isEndpointFailure, type Reply } from './reply.ts';
 import { forgetSplit, storedReply, storedReplyTo, storeReply } from './repository.ts';
 import { type ModelRequest, settingsHash } from './request.ts';
@@ -63,8 +62,8 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
   const { fileId } = await documentState(store, id);
   const restrictions = await countRestrictions(store, fileId);
   const meeting = await readMeeting(store, id);
-  const { pages, inputs } = meeting;
-  const { segmented } = await extractRuleFacts(pages);
+  const { inputs } = meeting;
+  const segmented = await outlineNow(meeting);
   const [last] = attemptsIn(inputs);
   if (last?.type === 'answer' && last.model === settings.model && last.text === hash('sha256', segmented.layout.text)) {
     // An earlier run may have been interrupted before the rebuild.
@@ -78,7 +77,7 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
   let wasBilled = false;
   const wasReverted = last === undefined && inputs.some(isModelInput);
   const result = await consult(
-    await recordNow(store, id, meeting),
+    await recordNow(store, id, meeting, segmented.layout.text),
     segmented,
     settings,
     async (request, isSmallest) => {
@@ -137,13 +136,6 @@ export async function currentRecord(store: Store, id: string): Promise<MinutesRe
   const loaded = await readRecord(store, (await documentState(store, id)).record);
   if (loaded === null) throw new MinutebookError('bad_args', `Document ${id} has no record.`);
   return loaded.record;
-}
-
-/** The stored record may lack a closure that was just added, or have the offsets of an older version. */
-async function recordNow(store: Store, id: string, { pages, inputs }: StoredMeeting): Promise<MinutesRecord> {
-  const name = (await currentRecord(store, id)).extraction.profile?.name;
-  const profiles = (await currentProfiles(store)).profiles.filter((profile) => profile.name === name);
-  return (await extractPages(pages, undefined, undefined, { profiles, force: profiles.length > 0 }, inputs)).record;
 }
 
 const isModelInput = ({ kind }: DocumentInput): boolean => kind === 'model';

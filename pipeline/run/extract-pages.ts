@@ -4,12 +4,13 @@ import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
 import type { CalibrationTable } from '../../extractors/confidence.ts';
 import type { Minutes, Original } from '../../extractors/record-build.ts';
+import type { Segmented } from '../../extractors/segment/model.ts';
 import type { Found } from '../../extractors/sources/sources.ts';
 import type { DocumentInput } from '../../schemas/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { describeBuild } from '../config/build.ts';
 import type { Configuration } from '../config/configuration.ts';
-import { extraction, factExtraction, ruleExtraction } from '../pipeline.ts';
+import { extraction, factExtraction, ruleExtraction, segmentation } from '../pipeline.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Context } from '../stages/stage.ts';
 import { stageLabels } from '../stages/versions.ts';
@@ -79,6 +80,11 @@ export async function extractDraft(document: ReadDocument, network?: Network | n
 /** Stops before the tagger. */
 export async function extractRuleFacts(document: ReadDocument): Promise<Annotated> {
   return (await ruleExtraction.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content;
+}
+
+/** Stops before the rules. */
+export async function segmentPages(document: ReadDocument): Promise<Segmented> {
+  return (await segmentation.run({ ...unnamed, path: unnamed.name }, contextFor(document), () => undefined)).content;
 }
 
 function contextFor(document: ReadDocument): Context {

@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { readInputs } from '../../../pipeline/inputs/repository.ts';
 import { revertDocument } from '../../../pipeline/model/assist.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages } from '../../../pipeline/run/extract-pages.ts';
+import { installedNetwork } from '../../../pipeline/tagger/network.ts';
 import type { ModelAnswer } from '../../../schemas/model.ts';
 import { club } from '../profiles/samples.ts';
 import { fileOf, keysIn, meetingsIn } from '../volumes/samples.ts';
@@ -135,6 +136,13 @@ describe('an answer', () => {
     await archive.assist();
     expect((await archive.assist(() => answerTo(''), { model: 'worse' })).status).toBe('rejected');
     expect(decisionsOf(await archive.record())).toContain(missed);
+  });
+
+  it('costs one extraction', async () => {
+    const archive = await archiveOf(minutes());
+    using run = vi.spyOn(await installedNetwork(), 'run');
+    await archive.assist();
+    expect(run).toHaveBeenCalledTimes(1);
   });
 
   it('is paid for once, also after a revert', async () => {
