@@ -26,6 +26,8 @@ export interface Learned {
   readonly leaveOneOut: (Record<string, ScorePair> & { overall: ScorePair }) | null;
   /** Held-out F1 over all facts and details. In a mean of groups, a template's only vote would count as much as all its items. */
   readonly agreement: ScorePair;
+  /** The same with the profile, but without ballots and amounts, which are parsed and cannot be learned. */
+  readonly learnable: number | null;
 }
 
 type Measure = Group | 'amounts';
@@ -101,6 +103,7 @@ export function learnProfile(examples: readonly Example[], start: Profile): Lear
       },
     },
     agreement: { rules: agreementIn(plain), profile: isCrossValidated ? agreementIn(final) : null },
+    learnable: isCrossValidated ? agreementIn(final, ['votes.movers']) : null,
     leaveOneOut: isCrossValidated
       ? { ...Object.fromEntries(groups), overall: { rules: overall(plain.tallies), profile: score } }
       : null,
@@ -163,8 +166,8 @@ function errorsIn({ tallies }: Trial, name: Measure): number {
   return tallies[name].wrong + tallies[name].missed;
 }
 
-function agreementIn({ tallies }: Trial): number | null {
-  return f1(pooled([...overallGroups, ...Object.values(details).flat()].map((name) => tallies[name])));
+function agreementIn({ tallies }: Trial, counted: readonly Measure[] = Object.values(details).flat()): number | null {
+  return f1(pooled([...overallGroups, ...counted].map((name) => tallies[name])));
 }
 
 function scoreOf({ tallies }: Trial, group: ProfileGroup): number | null {

@@ -122,7 +122,7 @@ function openTrials(store: Store, signal: AbortSignal): RunTrial {
     const profile = checkProfile(learned.profile, 'The result');
     const { rules, profile: agreement } = learned.agreement;
     const { length } = examples;
-    const canRise = length < rounds[0] || (length < sampleSize && (agreement ?? 0) < fullAgreement);
+    const canRise = length < rounds[0] || (length < sampleSize && (learned.learnable ?? 0) < fullAgreement);
     // The first round is too small to show a trend.
     const isRising = canRise && (length < rounds[1] || gainsFromExamples(examples, start, learned));
     const trial = { examples: inputs, agreementBefore: rules, agreement, isRising, profile: null };

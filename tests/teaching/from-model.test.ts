@@ -83,8 +83,10 @@ it('stops reading when the agreement cannot rise, and the profile reads the rest
   expect(first.planned).toHaveLength(10);
   expect(first.planned).toEqual(expect.arrayContaining(first.rounds.flat()));
   expect(first.templates).toMatchObject([
-    { name: 'Little Marsh Parish Council', documents: 12, read: 3, agreement: 1, applied: true },
+    { name: 'Little Marsh Parish Council', documents: 12, read: 3, applied: true },
   ]);
+  // Only the model finds the one ballot.
+  expect(first.templates[0]?.agreement).toBeCloseTo(0.97, 2);
   expect(first.templates[0]?.agreementBefore).toBeLessThan(0.9);
   expect((await unread(taught)).filter((record) => decisionsOf(record).includes(missed))).toHaveLength(9);
 });
@@ -165,7 +167,7 @@ it('learns nothing from withheld text, and reads it with the profile', async () 
     'RESOLVED that Zebulon be evicted.',
   ];
   const store = await storeOf(years(2, ...closed));
-  expect((await sample(store)).templates).toMatchObject([{ agreement: 1, applied: true }]);
+  expect((await sample(store)).templates).toMatchObject([{ agreement: expect.closeTo(0.97, 2), applied: true }]);
   expect(JSON.stringify(await profilesOf(store))).not.toMatch(/zebul|evict/i);
   for (const record of await meetingsIn(store))
     expect(decisionsOf(record).filter((text) => text.includes(missed))).toHaveLength(2);
