@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { ambiguousSuffix } from './links/edits/people.ts';
-import { mayStandFor } from './links/mentions.ts';
+import { mayStandFor } from './links/name-forms.ts';
 import { nameWords, slug } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
 import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';

@@ -7,7 +7,7 @@ import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { editBodies, editsOfSpellings } from './edits/bodies.ts';
 import type { LinkEdit } from './edits/repository.ts';
-import { linkAcrossBodies, writePeople } from './people-writing.ts';
+import { linkAcrossBodies, writePeople } from './people/writing.ts';
 import { readSignatures } from './signature.ts';
 import { textOrNull } from './values.ts';
 import { writeVersions } from './version-writing.ts';

@@ -3,6 +3,8 @@
 export const rules = {
   /** Full names that two meetings of an unnamed organization must share to be of one body: two may be chance or staff. */
   sharedMembers: 3,
+  /** What a shared surname or first name counts beside a full name, so that four of them are needed. */
+  shortNameWeight: 0.75,
   /** Share of the shorter list that these must be: half of a board may be new after an election. */
   sharedPart: 0.5,
   /** Share of the longer list that must attend both meetings where the names do not show that they are of one body. */
@@ -15,6 +17,18 @@ export const rules = {
   sampledMeetings: 24,
   /** Earlier meetings that each meeting is compared with. */
   neighbours: 6,
+  /** Meetings that make a series, or a regular attendee. What only one document says cannot outvote these. */
+  series: 3,
+  /** A name that at most this share of a series prints is taken for a misreading, if the members are the same. */
+  outvotedPart: 0.2,
+  /** Share of an organization's meetings that must print a name for it to be the organization's. */
+  namingPart: 0.05,
+  /** Meetings from which a file is a bound volume, whose first page speaks for all of it. */
+  volumeMeetings: 10,
+  /** A file name or body name that more series than this have in common points to none of them. */
+  commonSign: 20,
+  /** Share of the meetings with one kind of file name that a body must hold for that name to point to it. */
+  fileNamePart: 0.9,
   /** A shortened name in at most this many documents may be an extraction error. */
   rareName: 2,
   /** Letters that a word needs before one edit counts as a misspelling. */
@@ -42,6 +56,11 @@ export const rules = {
   sharedColleagues: 2,
   /** Years around a person's known meetings in which initials or a misread letter may mean that person: one term. */
   yearsAround: 4,
+  /** Days before the first and after the last appearance in which a short name may still mean that member. */
+  termSlackDays: 366,
+  /** Days without an appearance, and meetings missed in them, that together end a term of office. */
+  termGapDays: 730,
+  termGapMeetings: 3,
   /** Occurrences of a name needed before a variant counts as a misspelling. */
   minCorrectSpellings: 3,
   /** Maximum frequency of a misspelling relative to the correct name. */

@@ -3,14 +3,15 @@ import type { DatabaseSync } from 'node:sqlite';
 import { type Fingerprint, fingerprintOf } from '../../extractors/sources/profile/template/fingerprint.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
-import { isFullName, nameForm } from './name-forms.ts';
+import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
+import { type Members, memberKey, membersOf } from './bodies/members.ts';
 import { nameWords } from './names.ts';
 import { textOrNull } from './values.ts';
 
 export const signatureDefinitions: readonly string[] = [
   `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
     members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
-    scanned INTEGER NOT NULL, volume TEXT) STRICT`,
+    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL) STRICT`,
   `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
     wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
 ];
@@ -28,8 +29,14 @@ export interface Signature {
   readonly isScan: boolean;
   /** The id of its file, if that holds several meetings. */
   readonly volume: string | null;
-  /** Folded full names, without staff and guests. */
-  members(): ReadonlySet<string>;
+  /** True unless an earlier meeting lies in the same file. */
+  readonly opensFile: boolean;
+  readonly fileName: string;
+  readonly location: string | null;
+  /** Without staff and guests. */
+  members(): Members;
+  /** The capitalised words that its text prints before the name of its body: "Elm Park" in "Elm Park Town Council". */
+  bodyPrefixes(): readonly string[];
   template(): Fingerprint;
 }
 
@@ -40,7 +47,7 @@ const openingLength = 120;
 const maxWording = 400;
 
 export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
-  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
   const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
   return (record) => {
     const { id, language, meeting, attendance, items, supplied } = record;
@@ -56,6 +63,7 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
       extractKey(record),
       Number(record.extraction.coverage.textPages === 0),
       record.file.part ? record.file.sha256 : null,
+      JSON.stringify(bodyPrefixesIn(record)),
     );
     // From the record, not the canonical text, so that a public catalogue holds no hashes of closed text.
     const text = [
@@ -68,12 +76,6 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
   };
 }
 
-/** First and last name in alphabetical order, so that "HOLM Anna" equals "Anna M. Holm". */
-const memberKey = memoised((name): string[] => {
-  const form = nameForm(nameWords(name));
-  return form !== null && isFullName(form) ? [[form.given[0], form.family].sort().join(' ')] : [];
-});
-
 function extractKey({ meeting: { body, date, startTime, location }, items, file }: MinutesRecord): string | null {
   if (body === null || date === null || items.filter(({ level }) => level === 1).length !== 1) return null;
   return JSON.stringify([nameWords(body), date, startTime, location, file.producer]);
@@ -81,16 +83,17 @@ function extractKey({ meeting: { body, date, startTime, location }, items, file 
 
 /** All meetings, oldest first. Members and templates are loaded on demand, because most are never compared. */
 export function readSignatures(db: DatabaseSync): Signature[] {
-  const details = db.prepare('SELECT members FROM link_signatures WHERE meeting = ?');
-  const membersOf = memoised((id) => new Set(String(details.get(id)?.members).match(/[^,]+/g)));
+  const details = db.prepare('SELECT members, body_prefixes FROM link_signatures WHERE meeting = ?');
+  const members = memoised((id) => membersOf(String(details.get(id)?.members).match(/[^,]+/g) ?? []));
   const templates = db.prepare('SELECT wording, names FROM link_templates WHERE meeting = ?');
   const templateOf = memoised((id) => {
     const row = templates.get(id);
     return { wording: hashesOf(row?.wording), names: hashesOf(row?.names) };
   });
   const rows = db.prepare(
-    `SELECT id, date, organization, body, language, supplied_organization, supplied_body, extract_key, scanned, volume
-      FROM meetings JOIN link_signatures ON meeting = id ORDER BY date, id`,
+    `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
+      s.supplied_body, s.extract_key, s.scanned, s.volume
+      FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
   );
   return rows.all().map((row) => ({
     id: String(row.id),
@@ -102,7 +105,11 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     extractKey: textOrNull(row.extract_key),
     isScan: row.scanned === 1,
     volume: textOrNull(row.volume),
-    members: () => membersOf(String(row.id)),
+    opensFile: row.id === row.file_id,
+    fileName: String(row.name),
+    location: textOrNull(row.location),
+    members: () => members(String(row.id)),
+    bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),
     template: () => templateOf(String(row.id)),
   }));
 }

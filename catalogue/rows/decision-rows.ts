@@ -79,6 +79,8 @@ export function voteRows(item: Item, ids: Ids): VoteRow[] {
     motion: vote.motion,
     mover: vote.mover,
     seconder: vote.seconder,
+    mover_person: null,
+    seconder_person: null,
     method: vote.method,
     ...vote.counts,
     majority: vote.majority,

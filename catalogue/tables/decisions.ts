@@ -111,6 +111,8 @@ export const votes = table({
     confidence,
     ...place,
     places,
+    mover_person: link('people', 'the mover across meetings; null if the name fits no member or attendee'),
+    seconder_person: link('people', 'the same for the seconder'),
   },
   indices: ['result'],
 });
@@ -125,7 +127,10 @@ export const ballots = table({
     position: column('integer', '1, 2, … in printed order'),
     name: column('text', 'as printed'),
     attendance: link('attendance', 'attendance entry of the voter'),
-    person: link('people', 'the person across meetings; null if a whole party voted'),
+    person: link(
+      'people',
+      'the person across meetings; null if a whole party voted, or if the name fits no member or attendee',
+    ),
     party: optional('text', 'as printed'),
     option: column('text', '`yes`, `no`, `abstain`, `blank`, `absent`, `excused`, `recused`, `not-voting`, `other`'),
     basis: column('text', '`explicit`: printed with the name; `inferred-unanimous`, `inferred-majority`: reserved'),

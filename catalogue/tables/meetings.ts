@@ -22,9 +22,13 @@ export const bodies = table({
       'text',
       'folded name of the organization; the id of one of its bodies where none is printed',
     ),
-    organization: optional('text', 'municipality, company or association: most frequent spelling'),
+    organization: optional(
+      'text',
+      'municipality, company or association; null unless several meetings support one name',
+    ),
     name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
     names: column('json', 'that name, then the other spellings by frequency'),
+    organization_reason: column('text', 'where the name of the organization comes from, or why it is unknown'),
   },
   indices: ['scope', 'organization_key'],
 });
@@ -82,7 +86,7 @@ export const people = table({
   columns: {
     id: column('text', 'body and folded name: `klithede-kommune/kommunalbestyrelsen/anna-holm`'),
     body_id: optionalOwner('bodies', 'the body, null if it is unknown'),
-    name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
+    name: column('text', 'the name that a user gave, otherwise the most frequent of the fullest spellings'),
     names: column('json', 'that name, then the other spellings by frequency'),
     parties: column('json', 'all parties printed with the name, the most frequent first'),
     first_date: optional('date', 'first meeting with this person'),
@@ -93,6 +97,7 @@ export const people = table({
     ),
     ambiguous: column('flag', '1 if the name may stand for several people, or for someone who is listed separately'),
     only_meeting: optionalOwner('meetings', 'where the body is unknown: the meeting in which the person appears'),
+    member: column('flag', '1 if the person has a term in the `roster`; 0 for staff, visitors and ambiguous names'),
   },
   indices: ['name', 'across'],
 });

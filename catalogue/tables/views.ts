@@ -1,6 +1,7 @@
 // Defines the SQL views for common queries.
 import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
-import { decided, deferred, ineffective, pending, sqlList } from '../outcomes.ts';
+import { maskedName } from '../../schemas/redacted-text.ts';
+import { decided, deferred, pending, sqlList } from '../outcomes.ts';
 
 export interface View {
   readonly name: string;
@@ -40,6 +41,24 @@ const isPresent = "a.status IN ('present', 'partial', 'remote')";
 const counted = `iif(${certain} > 0, ${certain}, ${meetingCount})`;
 const attended = `iif(${certain} > 0, ${meetingCount} FILTER (WHERE ${isCertainAttendance} AND ${isPresent}),
       ${meetingCount} FILTER (WHERE ${isPresent}))`;
+
+/** The meetings of a year that lie in a term of the person `p`, but do not say whether the person came. */
+const unknownMeetings = `(SELECT count(DISTINCT l.meeting_key) FROM roster t CROSS JOIN meetings l JOIN documents ld ON ld.id = l.id
+        WHERE t.person = p.id AND l.body_id = p.body_id AND l.preferred AND ld.kind NOT IN ('agenda', 'other')
+        AND l.date BETWEEN max(t.first_date, substr(m.date, 1, 4)) AND min(t.last_date, substr(m.date, 1, 4) || '-12-31')
+        AND NOT EXISTS (SELECT 1 FROM meetings v CROSS JOIN attendance o ON o.meeting = v.id
+          WHERE v.meeting_key = l.meeting_key AND v.preferred AND +o.person = p.id AND +o.status <> 'unknown'))`;
+
+const unknownVoters = [
+  ['ballot', 'b.name', 'ballots b JOIN votes x ON x.id = b.vote', 'b.person IS NULL AND NOT b.whole_party'],
+  ['dissent', 'b.name', 'dissent b JOIN decisions x ON x.id = b.decision', 'b.person IS NULL'],
+  ['mover', 'x.mover', 'votes x', 'x.mover_person IS NULL'],
+  ['seconder', 'x.seconder', 'votes x', 'x.seconder_person IS NULL'],
+].map(
+  ([kind, name, from, isUnlinked]) =>
+    `SELECT '${kind}' AS kind, ${name} AS name, ${meetingColumns}, ${itemColumns}, x.page, ${bodyColumns}
+      FROM ${from} ${throughItem} WHERE ${isUnlinked} AND ${name} <> '${maskedName}'`,
+);
 
 const facetColumns = {
   keyword: 'keywords',
@@ -98,19 +117,19 @@ export const views: readonly View[] = [
     note: 'Every vote with its counts and, where they are printed, the ballots by name or party; a vote without names has one row.',
     sql: `SELECT x.id AS vote, ${meetingColumns}, ${itemColumns}, x.motion, x.mover, x.seconder, x.method,
       x.yes, x.no, x.abstain, x.result, b.name, ${party}, b."option", b.basis, b.person, x.page,
-      ${partyKey}, b.whole_party, ${bodyColumns}
+      ${partyKey}, b.whole_party, ${bodyColumns}, x.mover_person, x.seconder_person
       FROM votes x ${throughItem} LEFT JOIN ballots b ON b.vote = x.id LEFT JOIN attendance a ON a.id = b.attendance`,
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per person and year, without staff and guests. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`. A year with no others is counted from those, and has `all_doubtful` = 1.',
+    note: 'Attendance per member and year. `meetings` counts those that list the member as present or absent, and `unknown` the other meetings of their term. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`. A year with no others is counted from those, and has `all_doubtful` = 1.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       ${counted} AS meetings, ${attended} AS present,
       round(100.0 * ${attended} / ${counted}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful,
-      ${certain} = 0 AS all_doubtful
+      ${certain} = 0 AS all_doubtful, ${unknownMeetings} AS unknown
       FROM attendance a JOIN people p ON p.id = a.person LEFT JOIN bodies b ON b.id = p.body_id
       JOIN meetings m ON m.id = a.meeting AND m.preferred
-      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' GROUP BY p.id, year`,
+      WHERE a.role NOT IN ('staff', 'guest') AND a.status <> 'unknown' AND (p.member OR p.ambiguous) GROUP BY p.id, year`,
   },
   {
     name: 'voting_record',
@@ -136,22 +155,22 @@ export const views: readonly View[] = [
   },
   {
     name: 'offices',
-    note: 'Offices over time. With `basis` `election`, a row is one election. With `attendance`, it is an unbroken run of meetings that list the person with one role or title.',
-    sql: `SELECT e.person, p.name, e.office, NULL AS role, 'election' AS basis, m.date AS first_date, m.date AS last_date,
-      1 AS meetings, m.id AS meeting, i.id AS item, ${bodyColumns}
-      FROM elections e JOIN people p ON p.id = e.person JOIN decisions x ON x.id = e.decision ${throughItem}
-      WHERE x.outcome NOT IN ${sqlList(ineffective)}
-      UNION ALL
-      SELECT m.person, p.name, min(m.title), m.role, 'attendance', min(m.date), max(m.date), count(DISTINCT m.meeting_key),
-      min(m.meeting) FILTER (WHERE m.date IS m.since), NULL, ${bodyColumns}
-      FROM (SELECT *, min(date) OVER (PARTITION BY person, role, lower(title), run) AS since FROM (
-        SELECT a.person, a.role, a.title, a.meeting, m.meeting_key, m.date, m.body_id,
-          row_number() OVER (PARTITION BY a.person ORDER BY m.date, a.id)
-          - row_number() OVER (PARTITION BY a.person, a.role, lower(a.title) ORDER BY m.date, a.id) AS run
-        FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
-        WHERE a.status NOT IN ('absent', 'excused', 'substituted'))) m JOIN people p ON p.id = m.person
-      WHERE m.role IN ('chair', 'vice-chair', 'secretary', 'keeper-of-minutes', 'teller') OR m.title IS NOT NULL AND m.role <> 'guest'
-      GROUP BY m.person, m.role, lower(m.title), m.run`,
+    note: 'One row for each person, office, body and [term](questions.md#offices). `last_date` is the last meeting that shows the person in the office, and `succeeded_on` the first that shows a successor.',
+    sql: `SELECT x.person, p.name, x.office, x.role, x.basis, x.first_date, x.last_date, x.meetings, x.meeting, x.item,
+      p.body_id, (SELECT name FROM bodies WHERE id = p.body_id) AS body_name, x.office_key, x.succeeded_on
+      FROM office_terms x JOIN people p ON p.id = x.person`,
+  },
+  {
+    name: 'members',
+    note: 'The [roster](questions.md#people) of every body: one row for each member and term.',
+    sql: `SELECT x.person, p.name, p.parties ->> 0 AS party, b.organization, p.body_id, b.name AS body_name,
+      x.first_date, x.last_date, x.meetings
+      FROM roster x JOIN people p ON p.id = x.person JOIN bodies b ON b.id = p.body_id`,
+  },
+  {
+    name: 'unknown_voters',
+    note: "Names in votes that fit neither a member nor an attendee, and are therefore in no person's record. `kind` is `ballot`, `dissent`, `mover` or `seconder`.",
+    sql: unknownVoters.join(' UNION ALL '),
   },
   {
     name: 'open_actions',

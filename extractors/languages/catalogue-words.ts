@@ -12,6 +12,14 @@ export const catalogueWords = z.strictObject({
   assemblies: words,
   /** Kinds of meeting of one body: "ordinary", "special". */
   qualifiers: words,
+  /** The qualifiers that make a body of a plain meeting: "Annual Meeting". */
+  annual: words,
+  /** Titles that can remain in front of a printed name, without their full stops. */
+  titles: words,
+  /** The lowercase parts of surnames: "van", "da". */
+  particles: words,
+  /** The key of an office, then its names, joined by `=`. A hyphen stands for a space. */
+  offices: words,
   /** Articles, prepositions and legal forms, which do not distinguish names. */
   fillers: words,
   /** Words that the short name of a body omits: "Board [of Directors]". */

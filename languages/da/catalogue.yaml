@@ -13,6 +13,15 @@ meetings: [møde, mødet]
 assemblies: [forsamling]
 qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ekstraordinært, årlig, årlige, konstituerende,
   stiftende]
+annual: [årlig, årlige]
+titles: [hr, fru, frk, borgmester, formand, byrådsmedlem]
+particles: []
+offices:
+  - chair=formand=formanden=forperson=forkvinde=borgmester=borgmesteren=bestyrelsesformand
+  - vice-chair=næstformand=næstformanden=næstforperson=viceborgmester
+  - treasurer=kasserer=kassereren
+  - secretary=referent=sekretær
+  - meeting-chair=dirigent=mødeleder
 fillers: [den, det, i, for, af, og, aps, amba]
 neutral: []
 bodies: [udvalg, råd, nævn, gruppe, bestyrelse]

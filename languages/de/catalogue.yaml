@@ -10,6 +10,16 @@ meetings: [sitzung, treffen]
 assemblies: [versammlung]
 qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, öffentliche, öffentlichen, konstituierende,
   jährliche]
+annual: [jährliche]
+titles: [herr, herrn, frau, dr, prof, stadtrat, stadträtin, gemeinderat, gemeinderätin, ratsherr, ratsfrau, bürgermeister,
+  bürgermeisterin, bgm, str, gr]
+particles: [von, v, zu, der]
+offices:
+  - chair=vorsitzender=vorsitzende=vorsitzenden=vorsitz=1-vorsitzender=1-vorsitzende=ortsvorsteher=ortsvorsteherin=präsident=präsidentin
+  - vice-chair=stellvertretender-vorsitzender=stellvertretende-vorsitzende=2-vorsitzender=2-vorsitzende=vizepräsident=vizepräsidentin
+  - treasurer=kassenwart=kassenwartin=schatzmeister=schatzmeisterin=kassierer=kassiererin
+  - secretary=schriftführer=schriftführerin=protokollführer=protokollführerin
+  - meeting-chair=versammlungsleiter=versammlungsleiterin
 fillers: [der, die, das, des, für, und, ev, gmbh]
 neutral: []
 bodies: [ausschuss, rat, kommission, gruppe, vorstand]

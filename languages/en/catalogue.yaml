@@ -12,10 +12,19 @@ common: [meeting, minutes, agenda, item, attachment, attached, motion, move, mov
 meetings: [meeting, session]
 assemblies: [assembly]
 qualifiers: [regular, special, ordinary, extraordinary, annual, monthly, emergency]
+annual: [annual]
+titles: [cllr, cllrs, clr, councillor, councilor, councilmember, councilman, councilwoman, alderman, commissioner, trustee,
+  supervisor, director, mayor, deputy, vice, chair, chairman, president, mr, mrs, ms, miss, dr, rev, revd]
+particles: []
+offices:
+  - chair=chairman=chairwoman=chairperson=president=mayor=town-mayor=reeve=convener
+  - vice-chair=vice-chairman=vice-chairwoman=vice-chairperson=vice-president=deputy-mayor=deputy-chair=deputy-chairman=deputy-reeve
+  - treasurer
+  - secretary=recording-secretary
 fillers: [the, of, for, 'on', and, inc, ltd, llc, plc, limited]
 neutral: [directors, trustees, supervisors, general, city, town, township, village, parish, full, members, membership]
 bodies: [committee, commission, board, council, group, panel, authority, agency]
-organizations: [association, homeowners, society, club, city, town, township, parish, council]
+organizations: [association, homeowners, hoa, society, club, city, town, township, parish, council]
 derivations: [age]
 compoundParts: []
 resumed: [continued, resumed, deferred, postponed, tabled, revisited, reconsideration]

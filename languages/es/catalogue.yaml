@@ -7,6 +7,14 @@ common: [sesión, reunión, acta, orden, día, punto, anexo, acuerdo, acuerda, a
 meetings: [reunión, sesión]
 assemblies: [asamblea, junta, pleno]
 qualifiers: [ordinaria, ordinario, extraordinaria, extraordinario, anual, constitutiva]
+annual: [anual]
+titles: [sr, sra, señor, señora, doña, dña, dª, concejal, concejala, alcalde, alcaldesa]
+particles: [de, del, la, los]
+offices:
+  - chair=presidente=presidenta=alcalde=alcaldesa=alcalde-presidente=alcaldesa-presidenta
+  - vice-chair=vicepresidente=vicepresidenta
+  - treasurer=tesorero=tesorera
+  - secretary=secretario=secretaria
 fillers: [el, la, los, las, de, del, sl]
 neutral: [general, municipal]
 bodies: [comisión, comité, consejo, grupo]

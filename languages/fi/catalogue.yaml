@@ -8,6 +8,14 @@ common: [kokous, kokouksen, pöytäkirja, esityslista, asia, asiat, liite, pää
 meetings: [kokous]
 assemblies: []
 qualifiers: [varsinainen, ylimääräinen, sääntömääräinen]
+annual: []
+titles: [valtuutettu, jäsen, puheenjohtaja]
+particles: []
+offices:
+  - chair=puheenjohtaja=puheenjohtajaksi=pj
+  - vice-chair=varapuheenjohtaja=varapuheenjohtajaksi=vpj
+  - treasurer=rahastonhoitaja=rahastonhoitajaksi
+  - secretary=sihteeri=sihteeriksi
 fillers: [ja, oy, oyj, ry]
 neutral: []
 bodies: [kunta, jaosto, ryhmä, hallitus]

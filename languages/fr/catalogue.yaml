@@ -9,6 +9,15 @@ common: [séance, réunion, procès, verbal, ordre, jour, point, annexe, délib�
 meetings: [réunion, séance]
 assemblies: [assemblée]
 qualifiers: [ordinaire, extraordinaire, annuelle, constitutive]
+annual: [annuelle]
+titles: [mme, mmes, mlle, mr, monsieur, madame, messieurs, mesdames, dr, maire, conseiller, conseillère]
+particles: [de, du, des, le, la]
+offices:
+  - chair=président=présidente=maire
+  - vice-chair=vice-président=vice-présidente
+  - treasurer=trésorier=trésorière
+  - secretary=secrétaire=secrétaire-de-séance
+  - meeting-chair=président-de-séance=présidente-de-séance
 fillers: [le, la, les, de, du, des, et, sarl, asbl]
 neutral: [générale, municipal]
 bodies: [commission, comité, conseil, groupe, bureau]

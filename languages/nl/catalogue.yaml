@@ -8,6 +8,14 @@ common: [vergadering, notulen, verslag, agenda, agendapunt, punt, bijlage, beslu
 meetings: [vergadering]
 assemblies: []
 qualifiers: [gewone, buitengewone, extra, jaarlijkse, openbare]
+annual: [jaarlijkse]
+titles: [dhr, mw, mevr, heer, mevrouw, drs, ir, raadslid, wethouder, schepen, burgemeester]
+particles: [van, de, der, den, ten, ter, het]
+offices:
+  - chair=voorzitter
+  - vice-chair=vicevoorzitter=vice-voorzitter=ondervoorzitter
+  - treasurer=penningmeester
+  - secretary=secretaris=notulist
 fillers: [de, het, van, voor, en, bv, nv, vzw]
 neutral: [algemene]
 bodies: [commissie, raad, groep, bestuur]

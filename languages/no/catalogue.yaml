@@ -8,6 +8,15 @@ common: [møte, referat, protokoll, saksliste, dagsorden, sak, vedlegg, vedtak, 
 meetings: [møte, møtet]
 assemblies: [forsamling]
 qualifiers: [ordinær, ordinært, ekstraordinær, ekstraordinært, årlig, konstituerende]
+annual: [årlig]
+titles: [hr, fru, ordfører, varaordfører, representant, representanten]
+particles: []
+offices:
+  - chair=leder=leiar=styreleder=ordfører=ordførar=formann
+  - vice-chair=nestleder=nestleiar=varaordfører=varaordførar=nestformann
+  - treasurer=kasserer
+  - secretary=sekretær=referent
+  - meeting-chair=møteleder=møteleiar=ordstyrer
 fillers: [den, det, i, for, av, og, as, asa]
 neutral: []
 bodies: [utvalg, utval, råd, nemnd, gruppe, komite, styre]

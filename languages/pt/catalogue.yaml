@@ -7,6 +7,14 @@ common: [sessão, reunião, ata, ordem, dia, pauta, ponto, item, anexo, delibera
 meetings: [reunião, sessão]
 assemblies: [assembleia]
 qualifiers: [ordinária, extraordinária, anual]
+annual: [anual]
+titles: [sr, sra, srª, senhor, senhora, dr, dra, drª, ver, verª, vers, vereador, vereadora, presidente]
+particles: [da, de, do, das, dos]
+offices:
+  - chair=presidente
+  - vice-chair=vice-presidente
+  - treasurer=tesoureiro=tesoureira
+  - secretary=secretário=secretária=1º-secretário=2º-secretário=1ª-secretária=2ª-secretária
 fillers: [os, de, do, da, dos, das, lda, ltda]
 neutral: [geral, municipal]
 bodies: [comissão, comitê, conselho, grupo]

@@ -8,6 +8,15 @@ common: [möte, sammanträde, protokoll, dagordning, punkt, ärende, bilaga, bes
 meetings: [möte, mötet, sammanträde]
 assemblies: [stämma]
 qualifiers: [ordinarie, extra, konstituerande, årlig]
+annual: [årlig]
+titles: [herr, fru, ordförande, ledamot]
+particles: [af, von]
+offices:
+  - chair=ordförande=ordföranden=styrelseordförande
+  - vice-chair=vice-ordförande
+  - treasurer=kassör=kassören
+  - secretary=sekreterare=mötessekreterare
+  - meeting-chair=mötesordförande=stämmoordförande
 fillers: [den, i, för, av, och, ab]
 neutral: []
 bodies: [utskott, nämnd, råd, grupp, styrelse]

@@ -1,14 +1,15 @@
 // Groups the meetings of one organization into bodies.
 import { memoised } from '../../memoised.ts';
-import { mostFrequent } from '../frequency.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
-import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
-import { bodyName, compareBodies, stemmed } from './name-similarity.ts';
+import { evidenceOf, sampleOf } from './evidence.ts';
+import { bodyName, compareBodies, isKindOfMeeting, stemmed } from './name-similarity.ts';
+import { languageOf } from './series.ts';
+import { placeUnnamed } from './unnamed-meetings.ts';
 import { type EditsOf, sameBodies, type WordsOf } from './volumes.ts';
 
-/** Meetings that name no body and match none are left out. */
+/** A meeting that names no body and fits none is left out. */
 export function groupBodies(
   meetings: readonly Signature[],
   organization: string | null,
@@ -20,10 +21,11 @@ export function groupBodies(
   const respelled = volumeSpellings(meetings, printed, editsOf);
   for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
   const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
-  const isNamed = (meeting: Signature): boolean => wordsOf(meeting).length > 0;
+  const isNamed = (meeting: Signature): boolean =>
+    wordsOf(meeting).length > 0 && (meeting.supplied.body || !isKindOfMeeting(meeting.body ?? ''));
   const named = groupsByName(meetings.filter(isNamed), wordsOf);
   const naming: Naming<Signature> = {
-    nameOf: (group) => group.find(({ supplied }) => supplied.body) ?? group.find(isNamed) ?? null,
+    nameOf: (group) => group.find(({ supplied }) => supplied.body) ?? group[0] ?? null,
     conflicts: (one, other) =>
       (one.supplied.body && other.supplied.body) ||
       compareBodies(wordsOf(one), wordsOf(other), one.language) === 'different',
@@ -31,18 +33,8 @@ export function groupBodies(
   const matches = named.flatMap((group, index) =>
     named.slice(0, index).flatMap((other) => similarNames(other, group, wordsOf)),
   );
-  const bodies = mergeGroups(named, matches, naming, reasons);
   const unnamed = meetings.filter((meeting) => !isNamed(meeting));
-  if (unnamed.length === 0) return bodies;
-  const groups = [...bodies, ...unnamed.map((meeting) => [meeting])];
-  const byDate = Map.groupBy(meetings.filter(isNamed), ({ date }) => date ?? '');
-  const sameDay = unnamed.flatMap((one) =>
-    (one.date === null ? [] : (byDate.get(one.date) ?? [])).map((other) => [one, other] as const),
-  );
-  const found = [...candidatePairs(groups), ...sameDay].flatMap((pair) => missingName(pair, bodies.length === 1));
-  return mergeGroups(groups, found, { ...naming, conflicts: () => true }, reasons).filter((group) =>
-    group.some(isNamed),
-  );
+  return placeUnnamed(mergeGroups(named, matches, naming, reasons), unnamed, reasons, editsOf);
 }
 
 /** For meetings with a less frequent spelling of their body, the most frequent one of their volume. */
@@ -62,8 +54,7 @@ function volumeSpellings(
 
 /** By stems in the language of most of the meetings, so that a suffixed article makes no difference. */
 function groupsByName(meetings: readonly Signature[], wordsOf: WordsOf): Signature[][] {
-  const languages = meetings.map(({ language }) => language).filter((language) => language !== 'und');
-  const language = mostFrequent(languages, 'und');
+  const language = languageOf(meetings);
   const keyOf = memoised((words) => stemmed(words.split(' '), language));
   return [...Map.groupBy(meetings, (meeting) => keyOf(wordsOf(meeting).join(' '))).values()];
 }
@@ -84,11 +75,4 @@ function similarNames(group: readonly Signature[], others: readonly Signature[],
       ? [{ pair, strength, reason: `similar name, ${sharesMembers ? 'shared members' : 'same template'}` }]
       : [];
   });
-}
-
-/** The bodies of an organization share a template, so it decides only if there is one body. */
-function missingName(pair: Match['pair'], isOnlyBody: boolean): Match[] {
-  const { sameMembers, sameTemplate, isCopy, strength } = evidenceOf(...pair);
-  if (!sameMembers && !isCopy && !(sameTemplate && isOnlyBody)) return [];
-  return [{ pair, strength, reason: `no name, ${sameMembers ? 'same members' : 'same template'}` }];
 }

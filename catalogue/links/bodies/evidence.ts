@@ -2,6 +2,8 @@
 import { fingerprintSimilarity } from '../../../extractors/sources/profile/template/fingerprint.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
+import { sharedMembers } from './members.ts';
+import { bodyName, compareBodies, isKindOfMeeting } from './name-similarity.ts';
 
 export interface Evidence {
   /** Most of the shorter list attended both. This also holds for a council and its committee. */
@@ -18,14 +20,14 @@ export interface Evidence {
 }
 
 export function evidenceOf(one: Signature, other: Signature): Evidence {
-  const sizes = [one.members().size, other.members().size];
+  const sizes = [one.members().keys.size, other.members().keys.size];
   const [fewer, more] = [Math.min(...sizes), Math.max(...sizes, 1)];
-  const shared = one.members().intersection(other.members()).size;
+  const { count: shared, weight } = sharedMembers(one.members(), other.members());
   const template = fingerprintSimilarity(one.template(), other.template());
   const otherMembers = fewer >= rules.sharedMembers && shared <= 1;
   return {
-    sharesMembers: shared >= rules.sharedMembers && shared >= rules.sharedPart * fewer,
-    sameMembers: shared >= rules.sharedMembers && shared >= rules.samePart * more,
+    sharesMembers: weight >= rules.sharedMembers && shared >= rules.sharedPart * fewer,
+    sameMembers: weight >= rules.sharedMembers && shared >= rules.samePart * more,
     otherMembers,
     sameTemplate: template >= rules.sameTemplate && !otherMembers,
     isCopy: one.date !== null && one.date === other.date && template >= rules.copyTemplate,
@@ -71,5 +73,14 @@ export function* candidatePairs(groups: readonly (readonly Signature[])[]): Gene
 }
 
 function featuresOf({ members, template, extractKey, date }: Signature): (string | number)[] {
-  return [...members(), ...template().names, extractKey, date].filter((feature) => feature !== null);
+  return [...members().keys, ...template().names, extractKey, date].filter((feature) => feature !== null);
+}
+
+/** True unless both meetings name their bodies, and the names differ. */
+export function mayBeSameBody(one: Signature, other: Signature): boolean {
+  if (one.body === null || other.body === null || isKindOfMeeting(one.body) || isKindOfMeeting(other.body)) return true;
+  const organization = one.organization ?? other.organization;
+  return (
+    compareBodies(bodyName(one.body, organization), bodyName(other.body, organization), one.language) === 'variant'
+  );
 }

@@ -15,6 +15,7 @@ const fillers = new Set(listOf('fillers'));
 const qualifiers = new Set(listOf('qualifiers'));
 const neutral = new Set([...listOf('neutral'), ...qualifiers]);
 const genericOrganizations = new Set(listOf('organizations').flatMap((word) => [word, `${word}en`, `${word}n`]));
+const annual = new Set(listOf('annual'));
 const meetingEnding = ending(listOf('meetings'));
 const assemblyEnding = ending(listOf('assemblies'));
 const bodyEnding = ending(listOf('bodies'));
@@ -58,6 +59,21 @@ const bodyWords = memoised((name) => {
   const core = rest.filter((word, index) => !qualifiers.has(word) || isTopic(rest.slice(index + 1)));
   return [core, rest].find((kept) => kept.length > 0) ?? words;
 });
+
+/** True for "Special Meeting" and "The Meeting", which any body may hold. */
+export const isKindOfMeeting = memoised((name) =>
+  significantWords(name).every(
+    (word) => word.replace(meetingEnding, '') === '' || (qualifiers.has(word) && !annual.has(word)),
+  ),
+);
+
+/** True for a meeting of all members, such as "Annual Meeting". Its minutes often list only the board. */
+export const isAssembly = (name: string): boolean =>
+  significantWords(name).some((word) => annual.has(word) || assemblyEnding.test(word) || word === 'general');
+
+/** True if a word of the name is a noun for a body or a meeting. */
+export const namesBody = (name: string): boolean =>
+  significantWords(name).some((word) => [bodyEnding, meetingEnding, assemblyEnding].some((noun) => noun.test(word)));
 
 /** Without a kind of meeting that some of the `printed` names lack: "Annual General Meeting" → "General Meeting". */
 export function withoutVaryingKind(name: string, printed: readonly string[]): string {

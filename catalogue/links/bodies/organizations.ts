@@ -1,10 +1,16 @@
 // Groups meetings into organizations, although their names are abbreviated, misread or missing.
-
-import { slug } from '../names.ts';
+//
+// Meetings with one name start together. Then come four steps, the safest first: shared members, a shared template,
+// names that the rest of a series outvotes, and files that belong to a series by weaker signs.
+import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
-import { candidatePairs, type Evidence, evidenceOf, sampleOf } from './evidence.ts';
-import { bodyName, compareBodies, compareOrganizations, distinctiveName, organizationKey } from './name-similarity.ts';
+import { candidatePairs, evidenceOf, mayBeSameBody, sampleOf } from './evidence.ts';
+import { compareOrganizations, distinctiveName } from './name-similarity.ts';
+import { hasOrganization, keyOf } from './organization-names.ts';
+import { joinOutvoted } from './outvoted.ts';
+import { haveOtherMembers, type Series, seriesOf } from './series.ts';
+import { joinStrays } from './strays.ts';
 
 interface Name {
   readonly text: string;
@@ -13,15 +19,46 @@ interface Name {
   readonly isDoubtful: boolean;
 }
 
-const keyOf = ({ organization, supplied }: Signature): string =>
-  organizationKey(organization ?? '') || (supplied.organization ? slug(organization ?? '') : '');
+/** What can contradict a match. */
+interface Identity {
+  readonly names: readonly Name[];
+  readonly series: Series | null;
+}
 
-export const hasOrganization = (meeting: Signature): boolean => keyOf(meeting) !== '';
+type Link = Match & { readonly byMembers: boolean };
 
 export function groupOrganizations(meetings: readonly Signature[], reasons: Reasons): Signature[][] {
-  const groups = [...Map.groupBy(meetings, (meeting) => keyOf(meeting) || meeting.id).values()];
-  const matches = [...candidatePairs(groups).flatMap(matchOf), ...shortenedNames(groups), ...boundTogether(meetings)];
-  return mergeGroups(groups, matches, { nameOf, conflicts }, reasons);
+  const byName = [...Map.groupBy(meetings, (meeting) => keyOf(meeting) || meeting.id).values()];
+  const isTypical = typicalityTest(byName);
+  const links = [...candidatePairs(byName).flatMap(linkOf)].filter(({ pair }) => pair.every(isTypical));
+  const byMembers = mergeGroups(
+    byName,
+    links.filter((link) => link.byMembers),
+    { nameOf: (group) => identityOf(group, null), conflicts },
+    reasons,
+  );
+  // A document that lists nobody must not join two boards that use one template.
+  const byTemplate = mergeGroups(
+    byMembers,
+    [...links.filter((link) => !link.byMembers), ...shortenedNames(byName), ...boundTogether(meetings)],
+    { nameOf: (group) => identityOf(group, group.length > 1 ? seriesOf(group) : null), conflicts },
+    reasons,
+  );
+  return joinStrays(joinOutvoted(byTemplate, reasons), reasons);
+}
+
+/** A meeting that resembles no other with its name may have the wrong one, so it links no others to that name. */
+function typicalityTest(groups: readonly (readonly Signature[])[]): (meeting: Signature) => boolean {
+  const places = new Map(groups.flatMap((group) => group.map((meeting, at) => [meeting, { group, at }] as const)));
+  return (meeting) => {
+    const { group = [], at = 0 } = places.get(meeting) ?? {};
+    if (group.length <= 2 || meeting.supplied.organization) return true;
+    const near = group.slice(Math.max(0, at - rules.sampledMeetings), at + rules.sampledMeetings);
+    return near.some((other) => {
+      const evidence = other === meeting ? null : evidenceOf(meeting, other);
+      return evidence?.sharesMembers || evidence?.sameTemplate;
+    });
+  };
 }
 
 /** A minute book rarely repeats whose it is. If it names several organizations, the other meetings join none of them. */
@@ -42,53 +79,61 @@ function boundTogether(meetings: readonly Signature[]): Match[] {
 function shortenedNames(groups: readonly (readonly Signature[])[]): Match[] {
   const byName = Map.groupBy(groups, ([first]) => distinctiveName(first?.organization ?? ''));
   byName.delete('');
-  return [...byName.values()].flatMap(([group = [], others = [], third]) => {
+  return [...byName.values()].flatMap((spellings) => {
+    const recurring = spellings.filter((group) => group.length > 1);
+    const [group = [], others = [], third] = recurring.length >= 2 ? recurring : spellings;
     // With a third name, it is unclear which of two the short one means.
     if (third !== undefined) return [];
     const pairs = sampleOf(group).flatMap((one) => sampleOf(others).map((other) => [one, other] as const));
-    const pair = pairs.find(([one, other]) => isSameBody(one, other));
+    const pair = pairs.find(([one, other]) => mayBeSameBody(one, other));
     return pair === undefined ? [] : [{ pair, strength: 0, reason: 'shortened organization name, same body' }];
   });
 }
 
-function nameOf(group: readonly Signature[]): Name | null {
-  const text = group.find(hasOrganization)?.organization;
-  const isSupplied = group.some(({ supplied }) => supplied.organization);
-  return text ? { text, isSupplied, isDoubtful: !isSupplied && group.length === 1 } : null;
+function identityOf(group: readonly Signature[], series: Series | null): Identity | null {
+  const names = [...Map.groupBy(group.filter(hasOrganization), keyOf).values()].map((same): Name => {
+    const isSupplied = same.some(({ supplied }) => supplied.organization);
+    return { text: same[0]?.organization ?? '', isSupplied, isDoubtful: !isSupplied && same.length === 1 };
+  });
+  return names.length === 0 && series === null ? null : { names, series };
 }
 
-function conflicts(one: Name, other: Name): boolean {
+function conflicts(one: Identity, other: Identity): boolean {
+  if (one.names.length > 0 && other.names.length > 0)
+    return trusted(one).some((name) => trusted(other).some((second) => namesConflict(name, second)));
+  if (one.series === null || other.series === null || one.series.bodies.isDisjointFrom(other.series.bodies))
+    return false;
+  const volumes = new Set(one.series.meetings.flatMap(({ volume }) => volume ?? []));
+  return (
+    !other.series.meetings.some(({ volume }) => volumes.has(volume ?? '')) && haveOtherMembers(one.series, other.series)
+  );
+}
+
+/** A doubtful name does not speak for a group that has a better one. */
+function trusted({ names }: Identity): readonly Name[] {
+  return names.some(({ isDoubtful }) => !isDoubtful) ? names.filter(({ isDoubtful }) => !isDoubtful) : names;
+}
+
+function namesConflict(one: Name, other: Name): boolean {
   if (one.isSupplied && other.isSupplied) return true;
   const relation = compareOrganizations(one.text, other.text);
   return relation === 'related' || (relation === 'unrelated' && !one.isDoubtful && !other.isDoubtful);
 }
 
-function matchOf(pair: Match['pair']): Match[] {
-  const evidence = evidenceOf(...pair);
-  const reason = reasonOf(pair, evidence);
-  return reason === null ? [] : [{ pair, reason, strength: evidence.strength }];
-}
-
-function reasonOf([one, other]: Match['pair'], evidence: Evidence): string | null {
-  const { sharesMembers, sameMembers, sameTemplate, otherMembers, isCopy } = evidence;
+function linkOf(pair: Match['pair']): Link[] {
+  const [one, other] = pair;
+  const { sharesMembers, sameMembers, sameTemplate, otherMembers, isCopy, strength } = evidenceOf(one, other);
+  const because = (reason: string): Link[] => [{ pair, reason, strength, byMembers: sharesMembers }];
   const areNamed = hasOrganization(one) && hasOrganization(other);
   if (!areNamed && !otherMembers && one.extractKey !== null && one.extractKey === other.extractKey)
-    return 'extracts with the same header';
-  if (!sharesMembers && !sameTemplate) return null;
+    return because('extracts with the same header');
+  if (!sharesMembers && !sameTemplate) return [];
   const basis = sharesMembers ? 'shared members' : 'same template';
-  if (!areNamed) return isSameBody(one, other) || isCopy || (sharesMembers && sameTemplate) ? basis : null;
+  if (!areNamed) return mayBeSameBody(one, other) || isCopy || (sharesMembers && sameTemplate) ? because(basis) : [];
   if (compareOrganizations(one.organization ?? '', other.organization ?? '') === 'similar')
-    return `similar organization name, ${basis}`;
+    return because(`similar organization name, ${basis}`);
   // Two companies with one board hold their meetings on one day.
-  return sameMembers && sameTemplate && one.date !== other.date && isSameBody(one, other)
-    ? 'another organization name, but the same members and template'
-    : null;
-}
-
-function isSameBody(one: Signature, other: Signature): boolean {
-  if (one.body === null || other.body === null) return true;
-  const organization = one.organization ?? other.organization;
-  return (
-    compareBodies(bodyName(one.body, organization), bodyName(other.body, organization), one.language) === 'variant'
-  );
+  return sameMembers && sameTemplate && one.date !== other.date && mayBeSameBody(one, other)
+    ? because('another organization name, but the same members and template')
+    : [];
 }

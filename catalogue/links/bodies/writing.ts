@@ -26,7 +26,15 @@ export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons }: Resol
   return moved;
 }
 
-function bodyRow({ id, scope, organization, name, meetings }: Body): BodyRow {
+function bodyRow({ id, scope, organization, organizationReason, name, meetings }: Body): BodyRow {
   const names = new Set([name, ...byFrequency(meetings.flatMap(({ body }) => body ?? []))]);
-  return { id, scope, organization_key: scope, organization, name, names: JSON.stringify([...names]) };
+  return {
+    id,
+    scope,
+    organization_key: scope,
+    organization,
+    name,
+    names: JSON.stringify([...names]),
+    organization_reason: organizationReason,
+  };
 }

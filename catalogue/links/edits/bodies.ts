@@ -1,12 +1,14 @@
 // Replays users' edits on the automatically resolved bodies.
 import type { Reasons } from '../bodies/clusters.ts';
-import { hasOrganization } from '../bodies/organizations.ts';
+import { hasOrganization } from '../bodies/organization-names.ts';
 import type { Body, Resolution } from '../bodies/resolution.ts';
 import type { EditsOf } from '../bodies/volumes.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
 import { digestOf, documentAnchor, type LinkEdit, type Reference } from './repository.ts';
+
+const givenByUser = 'given by a user';
 
 export const spellingOf = ({ organization, body }: Pick<Signature, 'organization' | 'body'>): string =>
   digestOf(`${body ?? ''} ${organization ?? ''}`);
@@ -21,15 +23,57 @@ export function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
 
 export function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): Resolution {
   let { bodies } = resolution;
+  const named: LinkEdit[] = [];
   for (const edit of edits) {
     if (edit.subject !== 'body') continue;
     const targets = edit.action === 'split' ? edit.targets.slice(0, 1) : edit.targets;
+    if (edit.action !== 'split') bodies = withTargetsApart(bodies, edit, named, resolution.reasons);
     const found = [...new Set(targets.flatMap((target) => bodiesOf(bodies, target, edit)))];
     const edited =
       edit.action === 'split' ? split(found, edit, bodies, resolution.reasons) : merge(found, edit, resolution.reasons);
     bodies = [...bodies.filter((body) => !found.includes(body)), ...edited];
+    if (edit.name !== undefined || edit.organization !== undefined) named.push(edit);
   }
   return { ...resolution, bodies };
+}
+
+/**
+ * The linking may by now have joined a target to a body that was separate when the user made the edit. The target is
+ * taken out again if the edit would otherwise rename that body or merge it with a third, or undo an earlier name.
+ */
+function withTargetsApart(
+  bodies: readonly Body[],
+  edit: LinkEdit,
+  earlier: readonly LinkEdit[],
+  reasons: Reasons,
+): readonly Body[] {
+  const documents = new Set(edit.targets.flatMap((target) => target.documents));
+  const spellings = new Set(edit.targets.flatMap((target) => target.spellings));
+  const others = new Set(edit.others);
+  const isTarget = ({ id }: Signature): boolean => documents.has(documentAnchor(id));
+  const holders = bodies.filter(({ meetings }) => meetings.some(isTarget));
+  const differs = (typed: string | undefined, now: string | null): boolean =>
+    typed !== undefined && slug(typed) !== slug(now ?? '');
+  return bodies.flatMap((body) => {
+    const { own = [], rest = [] } = Object.groupBy(body.meetings, (meeting) => (isTarget(meeting) ? 'own' : 'rest'));
+    if (own.length === 0 || !rest.some(({ id }) => others.has(documentAnchor(id)))) return [body];
+    const renames = differs(edit.name, body.name) || differs(edit.organization, body.organization);
+    const anchors = new Set(rest.map(({ id }) => documentAnchor(id)));
+    const wasNamed = earlier.some(({ targets }) => targets.some((one) => one.documents.some((id) => anchors.has(id))));
+    const isDistinct = own.length < rest.length && !rest.some((meeting) => spellings.has(spellingOf(meeting)));
+    // Documents that no longer have the edit's spellings were corrected, and stay where they are.
+    const isUnchanged = own.every((meeting) => spellings.has(spellingOf(meeting)));
+    if (!isUnchanged || !((renames && wasNamed) || (isDistinct && (renames || holders.length > 1)))) return [body];
+    for (const { id } of own) reasons.set(id, 'split by a user');
+    const name = printedName(own, body.name);
+    const scope = edit.organization === undefined ? body.scope : slug(edit.organization);
+    const id = `${scope}/${slug(name)}`;
+    const unique = bodies.some((other) => other.id === id) ? `${id}.split-${edit.number}-${holders.indexOf(body)}` : id;
+    return [
+      { ...body, meetings: rest },
+      { ...body, id: unique, scope, name, meetings: own },
+    ];
+  });
 }
 
 /** The bodies that now hold the documents of a reference or, if those are gone, its spellings. The largest is first. */
@@ -60,7 +104,8 @@ function merge(found: readonly Body[], edit: LinkEdit, reasons: Reasons): Body[]
   if (first === undefined) return [];
   for (const { id } of rest.flatMap(({ meetings }) => meetings)) reasons.set(id, 'merged by a user');
   const { name = first.name, organization = first.organization } = edit;
-  return [{ ...first, name, organization, meetings: found.flatMap(({ meetings }) => meetings) }];
+  const organizationReason = edit.organization === undefined ? first.organizationReason : givenByUser;
+  return [{ ...first, name, organization, organizationReason, meetings: found.flatMap(({ meetings }) => meetings) }];
 }
 
 function split(found: readonly Body[], edit: LinkEdit, all: readonly Body[], reasons: Reasons): readonly Body[] {
@@ -82,7 +127,9 @@ function split(found: readonly Body[], edit: LinkEdit, all: readonly Body[], rea
       : [{ ...body, name: losesName ? printedName(staying, body.name) : body.name, meetings: staying }];
   });
   const unique = all.some((body) => body.id === id) ? `${id}.split-${edit.number}` : id;
-  return [...rest, { id: unique, scope, organization: edit.organization ?? source.organization, name, meetings }];
+  const { organization = source.organization } = edit;
+  const organizationReason = edit.organization === undefined ? source.organizationReason : givenByUser;
+  return [...rest, { id: unique, scope, organization, organizationReason, name, meetings }];
 }
 
 function printedName(meetings: readonly Signature[], otherwise: string): string {

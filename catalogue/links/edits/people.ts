@@ -1,7 +1,8 @@
 // Replays users' edits on the automatically linked people of one body.
 import { mostFrequent } from '../frequency.ts';
+import { fullness, mayStandFor, nameForm } from '../name-forms.ts';
 import { slug } from '../names.ts';
-import type { LinkedPeople, LinkedPerson } from '../people.ts';
+import type { LinkedPeople, LinkedPerson } from '../people/linking.ts';
 import { digestOf, documentAnchor, type LinkEdit, type Reference } from './repository.ts';
 
 type Entries = LinkedPerson['entries'];
@@ -11,8 +12,10 @@ export interface Person {
   readonly entries: Entries;
   /** False for the ambiguous entries of one name, until an edit makes them a person. */
   readonly isLinked: boolean;
-  readonly name?: string;
+  readonly name?: string | undefined;
   readonly across?: string;
+  /** A user has merged, split or renamed it, and thereby confirmed that it is a person. */
+  readonly isEdited?: boolean;
 }
 
 /** Marks the `across` keys that come from an edit. No slug contains a colon. */
@@ -22,8 +25,9 @@ export const mergedPrefix = 'merged:';
 export const ambiguousSuffix = '.unlinked';
 
 export function editPeople(body: string, linked: LinkedPeople, edits: readonly LinkEdit[]): Person[] {
-  let people: Person[] = linked.people.map(({ key, entries }) => ({
+  let people: Person[] = linked.people.map(({ key, name, entries }) => ({
     id: `${body}/${slug(key)}`,
+    name,
     entries,
     isLinked: true,
   }));
@@ -34,6 +38,8 @@ export function editPeople(body: string, linked: LinkedPeople, edits: readonly L
   for (const edit of edits) {
     if (edit.subject !== 'person') continue;
     const targets = edit.action === 'split' ? edit.targets.slice(0, 1) : edit.targets;
+    if (edit.action !== 'split' && !agreesWithLinks(people, edit))
+      for (const target of targets) people = withShortNameApart(body, people, target);
     const found = [...new Set(targets.flatMap((target) => peopleOf(people, target)))];
     const edited = edit.action === 'split' ? split(body, found, edit) : merge(found, edit);
     people = [...people.filter((person) => !found.includes(person)), ...edited];
@@ -41,14 +47,54 @@ export function editPeople(body: string, linked: LinkedPeople, edits: readonly L
   return people;
 }
 
-/** By spelling within the reference's documents. The id decides between namesakes, and when the documents are gone. */
-function peopleOf(people: readonly Person[], reference: Reference): Person[] {
-  const documents = new Set(reference.documents);
-  const anchored = people.filter(({ entries }) =>
-    entries.some(
-      ({ entry }) => reference.spellings.includes(digestOf(entry.name)) && documents.has(documentAnchor(entry.meeting)),
+function anchorTest(reference: Reference): (linked: Entries[number]) => boolean {
+  const [documents, spellings] = [new Set(reference.documents), new Set(reference.spellings)];
+  return ({ entry }) => spellings.has(digestOf(entry.name)) && documents.has(documentAnchor(entry.meeting));
+}
+
+/** True if the linking has by now made one person of all targets, and the user's name for them fits that person. */
+function agreesWithLinks(people: readonly Person[], { targets, name }: LinkEdit): boolean {
+  const [only, second] = people.filter(({ entries }) => targets.some((target) => entries.some(anchorTest(target))));
+  if (only === undefined || second !== undefined) return only === undefined;
+  return name === undefined || only.entries.every(({ entry }) => mayStandFor(entry.name, name));
+}
+
+/**
+ * A user who says who "Holm" is overrules the linking, which may by now take "Holm" for somebody else. Those entries are
+ * made a person again, so that the edit does not also apply to that other person.
+ */
+function withShortNameApart(body: string, people: readonly Person[], reference: Reference): Person[] {
+  const isAnchor = anchorTest(reference);
+  const spellings = new Set(reference.spellings);
+  const isSpelled = ({ entry }: Entries[number]): boolean => spellings.has(digestOf(entry.name));
+  const holders = people.filter(({ entries }) => entries.some(isAnchor));
+  const anchors = holders.flatMap(({ entries }) => entries.filter(isAnchor));
+  const rankOf = ({ entry }: Entries[number]): number => {
+    const form = nameForm(entry.name);
+    return form === null ? 0 : fullness(form);
+  };
+  const rank = anchors.reduce((highest, anchor) => Math.max(highest, rankOf(anchor)), 0);
+  const fuller = holders.filter(({ entries, isEdited }) => !isEdited && entries.some((one) => rankOf(one) > rank));
+  if (fuller.length === 0) return [...people];
+  const leaving = new Set(
+    holders.flatMap((person) =>
+      person.isEdited ? [] : person.entries.filter(fuller.includes(person) ? isAnchor : isSpelled),
     ),
   );
+  const rest = people
+    .map((person) =>
+      holders.includes(person) ? { ...person, entries: person.entries.filter((one) => !leaving.has(one)) } : person,
+    )
+    .filter(({ entries }) => entries.length > 0);
+  let id = `${body}/${slug(printedName([...leaving]))}`;
+  while (rest.some((person) => person.id === id)) id += ambiguousSuffix;
+  return [{ id, entries: [...leaving], isLinked: false }, ...rest];
+}
+
+/** By spelling within the reference's documents. The id decides between namesakes, and when the documents are gone. */
+function peopleOf(people: readonly Person[], reference: Reference): Person[] {
+  const isAnchor = anchorTest(reference);
+  const anchored = people.filter(({ entries }) => entries.some(isAnchor));
   const byId = (anchored.length > 0 ? anchored : people).filter(
     ({ id, isLinked }) =>
       digestOf(id) === reference.id || (!isLinked && digestOf(id + ambiguousSuffix) === reference.id),
@@ -73,7 +119,14 @@ function merge(found: readonly Person[], edit: LinkEdit): Person[] {
   );
   const name = edit.name ?? first.name ?? printedName(first.entries);
   return [
-    { ...first, name, entries, isLinked: true, ...(edit.acrossBodies && { across: `${mergedPrefix}${edit.number}` }) },
+    {
+      ...first,
+      name,
+      entries,
+      isLinked: true,
+      isEdited: true,
+      ...(edit.acrossBodies && { across: `${mergedPrefix}${edit.number}` }),
+    },
   ];
 }
 
@@ -85,9 +138,10 @@ function split(body: string, found: readonly Person[], edit: LinkEdit): Person[]
     );
     const name = edit.name ?? printedName(leaving);
     const id = `${body}/${slug(name)}.split-${edit.number}`;
+    const losesName = !person.isEdited && !staying.some(({ entry }) => entry.name === person.name);
     const parts = [
-      { ...person, entries: staying },
-      { id, name, isLinked: true, entries: because('split by a user', leaving) },
+      { ...person, name: losesName ? printedName(staying) : person.name, entries: staying, isEdited: true },
+      { id, name, isLinked: true, isEdited: true, entries: because('split by a user', leaving) },
     ];
     return parts.filter(({ entries }) => entries.length > 0);
   });

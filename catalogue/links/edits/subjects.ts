@@ -4,7 +4,7 @@ import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
 import { bodiesNamed } from '../../search/filters.ts';
 import { slug } from '../names.ts';
-import { mentionTables } from '../people-writing.ts';
+import { mentionTables } from '../people/writing.ts';
 import { textOrNull } from '../values.ts';
 import { ambiguousSuffix } from './people.ts';
 import type { NewEdit } from './repository.ts';

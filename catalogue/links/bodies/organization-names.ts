@@ -1,0 +1,70 @@
+// Chooses the name of an organization from those that its meetings print.
+import { byFrequency } from '../frequency.ts';
+import { nameWords, slug } from '../names.ts';
+import { rules } from '../rules.ts';
+import type { Signature } from '../signature.ts';
+import { nameFromBodyPrefixes } from './body-prefixes.ts';
+import { sampleOf } from './evidence.ts';
+import { memberKey } from './members.ts';
+import { compareOrganizations, organizationKey } from './name-similarity.ts';
+
+export interface OrganizationName {
+  readonly name: string | null;
+  readonly reason: string;
+}
+
+/** Equal for meetings that print the same name. Empty if a meeting prints none that identifies an organization. */
+export const keyOf = ({ organization, supplied }: Signature): string =>
+  organizationKey(organization ?? '') || (supplied.organization ? slug(organization ?? '') : '');
+
+export const hasOrganization = (meeting: Signature): boolean => keyOf(meeting) !== '';
+
+/** Unknown is better than a name that only an outlying record prints. */
+export function nameOfOrganization(meetings: readonly Signature[]): OrganizationName {
+  const supplied = meetings.filter((meeting) => meeting.supplied.organization);
+  if (supplied.length > 0) return { name: bestName(supplied, 'organization'), reason: 'supplied' };
+  const named = meetings.filter(hasOrganization);
+  const [best] = supportedNames(named, meetings);
+  if (best !== undefined) return { name: best, reason: 'printed' };
+  const inferred = nameFromBodyPrefixes(meetings);
+  if (inferred !== null) return { name: inferred, reason: 'inferred from the text and the meeting place' };
+  return { name: null, reason: named.length > 0 ? 'too few meetings print a name' : 'no name is printed' };
+}
+
+/** The most frequent first. */
+function supportedNames(named: readonly Signature[], all: readonly Signature[]): string[] {
+  const names = printedNames(named, 'organization');
+  if (all.length <= rules.series) return names;
+  const volumes = Map.groupBy(all, ({ volume }) => volume);
+  const votesOf = ({ volume, opensFile }: Signature): number => {
+    const bound = volume === null ? 1 : (volumes.get(volume)?.length ?? 1);
+    return opensFile && bound >= rules.volumeMeetings ? bound : 1;
+  };
+  const spellings = Map.groupBy(named, ({ organization }) => organization ?? '');
+  const isMember = (name: string): boolean =>
+    nameWords(name).length > 1 &&
+    sampleOf(all).filter((meeting) => memberKey(name).some((key) => meeting.members().keys.has(key))).length >
+      sampleOf(all).length / 2;
+  return names.slice(0, rules.neighbours).filter((name) => {
+    const votes = [...spellings]
+      .flatMap(([spelling, meetings]) => (compareOrganizations(name, spelling) === 'similar' ? meetings : []))
+      .reduce((sum, meeting) => sum + votesOf(meeting), 0);
+    return votes >= Math.max(2, rules.namingPart * all.length) && !isMember(name);
+  });
+}
+
+/** The most frequent supplied name, otherwise the most frequent printed one. */
+export function bestName(meetings: readonly Signature[], field: 'organization' | 'body'): string | null {
+  const supplied = meetings.filter((meeting) => meeting.supplied[field]);
+  return (
+    (supplied.length > 0
+      ? byFrequency(supplied.flatMap((one) => one[field] ?? []))
+      : printedNames(meetings, field))[0] ?? null
+  );
+}
+
+/** The most frequent first. Scans count half. */
+function printedNames(meetings: readonly Signature[], field: 'organization' | 'body'): string[] {
+  const votes = [...meetings, ...meetings.filter(({ isScan }) => !isScan)];
+  return byFrequency(votes.flatMap((meeting) => meeting[field] ?? []));
+}

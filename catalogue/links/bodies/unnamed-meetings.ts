@@ -1,0 +1,109 @@
+// Finds the body of the meetings that name none, and of those whose name no other meeting of the organization prints.
+import { rules } from '../rules.ts';
+import type { Signature } from '../signature.ts';
+import { type Match, mergeGroups, type Reasons } from './clusters.ts';
+import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
+import { fileNamePattern } from './file-names.ts';
+import { isAssembly, namesBody } from './name-similarity.ts';
+import type { EditsOf } from './volumes.ts';
+
+type Group = readonly Signature[];
+
+/** Returns the bodies with the meetings that fit them. The others form bodies only if they are a series. */
+export function placeUnnamed(
+  named: readonly Group[],
+  unnamed: Group,
+  reasons: Reasons,
+  editsOf: EditsOf,
+): Signature[][] {
+  const series = [...named, unnamed].filter((group) => group.length >= rules.series);
+  // A user who has edited a name takes it for a body.
+  const isOutlier = ([only, second]: Group): boolean =>
+    only !== undefined && second === undefined && editsOf([only]) === editsOf([]) && isMisread(only, series);
+  const { outliers = [], bodies = [] } = Object.groupBy(named, (group) => (isOutlier(group) ? 'outliers' : 'bodies'));
+  const loose = [...unnamed, ...outliers.flat()];
+  if (loose.length === 0) return bodies.map((group) => [...group]);
+
+  const groups = [...bodies, ...loose.map((meeting) => [meeting])];
+  const inBody = new Set(bodies.flat());
+  const byDate = Map.groupBy(inBody, ({ date }) => date ?? '');
+  const sameDay = loose.flatMap((one) =>
+    (one.date === null ? [] : (byDate.get(one.date) ?? [])).map((other) => [one, other] as const),
+  );
+  const main = mainBody(bodies, loose);
+  const isMain = (meeting: Signature): boolean => !inBody.has(meeting) || main.has(meeting);
+  const matches = [
+    ...[...candidatePairs(groups), ...sameDay].flatMap((pair) => matchOf(pair, pair.every(isMain))),
+    ...byFileName(bodies, loose),
+  ];
+  const nameOf = ([first]: Group): Signature | null => (first !== undefined && inBody.has(first) ? first : null);
+  const merged = mergeGroups(groups, matches, { nameOf, conflicts: () => true }, reasons);
+  const { placed = [], rest = [] } = Object.groupBy(merged, (group) =>
+    group.some((meeting) => inBody.has(meeting)) ? 'placed' : 'rest',
+  );
+  return [...placed, ...withoutName(rest, new Set(outliers.flat()), reasons)];
+}
+
+/** True if the meeting belongs to a series, although it prints another name, such as that of a visitor's employer. */
+function isMisread(meeting: Signature, series: readonly Group[]): boolean {
+  const { body, supplied, date, fileName, volume } = meeting;
+  if (body === null || supplied.body || isAssembly(body)) return false;
+  const isNamedAlike = (other: Signature): boolean => fileNamePattern(other.fileName) === fileNamePattern(fileName);
+  return series.some((group) => {
+    // Two bodies can meet on one day, and a committee's report can be enclosed in the council's minutes.
+    if (group.some((other) => other.date === date || (volume !== null && other.volume === volume))) return false;
+    const evidence = sampleOf(group).map((other) => evidenceOf(meeting, other));
+    const sameMembers = evidence.some((one) => one.sameMembers);
+    if (namesBody(body)) return sameMembers && fileNamePattern(fileName) !== '' && group.some(isNamedAlike);
+    return (
+      sameMembers || (meeting.members().keys.size === 0 && fileNamePattern(fileName) !== '' && group.some(isNamedAlike))
+    );
+  });
+}
+
+/** The meetings of the only body that is a series. Beside a few loose meetings, or in a volume, one meeting is enough. */
+function mainBody(bodies: readonly Group[], loose: Group): Set<Signature> {
+  const isOnly = bodies.length === 1 && (loose.length < rules.series || loose.some(({ volume }) => volume !== null));
+  const [only, second] = isOnly ? bodies : bodies.filter((group) => group.length >= rules.series);
+  return new Set(second === undefined ? only : []);
+}
+
+/** The bodies of an organization share a template, so it decides only where there is one body to choose. */
+function matchOf(pair: Match['pair'], isOnlyBody: boolean): Match[] {
+  const { sameMembers, sameTemplate, isCopy, strength } = evidenceOf(...pair);
+  if (!sameMembers && !isCopy && !(sameTemplate && isOnlyBody)) return [];
+  return [{ pair, strength, reason: `no name, ${sameMembers ? 'same members' : 'same template'}` }];
+}
+
+/** `2024-03_board.pdf` belongs to the body that has nearly all files of that pattern. Any other evidence goes first. */
+function byFileName(bodies: readonly Group[], loose: Group): Match[] {
+  const files = bodies.flatMap((body) =>
+    body.filter(({ opensFile }) => opensFile).map((meeting) => ({ body, meeting })),
+  );
+  const byPattern = Map.groupBy(files, ({ meeting }) => fileNamePattern(meeting.fileName));
+  byPattern.delete('');
+  const hosts = new Map(
+    [...byPattern].map(([pattern, alike]) => {
+      const needed = Math.max(2, rules.fileNamePart * alike.length);
+      return [pattern, [...Map.groupBy(alike, ({ body }) => body).values()].find(({ length }) => length >= needed)];
+    }),
+  );
+  return loose.flatMap((meeting): Match[] => {
+    const host = meeting.opensFile ? hosts.get(fileNamePattern(meeting.fileName))?.[0]?.meeting : undefined;
+    return host === undefined ? [] : [{ pair: [host, meeting], strength: -1, reason: 'no name, file named alike' }];
+  });
+}
+
+/** Groups that print a kind of meeting ("Regular Meeting", "Special Meeting") are one body. Each other series is one too. */
+function withoutName(
+  groups: readonly Signature[][],
+  outliers: ReadonlySet<Signature>,
+  reasons: Reasons,
+): Signature[][] {
+  const printsKind = (meeting: Signature): boolean => meeting.body !== null && !outliers.has(meeting);
+  const { kinds = [], others = [] } = Object.groupBy(groups, (group) => (group.some(printsKind) ? 'kinds' : 'others'));
+  const bodies = [kinds.flat(), ...others.filter(({ length }) => length >= rules.series)];
+  for (const { id, body } of bodies.flat())
+    if (body === null && !reasons.has(id)) reasons.set(id, 'no name, same series');
+  return bodies.filter(({ length }) => length > 0);
+}

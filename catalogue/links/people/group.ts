@@ -1,0 +1,13 @@
+// The meetings within which people are linked: those of one body, or one meeting if its body is unknown.
+import type { PersonRow } from '../../tables/meetings.ts';
+
+export type Group = Pick<PersonRow, 'body_id' | 'only_meeting'>;
+
+/** The value of the parameter in the two conditions below. */
+export const keyOf = (group: Group): string => group.body_id ?? group.only_meeting ?? '';
+
+/** An SQL condition on the meeting `m`. */
+export const meetingsOf = (group: Group): string => (group.body_id === null ? 'm.id = ?1' : 'm.body_id = ?1');
+
+/** An SQL condition on the person `p`. */
+export const peopleOf = (group: Group): string => (group.body_id === null ? 'p.only_meeting = ?1' : 'p.body_id = ?1');

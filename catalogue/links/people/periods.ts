@@ -1,0 +1,78 @@
+// The periods in which a name appears in the minutes of a body.
+import { rules } from '../rules.ts';
+import { dayOrNull } from '../values.ts';
+import type { Entry } from './drafts.ts';
+
+/** In days since 1970, both inclusive. */
+export interface Period {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The dated meetings of a body that list anyone. */
+export interface Calendar {
+  /** The number of meetings in a period. */
+  count(period: Period): number;
+}
+
+export const dayOf = ({ date }: Pick<Entry, 'date'>): number | null => dayOrNull(date);
+
+export function calendarOf(entries: readonly Entry[]): Calendar {
+  const days = sortedDays([...new Map(entries.map((entry) => [entry.meeting, entry])).values()]);
+  const before = (day: number): number => {
+    let [low, high] = [0, days.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((days[middle] ?? 0) < day) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
+  return { count: ({ first, last }) => Math.max(0, before(last + 1) - before(first)) };
+}
+
+const sortedDays = (entries: readonly Entry[]): number[] =>
+  entries.flatMap((entry) => dayOf(entry) ?? []).sort((one, other) => one - other);
+
+/**
+ * Divides the dated entries into terms, oldest first. A term ends where a long time and several meetings pass without
+ * the name. Where the archive has a gap instead, it ends after one term of office.
+ */
+export function termsOf(entries: readonly Entry[], calendar: Calendar): Entry[][] {
+  const dated = entries
+    .filter(({ date }) => date !== null)
+    .sort((one, other) => (dayOf(one) ?? 0) - (dayOf(other) ?? 0));
+  const terms: Entry[][] = [];
+  let last = Number.NEGATIVE_INFINITY;
+  for (const entry of dated) {
+    const day = dayOf(entry) ?? 0;
+    const missed = calendar.count({ first: last + 1, last: day - 1 });
+    if (day - last > (missed >= rules.termGapMeetings ? rules.termGapDays : daysAround)) terms.push([]);
+    terms.at(-1)?.push(entry);
+    last = day;
+  }
+  return terms;
+}
+
+export const daysAround = rules.yearsAround * 366;
+
+export function periodOf(term: readonly Entry[]): Period {
+  const days = sortedDays(term);
+  return { first: days[0] ?? 0, last: days.at(-1) ?? 0 };
+}
+
+/** The period without a first or last entry that lies far from all others, as that of a wrongly dated meeting does. */
+export function steadyPeriodOf(term: readonly Entry[]): Period {
+  const days = [...new Set(sortedDays(term))];
+  const gaps = days.slice(1).map((day, at) => day - (days[at] ?? day));
+  if (gaps.length < rules.series) return periodOf(term);
+  const usual = gaps.slice(1, -1).reduce((longest, gap) => Math.max(longest, gap), 0);
+  const isFar = (gap = 0): boolean => gap > 2 * usual;
+  return { first: days[isFar(gaps[0]) ? 1 : 0] ?? 0, last: days.at(isFar(gaps.at(-1)) ? -2 : -1) ?? 0 };
+}
+
+/** The days between two periods, or 0 if they overlap. */
+export const distance = (one: Period, other: Period): number =>
+  Math.max(0, one.first - other.last, other.first - one.last);
+
+export const meetingCount = (entries: readonly Entry[]): number => new Set(entries.map(({ meeting }) => meeting)).size;

@@ -1,0 +1,115 @@
+// Decides who among the people of a body are its members, and in which terms.
+import type { Person } from '../edits/people.ts';
+import { fullness, nameForm } from '../name-forms.ts';
+import { rules } from '../rules.ts';
+import { type Entry, isVisitor } from './drafts.ts';
+import { type Calendar, calendarOf, meetingCount, periodOf, termsOf } from './periods.ts';
+
+export interface Roster {
+  /** The entries of each term of a member, oldest first. Undated entries form a term if there is no other. */
+  readonly terms: ReadonlyMap<Person, readonly (readonly Entry[])[]>;
+  /** The names that only votes print, and that fit no member or attendee. They are doubts, not people. */
+  readonly unknown: ReadonlySet<Person>;
+}
+
+/** One term of a person who may be a member. */
+interface Candidate {
+  readonly person: Person;
+  readonly term: readonly Entry[];
+}
+
+/** Share of the meetings between a person's first and last that list a member. A frequent visitor has less. */
+const minPresence = 0.25;
+
+/** Named votes and motions in a person's meetings, after which it is telling that none is theirs. */
+const minVotes = 10;
+
+/** More silent regulars than this are back benchers rather than staff. */
+const maxOnlookers = 5;
+
+const entriesOf = (person: Person): Entry[] => person.entries.map(({ entry }) => entry);
+
+/** `attendance` is in printed order. `voters` are the entries that also cast a ballot or moved a motion. */
+export function rosterOf(people: readonly Person[], attendance: readonly Entry[], voters: ReadonlySet<Entry>): Roster {
+  const unknown = new Set(people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0)));
+  const calendar = calendarOf(attendance);
+  const candidates = people
+    .filter((person) => person.isLinked && !unknown.has(person))
+    .flatMap((person) => candidatesOf(person, voters, calendar));
+  const frequent = candidates.filter(
+    ({ term }) => meetingCount(term) >= Math.max(rules.series, minPresence * calendar.count(periodOf(term))),
+  );
+  const onlookers = onlookersAmong(frequent, voters);
+  const regulars = new Set(frequent.flatMap((candidate) => (onlookers.has(candidate) ? [] : candidate.term)));
+  // In a general meeting, or in a few meetings, most members are listed only once or twice.
+  const listed = attendance.filter((entry) => !isVisitor(entry));
+  const isOpen = 2 * listed.filter((entry) => regulars.has(entry)).length <= listed.length;
+  const among = listedAmong(attendance, regulars);
+  const isMember = (candidate: Candidate): boolean => {
+    const { term } = candidate;
+    if (onlookers.has(candidate)) return false;
+    if (isOpen || term.some((entry) => regulars.has(entry) || voters.has(entry) || entry.party !== null)) return true;
+    // Someone who joins or leaves at an end of the archive has had no time to become a regular.
+    const isAtEnd = term.some(({ meeting }) => [attendance[0]?.meeting, attendance.at(-1)?.meeting].includes(meeting));
+    const isUnbroken = meetingCount(term) >= Math.max(2, calendar.count(periodOf(term)));
+    return (isAtEnd && isUnbroken) || 2 * term.filter((entry) => among.has(entry)).length >= term.length;
+  };
+  const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
+  return { terms: new Map(Array.from(terms, ([person, own]) => [person, own.map(({ term }) => term)])), unknown };
+}
+
+/** Leaves out the terms in which the person is mostly listed as staff or as a guest. */
+function candidatesOf(person: Person, voters: ReadonlySet<Entry>, calendar: Calendar): Candidate[] {
+  const all = entriesOf(person);
+  const visits = all.filter(isVisitor);
+  const own = all.filter((entry) => !isVisitor(entry) && (voters.has(entry) || entry.mention === undefined));
+  const dated = termsOf(own, calendar);
+  return (dated.length > 0 || own.length === 0 ? dated : [own]).flatMap((term) => {
+    const [first, last] = [term[0]?.date ?? '', term.at(-1)?.date ?? ''];
+    const during = visits.filter(({ date }) => (date ?? '') >= first && (date ?? '') <= last);
+    const isOfficial = (term.length < rules.series ? visits : during).length > term.length;
+    return isOfficial ? [] : [{ person, term }];
+  });
+}
+
+/** Where the minutes name voters and movers, a clerk or manager shows by never voting and never being listed as absent. */
+function onlookersAmong(frequent: readonly Candidate[], voters: ReadonlySet<Entry>): Set<Candidate> {
+  const votesIn = Map.groupBy(voters, ({ meeting }) => meeting);
+  const isActive = (entry: Entry): boolean =>
+    voters.has(entry) ||
+    entry.party !== null ||
+    ['chair', 'vice-chair'].includes(entry.role ?? '') ||
+    ['absent', 'excused', 'substituted'].includes(entry.status ?? '');
+  const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
+  const silent = frequent.filter(
+    ({ term }) => !term.some(isActive) && term.flatMap(({ meeting }) => votesIn.get(meeting) ?? []).length >= minVotes,
+  );
+  // In a large council, many members never move anything.
+  return new Set(voting.length >= silent.length && silent.length <= maxOnlookers ? silent : []);
+}
+
+function isUnknown(person: Person, hasAttendance: boolean): boolean {
+  const entries = entriesOf(person);
+  if (entries.some(({ mention }) => mention === undefined || mention === 'elected')) return false;
+  const votes = entries.filter(({ mention }) => mention === 'voter');
+  if (votes.length === 0) return true;
+  // An ambiguous name fits members, and without any attendance the roll calls are the only list of them.
+  if (!person.isLinked || !hasAttendance) return false;
+  const isFull = votes.some(({ name }) => {
+    const form = nameForm(name);
+    return form !== null && fullness(form) > 0;
+  });
+  return !isFull || meetingCount(votes) < rules.series;
+}
+
+/** The entries that a list prints right between two regulars. */
+function listedAmong(attendance: readonly Entry[], regulars: ReadonlySet<Entry>): Set<Entry> {
+  const lists = Map.groupBy(attendance, ({ meeting, status }) => `${meeting} ${status}`).values();
+  return new Set(
+    lists.flatMap((list) => {
+      const hasRegular = (from: number, to: number): boolean =>
+        list.slice(Math.max(0, from), to).some((entry) => regulars.has(entry));
+      return list.filter((_, at) => hasRegular(at - 2, at) && hasRegular(at + 1, at + 3));
+    }),
+  );
+}

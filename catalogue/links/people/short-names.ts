@@ -1,0 +1,177 @@
+// Links a surname, a first name or a name with initials to the one person who fits it at that date.
+import { fullness, type NameForm, nameForm, standsFor } from '../name-forms.ts';
+import { slug } from '../names.ts';
+import { rules } from '../rules.ts';
+import { add, type Draft, draftOf, type Entry, indexByWord, isVisitor, type Linked } from './drafts.ts';
+import {
+  type Calendar,
+  dayOf,
+  daysAround,
+  distance,
+  meetingCount,
+  type Period,
+  periodOf,
+  steadyPeriodOf,
+  termsOf,
+} from './periods.ts';
+
+/** A person with a fuller name, in one of their terms. */
+interface Candidate {
+  readonly draft: Draft;
+  /** Null if no entry has a date. */
+  readonly period: Period | null;
+  readonly entries: readonly Entry[];
+}
+
+/** Shares of the meetings in their terms that list a member, and at most a frequent visitor. */
+const [memberPresence, visitorPresence] = [0.5, 0.25];
+
+export interface ShortNames {
+  /** The people who are known by a short name only. */
+  readonly people: Draft[];
+  readonly unlinked: Linked[];
+}
+
+/** Adds the entries of the `short` drafts to the `known` ones that they stand for. */
+export function linkShortNames(short: readonly Draft[], known: readonly Draft[], calendar: Calendar): ShortNames {
+  // A person is also known by the other spellings that were merged into their name.
+  const spellings = new Map(
+    known.flatMap((draft) => formsOf(draft).map((form) => [draftOf(form, []), draft] as const)),
+  );
+  const near = indexByWord(spellings.keys());
+  const candidates = new Map(known.map((draft) => [draft, candidatesOf(draft, calendar)]));
+  const result: ShortNames = { people: [], unlinked: [] };
+  const links: (Linked & { draft: Draft })[] = [];
+  for (const draft of short) {
+    const fitting = near(draft.form).filter(({ form }) => standsFor(draft.form, form));
+    const namesakes = [...new Set(fitting.flatMap((spelling) => spellings.get(spelling) ?? []))];
+    const terms = namesakes.flatMap((namesake) => candidates.get(namesake) ?? []);
+    const all = draft.entries.map(({ entry }) => entry);
+    const reasonOf = new Map(draft.entries.map(({ entry, reason }) => [entry, reason]));
+    const unmatched: Entry[] = [];
+    for (const run of [...termsOf(all, calendar), all.filter(({ date }) => date === null)]) {
+      const choose = chooser(draft.form, run, terms, calendar);
+      for (const entry of run) {
+        const [only, second] = choose(entry);
+        if (only === undefined) unmatched.push(entry);
+        else if (second !== undefined) result.unlinked.push({ entry, reason: 'the short name fits several people' });
+        else links.push({ entry, draft: only, reason: reasonFor(draft.form, entry, only) });
+      }
+    }
+    const own = new Set(ownEntries(unmatched, namesakes.length > 0, calendar));
+    if (own.size > 0)
+      result.people.push(
+        draftOf(
+          draft.form,
+          Array.from(own, (entry) => ({ entry, reason: reasonOf.get(entry) ?? '' })),
+        ),
+      );
+    for (const entry of unmatched)
+      if (!own.has(entry)) result.unlinked.push({ entry, reason: 'the short name fits nobody for certain' });
+  }
+  // These are added last, so that the result does not depend on the order of the short names.
+  for (const { draft, entry, reason } of links) add(draft, entry, reason);
+  return result;
+}
+
+function formsOf({ entries }: Draft): NameForm[] {
+  const forms = entries.flatMap(({ entry }) => nameForm(entry.name) ?? []);
+  return [...new Map(forms.map((form) => [form.key, form])).values()];
+}
+
+function candidatesOf(draft: Draft, calendar: Calendar): Candidate[] {
+  const all = draft.entries.map(({ entry }) => entry);
+  const terms = termsOf(all, calendar);
+  if (terms.length === 0) return [{ draft, period: null, entries: all }];
+  return terms.map((entries) => ({ draft, period: steadyPeriodOf(entries), entries }));
+}
+
+function reasonFor(form: NameForm, { party }: Entry, { parties }: Draft): string {
+  if (fullness(form) === 0) return 'the only one of this name at that date';
+  return party !== null && parties.has(slug(party))
+    ? 'initials and surname, same party and term'
+    : 'initials and surname, same term';
+}
+
+/** Given one term of a short name, returns a function that lists the people whom one of its entries may be. */
+function chooser(
+  form: NameForm,
+  run: readonly Entry[],
+  terms: readonly Candidate[],
+  calendar: Calendar,
+): (entry: Entry) => Draft[] {
+  const counts = Map.groupBy(run, ({ meeting }) => meeting);
+  const reach = fullness(form) > 0 ? daysAround : rules.termGapDays;
+  const whole = run[0]?.date ? periodOf(run) : null;
+  const inReach = terms.filter(({ period }) => period === null || whole === null || distance(period, whole) <= reach);
+  // Someone who is mostly listed beside the short name is another person.
+  const listed = new Set(run.flatMap(({ meeting, mention }) => (mention ? [] : meeting)));
+  const others = inReach.filter(
+    ({ entries }) => 2 * entries.filter(({ meeting }) => listed.has(meeting)).length <= entries.length,
+  );
+  const presenceOf = ({ period, entries }: Candidate): number => {
+    if (period === null) return 1;
+    const short = meetingCount(run.filter((entry) => isWithin(entry, period, 0)));
+    return meetingCount(entries) / Math.max(1, calendar.count(period) - short);
+  };
+  const facts = new Map(
+    others.map((term) => [
+      term,
+      {
+        presence: presenceOf(term),
+        meetings: meetingCount(term.entries),
+        isVisitor: 2 * term.entries.filter(isVisitor).length > term.entries.length,
+        isListed: term.entries.some(({ mention }) => mention === undefined || mention === 'elected'),
+      },
+    ]),
+  );
+  const isMember = (term: Candidate): boolean => {
+    const { meetings = 0, presence = 0 } = facts.get(term) ?? {};
+    return meetings >= rules.series && presence >= memberPresence;
+  };
+  const isOccasional = (term: Candidate): boolean => {
+    const { meetings = 0, presence = 0 } = facts.get(term) ?? {};
+    return meetings === 1 || presence < visitorPresence;
+  };
+  return (entry) => {
+    const present = [...new Set(inReach.flatMap(({ draft }) => (draft.meetings.has(entry.meeting) ? draft : [])))];
+    if (entry.mention && present.length > 1) return present;
+    const possible = others.filter(
+      (term) =>
+        !term.draft.meetings.has(entry.meeting) &&
+        (entry.party === null || term.draft.parties.size === 0 || term.draft.parties.has(slug(entry.party))) &&
+        (isVisitor(entry) || !facts.get(term)?.isVisitor) &&
+        (entry.mention !== undefined || facts.get(term)?.isListed),
+    );
+    const likely =
+      possible.some(isMember) && !isVisitor(entry) ? possible.filter((term) => !isOccasional(term)) : possible;
+    const nearest = [0, rules.termSlackDays]
+      .map((slack) => likely.filter(({ period }) => period !== null && isWithin(entry, period, slack)))
+      .find(({ length }) => length > 0);
+    const fitting = [...new Set((nearest ?? likely).map(({ draft }) => draft))];
+    // One person cannot be both entries of a list that prints the name twice.
+    const isDoubled = (counts.get(entry.meeting) ?? []).some(
+      (other) => other !== entry && other.status !== entry.status && !other.mention && !entry.mention,
+    );
+    return isDoubled && fitting.length === 1 ? [...fitting, ...fitting] : fitting;
+  };
+}
+
+function isWithin(entry: Entry, period: Period, slack: number): boolean {
+  const day = dayOf(entry);
+  return day !== null && distance(period, { first: day, last: day }) <= slack;
+}
+
+/**
+ * Of the entries that fit nobody, those that are a person of their own: all in one term, and none in a list that prints
+ * the name twice. Beside a fuller name, the short one must also recur.
+ */
+function ownEntries(entries: readonly Entry[], hasNamesake: boolean, calendar: Calendar): readonly Entry[] {
+  const doubled = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(({ length }) => length > 1);
+  if (doubled.length > rules.outvotedPart * meetingCount(entries)) return [];
+  const terms = termsOf(entries, calendar);
+  const [term = [], second] = terms.length > 1 ? terms.filter((one) => meetingCount(one) > 1) : terms;
+  if (second !== undefined || (terms.length > 1 && term.length === 0)) return [];
+  const own = [...term, ...entries.filter(({ date }) => date === null)];
+  return hasNamesake && meetingCount(own) < rules.series ? [] : own;
+}

@@ -1,0 +1,182 @@
+// Writes the people of a body, and links attendance, votes, dissent and elections to them.
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { maskedName } from '../../../schemas/redacted-text.ts';
+import { replaceRows } from '../../inserts.ts';
+import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
+import { editPeople, mergedPrefix, type Person, printedName } from '../edits/people.ts';
+import type { LinkEdit } from '../edits/repository.ts';
+import { byFrequency } from '../frequency.ts';
+import { slug } from '../names.ts';
+import { textOrNull } from '../values.ts';
+import type { Entry } from './drafts.ts';
+import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
+import { linkPeople } from './linking.ts';
+import { entriesOfMentions } from './mentions.ts';
+import { rosterOf } from './roster.ts';
+import { writeOffices, writeRoster } from './term-writing.ts';
+
+type Row = Record<string, SQLOutputValue>;
+
+/** The tables that name people, besides attendance. */
+export const mentionTables = [
+  {
+    table: 'ballots',
+    owner: 'vote',
+    mention: 'voter',
+    party: 'x.party',
+    isPerson: `NOT x.whole_party AND x.name <> '${maskedName}'`,
+  },
+  { table: 'dissent', owner: 'decision', mention: 'voter', party: 'x.party', isPerson: 'x.name IS NOT NULL' },
+  { table: 'elections', owner: 'decision', mention: 'elected', party: 'NULL', isPerson: 'true' },
+] as const;
+
+/** The columns of `votes` that name a person. */
+const proposers = ['mover', 'seconder'] as const;
+
+/** Length of the document id prefix in the id of a person without a body. */
+const idDigits = 12;
+
+/** Every attendance entry with a name gets a person, so that no other document can take one away. */
+export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
+  const rows = db
+    .prepare(
+      `SELECT a.id, a.meeting, m.date, a.name, a.party, a.role, a.status, a.person, a.person_reason FROM attendance a
+        JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
+        ORDER BY m.date, m.id, a.position`,
+    )
+    .all(keyOf(group));
+  const attendance = rows.map((row) => ({ ...entryOf(row), role: String(row.role), status: String(row.status) }));
+  const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
+  const entryFor = entriesOfMentions([...mentions.keys()], attendance);
+  const linked = linkPeople([...new Set([...attendance, ...entryFor.values()])]);
+  const edited = editPeople(group.body_id ?? `-/${keyOf(group).slice(0, idDigits)}`, linked, edits);
+  const voting = votingAttendees(db, group);
+  const voters = new Set([
+    ...attendance.filter(({ id }) => voting.has(id)),
+    ...[...entryFor].flatMap(([{ mention }, entry]) => (mention === 'elected' ? [] : entry)),
+  ]);
+  const roster = rosterOf(edited, attendance, voters);
+  const people = edited.filter((person) => !roster.unknown.has(person));
+  const links = new Map(
+    people.flatMap(({ id, entries }) => entries.map(({ entry, reason }) => [entry, { id, reason }])),
+  );
+  const personOf = (mention: Entry): string | null => links.get(entryFor.get(mention) ?? mention)?.id ?? null;
+  const mentioned = Map.groupBy(mentions.keys(), personOf);
+  replaceRows(
+    db,
+    peopleTable,
+    db.prepare(`SELECT * FROM people p WHERE ${peopleOf(group)}`).all(keyOf(group)),
+    people.map((person) => personRow(group, person, mentioned.get(person.id) ?? [], roster.terms.has(person))),
+  );
+  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
+  for (const [at, entry] of attendance.entries()) {
+    const { id = null, reason = null } = links.get(entry) ?? {};
+    if (rows[at]?.person !== id || rows[at]?.person_reason !== reason) update.run(id, reason, entry.id);
+  }
+  writeMentions(
+    db,
+    group,
+    Array.from(mentions, ([mention, row]) => ({ row, person: personOf(mention) })),
+  );
+  writeRoster(db, group, roster);
+  writeOffices(db, group);
+}
+
+function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Row; person: string | null }[]): void {
+  for (const [target, own] of Map.groupBy(links, ({ row }) => String(row.target))) {
+    const [table, column] = target.split('.');
+    const update = db.prepare(`UPDATE ${table} SET ${column} = ? WHERE id = ?`);
+    for (const { row, person } of own) if (row.person !== person) update.run(person, String(row.id));
+  }
+  for (const { table } of mentionTables)
+    db.prepare(
+      `UPDATE ${table} SET person = (SELECT person FROM attendance WHERE id = ${table}.attendance)
+        WHERE rowid IN (SELECT x.rowid FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
+          CROSS JOIN ${table} x ON x.attendance = a.id WHERE ${meetingsOf(group)} AND x.person IS NOT a.person)`,
+    ).run(keyOf(group));
+}
+
+/** The names that the record matched to no attendance entry. `target` is the column that holds their person. */
+function mentionRows(db: DatabaseSync, group: Group): Row[] {
+  const items = 'FROM meetings m CROSS JOIN items i ON i.meeting = m.id';
+  const selects = [
+    ...mentionTables.map(
+      ({ table, owner, mention, party, isPerson }) =>
+        `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, i.meeting, m.date AS date, x.name, ${party} AS party, x.person
+          ${items} CROSS JOIN ${owner}s o ON o.item = i.id CROSS JOIN ${table} x ON x.${owner} = o.id
+          WHERE +x.attendance IS NULL AND ${isPerson} AND ${meetingsOf(group)}`,
+    ),
+    ...proposers.map(
+      (column) =>
+        `SELECT 'votes.${column}_person', 'mover', x.id, i.meeting, m.date, x.${column}, NULL, x.${column}_person
+          ${items} CROSS JOIN votes x ON x.item = i.id WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}`,
+    ),
+  ];
+  return db.prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id, target`).all(keyOf(group));
+}
+
+/** The ids of the attendance entries to which the records link a ballot. */
+function votingAttendees(db: DatabaseSync, group: Group): Set<unknown> {
+  const rows = db.prepare(
+    `SELECT a.id FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
+      WHERE ${meetingsOf(group)} AND EXISTS (SELECT 1 FROM ballots WHERE attendance = a.id)`,
+  );
+  return new Set(rows.all(keyOf(group)).map(({ id }) => id));
+}
+
+function entryOf(row: Row): Entry {
+  return {
+    id: String(row.id),
+    meeting: String(row.meeting),
+    date: textOrNull(row.date),
+    name: String(row.name),
+    party: textOrNull(row.party),
+  };
+}
+
+function mentionOf(row: Row): Entry {
+  const { mention } = row;
+  return { ...entryOf(row), mention: mention === 'voter' || mention === 'elected' ? mention : 'mover' };
+}
+
+function personRow(
+  group: Group,
+  { id, entries, name = printedName(entries), across, isLinked }: Person,
+  mentions: readonly Entry[],
+  isMember: boolean,
+): PersonRow {
+  const all = [...new Set([...entries.map(({ entry }) => entry), ...mentions])];
+  const dates = all.flatMap(({ date }) => date ?? []).sort();
+  return {
+    id,
+    ...group,
+    name,
+    names: JSON.stringify([...new Set([name, ...byFrequency(all.map((entry) => entry.name))])]),
+    parties: JSON.stringify(byFrequency(all.flatMap(({ party }) => party ?? []))),
+    first_date: dates[0] ?? null,
+    last_date: dates.at(-1) ?? null,
+    across: across ?? null,
+    ambiguous: isLinked ? 0 : 1,
+    member: isMember ? 1 : 0,
+  };
+}
+
+/** People of several bodies of one organization are one person if they have the same name and party. */
+export function linkAcrossBodies(db: DatabaseSync, scope: string): void {
+  const rows = db
+    .prepare(
+      `SELECT p.id, p.body_id, p.name, iif(p.ambiguous, NULL, p.parties ->> 0) AS party, p.across
+        FROM people p JOIN bodies b ON b.id = p.body_id
+        WHERE b.scope = ? AND instr(coalesce(p.across, ''), ?) = 0`,
+    )
+    .all(scope, mergedPrefix);
+  const update = db.prepare('UPDATE people SET across = ? WHERE id = ?');
+  const groups = Map.groupBy(rows, ({ name, party }) =>
+    party === null ? null : `${scope}/${slug(String(name))}/${slug(String(party))}`,
+  );
+  for (const [key, same] of groups) {
+    const bodies = new Set(same.map(({ body_id }) => body_id));
+    const across = bodies.size > 1 && bodies.size === same.length ? key : null;
+    for (const row of same) if (row.across !== across) update.run(across, String(row.id));
+  }
+}

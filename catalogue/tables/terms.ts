@@ -1,0 +1,43 @@
+// The tables of the terms in which people were members of a body or held an office.
+import { column, link, optional, owner, type Row, table } from './column.ts';
+
+export const roster = table({
+  name: 'roster',
+  note: 'One term in which a person was a member of a body. Staff, guests and speakers from the public have none.',
+  columns: {
+    id: column('text', 'person id and running number: `…/anna-holm.1`'),
+    person: owner('people', 'the member'),
+    first_date: optional('date', 'first meeting of the term that lists the member, or records their vote'),
+    last_date: optional('date', 'last such meeting; the term itself may have lasted longer'),
+    meetings: column('integer', 'number of such meetings'),
+  },
+  indices: [],
+});
+export type RosterRow = Row<typeof roster>;
+
+export const officeTerms = table({
+  name: 'office_terms',
+  note: 'One term in which a person held an office. The view `offices` adds the names.',
+  columns: {
+    id: column('text', 'person id, office and running number: `…/anna-holm.chair.1`'),
+    person: owner('people', 'the holder'),
+    office_key: column(
+      'text',
+      'the same for all names of the office: `chair` for Chairman and formand; `other-chair` for an election that seems to be for another body',
+    ),
+    office: optional('text', 'most frequent spelling'),
+    role: optional('text', 'the role in the attendance lists; null if only elections show the office'),
+    basis: column('text', '`election` if the person was elected in this term, otherwise `attendance`'),
+    first_date: optional('date', 'first meeting that elects the person or lists them with the office'),
+    last_date: optional('date', 'last such meeting'),
+    meetings: column('integer', 'number of such meetings'),
+    meeting: link('meetings', 'the meeting of the first election, otherwise the first meeting'),
+    item: link('items', 'the item of the first election'),
+    succeeded_on: optional(
+      'date',
+      'first meeting with the next chair, vice-chair or treasurer; null for other offices',
+    ),
+  },
+  indices: [],
+});
+export type OfficeTermRow = Row<typeof officeTerms>;
