@@ -18,7 +18,10 @@ const members = 9;
 const turnover = 10;
 const weekMilliseconds = 7 * 86_400_000;
 
-const nameOf = (seed: string): string => `K${sha256(seed).replaceAll(/\d/g, (digit) => 'ioulmnrsty'.charAt(Number(digit))).slice(0, 7)}`;
+const nameOf = (seed: string): string =>
+  `K${sha256(seed)
+    .replaceAll(/\d/g, (digit) => 'ioulmnrsty'.charAt(Number(digit)))
+    .slice(0, 7)}`;
 
 /** The bodies meet weekly. Half of the minutes name no organization, and the lists use full names, initials or surnames. */
 function meetingOf(seed: number): MinutesRecord {
@@ -35,7 +38,9 @@ function meetingOf(seed: number): MinutesRecord {
     organization: chance.maybe(0.5) ? `${nameOf(`town ${body % 4}`)} Kommune` : null,
     body: `${nameOf(`body ${body}`)}udvalget`,
     date: new Date(week * weekMilliseconds).toISOString().slice(0, 10),
-    attendance: [...names, `${nameOf(`guest ${seed}`)} ${nameOf(`visit ${seed}`)}`].map((name, at) => person(at + 1, name)),
+    attendance: [...names, `${nameOf(`guest ${seed}`)} ${nameOf(`visit ${seed}`)}`].map((name, at) =>
+      person(at + 1, name),
+    ),
     items: [item(1, nameOf(`item ${seed}`))],
   });
 }

@@ -14,6 +14,8 @@ export interface AttendanceYear {
   readonly present: number;
   /** Further meetings, whose entry is doubtful and unreviewed. */
   readonly doubtful: number;
+  /** Further meetings of the person's term, which do not say whether the person came. */
+  readonly unknown: number;
 }
 
 export interface CastBallot {
@@ -116,7 +118,7 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
   );
   const elsewhere = db.prepare('SELECT id FROM people WHERE across = ? AND id <> ? ORDER BY id');
   const years = db.prepare(
-    'SELECT year, meetings, present, doubtful FROM attendance_rate WHERE person = ? AND NOT all_doubtful ORDER BY year',
+    'SELECT year, meetings, present, doubtful, unknown FROM attendance_rate WHERE person = ? AND NOT all_doubtful ORDER BY year',
   );
   const links = db.prepare(
     `SELECT person_reason AS reason, count(*) AS count FROM attendance WHERE person = ? GROUP BY 1 ORDER BY 2 DESC, 1`,
@@ -141,11 +143,12 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
       firstDate: textOrNull(row.first_date),
       lastDate: textOrNull(row.last_date),
       elsewhere: elsewhere.all(textOrNull(row.across), id).map((other) => String(other.id)),
-      attendance: years.all(id).map(({ year, meetings, present, doubtful }) => ({
+      attendance: years.all(id).map(({ year, meetings, present, doubtful, unknown }) => ({
         year: textOrNull(year),
         meetings: Number(meetings),
         present: Number(present),
         doubtful: Number(doubtful),
+        unknown: Number(unknown),
       })),
       links: links.all(id).map(({ reason, count }) => ({ reason: String(reason), count: Number(count) })),
       ballots: ballots.all(id).map(ballotOf),

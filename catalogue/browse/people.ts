@@ -38,6 +38,7 @@ export const personDetails = listedPerson.extend({
       meetings: z.int(),
       present: z.int(),
       doubtful: z.int().describe('further meetings, whose entry is doubtful and unreviewed'),
+      unknown: z.int().describe('further meetings of the term, which do not say whether the person came'),
     }),
   ),
   meetings: z.array(

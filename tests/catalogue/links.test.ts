@@ -106,8 +106,8 @@ describe('an archive with links', () => {
     await updated(await storeOf(...linkedRecords), file);
     const anna = reading(file, (db) => peopleNamed(db, 'anna holm'));
     expect(anna.people.map(({ body, attendance }) => [body, attendance])).toEqual([
-      ['Byrådet', [{ year: '2024', meetings: 2, present: 2, doubtful: 0 }]],
-      ['Teknisk Udvalg', [{ year: '2024', meetings: 1, present: 1, doubtful: 0 }]],
+      ['Byrådet', [{ year: '2024', meetings: 2, present: 2, doubtful: 0, unknown: 0 }]],
+      ['Teknisk Udvalg', [{ year: '2024', meetings: 1, present: 1, doubtful: 0, unknown: 0 }]],
     ]);
     expect(anna.people[0]?.elsewhere).toEqual(['klithede-kommune/teknisk-udvalg/anna-holm']);
     const bo = reading(file, (db) => peopleNamed(db, 'lind'));

@@ -64,7 +64,7 @@ describe('people of a body', () => {
   it.each([
     ['of the same party and term', ['2020 Jens Holm A', '2021 J. Holm A'], { 'jens holm': 2 }],
     ['of another party are nobody', ['2020 Jens Holm A', '2021 J. Holm V'], { 'jens holm': 1, nobody: 1 }],
-    ['without a party are nobody', ['2020 Jens Holm A', '2021 J. Holm -'], { 'jens holm': 1, nobody: 1 }],
+    ['without a party', ['2020 Jens Holm A', '2021 J. Holm -'], { 'jens holm': 2 }],
     ['twenty years later are nobody', ['2000 Jens Holm A', '2021 J. Holm A'], { 'jens holm': 1, nobody: 1 }],
     [
       'that fit two are nobody',
@@ -80,8 +80,7 @@ describe('people of a body', () => {
     expect(linked('2020 Wyatt -', '2021 Wyatt -')).toEqual({ wyatt: ['2020 Wyatt -', '2021 Wyatt -'] });
     expect(linked('2000 Wyatt -', '2021 Wyatt -')).toEqual({ nobody: ['2000 Wyatt -', '2021 Wyatt -'] });
     expect(linked('2020 Wyatt -', '2021 Russ Wyatt -')).toEqual({
-      'russ wyatt': ['2021 Russ Wyatt -'],
-      nobody: ['2020 Wyatt -'],
+      'russ wyatt': ['2021 Russ Wyatt -', '2020 Wyatt -'],
     });
   });
 
@@ -101,7 +100,7 @@ describe('people of a body', () => {
     ['Anna Maria Mathlesen', true],
     ['Anne Maria Mathiesen', false],
     ['Anna Sofie Mathiesen', false],
-    ['Mathiesen', false],
+    ['Mathiesen', true],
   ])('without parties, among the same colleagues, take %s for Anna Maria Mathiesen: %s', (variant, isSame) => {
     const entries = ['Anna Maria Mathiesen', 'Anna Maria Mathiesen', variant].flatMap((name, at) =>
       together([name, null], ['Bo Lind', null], ['Carl Dam', null]).map((entry) => ({ ...entry, meeting: `${at}` })),

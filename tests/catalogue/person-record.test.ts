@@ -63,7 +63,7 @@ describe('a new document', () => {
     unlisted: fc.constantFrom(...names),
   });
 
-  it('never removes a name or a ballot', async () => {
+  it('never removes an attendee, and leaves every ballot with a person or among the unknown voters', async () => {
     const folder = testFolder();
     let run = 0;
     const property = fc.asyncProperty(fc.array(someMeeting, { minLength: 2, maxLength: 5 }), async (meetings) => {
@@ -79,10 +79,13 @@ describe('a new document', () => {
         ];
         await keep(store, inventedRecord({ ...said, name: `${at}`, date: `${year}-01-1${at}`, attendance, items }));
         await updated(store, file);
-        printed.push(...ballots.map(({ name }) => name));
+        printed.push(...attendance.map(({ name }) => name));
         cast += ballots.length;
-        expect(rowsOf(file, 'SELECT DISTINCT ballot FROM voting_record')).toHaveLength(cast);
-        expect(rowsOf(file, 'SELECT 1 FROM dissent WHERE person IS NOT NULL')).toHaveLength(at + 1);
+        const unknown = (kind: string) => rowsOf(file, `SELECT name FROM unknown_voters WHERE kind = '${kind}'`);
+        expect(rowsOf(file, 'SELECT DISTINCT ballot FROM voting_record')).toHaveLength(cast - unknown('ballot').length);
+        expect(rowsOf(file, 'SELECT 1 FROM dissent WHERE person IS NOT NULL')).toHaveLength(
+          at + 1 - unknown('dissent').length,
+        );
         expect(rowsOf(file, 'SELECT id FROM attendance WHERE person IS NULL')).toEqual([]);
         reading(file, (db) => {
           for (const name of new Set(printed)) expect(peopleNamed(db, name).people, name).not.toEqual([]);
@@ -143,7 +146,7 @@ it("counts a party's vote for its members, unless they were away, recused or vot
   ]);
 });
 
-it('lists offices over time, from elections and from runs of meetings', async () => {
+it('joins an election and the meetings that list its office into one term', async () => {
   const as = (year: number, role: Attendance['role'], details: Partial<Decision> = {}) =>
     deciding(`${year}-01-10`, [person(1, 'Anna Holm', { role })], details);
   const elected = (office: string) => [{ name: 'Anna Holm', office, evidence: on(3) }];
@@ -156,8 +159,6 @@ it('lists offices over time, from elections and from runs of meetings', async ()
   );
   const offices = reading(file, (db) => peopleNamed(db, 'Holm').people.flatMap((one) => one.offices));
   expect(offices.map(({ office, role, firstDate, lastDate }) => [office ?? role, firstDate, lastDate])).toEqual([
-    ['formand', '2018-01-10', '2018-01-10'],
-    ['chair', '2019-01-10', '2020-01-10'],
-    ['chair', '2022-01-10', '2022-01-10'],
+    ['formand', '2018-01-10', '2022-01-10'],
   ]);
 });

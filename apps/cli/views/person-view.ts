@@ -79,9 +79,11 @@ function dissentText({ dissent }: PersonAccount): string {
 
 function attendanceText({ attendance }: PersonAccount): string {
   if (attendance.length === 0) return '';
-  const lines = attendance.map(({ year, meetings, present, doubtful }) => {
+  const lines = attendance.map(({ year, meetings, present, doubtful, unknown }) => {
     const label = `    ${(year ?? 'no date').padEnd(8)}`;
-    const apart = doubtful > 0 ? pc.yellow(`  ${doubtful} doubtful, not counted`) : '';
+    const apart =
+      (doubtful > 0 ? pc.yellow(`  ${doubtful} doubtful, not counted`) : '') +
+      (unknown > 0 ? pc.dim(`  ${unknown} unknown`) : '');
     if (meetings === 0) return label + apart;
     const bar = barText(present, meetings, barWidth).padEnd(barWidth);
     return `${label}${`${present} of ${meetings}`.padStart(10)}  ${pc.green(bar)} ${Math.round((100 * present) / meetings)} %${apart}`;

@@ -109,6 +109,7 @@ function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
             <summary>
               <strong>{year ?? t.noDate}</strong>
               {rate && rate.doubtful > 0 && <Badge tone="warning">{t.notCounted(rate.doubtful)}</Badge>}
+              {rate && rate.unknown > 0 && <Badge tone="warning">{t.unknownMeetings(rate.unknown)}</Badge>}
               {rate && rate.meetings > 0 && (
                 <span className="person-rate">
                   {t.present(rate.present, rate.meetings)}

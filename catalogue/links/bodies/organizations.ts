@@ -44,7 +44,8 @@ export function groupOrganizations(meetings: readonly Signature[], reasons: Reas
     { nameOf: (group) => identityOf(group, group.length > 1 ? seriesOf(group) : null), conflicts },
     reasons,
   );
-  return joinStrays(joinOutvoted(byTemplate, reasons), reasons);
+  // The files that join a series bring members and file names by which others can follow.
+  return joinStrays(joinStrays(joinOutvoted(byTemplate, reasons), reasons), reasons);
 }
 
 /** A meeting that resembles no other with its name may have the wrong one, so it links no others to that name. */

@@ -59,7 +59,8 @@ function isOutvoted(group: Group, by: Group): boolean {
   const dates = new Set(named.map(({ date }) => date));
   if (by.named.some(({ date }) => date !== null && dates.has(date))) return false;
   const relation = compareOrganizations(named[0]?.organization ?? '', by.named[0]?.organization ?? '');
-  return relation !== 'related' || named.length === 1 || !overlapInTime(named, by.named);
+  if (relation !== 'related') return true;
+  return by.named.length >= rules.series && (named.length === 1 || !overlapInTime(named, by.named));
 }
 
 /** Both lists are in the order of their dates. */

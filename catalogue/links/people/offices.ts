@@ -91,7 +91,7 @@ function otherElections(sightings: readonly Sighting[]): Set<Sighting> {
       from < 0
         ? []
         : listed.slice(from, from + rules.series).filter((later) => (dayOf(later) ?? 0) - day < confirmingDays);
-    if (next.length >= 2) return next.every((later) => later.person !== person);
+    if (next.length >= 2) return 2 * next.filter((later) => later.person === person).length < next.length;
     return (rivals.get(meeting) ?? []).some((rival) => rival.person !== person) && next[0]?.person !== person;
   };
   return new Set(elected.filter(isElsewhere));
@@ -123,7 +123,7 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
     const returns = runs.slice(at + 1, at + 1 + rules.series).some(([next]) => next?.person === holder?.[0]?.person);
     const isBrief = run.length < rules.series && run.every(({ item }) => item === null);
     if (holder !== undefined && holder[0]?.person === run[0]?.person) holder.push(...run);
-    else if (!(isBrief && returns)) terms.push([...run]);
+    else if (!(isBrief && (returns || (run.length === 1 && isEstablished(holder))))) terms.push([...run]);
   }
   return terms.flatMap((term, at) =>
     withoutLongGaps(term).map((own, index, parts) => ({
@@ -132,6 +132,9 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
     })),
   );
 }
+
+const isEstablished = (term: readonly Sighting[] = []): boolean =>
+  term.length >= rules.series || term.some(({ item }) => item !== null);
 
 /** Divides one person's sightings where more than a term of office passes without any. */
 function withoutLongGaps(sightings: readonly Sighting[]): Sighting[][] {

@@ -67,7 +67,7 @@ export function steadyPeriodOf(term: readonly Entry[]): Period {
   const gaps = days.slice(1).map((day, at) => day - (days[at] ?? day));
   if (gaps.length < rules.series) return periodOf(term);
   const usual = gaps.slice(1, -1).reduce((longest, gap) => Math.max(longest, gap), 0);
-  const isFar = (gap = 0): boolean => gap > 2 * usual;
+  const isFar = (gap = 0): boolean => gap > Math.max(3 * usual, rules.termSlackDays / 2);
   return { first: days[isFar(gaps[0]) ? 1 : 0] ?? 0, last: days.at(isFar(gaps.at(-1)) ? -2 : -1) ?? 0 };
 }
 

@@ -3,7 +3,7 @@ import type { Person } from '../edits/people.ts';
 import { fullness, nameForm } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 import { type Entry, isVisitor } from './drafts.ts';
-import { type Calendar, calendarOf, meetingCount, periodOf, termsOf } from './periods.ts';
+import { type Calendar, calendarOf, distance, meetingCount, periodOf, termsOf } from './periods.ts';
 
 export interface Roster {
   /** The entries of each term of a member, oldest first. Undated entries form a term if there is no other. */
@@ -44,7 +44,12 @@ export function rosterOf(people: readonly Person[], attendance: readonly Entry[]
   // In a general meeting, or in a few meetings, most members are listed only once or twice.
   const listed = attendance.filter((entry) => !isVisitor(entry));
   const isOpen = 2 * listed.filter((entry) => regulars.has(entry)).length <= listed.length;
-  const among = listedAmong(attendance, regulars);
+  // Frequent visitors are regulars too, so those who vote show better where the members are listed.
+  const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
+  const among = listedAmong(
+    attendance,
+    voting.length >= rules.series ? new Set(voting.flatMap(({ term }) => term)) : regulars,
+  );
   const isMember = (candidate: Candidate): boolean => {
     const { term } = candidate;
     if (onlookers.has(candidate)) return false;
@@ -65,9 +70,13 @@ function candidatesOf(person: Person, voters: ReadonlySet<Entry>, calendar: Cale
   const own = all.filter((entry) => !isVisitor(entry) && (voters.has(entry) || entry.mention === undefined));
   const dated = termsOf(own, calendar);
   return (dated.length > 0 || own.length === 0 ? dated : [own]).flatMap((term) => {
-    const [first, last] = [term[0]?.date ?? '', term.at(-1)?.date ?? ''];
-    const during = visits.filter(({ date }) => (date ?? '') >= first && (date ?? '') <= last);
-    const isOfficial = (term.length < rules.series ? visits : during).length > term.length;
+    const period = periodOf(term);
+    const near = visits.filter(
+      (visit) => visit.date === null || distance(period, periodOf([visit])) <= rules.termSlackDays,
+    );
+    // Both members and clerks write minutes.
+    const asMember = term.filter(({ role }) => role !== 'secretary' && role !== 'keeper-of-minutes');
+    const isOfficial = near.length > asMember.length;
     return isOfficial ? [] : [{ person, term }];
   });
 }

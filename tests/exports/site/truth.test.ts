@@ -48,17 +48,18 @@ it('keeps doubtful attendance off the pages of people', async () => {
 });
 
 it('counts doubtful attendance apart', async () => {
-  reading(await catalogueOf(...meetings), (db) => {
+  const later = meeting('next year', { date: '2025-01-06', attendance: [member(1, 'Anna Holm', 0.4)] });
+  reading(await catalogueOf(...meetings, later), (db) => {
     expect(
       db
-        .prepare('SELECT name, meetings, present, percent, doubtful, all_doubtful FROM attendance_rate ORDER BY 1')
+        .prepare('SELECT name, meetings, present, percent, doubtful, all_doubtful FROM attendance_rate ORDER BY year')
         .all(),
     ).toEqual([
       { name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 2, all_doubtful: 0 },
-      { name: 'Grøn Pulje', meetings: 1, present: 1, percent: 100, doubtful: 1, all_doubtful: 1 },
+      { name: 'Anna Holm', meetings: 1, present: 1, percent: 100, doubtful: 1, all_doubtful: 1 },
     ]);
     expect(peopleNamed(db, 'Holm').people[0]?.attendance).toEqual([
-      { year: '2024', meetings: 1, present: 1, doubtful: 2 },
+      { year: '2024', meetings: 1, present: 1, doubtful: 2, unknown: 0 },
     ]);
   });
 });
