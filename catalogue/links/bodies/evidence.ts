@@ -73,7 +73,13 @@ export function* candidatePairs(groups: readonly (readonly Signature[])[]): Gene
 }
 
 function featuresOf({ members, template, extractKey, date }: Signature): (string | number)[] {
-  return [...members().keys, ...template().names, extractKey, date].filter((feature) => feature !== null);
+  return [
+    ...members().keys,
+    ...members().words.difference(members().keys),
+    ...template().names,
+    extractKey,
+    date,
+  ].filter((feature) => feature !== null);
 }
 
 /** True unless both meetings name their bodies, and the names differ. */
