@@ -132,6 +132,12 @@ describe('the bodies of an archive', () => {
     expect(await bodiesOf(...months(0, 5, board), meeting(5, listed, { body }))).toHaveLength(2);
   });
 
+  it('keep their meetings when a new template shortens the name, but not if both names go on', async () => {
+    const long = months(0, 4, board, { body: 'Regatta Board' });
+    expect(await bodiesOf(...long, ...months(4, 5, board))).toEqual(['Elm Rowing Club | Board | 9']);
+    expect(await bodiesOf(...long, ...months(-3, 3, board), ...months(4, 3, board))).toHaveLength(2);
+  });
+
   it('include a series that never prints its name', async () => {
     const series = months(0, 5, board, { body: null });
     expect(await bodiesOf(...series)).toEqual(['Elm Rowing Club | Unnamed body | 5']);

@@ -5,7 +5,7 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { bodyName, compareBodies, isKindOfMeeting, stemmed } from './name-similarity.ts';
-import { languageOf } from './series.ts';
+import { languageOf, overlapInTime } from './series.ts';
 import { placeUnnamed } from './unnamed-meetings.ts';
 import { type EditsOf, sameBodies, type WordsOf } from './volumes.ts';
 
@@ -65,7 +65,8 @@ function similarNames(group: readonly Signature[], others: readonly Signature[],
   const relation = compareBodies(wordsOf(first), wordsOf(second), first.language);
   if (relation === 'different') return [];
   // A name that recurs beside the longer one is a body of its own, even with the same members.
-  if (relation === 'shortened' && Math.min(group.length, others.length) > rules.rareName) return [];
+  const recurs = Math.min(group.length, others.length) > rules.rareName;
+  if (relation === 'shortened' && recurs && overlapInTime(group, others)) return [];
   const pairs = sampleOf(group).flatMap((one) => sampleOf(others).map((other) => [one, other] as const));
   return pairs.flatMap((pair) => {
     const { sameMembers, sharesMembers, sameTemplate, strength } = evidenceOf(...pair);

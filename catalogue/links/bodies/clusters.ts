@@ -13,6 +13,8 @@ export type Reasons = Map<string, string>;
 interface Cluster<Name> {
   readonly meetings: Signature[];
   readonly names: Name[];
+  /** The clusters that it was found to conflict with. Names are only ever added, so they always will. */
+  readonly refused: Set<Cluster<Name>>;
 }
 
 export interface Naming<Name> {
@@ -31,7 +33,7 @@ export function mergeGroups<Name>(
   const clusterOf = new Map<Signature, Cluster<Name>>();
   for (const group of groups) {
     const name = nameOf(group);
-    const cluster = { meetings: [...group], names: name === null ? [] : [name] };
+    const cluster = { meetings: [...group], names: name === null ? [] : [name], refused: new Set<Cluster<Name>>() };
     for (const meeting of group) clusterOf.set(meeting, cluster);
   }
   for (const { pair, reason } of matches.toSorted((one, other) => other.strength - one.strength)) {
@@ -39,7 +41,10 @@ export function mergeGroups<Name>(
       .flatMap((meeting) => clusterOf.get(meeting) ?? [])
       .sort((one, other) => other.meetings.length - one.meetings.length);
     if (large === undefined || small === undefined || large === small) continue;
-    if (large.names.some((name) => small.names.some((other) => conflicts(name, other)))) continue;
+    if (large.refused.has(small) || large.names.some((name) => small.names.some((other) => conflicts(name, other)))) {
+      large.refused.add(small);
+      continue;
+    }
     const joining = large.names.length === 0 && small.names.length > 0 ? large : small;
     for (const { id } of joining.meetings) reasons.set(id, reason);
     large.names.push(...small.names);

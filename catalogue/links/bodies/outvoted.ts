@@ -6,6 +6,7 @@ import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
 import { compareOrganizations } from './name-similarity.ts';
 import { hasOrganization, keyOf } from './organization-names.ts';
+import { overlapInTime } from './series.ts';
 
 interface Group {
   readonly size: number;
@@ -61,13 +62,6 @@ function isOutvoted(group: Group, by: Group): boolean {
   const relation = compareOrganizations(named[0]?.organization ?? '', by.named[0]?.organization ?? '');
   if (relation !== 'related') return true;
   return by.named.length >= rules.series && (named.length === 1 || !overlapInTime(named, by.named));
-}
-
-/** Both lists are in the order of their dates. */
-function overlapInTime(one: readonly Signature[], other: readonly Signature[]): boolean {
-  const endsBefore = (earlier: readonly Signature[], later: readonly Signature[]): boolean =>
-    (earlier.at(-1)?.date ?? '') < (later.find(({ date }) => date !== null)?.date ?? '');
-  return !endsBefore(one, other) && !endsBefore(other, one);
 }
 
 /** A name that recurs needs more evidence against it than one that a single meeting prints. */

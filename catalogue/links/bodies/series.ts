@@ -46,3 +46,10 @@ export function haveOtherMembers(one: Series, other: Series): boolean {
   const isNear = (year: number): boolean => [...other.years].some((near) => Math.abs(near - year) <= rules.yearsAround);
   return one.years.size === 0 || other.years.size === 0 || [...one.years].some(isNear);
 }
+
+/** False if the dated meetings of one list all come before those of the other, as when a name is changed. */
+export function overlapInTime(one: readonly Signature[], other: readonly Signature[]): boolean {
+  const [first = [], second = []] = [one, other].map((meetings) => meetings.flatMap(({ date }) => date ?? []).sort());
+  const endsBefore = (earlier: string[], later: string[]): boolean => (earlier.at(-1) ?? '9') < (later[0] ?? '');
+  return !endsBefore(first, second) && !endsBefore(second, first);
+}
