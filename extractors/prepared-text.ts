@@ -19,7 +19,11 @@ export function prepareText(
 ): PreparedText {
   const layout = withoutEnclosedMinutes(whole);
   const uncorrected = fold(layout.text);
-  const detected = detectLanguage(uncorrected.slice(0, ownLanguageEnd(layout)), known)?.lexicon;
+  const detected = detectLanguage(
+    uncorrected.slice(0, ownLanguageEnd(layout)),
+    known,
+    layout.info.typeset?.language,
+  )?.lexicon;
   const lexicon = detected ?? fallback;
   const folded = fixOcrErrors(layout, withModernSpelling(uncorrected, lexicon), lexicon);
   return { layout, folded, lexicon, language: detected?.language.code ?? 'und' };

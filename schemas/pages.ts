@@ -180,11 +180,27 @@ export const outlineEntry = z.strictObject({
   page: z.int().positive().nullable().describe('1-based target page, null if unresolved'),
 });
 
+/** The words of a stored line between two distances from its left edge, and how far they have moved. In points. */
+const move = z.strictObject({
+  page: z.int(),
+  baseline: z.number(),
+  start: z.number(),
+  end: z.number(),
+  toPage: z.int(),
+  dx: z.number(),
+  dy: z.number(),
+});
+export type Move = z.infer<typeof move>;
+
 const typeset = z.strictObject({
   omitted: z.partialRecord(omissionReason, z.int().positive()).optional().describe('words that were not typeset'),
   doubt: z.string().optional().describe('why it is unknown what a reader of the text sees'),
   revised: z.enum(['in-place', 'reflowed']).optional().describe('how the pages differ from those of the stored PDF'),
   removedWords: z.array(z.string()).optional().describe('those that only the stored PDF has, in lowercase'),
+  moves: z.array(move).optional().describe('where the words of the stored PDF are, if the pages are reflowed'),
+  repeatedWords: z.array(z.string()).optional().describe('of the column heads that are repeated in each item'),
+  unreadWords: z.int().optional().describe('distinct words of headers and footers that are not typeset'),
+  language: z.string().optional().describe('as the file declares it'),
 });
 export type Typeset = z.infer<typeof typeset>;
 

@@ -45,7 +45,7 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
     if (at >= 0) return { start: word.start + at, end: word.start + at + quote.length };
   }
   const { revised } = layout.info.typeset ?? {};
-  const moved = revised ? movedQuote(layout, anchor, revised === 'reflowed') : null;
+  const moved = revised ? (afterReflow(layout, anchor) ?? movedQuote(layout, anchor, revised === 'reflowed')) : null;
   if (moved || revised === 'reflowed') return moved;
   const reordered = firsts[0] && lasts[0] && inTableRows(layout, quote, hull([firsts[0], lasts[0]]));
   if (reordered) return reordered;
@@ -54,6 +54,26 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
     .sort((a, b) => b.score - a.score);
   if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
   return alignedNear(layout, quote, [...firsts, ...lasts]);
+}
+
+/** Where a quote from the stored pages of a text is, now that the text is typeset afresh. */
+export function afterReflow(layout: Layout, { quote, ...anchor }: Anchor): Span | null {
+  const moves = layout.info.typeset?.moves ?? [];
+  const [firsts = [], lasts = []] = [anchor, anchor.last].map(({ page, box: [x, y, width, height] }) =>
+    moves
+      .filter((move) => move.page === page && y < move.baseline && move.baseline <= y + height)
+      .filter(({ start, end }) => start < x + width - maxShift && x + maxShift < end)
+      .flatMap(({ start, end, toPage, dx, dy }) => {
+        const middle = (Math.max(x, start) + Math.min(x + width, end)) / 2;
+        return wordsAt(layout, { page: toPage, box: [middle + dx, y + dy + height / 2, 0, 0] }).slice(0, 1);
+      }),
+  );
+  if (firsts.length === 0 || lasts.length === 0) return null;
+  const span = hull([...firsts, ...lasts]);
+  const text = layout.text.slice(span.start, span.end);
+  const at = text.indexOf(quote);
+  if (at >= 0) return { start: span.start + at, end: span.start + at + quote.length };
+  return bigramDice(text, quote) >= minSimilarityInPlace ? span : null;
 }
 
 /** If table cells are now read in another order: the text from the quote's `ends` to all its other words in those rows. */

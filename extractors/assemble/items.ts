@@ -4,6 +4,7 @@ import type { Item } from '../../schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap, sharedLength } from '../annotations/spans.ts';
 import type { ThisMeeting } from '../parse/history/history.ts';
+import { fileSizeAtEnd } from '../parse/items/file-size.ts';
 import type { Handling } from '../parse/items/handling.ts';
 import { handlingOf } from '../parse/items/handling.ts';
 import { itemMetaOf } from '../parse/items/item-meta.ts';
@@ -68,7 +69,7 @@ function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHea
     order: index + 1,
     level: item.level,
     parent: item.parent,
-    title: sliceOf(layout.text, item.title),
+    title: sliceOf(layout.text, item.title).replace(fileSizeAtEnd, ''),
     ...itemMetaOf(item, segmented),
     sections: item.sections.map((section) => sectionOf(segmented, section)),
     pageStart: pageAt(layout, item.heading.start),

@@ -18,6 +18,11 @@ const sample = 4000;
 /** Letters of the longest word. */
 const longestWord = 30;
 
+/** A declared language needs this much of the best one's share. */
+const closeShare = 0.9;
+/** Function words that are also parts of surnames. */
+const nameParticles = new Set(['de', 'den', 'der', 'van', 'von', 'da', 'das', 'do', 'dos', 'du', 'del', 'la', 'le']);
+
 interface FunctionWords {
   readonly places: ReadonlyMap<string, readonly number[]>;
   /** Length of the longest function word; longer words skip the lookup. */
@@ -32,22 +37,43 @@ const functionWords = memoised((lexicons: readonly Lexicon[]): FunctionWords => 
   return { places: words, longest: Math.max(0, ...[...words.keys()].map(({ length }) => length)) };
 });
 
-/** Given folded text and the known languages, returns the likeliest one, or null where none fits. */
-export function detectLanguage(folded: string, lexicons: readonly Lexicon[]): LanguageGuess | null {
+/**
+ * Given folded text and the known languages, returns the likeliest one, or null where none fits. `declared` is the
+ * language that the file names. Templates often name a wrong one, so it only decides a close result.
+ */
+export function detectLanguage(folded: string, lexicons: readonly Lexicon[], declared = ''): LanguageGuess | null {
   const words = letterRuns(folded.slice(0, 60_000), longestWord, sample);
   if (words.length === 0) return null;
+  const all = ranked(words, words.length, lexicons);
+  const [first] = all;
+  if (!first) return null;
+  const plain = ranked(
+    words.filter((word) => !nameParticles.has(word)),
+    words.length,
+    lexicons,
+  );
+  const ownShare = plain.find(({ lexicon }) => lexicon === first.lexicon)?.share ?? 0;
+  // In roll calls, "De Smet" and "Van den Berg" would count as Danish.
+  const guesses = ownShare < first.share / 2 && (plain[0]?.share ?? 0) > ownShare ? plain : all;
+  const [best = first] = guesses;
+  const code = declared
+    .toLowerCase()
+    .split(/[-_]/, 1)[0]
+    ?.replace(/^n[bn]$/, 'no');
+  const named = guesses.find(({ lexicon }) => lexicon.language.code === code);
+  if (named && named.share >= Math.max(closeShare * best.share, floor / 4)) return named;
+  return first.share >= floor ? best : null;
+}
+
+/** The likeliest first. Of two equal ones, the earlier in `lexicons`. */
+function ranked(words: readonly string[], total: number, lexicons: readonly Lexicon[]): LanguageGuess[] {
   const { places, longest } = functionWords(lexicons);
   const counts = lexicons.map(() => 0);
   for (const word of words) {
     const known = word.length > longest ? undefined : places.get(word);
     if (known) for (const place of known) counts[place] = (counts[place] ?? 0) + 1;
   }
-  const guesses = lexicons.map((lexicon, i) => ({ lexicon, share: (counts[i] ?? 0) / words.length }));
-  const best = guesses.reduce<LanguageGuess | null>(
-    (top, guess) => (!top || guess.share > top.share ? guess : top),
-    null,
-  );
-  return best && best.share >= floor ? best : null;
+  return lexicons.map((lexicon, i) => ({ lexicon, share: (counts[i] ?? 0) / total })).sort((a, b) => b.share - a.share);
 }
 
 /** Where the text that shows a document's language ends. Its furniture counts, unless that holds a translation. */

@@ -14,6 +14,7 @@ import { privacyWords } from './privacy-words.ts';
 import { resultWords } from './result-words.ts';
 import { sectionWords } from './section-words.ts';
 import { voteWords } from './vote-words.ts';
+import { webWords } from './web-words.ts';
 
 /** By the name of their file in `languages/CODE`. */
 export const wordListSchemas = {
@@ -31,6 +32,7 @@ export const wordListSchemas = {
   historical: historicalWords,
   access: accessWords,
   privacy: privacyWords,
+  web: webWords,
 };
 
 type WordLists = { readonly [Name in keyof typeof wordListSchemas]: z.infer<(typeof wordListSchemas)[Name]> };

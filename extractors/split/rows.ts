@@ -42,8 +42,11 @@ export function rowTextOf(layout: Layout): RowText {
 function readRows(layout: Layout): RowText {
   const { text, blocks, furniture } = layout;
   const lexicon =
-    detectLanguage(fold(text.slice(0, Math.min(ownLanguageEnd(layout), t.languageSample))), lexicons)?.lexicon ??
-    fallbackLexicon;
+    detectLanguage(
+      fold(text.slice(0, Math.min(ownLanguageEnd(layout), t.languageSample))),
+      lexicons,
+      layout.info.typeset?.language,
+    )?.lexicon ?? fallbackLexicon;
   const running = furniture.filter(({ kind, line }) =>
     kind === 'margin' ? line.box[3] < 2 * line.size : kind === 'running-line' || kind === 'page-number',
   );

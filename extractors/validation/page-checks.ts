@@ -17,12 +17,22 @@ import { validationThresholds as t } from './thresholds.ts';
 export function pageIssues(layout: Layout, info: DocumentInfo): Issue[] {
   const pages = layout.pdfPages.flatMap((page, i) => issuesOfPage(page, `/extraction/pages/${i}`, info));
   return [
+    ...doubtIssues(layout, info),
     ...pages,
     ...missingPages(layout, info),
     ...hiddenIssues(layout),
     ...omissionIssues(info),
+    ...marginIssues(info),
     ...fileIssues(info),
   ];
+}
+
+/** One for the whole text, at its first unchecked page. */
+function doubtIssues({ pdfPages }: Layout, { typeset }: DocumentInfo): Issue[] {
+  const first = pdfPages.findIndex(({ unchecked }) => unchecked);
+  if (!typeset?.doubt || first < 0) return [];
+  const message = `The document is withheld from the public, because ${typeset.doubt}. To publish it as it is, compare it with the original and release it in the app or with \`minutebook corrections release-all\`.`;
+  return [issueOf('HIDDEN_TEXT', 'warning', `/extraction/pages/${first}/unchecked`, message)];
 }
 
 function issuesOfPage(page: PageModel, path: string, { typeset }: DocumentInfo): Issue[] {
@@ -32,11 +42,8 @@ function issuesOfPage(page: PageModel, path: string, { typeset }: DocumentInfo):
     const message = `Page ${page.number} has redaction marks that were never applied. The marked text is left out, but the PDF still contains it: apply the redactions before you publish the file.`;
     issues.push(issueOf('HIDDEN_TEXT', 'warning', path, message));
   }
-  if (page.unchecked) {
-    const finding = typeset?.doubt
-      ? `may hold text that a reader of the original does not see, because ${typeset.doubt}`
-      : `is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}`;
-    const message = `Page ${page.number} ${finding}. It is withheld from the public unless a reviewer releases it.`;
+  if (page.unchecked && !typeset?.doubt) {
+    const message = `Page ${page.number} is a scan that was not checked for blacked-out words, because ${uncheckedCauses[page.unchecked]}. It is withheld from the public unless a reviewer releases it.`;
     issues.push(issueOf('HIDDEN_TEXT', 'warning', `${path}/unchecked`, message));
   }
   if (page.ignoredTranscription) {
@@ -215,6 +222,12 @@ function omissionIssues({ typeset }: DocumentInfo): Issue[] {
       ? issueOf('TEXT_STRUCK', 'info', '/file', message)
       : issueOf('HIDDEN_TEXT', 'warning', '/file', message);
   });
+}
+
+function marginIssues({ typeset }: DocumentInfo): Issue[] {
+  if (!typeset?.unreadWords) return [];
+  const message = `The headers and footers have ${typeset.unreadWords === 1 ? '1 word that is' : `${typeset.unreadWords} words that are`} not read. Only the first page's header and three lines of its footer are. To read all of them, save the file as PDF.`;
+  return [issueOf('TEXT_EXCLUDED', 'info', '/file', message)];
 }
 
 function fileIssues(info: DocumentInfo): Issue[] {

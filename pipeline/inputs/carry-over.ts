@@ -16,7 +16,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { textTarget } from '../corrections/targets.ts';
 import type { ListedMeeting } from '../records/manifest.ts';
 import { documentState, hasRecord, listedMeetings, readRecord, readText } from '../records/repository.ts';
-import { baseVersion } from '../records/versions.ts';
+import { baseVersion, isNewer } from '../records/versions.ts';
 import { orCorruption } from '../store/faults.ts';
 import type { Store } from '../store/store.ts';
 import { inputsIn } from './plan.ts';
@@ -34,6 +34,9 @@ export interface NewSplit {
   layoutOf(range: MeetingRange | null): Layout;
 }
 
+/** The last release whose revised pages kept the stored places of menus, tables and footers. */
+const lastInPlace = '0.9.0';
+
 const wholeFile: MeetingRange = { from: startOfFile, to: null };
 
 /** Appends inputs if the current records are of another version or transcription, and have other ranges. Repeating it appends nothing. */
@@ -46,7 +49,10 @@ export async function carryOver(store: Store, fileId: string, version: string, s
   const earlier = await orCorruption(listedMeetings(store, file));
   const inputs = await readInputs(store, fileId);
   const old = split.isReflowed ? await orCorruption(readRecord(store, file.record)) : null;
-  if (old && (old instanceof Error || !old.record.file.revised))
+  // Revised pages may have kept the stored places, or have been set without the style sheets.
+  const isAfresh = (record: MinutesRecord): boolean =>
+    !record.file.revised || hasNewText || !isNewer(record.extraction.pipelineVersion, lastInPlace);
+  if (old && (old instanceof Error || isAfresh(old.record)))
     return closeReflowed(store, fileId, earlier instanceof Error ? [] : earlier, split);
   if (earlier instanceof Error || changed(earlier, split.plan(inputs)).length === 0) return;
   const isCorrected = ({ range }: ListedMeeting): boolean =>
@@ -88,7 +94,8 @@ async function closeReflowed(
     correctionLog(inputs).some(
       ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'clear' && op !== 'undo'),
     );
-  if (meetings.length === earlier.length && (meetings.length === 1 || !isCorrected)) return;
+  const areInPlace = changed(earlier, meetings).length === 0;
+  if (meetings.length === earlier.length && (areInPlace || !isCorrected)) return;
   for (const meeting of meetings) {
     const layout = split.layoutOf(meeting.range);
     const changes: Change[] = [{ op: 'close', ...textTarget(layout, { start: 0, end: layout.bodyEnd }) }];

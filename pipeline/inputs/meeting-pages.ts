@@ -84,9 +84,9 @@ async function readPages<Content>(
     build: describeBuild(stageLabels, configuration),
     configuration,
     signal: new AbortController().signal,
-    async read(path, signal) {
+    async read(path, signal, styleSheets) {
       const readers = await openReaderPool({ size: 1, limits: configuration.limits });
-      return readers.read(path, signal).finally(readers.close);
+      return readers.read(path, signal, styleSheets).finally(readers.close);
     },
     async recognise(request, signal) {
       started.ocr ??= openOcrPool({ size: 1, engine: configuration.ocrEngine, limits: configuration.ocrLimits ?? {} });

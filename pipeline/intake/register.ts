@@ -14,7 +14,7 @@ import { storePath } from '../sources/stored-path.ts';
 import { keepOriginal } from '../stages/intake.ts';
 import type { Original } from '../stages/stage.ts';
 import type { Store } from '../store/store.ts';
-import { pathsOf, supplyTranscription } from '../transcriptions/repository.ts';
+import { pathsOf, supplyStyleSheets, supplyTranscription } from '../transcriptions/repository.ts';
 import { type InputFile, openInputFile } from './input-files.ts';
 
 export interface IntakeContext {
@@ -78,14 +78,15 @@ export interface Registration {
 /** Stores what comes with the file, logs its name and requests this version of its record. */
 export async function register(
   file: InputFile,
-  { original, transcription }: OpenSource,
+  { original, transcription, styleSheets }: OpenSource,
   { store, build, log, offer }: IntakeContext,
   { aid, inOrder = (storeMetadata) => storeMetadata(), duplicateOf, durable = false }: RegisterOptions,
 ): Promise<Registration> {
   const { sha256: id, name, size, relative } = original;
   // Metadata goes first, so that no record is made without a supplied restriction.
   const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
-  const hasNewText = await supplyTranscription(store, id, transcription);
+  const hasNewStyles = await supplyStyleSheets(store, id, styleSheets);
+  const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewStyles;
   const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });

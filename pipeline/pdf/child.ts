@@ -10,11 +10,16 @@ import type { ReaderRequest } from './messages.ts';
 import { packed } from './packing.ts';
 
 /** Emits null at once, so that loading this program does not count towards the first page's stall time. */
-async function read({ path, limits }: ReaderRequest, { emit }: CallContext<object | null>): Promise<object> {
+async function read(
+  { path, limits, styleSheets }: ReaderRequest,
+  { emit }: CallContext<object | null>,
+): Promise<object> {
   emit(null);
   const bytes = bytesOf(path);
-  const reader = isTypesetPdf(bytes) ? (await import('./document/typeset-reading.ts')).readTypesetPdf : readPdf;
-  const info = await reader(bytes, limits, (page: PageModel | null) => emit(page && packed(page)));
+  const onPage = (page: PageModel | null): void => emit(page && packed(page));
+  const info = isTypesetPdf(bytes)
+    ? await (await import('./document/typeset-reading.ts')).readTypesetPdf(bytes, limits, onPage, styleSheets)
+    : await readPdf(bytes, limits, onPage);
   return { info, processorSeconds: processorSeconds() };
 }
 

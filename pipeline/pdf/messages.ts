@@ -8,4 +8,6 @@ export interface ReaderRequest {
   /** Absolute. */
   readonly path: string;
   readonly limits: ReadLimits;
+  /** Those that are stored with a web page. */
+  readonly styleSheets?: string | undefined;
 }

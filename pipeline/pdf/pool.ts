@@ -18,7 +18,7 @@ export interface ReaderPool {
    * try in a fresh process. A document whose `info.pageCount` exceeds its `pages.length` was cut at a limit. When
    * `signal` is aborted, rejects with its reason, and the process that reads is gone.
    */
-  read(source: string, signal?: AbortSignal): Promise<ReadDocument>;
+  read(source: string, signal?: AbortSignal, styleSheets?: string): Promise<ReadDocument>;
   /** Ends every process, at work or not. No process is left when it resolves. */
   close(): Promise<void>;
 }
@@ -51,13 +51,13 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
   });
   await pool.warmUp();
   return {
-    async read(source, signal) {
+    async read(source, signal, styleSheets) {
       const file = path.resolve(source);
       signal?.throwIfAborted();
       const start = await checkFile(file, limits);
       // A text's attached file is parsed before its first page, in one step.
       const stallSeconds = start.startsWith(typesetStart) ? limits.totalSeconds : limits.stallSeconds;
-      return pool.call(() => readCall(file, { ...limits, stallSeconds }), signal);
+      return pool.call(() => readCall(file, { ...limits, stallSeconds }, styleSheets), signal);
     },
     close: pool.close,
   };

@@ -48,10 +48,10 @@ export async function* eachFile(
   intake: IntakeContext,
   aid?: FindingAid,
 ): AsyncIterable<Entry> {
-  yield* entriesOf(sources, intake, aid, async (source, { original, transcription }) => {
+  yield* entriesOf(sources, intake, aid, async (source, { original, transcription, styleSheets }) => {
     const description = aid?.describe(source, source.path);
     const input = description && nextInput([], description);
-    const all = [...(input ? [input] : []), ...inlineInputs(transcription)];
+    const all = [...(input ? [input] : []), ...inlineInputs(transcription, styleSheets)];
     const inputs = all.length > 0 && { inputs: all.map((one, index) => ({ ...one, number: index + 1 })) };
     return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
   });

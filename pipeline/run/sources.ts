@@ -43,6 +43,7 @@ interface Place {
   readonly path: string;
   readonly bytes: Buffer;
   readonly isUpload?: true;
+  readonly delivery?: string | undefined;
 }
 
 /**
@@ -110,8 +111,9 @@ async function* inNamed(
   const stats = await visit(visited, place);
   if (typeof stats === 'string') return yield skip(place, stats);
   const name = path.basename(path.resolve(place.path));
-  if (stats.isDirectory()) return yield* inFolder(visited, place, prefixed ? name : '', options);
-  const source = await namedSource(place, name, stats, options);
+  if (stats.isDirectory())
+    return yield* inFolder(visited, { ...place, delivery: place.path }, prefixed ? name : '', options);
+  const source = await namedSource({ ...place, delivery: path.dirname(place.path) }, name, stats, options);
   if (source.kind === 'zip') yield* await pair(await findInNamedZip(source, prefixed ? name : '', options), options);
   else if (options.transcriptions === false || mayBeText(name)) yield { source };
   else yield* await pair([{ source }, ...(await namesakesOf(visited, place))], options);
@@ -224,7 +226,9 @@ function sourceAt(
 async function textAt(place: Place, relative: string, stats: Size): Promise<Source | null> {
   if (isPlainText(place.path)) return sourceAt(place, relative, stats);
   const head = kindByName(place.path) ? null : await orNull(headOf(place.bytes));
-  return head && textFormatOf(place.path, head) ? { ...sourceAt(place, relative, stats), isFormatted: true } : null;
+  const format = head && textFormatOf(place.path, head);
+  const delivery = format === 'html' && place.delivery;
+  return format ? { ...sourceAt(place, relative, stats), isFormatted: true, ...(delivery && { delivery }) } : null;
 }
 
 async function detectKind(place: Place): Promise<FileKind | null> {
@@ -256,6 +260,7 @@ async function childrenOf(folder: Place): Promise<Place[] | null> {
   const placeOf = (name: Buffer): Place => ({
     path: path.join(folder.path, decodeText(name, 'windows-1252')),
     bytes: Buffer.concat([folder.bytes, Buffer.from(path.sep), name]),
+    delivery: folder.delivery,
   });
   return names?.map(placeOf).sort((one, other) => (one.path < other.path ? -1 : 1)) ?? null;
 }

@@ -23,6 +23,9 @@ export const sourceLimits = {
   markupSteps: 100_000_000,
   /** Line breaks and the characters that start Markdown's markup, each of which can become an element. */
   markdownMarks: 300_000,
+  /** The style sheets that are saved with one web page: their size together, and their number. */
+  styleSheetBytes: 6 * mebibyte,
+  styleSheets: 200,
   /** Word allows 63. */
   tableColumns: 100,
   /** A3 at 600 dpi has 70. */

@@ -5,7 +5,8 @@ import { fileKinds } from './file-kind.ts';
 export type Operation =
   | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' }
   | { readonly kind: 'transcription'; readonly withPages: boolean }
-  | { readonly kind: 'revise'; readonly output?: string }
+  | { readonly kind: 'revise'; readonly output?: string; readonly styleSheets?: string | undefined }
+  | { readonly kind: 'style-sheets'; readonly pages: readonly WebPage[] }
   | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
   | ({ readonly kind: 'typeset'; readonly name: string } & Conversion)
@@ -22,6 +23,13 @@ export interface Image {
   readonly path: string;
   /** For error messages. */
   readonly name: string;
+}
+
+interface WebPage {
+  /** Where it can be read. */
+  readonly copy: string;
+  /** Its path in the folder that is `file`, or its indexes in that ZIP file. */
+  readonly place: string | readonly number[];
 }
 
 /** `file` is a path in base64, because it need not be UTF-8. */

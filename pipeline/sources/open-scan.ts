@@ -19,6 +19,8 @@ import { NotJoined, pageError, type Source } from './source.ts';
 export interface Target {
   readonly maxBytes: number;
   readonly store?: Store;
+  /** The source is opened only to see whether it can be. */
+  readonly isProbe?: boolean;
   /** Is told of each stored document that the new one replaces. */
   onSuperseded?(name: string, id: string): void;
 }

@@ -9,10 +9,13 @@ import { acquireConverter } from './converter.ts';
 import { localFile } from './local-file.ts';
 import { openScan, type Target } from './open-scan.ts';
 import type { Source } from './source.ts';
+import { styleSheetsOf } from './style-sheets.ts';
 
 export interface OpenSource {
   readonly original: Original;
   readonly transcription?: readonly NewPage[];
+  /** Those that were saved with a web page, packed. */
+  readonly styleSheets?: string | undefined;
   /** Removes its temporary files. Call it exactly once. */
   release(): Promise<void>;
 }
@@ -38,7 +41,8 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
           ...(await identify(await localFile(source, converter, target), name, target.maxBytes)),
         };
     const transcription = await openTranscription(opened, images, converter);
-    return { original: { ...original, ...located }, transcription, release: converter.release };
+    const styleSheets = kind === 'text' && !target.isProbe ? await styleSheetsOf(opened, converter) : undefined;
+    return { original: { ...original, ...located }, transcription, styleSheets, release: converter.release };
   } catch (error) {
     await converter.release();
     if (error instanceof MinutebookError || errnoOf(error) === null) throw error;

@@ -3,16 +3,19 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
+import { readInputs } from '../inputs/repository.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
+import { styleSheetsIn } from '../transcriptions/repository.ts';
 import { acquireConverter, type Converter } from './converter.ts';
 import { isTypesetPdf, typesetStart } from './formats.ts';
 
 /** The pages that are read and shown. Null unless the file is a typeset text. */
 export function revisedPdf(store: Store, fileId: string): Promise<Buffer | null> {
   return withTypesetPdf(store, fileId, async (file, converter) => {
+    const styleSheets = styleSheetsIn(await readInputs(store, fileId));
     const output = converter.temporaryFile();
-    await converter.run(file, { kind: 'revise', output }, z.boolean());
+    await converter.run(file, { kind: 'revise', output, styleSheets }, z.boolean());
     return readFile(output);
   });
 }

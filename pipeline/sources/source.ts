@@ -18,6 +18,8 @@ export interface Source {
   readonly kind?: FileKind | 'text';
   /** A text in TEI, Markdown, HTML or DOCX. */
   readonly isFormatted?: true;
+  /** Of a text on disk: the folder that the user named, or the one that holds the named file. Its style sheets may be there. */
+  readonly delivery?: string;
   /** Its `path` is the sender's name for it. */
   readonly isUpload?: true;
   /** The file on disk, if that is not `path`: a ZIP file, or a name that is not UTF-8. */

@@ -33,7 +33,7 @@ export async function asText(find: Find): Promise<Find> {
   }
 }
 
-const target = { maxBytes: readLimits.fileBytes };
+const target = { maxBytes: readLimits.fileBytes, isProbe: true };
 
 async function holdsMeeting(source: Source): Promise<boolean> {
   const converter = await acquireConverter();

@@ -1,11 +1,14 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
+import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { type PageModel, pageModel, type ReadDocument, readDocument } from '../../schemas/pages.ts';
 import { recoverGlyphs } from '../glyphs/recovery.ts';
+import { readInputs } from '../inputs/repository.ts';
 import { gzipped, readCache } from '../store/cache.ts';
 import { keys } from '../store/keys.ts';
 import type { Store } from '../store/store.ts';
 import { withTranscription } from '../transcriptions/apply.ts';
+import { styleSheetsIn } from '../transcriptions/repository.ts';
 import type { Carried, Context, Original, Stage } from './stage.ts';
 import { labelOf } from './versions.ts';
 
@@ -18,16 +21,24 @@ const cachedDocument = readDocument.extend({
 export const read: Stage<Original, Carried<ReadDocument>> = {
   ...labelOf('read'),
   async run(original, context) {
-    const key = keys.pages(original.sha256, context.build.readVersion);
+    const inputs = context.inputs ?? (await readInputs(context.store, original.sha256));
+    const styleSheets = styleSheetsIn(inputs);
+    const variant = styleSheets ? `-${hash('sha256', styleSheets).slice(0, 12)}` : '';
+    const key = keys.pages(original.sha256, context.build.readVersion + variant);
     const kept = await readCache(key, cachedDocument, context);
-    const document = kept ?? (await readAndKeep(original, key, context));
+    const document = kept ?? (await readAndKeep(original, key, context, styleSheets));
     const recovered = await recoverGlyphs(document, original, context);
-    return { original, content: await withTranscription(recovered, original, context) };
+    return { original, content: await withTranscription(recovered, original, { ...context, inputs }) };
   },
 };
 
-async function readAndKeep(original: Original, key: string, { store, read, signal }: Context): Promise<ReadDocument> {
-  const document = await read(original.path, signal);
+async function readAndKeep(
+  original: Original,
+  key: string,
+  { store, read, signal }: Context,
+  styleSheets?: string,
+): Promise<ReadDocument> {
+  const document = await read(original.path, signal, styleSheets);
   if (isWhole(document)) await keep(store, key, document);
   return document;
 }

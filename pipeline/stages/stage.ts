@@ -66,8 +66,8 @@ export interface Context extends DocumentOptions {
   /** Is given the candidates and annotations of each meeting, for `extract --explain` and suggestions. */
   readonly onAnnotated?: ((found: Found, annotated: Annotated) => void) | undefined;
   readonly signal: AbortSignal;
-  /** Reads a PDF in the sandbox; rejects with a MinutebookError. */
-  read(path: string, signal: AbortSignal): Promise<ReadDocument>;
+  /** Reads a PDF in the sandbox; rejects with a MinutebookError. `styleSheets` are those stored with a web page. */
+  read(path: string, signal: AbortSignal, styleSheets?: string): Promise<ReadDocument>;
   /**
    * Runs OCR on one page of a PDF in the sandbox. A page that fails is a result with a code in `failed`;
    * rejects only with a transient error, or the reason of `signal`.

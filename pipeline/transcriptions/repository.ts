@@ -35,7 +35,12 @@ const pageEntry = pageTranscription.extend({
 });
 export type PageEntry = z.infer<typeof pageEntry>;
 
-const transcriptionInput = z.strictObject({ formatVersion: z.literal(1), pages: z.array(pageEntry) });
+const transcriptionInput = z.strictObject({
+  formatVersion: z.literal(1),
+  pages: z.array(pageEntry),
+  /** Of a web page, whose text they decide as a transcription does that of a scan. Gzipped JSON, in base64. */
+  styleSheets: z.string().optional(),
+});
 
 export interface NewPage {
   readonly entry: PageEntry;
@@ -63,10 +68,15 @@ export function pathsOf(pages: readonly NewPage[] = []): string[] | undefined {
 
 export const isTranscription = ({ kind }: DocumentInput): boolean => kind === 'transcription';
 
-export function entriesOf(input: DocumentInput | undefined): PageEntry[] {
-  if (input === undefined) return [];
+export const entriesOf = (input: DocumentInput | undefined): PageEntry[] => dataOf(input).pages;
+
+export const styleSheetsIn = (inputs: readonly DocumentInput[]): string | undefined =>
+  dataOf(inputs.findLast(isTranscription)).styleSheets;
+
+function dataOf(input: DocumentInput | undefined): z.infer<typeof transcriptionInput> {
+  if (input === undefined) return { formatVersion: 1, pages: [] };
   const parsed = transcriptionInput.safeParse(input.data);
-  if (parsed.success) return parsed.data.pages;
+  if (parsed.success) return parsed.data;
   throw new MinutebookError(
     'store_corrupt',
     `Input ${input.number} is not a transcription that this version can read.`,
@@ -103,7 +113,20 @@ export async function supplyTranscription(store: Store, id: string, pages: reado
     for (const page of pages) if (replaces(page, byPage.get(page.entry.page))) byPage.set(page.entry.page, page.entry);
     const merged = [...byPage.values()].sort((one, other) => one.page - other.page);
     if (isDeepStrictEqual(merged, earlier)) return null;
-    return { kind: 'transcription', at: null, data: { formatVersion: 1, pages: merged } };
+    return { kind: 'transcription', at: null, data: { ...dataOf(inputs.findLast(isTranscription)), pages: merged } };
+  });
+  return appended !== null;
+}
+
+/** A web page that is imported again without its style sheets keeps them. True if anything changed. */
+export async function supplyStyleSheets(store: Store, id: string, styleSheets: string | undefined): Promise<boolean> {
+  if (styleSheets === undefined) return false;
+  await markTranscriptions(store);
+  const appended = await appendInput(store, id, (inputs) => {
+    const earlier = dataOf(inputs.findLast(isTranscription));
+    return earlier.styleSheets === styleSheets
+      ? null
+      : { kind: 'transcription', at: null, data: { ...earlier, styleSheets } };
   });
   return appended !== null;
 }
@@ -117,9 +140,10 @@ function replaces({ bytes, over }: NewPage, earlier: PageEntry | undefined): boo
 }
 
 /** For a run without a store. */
-export function inlineInputs(pages: readonly NewPage[] = []): Omit<DocumentInput, 'number'>[] {
+export function inlineInputs(pages: readonly NewPage[] = [], styleSheets?: string): Omit<DocumentInput, 'number'>[] {
   const entries = pages.map(({ entry, bytes }) => ({ ...entry, inline: bytes.toString('base64') }));
-  return entries.length > 0 ? [{ kind: 'transcription', at: null, data: { formatVersion: 1, pages: entries } }] : [];
+  const data = { formatVersion: 1, pages: entries, ...(styleSheets && { styleSheets }) };
+  return entries.length > 0 || styleSheets ? [{ kind: 'transcription', at: null, data }] : [];
 }
 
 /** Throws `store_corrupt` if it is missing or damaged. */

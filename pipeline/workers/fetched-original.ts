@@ -39,9 +39,9 @@ export async function openFetching(original: Original, context: Omit<Context, 'n
     original: { ...original, path: file },
     context: {
       ...context,
-      read: async (source, signal) => {
+      read: async (source, signal, styleSheets) => {
         await demand();
-        return context.read(source, signal);
+        return context.read(source, signal, styleSheets);
       },
       recognise: async (order, signal) => {
         await demand();

@@ -33,10 +33,10 @@ export function stagedPages({ sha256 }: Original, context: Context): StagedPages
   return {
     context: {
       ...context,
-      async read(path, signal) {
+      async read(path, signal, styleSheets) {
         const handed = await readCache(key, readDocument, context);
         taken = handed !== null;
-        return handed ?? context.read(path, signal);
+        return handed ?? context.read(path, signal, styleSheets);
       },
     },
     async release() {

@@ -1,7 +1,10 @@
 // `minutebook corrections`: lists, makes and undoes corrections, and exports reviewed documents.
 
 import type { Command } from 'commander';
+import { uncheckedPages } from '../../../extractors/access/unchecked.ts';
 import { correctOnce } from '../../../pipeline/corrections/local.ts';
+import { findCorrections } from '../../../pipeline/corrections/state.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { addExamples } from '../examples.ts';
 import { doubtsHint } from '../masks/doubts.ts';
@@ -12,6 +15,7 @@ import { shownDigits } from '../views/report-view.ts';
 import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
 import { decideEverywhere, listRecurring } from './recurring.ts';
+import { releaseAll } from './release.ts';
 import {
   exportGold,
   listCorrections,
@@ -82,11 +86,6 @@ const editCommands: readonly (readonly [
     'leave quoted text public, and stop suggesting a mask for it',
     (quotes, place) => quotes.map((quote) => ({ op: 'dismiss-mask', selection: { quote, ...place } })),
   ],
-  [
-    'release <id> <page...>',
-    'let the public see scanned pages that were not checked for blacked-out words',
-    (pages) => pages.map((page) => ({ op: 'release', page: Number(page) })),
-  ],
   ['clear <id>', 'clear a document for publication, without confirming its facts', () => ({ op: 'clear' })],
   [
     'add-boundary <id> <quote>',
@@ -151,6 +150,29 @@ export function addCorrections(program: Command): void {
       await save(id, await editsOf(args, { page, occurrence }, everywhere), command);
     });
   }
+  command
+    .command('release <id> [page...]')
+    .description('let the public see pages that were not checked for hidden words (default: all of them)')
+    .action(async (id: string, named: string[]) => {
+      const pages =
+        named.length > 0
+          ? named.map(Number)
+          : uncheckedPages((await findCorrections(await storeOf(command), id)).record);
+      if (pages.length === 0)
+        throw new MinutebookError('bad_args', 'No page of this meeting is withheld as unchecked.');
+      await save(
+        id,
+        pages.map((page) => ({ op: 'release', page })),
+        command,
+      );
+    });
+  command
+    .command('release-all [path]')
+    .description('list the withheld web pages and Word files from an imported folder or ZIP file (default: all)')
+    .option('--apply', 'release them')
+    .action((delivery: string | undefined, { apply }: { apply?: true }) =>
+      releaseAll(delivery, apply === true, command),
+    );
   command
     .command('gold <dir>')
     .description('export reviewed documents for `evaluate` and `learn`')

@@ -1,8 +1,9 @@
-// Clears several documents for publication, or withdraws their clearances, after a confirmation.
+// Clears several documents for publication, withdraws their clearances or releases their pages, after a confirmation.
 
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
+import { uncheckedText } from '../../../extractors/access/unchecked.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
 import { contradictoryVotes } from '../../../schemas/contradictory-votes.ts';
@@ -27,7 +28,7 @@ export interface Selected {
 }
 
 interface ClearProps {
-  readonly op: 'clear' | 'withdraw';
+  readonly op: 'clear' | 'withdraw' | 'release';
   readonly documents: readonly Selected[];
   onClose(hasRun: boolean): void;
 }
@@ -48,9 +49,9 @@ export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
     async mutationFn() {
       for (const selected of documents) {
         if (!isOpen.current) return;
-        const obstacle = await (op === 'clear' ? clear(selected, isCareful) : withdraw(selected)).catch(
-          (error: Error) => error.message,
-        );
+        const obstacle = await { clear, withdraw, release }
+          [op](selected, isCareful)
+          .catch((error: Error) => error.message);
         setResults((earlier) => [...earlier, { ...selected, obstacle }]);
       }
     },
@@ -105,6 +106,14 @@ async function clear({ id, revision }: Selected, isCareful: boolean): Promise<st
   if (isCareful && undecidedDisputes(state.record).length > 0) return 'disputed';
   if (isCareful && contradictoryVotes(state.record).length > 0) return 'contradictory';
   await corrections(id, { revision: revision ?? state.revision, edits: [{ op: 'clear' }] });
+  return null;
+}
+
+async function release({ id, revision }: Selected): Promise<string | null> {
+  const state = await corrections(id);
+  const edits = uncheckedText(state.record).map((page): Edit => ({ op: 'release', page }));
+  if (edits.length === 0) return 'notText';
+  await corrections(id, { revision: revision ?? state.revision, edits });
   return null;
 }
 

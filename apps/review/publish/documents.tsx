@@ -1,4 +1,4 @@
-// Lists the documents by what the public gets of them, and lets the user select some to clear or withdraw.
+// Lists the documents by what the public gets of them, and lets the user select some to clear, withdraw or release.
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
@@ -52,8 +52,8 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
   const [isConfirming, setConfirming] = useState(false);
   const [previewed, setPreviewed] = useState<Row | null>(null);
   const selectAll = useMutation({ mutationFn: () => wholeList(filters, query.data ?? []), onSuccess: setSelected });
-  const isSelectable = filters.publication !== 'withheld';
-  const op = filters.publication === 'public' ? 'withdraw' : 'clear';
+  const op = ({ waiting: 'clear', public: 'withdraw', withheld: 'release' } as const)[filters.publication];
+  const isSelectable = op !== 'release' || query.data?.some(({ withheld }) => withheld[0]?.reason === 'unchecked');
   const toggle = (row: Row, isOn: boolean): void =>
     setSelected(isOn ? [...selected, row] : selected.filter(({ id }) => id !== row.id));
   const rowOf = (row: Row): ReactNode => (
@@ -73,7 +73,7 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
         <small className="muted">{row.name}</small>
         <Details row={row} />
       </div>
-      {isSelectable && (
+      {op !== 'release' && (
         <Button small onClick={() => setPreviewed(row)}>
           {t.preview}
         </Button>

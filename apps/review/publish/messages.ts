@@ -55,6 +55,12 @@ export const messages = defineMessages({
       warning: 'They stay on a website that is already online until you build it again and replace it.',
       done: (count: number, all: number) => `Withdrawn: ${count} of ${all}.`,
     },
+    release: {
+      action: (count: number) => `Release ${count ? documents(count) : 'pages'}`,
+      warning:
+        'These web pages and Word files may hold text that the original hides. Compare them with the originals first. Closed business stays withheld, and each document still needs a clearance.',
+      done: (count: number, all: number) => `Released: ${count} of ${all}.`,
+    },
     careful:
       'Skip documents with something to decide: a suggested mask, a possible match of a masked name, a sensitive matter, a dispute, a vote that contradicts itself, or new text since they were cleared',
     obstacles: byCode({
@@ -63,6 +69,7 @@ export const messages = defineMessages({
       sensitive: 'Skipped. It names a person in a sensitive matter. Open it, and decide under “To check”.',
       contradictory: 'Skipped. A vote contradicts itself. Open it, and check the vote under “To check”.',
       disputed: 'Skipped. It has a disputed fact. Open it, and decide under “To check”.',
+      notText: 'Skipped. It is a scan, or withheld for another reason. Open it to see why.',
       lapsed: 'Skipped. Open it, and read the new text.',
       reviewed: 'It was cleared by its review. Open it, and undo the review under “History”.',
     }),
@@ -178,6 +185,12 @@ export const messages = defineMessages({
       warning: 'De bliver på en hjemmeside, som allerede er online, indtil du bygger den igen og udskifter den.',
       done: (count, all) => `Trukket tilbage: ${count} af ${all}.`,
     },
+    release: {
+      action: (count) => `Frigiv siderne${count ? ` i ${dokumenter(count)}` : ''}`,
+      warning:
+        'Disse websider og Word-filer kan rumme tekst, som originalen skjuler. Sammenhold dem først med originalerne. Lukkede punkter er stadig tilbageholdt, og hvert dokument skal stadig frigives til offentliggørelse.',
+      done: (count, all) => `Sider frigivet i ${count} af ${all}.`,
+    },
     careful:
       'Spring dokumenter over, hvor noget skal afgøres: en foreslået maskering, et muligt maskeret navn, en følsom sag, en uenighed, en selvmodsigende afstemning eller ny tekst siden frigivelsen',
     obstacles: {
@@ -186,6 +199,7 @@ export const messages = defineMessages({
       sensitive: 'Sprunget over. Det nævner en person i en følsom sag. Åbn det, og tag stilling til navnet.',
       contradictory: 'Sprunget over. En afstemning modsiger sig selv. Åbn det, og kontrollér afstemningen.',
       disputed: 'Sprunget over. Der er uenighed om en oplysning. Åbn det, og vælg en læsning.',
+      notText: 'Sprunget over. Det er scannet eller tilbageholdt af en anden grund. Åbn det for at se hvorfor.',
       lapsed: 'Sprunget over. Åbn det, og læs den nye tekst.',
       reviewed: 'Det blev frigivet ved gennemgangen. Åbn det, og fortryd gennemgangen under “Historik”.',
     },

@@ -2,7 +2,7 @@
 import type { Anchor } from '../../../schemas/anchor.ts';
 import type { Mask } from '../../../schemas/correction.ts';
 import type { MeetingRange } from '../../../schemas/input.ts';
-import { resolveAnchor, wordsAt } from '../../annotations/anchor.ts';
+import { afterReflow, resolveAnchor, wordsAt } from '../../annotations/anchor.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, disjoint, hull, overlap } from '../../annotations/spans.ts';
 import type { Publication } from '../../assemble/facts.ts';
@@ -90,6 +90,8 @@ function locateMask(
     if (!span) return [];
     return next && next.start >= span.end && next.start - span.end <= maxGap ? hull([span, next]) : span;
   });
+  // In a text that was typeset afresh, another occurrence of the words may have moved into their place.
+  selected.push(...lines.flatMap(({ anchor }) => afterReflow(layout, anchor) ?? []));
   const seen = [...(everywhere ?? []), ...corrected].flatMap((anchor) => locate(anchor) ?? []);
   const matches = everywhere ? matchesOnPages(layout, quote, language, selected.length + seen.length > 0) : [];
   const widened = (spans: readonly Span[]): Span[] => merged(spans.map((span) => wholeWords(layout.text, span)));

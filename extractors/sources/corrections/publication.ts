@@ -2,6 +2,7 @@
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/input.ts';
 import type { MinutesRecord, Review } from '../../../schemas/record.ts';
+import { uncheckedPages } from '../../access/unchecked.ts';
 import { byStart } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import type { MinutesFacts, Publication } from '../../assemble/facts.ts';
@@ -65,7 +66,11 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
       `The text that correction ${number} masks is no longer found, so the document is withheld from the public. Mask the text again, then undo correction ${number}.`,
     ),
   );
-  const paths = pages.flatMap(({ number }, i) => (released.includes(number) ? `/extraction/pages/${i}/unchecked` : []));
+  // A text has one warning for all its pages.
+  const isPending = facts.segmented.layout.info.typeset?.doubt && uncheckedPages({ ...record, review }).length > 0;
+  const paths = pages.flatMap(({ number }, i) =>
+    released.includes(number) && !isPending ? `/extraction/pages/${i}/unchecked` : [],
+  );
   const own = record.issues.map(
     (issue): Issue => (paths.includes(issue.path) ? { ...issue, severity: 'info', dismissed: true } : issue),
   );

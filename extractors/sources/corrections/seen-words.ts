@@ -46,8 +46,9 @@ export function newlyPublic(
   const openedAt = overlapIndex(opened);
   const header = headerFacts(record).filter((evidence) => !isCorrected({ evidence }));
   const all = exposedWords(record, layout, header, opened.length > 0);
+  const repeated = new Set(layout.info.typeset?.repeatedWords);
   const shown = all
-    .filter((word) => word.exposure < exposure.closed)
+    .filter((word) => word.exposure < exposure.closed && !repeated.has(word.key))
     .map((word) => (openedAt(word).length > 0 ? { ...word, exposure: exposure.closed } : word));
   const isPaged = layout.info.typeset?.revised !== 'reflowed' && seen.every(({ page }) => page !== null);
   const seenOn = Map.groupBy(seen, ({ page }) => (isPaged ? page : null));

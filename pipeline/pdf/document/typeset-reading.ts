@@ -11,11 +11,14 @@ export async function readTypesetPdf(
   bytes: Uint8Array,
   limits: ReadLimits,
   emit: (page: PageModel | null) => void,
+  styleSheets?: string,
 ): Promise<DocumentInfo> {
-  const { pdf, typeset } = await revise(Buffer.from(bytes.buffer), () => emit(null)).catch((error: unknown) => {
-    const { code, message } = problemOf(error, 'text');
-    throw new DocumentError(code, message);
-  });
+  const { pdf, typeset } = await revise(Buffer.from(bytes.buffer), () => emit(null), styleSheets).catch(
+    (error: unknown) => {
+      const { code, message } = problemOf(error, 'text');
+      throw new DocumentError(code, message);
+    },
+  );
   let hasImages = false;
   const info = await readPdf(typeset.revised ? new Uint8Array(pdf) : bytes, limits, (page) => {
     hasImages ||= page.images.length > 0;

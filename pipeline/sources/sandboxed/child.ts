@@ -11,6 +11,7 @@ const subjects: Readonly<Record<string, string>> = {
   wrap: 'scan',
   typeset: 'text',
   revise: 'text',
+  'style-sheets': 'text',
   'one-page': 'scan',
   'page-count': 'scan',
   'holds-meeting': 'text',
@@ -22,8 +23,8 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   const progress = (): void => emit(null);
   const file = Buffer.from(request.file, 'base64');
   if (request.kind === 'typeset') return (await import('./typeset.ts')).typeset(file, request, progress);
-  if (request.kind === 'revise')
-    return (await import('./revision/revise.ts')).reviseFile(file, request.output, progress);
+  if (request.kind === 'revise') return (await import('./revision/revise.ts')).reviseFile(file, request, progress);
+  if (request.kind === 'style-sheets') return (await import('./saved-sheets.ts')).savedSheets(file, request);
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);
   if (request.kind === 'page-count') return (await import('./tiff.ts')).pageCount(file);

@@ -5,6 +5,7 @@ import { closeSync, createWriteStream, openSync, rmSync, statSync } from 'node:f
 import { pipeline } from 'node:stream/promises';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
+import { memoised } from '../../../extractors/memoised.ts';
 import { MinutebookError } from '../../errors.ts';
 import { isHidden } from '../../local-paths.ts';
 import { isTranscriptionFile } from '../../transcriptions/detect.ts';
@@ -123,17 +124,40 @@ export async function entryReader(
 const opened: { readonly key: string; readonly zip: Zip }[] = [];
 
 export async function unzipEntry(file: Buffer, request: Extract<Operation, { kind: 'unzip' }>): Promise<void> {
+  const { zip, entry } = await entryAt(file, request.entry);
+  checkSize(entry.uncompressedSize, request.maxBytes, 'file');
+  await pipeline(contentOf(zip.reader, entry), createWriteStream(request.output));
+}
+
+const pathOf = (entry: Entry): string => pathSegments(nameOf(entry)).join('/');
+const entriesByPath = memoised((zip: Zip) => new Map(zip.entries.map((entry) => [pathOf(entry).toLowerCase(), entry])));
+
+/** The path of an entry, and a function that reads the other files of the same ZIP file by theirs, in any case. */
+export async function siblingsOf(
+  file: Buffer,
+  indexes: readonly number[],
+): Promise<{ page: string; read(path: string, maxBytes: number): Promise<Buffer | undefined> }> {
+  const { zip, entry } = await entryAt(file, indexes);
+  const read = async (path: string, maxBytes: number): Promise<Buffer | undefined> => {
+    const found = entriesByPath(zip).get(path.normalize().toLowerCase());
+    if (!found || found.uncompressedSize > maxBytes || found.externalFileAttributes >>> 28 === unixSymbolicLink)
+      return undefined;
+    return Buffer.concat(await Array.fromAsync(contentOf(zip.reader, found)));
+  };
+  return { page: pathOf(entry), read };
+}
+
+/** `indexes` are those in the ZIP file and then in each nested one. */
+async function entryAt(file: Buffer, indexes: readonly number[]): Promise<{ zip: Zip; entry: Entry }> {
   const { size, mtimeMs } = statSync(file);
   let zip = await cached(0, `${file.toString('hex')} ${size} ${mtimeMs}`, () => openZip(file));
-  for (const [level, index] of request.entry.entries()) {
+  for (const [level, index] of indexes.entries()) {
     const entry = zip.entries[index];
-    if (entry === undefined) throw new Error('the ZIP file changed during the import');
-    if (level < request.entry.length - 1) zip = await cached(level + 1, String(index), () => openNested(zip, entry));
-    else {
-      checkSize(entry.uncompressedSize, request.maxBytes, 'file');
-      await pipeline(contentOf(zip.reader, entry), createWriteStream(request.output));
-    }
+    if (entry === undefined) break;
+    if (level === indexes.length - 1) return { zip, entry };
+    zip = await cached(level + 1, String(index), () => openNested(zip, entry));
   }
+  throw new Error('the ZIP file changed during the import');
 }
 
 async function cached(level: number, key: string, open: () => Promise<Zip>): Promise<Zip> {

@@ -86,9 +86,9 @@ describe('a word in a web page', () => {
   });
 
   it.each([
-    [`${link}<p class=internal>WORD`, 'style sheet in another file'],
-    ['<style>@import "site.css";</style><p id=memo>WORD', 'style sheet in another file'],
-    [link + inline('color:var(--paper)'), 'style sheet in another file'],
+    [`${link}<p class=internal>WORD`, 'style sheet that was not saved'],
+    ['<style>@import "site.css";</style><p id=memo>WORD', 'style sheet that was not saved'],
+    [link + inline('color:var(--paper)'), 'style sheet that was not saved'],
     ['<p id=memo>WORD<script>document.querySelector("#memo").hidden = true</script>', 'script'],
     ['<style>body{height:20px;overflow:hidden}</style><p>WORD', 'clip'],
     ['<p><span style="position:absolute"><img width=90 height=20></span><p>WORD', 'cover'],

@@ -15,6 +15,10 @@ export const privacyMessages = defineMessages({
       misaligned: 'The text does not line up with the image.',
     },
     uncheckedHint: 'Compare the text with the page, and mask what is blacked out before you release it.',
+    uncheckedText: 'The document is withheld, because the original may hide some of its text.',
+    textHint:
+      'If it is a web page, save it as “Web page, complete” and import it with its folder, in a ZIP file. Otherwise compare the text with the original, and mask what is hidden there before you release it.',
+    releaseText: 'Release all pages',
     layer: 'Text that would become public',
     release: (page: number) => `Release page ${page}`,
     newText: 'The clearance has lapsed, because these words have become public since. Check them, and clear it again.',
@@ -37,6 +41,10 @@ export const privacyMessages = defineMessages({
     outdated:
       'Tilbageholdt, til det er læst igen: det kan rumme tekst, som originalen skjuler. Kør minutebook reextract --apply.',
     uncheckedHint: 'Sammenhold teksten med siden, og maskér det overstregede, før du frigiver den.',
+    uncheckedText: 'Dokumentet er tilbageholdt, fordi originalen kan skjule noget af teksten.',
+    textHint:
+      'Er det en webside, så gem den som “Webside, komplet”, og importér den med sin mappe i en ZIP-fil. Ellers skal du sammenholde teksten med originalen og maskere det skjulte, før du frigiver den.',
+    releaseText: 'Frigiv alle sider',
     layer: 'Tekst, der bliver offentlig',
     release: (page) => `Frigiv side ${page}`,
     newText: 'Frigivelsen er bortfaldet, fordi disse ord siden er blevet offentlige. Kontrollér dem, og frigiv igen.',

@@ -1,7 +1,7 @@
 // Says why text is withheld or must be seen again: unchecked pages, words that are new since a clearance, and closures.
 import type { ReactNode } from 'react';
 import { isClosedDocument } from '../../../../extractors/access/closed-text.ts';
-import { pagesOf, uncheckedPages } from '../../../../extractors/access/unchecked.ts';
+import { pagesOf, uncheckedPages, uncheckedText } from '../../../../extractors/access/unchecked.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import type { Item } from '../../../../schemas/record.ts';
 import { useMessages } from '../../frame/language.tsx';
@@ -42,7 +42,7 @@ export function PrivacyNotices(): ReactNode {
   );
 }
 
-/** One page at a time, because each must be looked at. */
+/** A scan's pages are released one at a time, because each must be looked at. A text's have one cause. */
 function UncheckedPages(): ReactNode {
   const t = useMessages(privacyMessages);
   const { show } = useMessages(messages);
@@ -52,11 +52,14 @@ function UncheckedPages(): ReactNode {
   const page = pages.includes(view.currentPage) ? view.currentPage : pages[0];
   const cause = record.extraction.pages.find(({ number }) => number === page)?.unchecked;
   if (page === undefined || cause === undefined) return null;
-  const lines = view.index.data?.pages.find(({ number }) => number === page)?.lines ?? [];
+  const isText = uncheckedText(record).length > 0;
+  const released = isText ? pages : [page];
+  const lines = view.index.data?.pages.flatMap((each) => (released.includes(each.number) ? each.lines : [])) ?? [];
   return (
     <div className="notice warning privacy">
       <p>
-        <strong>{t.unchecked(page, pages.length - 1)}</strong> {t.causes[cause]} {t.uncheckedHint}
+        <strong>{isText ? t.uncheckedText : t.unchecked(page, pages.length - 1)}</strong>{' '}
+        {isText ? t.textHint : `${t.causes[cause]} ${t.uncheckedHint}`}
       </p>
       <details key={page}>
         <summary>{t.layer}</summary>
@@ -67,8 +70,8 @@ function UncheckedPages(): ReactNode {
           {show}
         </Button>
         {canReview && (
-          <Button small onClick={() => editor.save({ op: 'release', page })}>
-            {t.release(page)}
+          <Button small onClick={() => editor.save(released.map((page) => ({ op: 'release', page }) as const))}>
+            {isText ? t.releaseText : t.release(page)}
           </Button>
         )}
       </div>

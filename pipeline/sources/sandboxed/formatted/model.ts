@@ -43,6 +43,17 @@ export interface Section {
   readonly markings: readonly Marking[];
 }
 
+/** Style sheets by their address, which is relative to the web page. */
+export type SavedSheets = ReadonlyMap<string, string>;
+
+/**
+ * Asks for the reading that is extracted and shown. Without it, a file is read for the stored PDF, whose hash is the
+ * document's id. That reading must not change, so every improvement depends on these options.
+ */
+export interface RevisionOptions {
+  readonly styleSheets?: SavedSheets | undefined;
+}
+
 /** Only `blocks` and `footer` decide the document's id. */
 export interface FormattedText {
   readonly blocks: readonly Block[];
@@ -52,9 +63,26 @@ export interface FormattedText {
   readonly omitted?: Omitted;
   /** Why it is unknown what a reader sees, as a clause after "because". A reviewer must then release the pages. */
   readonly doubt?: string | undefined;
+  /** As the file declares it, in BCP 47. */
+  readonly language?: string | undefined;
+  /** Its text cannot keep the places that it has in the stored PDF. */
+  readonly isRearranged?: boolean;
+  /** The heads of table columns, which are repeated before each of their cells. */
+  readonly labels?: readonly string[];
 }
 
 export const paragraphsIn = (blocks: readonly Block[]): Paragraph[] =>
   blocks.flatMap((block) => ('rows' in block ? block.rows.flat().flatMap((cell) => cell.paragraphs) : block));
 
 export const plainText = ({ runs }: Paragraph): string => runs.map(({ text }) => text).join('');
+
+/** Removes the matches of a global pattern, which may span several runs. */
+export function withoutMatches(paragraph: Paragraph, pattern: RegExp): Paragraph {
+  const marked = plainText(paragraph).replace(pattern, (match) => '\0'.repeat(match.length));
+  let end = 0;
+  const runs = paragraph.runs.map((run) => {
+    end += run.text.length;
+    return { ...run, text: marked.slice(end - run.text.length, end).replaceAll('\0', '') };
+  });
+  return { ...paragraph, runs: runs.filter(({ text }) => text !== '') };
+}

@@ -21,21 +21,27 @@ interface Line {
 
 const character = pitch * a4.size;
 /** In characters. Columns are narrowed until the table fits, but not below `cell`. */
-const widths = { level: 3, deepest: 24, gutter: 4, table: 110, cell: 16 } as const;
-const footerLines = 3;
+const widths = { level: 3, deepest: 24, gutter: 4, table: 110, cell: 16, word: 80, page: 2_000 } as const;
+export const footerLines = 3;
 const pageBreak: Line = { text: '\f', fonts: '' };
 
 export interface MarkedPage extends TextPage {
   readonly markings?: readonly Marking[];
+  /** A column of one of its tables was widened for a long word. */
+  readonly isWidened?: boolean;
 }
 
 export const closingKey = (markings: readonly Marking[] = []): string =>
   markings.flatMap(({ text, closes }) => (closes ? text : [])).join('\n');
 
-/** A marking closes whole pages, so one of the `sections` starts a page if it is closed otherwise than the last. */
+/**
+ * A marking closes whole pages, so one of the `sections` starts a page if it is closed otherwise than the last.
+ * `keepsWords` is for revised pages: the stored ones cut a word that is longer than its column is wide.
+ */
 export function formattedPages(
   { blocks, footer = [] }: FormattedText,
   sections: readonly Section[] = [],
+  keepsWords = false,
 ): MarkedPage[] {
   const lengths = blocks.flatMap((block) => ('runs' in block ? plainText(block).split(/[\n\f]/) : []));
   const { limit } = lineLimit(lengths.map((line) => line.trim().length));
@@ -45,7 +51,7 @@ export function formattedPages(
     const markings = starts.get(index) ?? sheets.markings;
     if (closingKey(markings) !== closingKey(sheets.markings)) sheets.add(pageBreak);
     sheets.markings = markings;
-    if ('rows' in block) setTable(sheets, block);
+    if ('rows' in block) setTable(sheets, block, keepsWords);
     else for (const line of linesOf(block, limit)) sheets.add(line);
     sheets.skipLine();
   }
@@ -56,7 +62,7 @@ export function formattedPages(
 }
 
 class Sheets {
-  readonly pages: { lines: TypedLine[]; strokes: Stroke[]; markings: readonly Marking[] }[] = [];
+  readonly pages: { lines: TypedLine[]; strokes: Stroke[]; markings: readonly Marking[]; isWidened?: boolean }[] = [];
   markings: readonly Marking[] = [];
   /** Of the widest text, in characters. */
   columns: number;
@@ -150,18 +156,21 @@ function typedLines({ runs }: Paragraph, limit: number): Line[] {
 }
 
 /** Draws a box around each cell, so that its lines are read together. */
-function setTable(sheets: Sheets, table: Table): void {
-  const starts = columnStarts(table);
+function setTable(sheets: Sheets, table: Table, keepsWords: boolean): void {
+  const narrow = columnStarts(table);
+  const starts = keepsWords ? widened(table, narrow) : narrow;
+  const isWidened = starts.at(-1) !== narrow.at(-1);
   const startOf = (column: number): number => starts[column] ?? 0;
-  const widthOf = ({ column, span }: Cell): number => startOf(column + span) - startOf(column) - widths.gutter;
+  const linesIn = (cell: Cell, own: readonly number[]): Line[] =>
+    cell.paragraphs.flatMap((paragraph) => linesOf(paragraph, widthOf(cell, own))).filter(({ text }) => text.trim());
   const edgeOf = (column: number): number => a4.margin + (startOf(column) - widths.gutter / 2) * character;
   sheets.columns = Math.max(sheets.columns, (starts.at(-1) ?? 0) - widths.gutter);
   for (const cells of table.rows) {
-    const texts = cells.map((cell) =>
-      cell.paragraphs.flatMap((paragraph) => linesOf(paragraph, widthOf(cell))).filter(({ text }) => text.trim()),
-    );
+    const texts = cells.map((cell) => linesIn(cell, starts));
+    // A row keeps its height, so that the text after it, and with that a volume's meetings, keep their places.
+    const stored = isWidened ? cells.map((cell) => linesIn(cell, narrow)) : [];
     const edges = [0, ...cells.flatMap(({ column, span }) => [column, column + span]), starts.length - 1].map(edgeOf);
-    const height = Math.max(...texts.map(({ length }) => length));
+    const height = Math.max(...[...texts, ...stored].map(({ length }) => length));
     if (!sheets.fits(Math.min(height, 10))) sheets.add(pageBreak);
     let top: number | null = null;
     for (let row = 0; row < height; row++) {
@@ -172,10 +181,32 @@ function setTable(sheets: Sheets, table: Table): void {
       sheets.baseline += a4.leading / 2;
       const [upper, lower] = [top, sheets.baseline];
       const level = [upper, lower].map((y): Stroke => [edges[0] ?? 0, y, edges.at(-1) ?? 0, y]);
-      sheets.pages.at(-1)?.strokes.push(...level, ...[...new Set(edges)].map((x): Stroke => [x, upper, x, lower]));
+      const page = sheets.pages.at(-1);
+      if (page && isWidened) page.isWidened = true;
+      page?.strokes.push(...level, ...[...new Set(edges)].map((x): Stroke => [x, upper, x, lower]));
       top = null;
     }
   }
+}
+
+const widthOf = ({ column, span }: Cell, starts: readonly number[]): number =>
+  (starts[column + span] ?? 0) - (starts[column] ?? 0) - widths.gutter;
+
+/** Moves the columns apart until each cell has room for its longest word. */
+function widened({ rows }: Table, narrow: readonly number[]): number[] {
+  const starts = [...narrow];
+  for (const cell of rows.flat())
+    for (const paragraph of cell.paragraphs) {
+      const words = printable(plainText(paragraph).replace(/\s/g, ' ')).split(' ');
+      const longest = words.reduce((most, { length }) => Math.max(most, length), 0);
+      const indent = Math.min(paragraph.level * widths.level, widths.deepest);
+      const width = widthOf(cell, starts);
+      if (longest + Math.min(indent, Math.floor(width / 4)) <= width) continue;
+      const more = Math.min(Math.min(longest, widths.word) + indent - width, widths.page - (starts.at(-1) ?? 0));
+      for (let at = cell.column + cell.span; more > 0 && at < starts.length; at++)
+        starts[at] = (starts[at] ?? 0) + more;
+    }
+  return starts;
 }
 
 /** In characters, and then where another column would start. */

@@ -6,7 +6,7 @@ import { sourceLimits } from '../../limits.ts';
 import { decodeDeclared, decodePlainText } from '../plain-text.ts';
 import { checkText } from '../problems.ts';
 import type { TextFile } from '../text-pdf.ts';
-import { type FormattedText, paragraphsIn, plainText } from './model.ts';
+import { type FormattedText, paragraphsIn, plainText, type RevisionOptions } from './model.ts';
 import { formattedPages } from './pages.ts';
 
 const formats = {
@@ -28,18 +28,19 @@ export async function readFormatted(file: Buffer, format: TextFormat): Promise<T
 export async function parseFormatted(
   bytes: Buffer,
   format: TextFormat,
+  revision?: RevisionOptions,
 ): Promise<Pick<TextFile, 'extension'> & { text: FormattedText }> {
-  const text = await parse(bytes, format);
+  const text = await parse(bytes, format, revision);
   checkText([...paragraphsIn(text.blocks), ...(text.footer ?? [])].map(plainText).join('\n'));
   return { extension: formats[format].extension, text };
 }
 
-async function parse(bytes: Buffer, format: TextFormat): Promise<FormattedText> {
+async function parse(bytes: Buffer, format: TextFormat, revision?: RevisionOptions): Promise<FormattedText> {
   if (format === 'tei') return (await import('./tei.ts')).readTei(decodeDeclared(bytes));
-  if (format === 'html') return (await import('./html/read.ts')).readHtml(decodeDeclared(bytes));
+  if (format === 'html') return (await import('./html/read.ts')).readHtml(decodeDeclared(bytes), revision);
   if (format === 'markdown') return (await import('./markdown.ts')).readMarkdown(decodePlainText(bytes));
   const start = bytes.toString('latin1', 0, 100);
   if (!start.startsWith('PK'))
     throw new Error(`it is ${otherFormat(start)?.name ?? 'not a Word document'}. Save it as DOCX or PDF`);
-  return (await import('./word/docx.ts')).readDocx(bytes);
+  return (await import('./word/docx.ts')).readDocx(bytes, revision !== undefined);
 }

@@ -5,7 +5,7 @@ import { a4, pitch, type TextPage, type TypedLine } from '../text-pdf.ts';
 import { align } from './alignment.ts';
 
 /** A word or a punctuation mark. */
-interface Token extends TypedLine {
+export interface Token extends TypedLine {
   readonly page: number;
   /** Of its table, from 1. Outside tables, 0. */
   readonly column: number;
@@ -19,10 +19,12 @@ export interface Patch {
   readonly extended: string[];
 }
 
-const character = pitch * a4.size;
-const endOf = ({ x, text }: TypedLine): number => x + [...text].length * character;
+/** With more of its rows empty, a page no longer reads like the original. */
+const maxLostRows = 15;
+export const character = pitch * a4.size;
+export const endOf = ({ x, text }: TypedLine): number => x + [...text].length * character;
 const rowOf = ({ page, baseline }: Token): string => `${page} ${baseline}`;
-const lineOf = (token: Token): string => `${rowOf(token)} ${token.column}`;
+export const lineOf = (token: Token): string => `${rowOf(token)} ${token.column}`;
 const isFooter = ({ baseline }: TypedLine): boolean => baseline > a4.height - a4.margin;
 const footerOf = (page: TextPage | undefined): TypedLine[] => page?.lines.filter(isFooter) ?? [];
 
@@ -58,7 +60,12 @@ function edgesAt(page: TextPage | undefined, baseline: number): number[] {
 
 /** Column by column, because that order does not depend on where lines and pages break. */
 function linesOf(pages: readonly TextPage[]): Token[][] {
-  const tokens = pages.flatMap((own, page) =>
+  const tokens = tokensOf(pages).sort((a, b) => a.column - b.column);
+  return [...Map.groupBy(tokens, lineOf).values()];
+}
+
+export function tokensOf(pages: readonly TextPage[]): Token[] {
+  return pages.flatMap((own, page) =>
     own.lines
       .filter((line) => !isFooter(line))
       .flatMap(({ text: all, x, baseline, font = 0 }) => {
@@ -73,12 +80,6 @@ function linesOf(pages: readonly TextPage[]): Token[][] {
         }));
       }),
   );
-  return [
-    ...Map.groupBy(
-      tokens.sort((a, b) => a.column - b.column),
-      lineOf,
-    ).values(),
-  ];
 }
 
 /** A new word goes beside its neighbour, or into its empty cell, and pushes the rest of that line to the right. */
@@ -116,7 +117,7 @@ function place(
   return placed;
 }
 
-/** Null if a page holds both text that a marking closes and text that it does not. */
+/** Null if a page holds both text that a marking closes and text that it does not, or has lost most of its text. */
 function pagesWith(
   placed: ReadonlyMap<Token, Token>,
   old: readonly Token[],
@@ -128,6 +129,9 @@ function pagesWith(
   const pages: MarkedPage[] = [];
   for (const [index, page] of stored.entries()) {
     const own = byPage.get(index) ?? [];
+    const rows = new Set(page.lines.flatMap((line) => (isFooter(line) ? [] : line.baseline)));
+    const lost = rows.difference(new Set(own.map(([, { baseline }]) => baseline))).size;
+    if (lost > maxLostRows || (lost > 0 && own.length === 0)) return null;
     const sources = [...new Set(own.map(([token]) => fresh[token.page]))];
     if (new Set(sources.map((source) => closingKey(source?.markings))).size > 1) return null;
     const isChanged = ({ baseline }: TypedLine): boolean => changed.has(`${index} ${baseline}`);

@@ -2,6 +2,7 @@
 
 import type { Spend } from '../budget.ts';
 import type { HtmlDocument, HtmlElement } from '../html/tree.ts';
+import type { SavedSheets } from '../model.ts';
 import { defaultsOf, utilityClasses } from './defaults.ts';
 import { cssWideKeyword, longhandsOf, longhandValue } from './properties.ts';
 import { type Match, matcherOf } from './selectors.ts';
@@ -40,8 +41,8 @@ export class Cascade {
   /** Elements with the same parent style, rules and attributes share their styles. */
   readonly #shared = new Map<Style | null, Map<string, Styles>>();
 
-  constructor({ elements, quirks }: HtmlDocument, spend: Spend, otherRules = '') {
-    this.sheets = new StyleSheets(elements, spend);
+  constructor({ elements, quirks }: HtmlDocument, spend: Spend, otherRules = '', saved?: SavedSheets) {
+    this.sheets = new StyleSheets(elements, spend, saved);
     this.sheets.add(otherRules, { selector: '', layers: [], applies: 'always' });
     if (this.sheets.isIncomplete) this.sheets.add(utilityClasses, { selector: '', layers: [''], applies: 'always' });
     this.#match = matcherOf(this.sheets.rules, { elements, quirks }, spend);

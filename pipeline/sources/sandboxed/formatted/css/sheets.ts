@@ -1,4 +1,5 @@
 // Collects the rules of a page's style sheets that apply on a screen. Nothing is fetched.
+import path from 'node:path';
 import querystring from 'node:querystring';
 import { compileQuery, matches } from 'media-query-fns';
 import { type AtRule, type ChildNode, list } from 'postcss';
@@ -6,6 +7,7 @@ import safeParse from 'postcss-safe-parser';
 import { textOf } from '../../../../transcriptions/sandboxed/markup.ts';
 import type { Spend } from '../budget.ts';
 import { type HtmlElement, wordsOf } from '../html/tree.ts';
+import type { SavedSheets } from '../model.ts';
 import { longhandsOf, standardName } from './properties.ts';
 import { longestValue, screen, unescaped } from './values.ts';
 
@@ -31,6 +33,9 @@ export interface Rule extends Context {
 const fontSheet =
   /^(?:https?:)?\/\/(?:fonts\.(?:googleapis\.com|bunny\.net)|use\.typekit\.net|themes\.googleusercontent\.com\/fonts)\/|font-?awesome/i;
 
+/** Style sheets that import each other. */
+export const maxImportDepth = 8;
+
 export class StyleSheets {
   readonly rules: Rule[] = [];
   /** The order of the cascade layers. */
@@ -39,12 +44,21 @@ export class StyleSheets {
   readonly animations = new Map<string, Declaration[]>();
   /** The `content` of the margins of printed pages. */
   readonly margins: string[] = [];
-  /** A style sheet is in another file. */
+  /** A style sheet is in another file, which is not among the saved ones. */
   isIncomplete = false;
+  /** The addresses of such files, also of those that only matter on paper. */
+  readonly missing = new Set<string>();
+  /** The saved style sheets that apply on a screen, without their comments. */
+  readonly linked: string[] = [];
   readonly #spend: Spend;
+  readonly #saved: SavedSheets | undefined;
+  /** The address that links are relative to, and then those of the style sheets that are being read. */
+  readonly #bases: string[];
 
-  constructor(elements: readonly HtmlElement[], spend: Spend) {
+  constructor(elements: readonly HtmlElement[], spend: Spend, saved?: SavedSheets) {
     this.#spend = spend;
+    this.#saved = saved;
+    this.#bases = [elements.find(({ name, attributes }) => name === 'base' && attributes.href)?.attributes.href ?? ''];
     let preferred = '';
     for (const element of elements) {
       const { rel = '', href, media = '', type, title, onload, disabled } = element.attributes;
@@ -66,10 +80,25 @@ export class StyleSheets {
 
   #link(address: string, context: Context): void {
     const header = /^data:[^,]{0,100},/i.exec(address)?.[0];
-    if (!header) this.isIncomplete ||= context.applies !== 'print' && !fontSheet.test(address);
+    if (!header) this.#linkFile(address, context);
     else {
       const data = querystring.unescape(address.slice(header.length));
       this.add(/base64,$/i.test(header) ? Buffer.from(data, 'base64').toString() : data, context);
+    }
+  }
+
+  #linkFile(link: string, context: Context): void {
+    const address = resolved(link.trim().replaceAll('\\', '/'), this.#bases.at(-1) ?? '');
+    const css = this.#bases.length <= maxImportDepth ? this.#saved?.get(address) : undefined;
+    if (css === undefined) {
+      this.missing.add(address);
+      this.isIncomplete ||= context.applies !== 'print' && !fontSheet.test(link);
+    } else if (!this.#bases.includes(address, 1)) {
+      this.#spend(100);
+      if (context.applies === 'always') this.linked.push(withoutComments(css));
+      this.#bases.push(address);
+      this.add(css, context);
+      this.#bases.pop();
     }
   }
 
@@ -119,6 +148,17 @@ export class StyleSheets {
     }
     return { ...context, layers };
   }
+}
+
+export const isRemote = (address: string): boolean => /^(?:[a-z][a-z\d+.-]{0,20}:|\/\/)/i.test(address);
+
+/** An address that is relative to the web page stays so, because the page may be anywhere. */
+function resolved(link: string, base: string): string {
+  if (isRemote(link)) return link;
+  if (isRemote(base)) return URL.parse(link, base.replace(/^\/\//, 'https://'))?.href ?? base;
+  const [file = ''] = base.split(/[?#]/, 1);
+  const folder = file.slice(0, file.lastIndexOf('/') + 1);
+  return path.posix.normalize(link.startsWith('/') ? link : folder + link);
 }
 
 export function nodesOf(css: string, spend: Spend): ChildNode[] {

@@ -82,4 +82,5 @@ export function isPictureOverText(element: HtmlElement, boxes: ReadonlyMap<HtmlE
   return !isBackdrop && block?.length !== 0 && !closest(holder, (each) => isRunning(each, 'header'));
 }
 
-export const missingSheet = 'the web page uses a style sheet in another file, which may hide some of its text';
+export const missingSheet =
+  'the web page uses a style sheet that was not saved with it, and that may hide some of its text. Save the page as "Web page, complete", and import it with its folder';

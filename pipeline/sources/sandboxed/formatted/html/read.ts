@@ -3,33 +3,35 @@ import { type Element, textOf } from '../../../../transcriptions/sandboxed/marku
 import { blocksOf, type Meaning } from '../blocks.ts';
 import { openBudget } from '../budget.ts';
 import { Cascade } from '../css/cascade.ts';
-import type { FormattedText, Omitted } from '../model.ts';
+import type { FormattedText, Omitted, RevisionOptions } from '../model.ts';
 import { withMarks } from '../word/forms.ts';
 import { buttonKind, shownValue, startsWithBox } from './controls.ts';
 import { doubtAbout, isPictureOverText, missingSheet } from './doubts.ts';
+import { withItemRows } from './item-tables.ts';
 import { markingsOf } from './markings.ts';
 import { isCookieNotice, isNavigation, outsideMain } from './parts.ts';
 import { type Box, Rendering } from './rendering.ts';
+import { siteControls } from './site-controls.ts';
 import { elementsIn, type HtmlElement, lengthOf, parseHtml } from './tree.ts';
 import { classStyles, declaredFor, labelsOf, typographyOf } from './typography.ts';
 
 /** Text of unknown visibility is left out up to this share. More is kept for a reviewer, or few facts would remain. */
 const maxUnknownShare = 0.2;
 
-export function readHtml(text: string): FormattedText {
+export function readHtml(text: string, revision?: RevisionOptions): FormattedText {
   const spend = openBudget();
   const document = parseHtml(text, spend);
   const [root] = document.elements;
   if (!root) return { blocks: [] };
-  const cascade = new Cascade(document, spend);
+  const cascade = new Cascade(document, spend, '', revision?.styleSheets);
   const rendering = new Rendering(root, cascade);
   const { boxes } = rendering;
-  const outside = outsideMain([...boxes].flatMap(([element, box]) => (isSurelyHidden(box) ? [] : element)));
-  const { lengths, unknown } = measure(root, boxes, outside);
+  const shown = [...boxes].flatMap(([element, box]) => (isSurelyHidden(box) ? [] : element));
+  const outside = outsideMain(shown);
+  const { lengths, unknown } = measure(root, boxes, revision ? outside.union(siteControls(shown)) : outside);
   const keepsUnknown = unknown > maxUnknownShare * (lengths.get(root) ?? 0);
-  const classes = classStyles(
-    document.elements.flatMap((each) => (each.name === 'style' ? textOf(each) : [])).join('\n'),
-  );
+  const embedded = document.elements.flatMap((each) => (each.name === 'style' ? textOf(each) : []));
+  const classes = classStyles([...cascade.sheets.linked, ...embedded].join('\n'));
   const labels = new Map<Element, string>();
   const omitted: Omitted = {};
   const meaningOf = (node: Element): Meaning | null => {
@@ -57,7 +59,7 @@ export function readHtml(text: string): FormattedText {
       ...meaning,
       ...(element.name === 'button' && buttonKind(element) === 'heading' && { role: 'paragraph', bold: true }),
       ...(element.name === 'textarea' && { keepsSpaces: true }),
-      ...contentOf(element, box, label),
+      ...contentOf(element, box, label, revision !== undefined),
       raised: Boolean(meaning.raised) && lengths.get(element) === element.length,
       hidden: ofText ?? false,
     };
@@ -70,8 +72,11 @@ export function readHtml(text: string): FormattedText {
     isUnresolved && cascade.sheets.isIncomplete
       ? missingSheet
       : 'the styles of the web page may clip, move or cover some of its text';
+  const blocks = blocksOf([root], meaningOf, omitted);
   return {
-    blocks: blocksOf([root], meaningOf, omitted),
+    ...(revision ? withItemRows(blocks) : { blocks }),
+    ...(cascade.sheets.linked.length > 0 && { isRearranged: true }),
+    language: root.attributes.lang ?? root.attributes['xml:lang'],
     omitted,
     sections: [{ start: 0, markings: markingsOf(text, rendering, outside) }],
     doubt:
@@ -113,9 +118,16 @@ function measure(
   return { lengths, unknown };
 }
 
-function contentOf(element: HtmlElement, { before = '', after = '', paint }: Box, label: string | undefined): Meaning {
+function contentOf(
+  element: HtmlElement,
+  { before = '', after = '', paint }: Box,
+  label: string | undefined,
+  isRevision: boolean,
+): Meaning {
   const [font = ''] = paint.family?.replace(/["']/g, '').split(',') ?? [];
-  const children = element.children.map((child) => (typeof child === 'string' ? withMarks(child, font) : child));
+  const children = element.children.map((child) =>
+    typeof child === 'string' ? withMarks(child, font, isRevision) : child,
+  );
   // In an empty cell beside text, the number of a list entry is all its content.
   const cell = element.parent?.parent;
   if (label && label !== '•' && cell?.name === 'td' && !cell.length && cell.parent?.length)

@@ -3,18 +3,28 @@ import { childrenOf, type Element, findAll } from '../../../../transcriptions/sa
 import { type Block, type FormattedText, type Marking, paragraphsIn, plainText, type Section } from '../model.ts';
 import { withoutClosedDays } from '../opening-hours.ts';
 import { at, isOn } from './elements.ts';
+import { holdsAttendance, withDetails, withoutPageNumbers } from './margins.ts';
 import { readPackage } from './package.ts';
 import { type Story, StoryReader } from './story.ts';
 
-export async function readDocx(bytes: Buffer): Promise<FormattedText> {
+/** A header or footer. */
+interface Margin {
+  readonly blocks: Block[];
+  readonly markings: Marking[];
+  /** It has not even a page number. */
+  readonly isEmpty: boolean;
+}
+
+/** For `isRevision`, see `RevisionOptions`. */
+export async function readDocx(bytes: Buffer, isRevision = false): Promise<FormattedText> {
   const parts = await readPackage(bytes);
-  const reader = new StoryReader(parts);
-  const stories = new Map<string | undefined, { blocks: Block[]; markings: Marking[] }>();
+  const reader = new StoryReader(parts, isRevision);
+  const stories = new Map<string | undefined, Margin>();
   /** By kind and type. A section inherits those that it does not set. */
   const references = new Map<string, string | undefined>();
-  const margin = (key: string): { blocks: Block[]; markings: Marking[] } => {
+  const margin = (key: string): Margin => {
     const id = references.get(key);
-    const story = stories.get(id) ?? withMarkings(reader.read(childrenOf(parts.margins.get(id))));
+    const story = stories.get(id) ?? withMarkings(reader.read(childrenOf(parts.margins.get(id)), isRevision));
     stories.set(id, story);
     return story;
   };
@@ -22,6 +32,8 @@ export async function readDocx(bytes: Buffer): Promise<FormattedText> {
   const sections: Section[] = [];
   let footer: Block[] | undefined;
   let doubt: string | undefined;
+  /** The footers that are read with the body. */
+  const moved = new Set<Block[]>();
   for (const { content, properties } of sectionsOf(parts.body)) {
     for (const { name, attributes } of childrenOf(properties))
       references.set(`${name} ${attributes.type ?? 'default'}`, attributes.id);
@@ -29,19 +41,30 @@ export async function readDocx(bytes: Buffer): Promise<FormattedText> {
     const types = isOn([parts.settings], 'evenAndOddHeaders') ? [...opening, 'even'] : opening;
     // The first page's header and footer are typeset, because they often name the body.
     const first = (kind: string): Block[] =>
-      opening.map((type) => margin(`${kind} ${type}`).blocks).find(({ length }) => length > 0) ?? [];
+      opening.map((type) => margin(`${kind} ${type}`)).find(({ blocks, isEmpty }) => !isEmpty && !moved.has(blocks))
+        ?.blocks ?? [];
     const header = sections.length === 0 ? first('headerReference') : [];
     const story = reader.read(content);
+    const foot = first('footerReference');
+    const details = isRevision && holdsAttendance(foot) ? foot : [];
+    if (details.length > 0) moved.add(details);
     footer ??= first('footerReference');
     const margins = types.flatMap((type) => [`headerReference ${type}`, `footerReference ${type}`]).map(margin);
     sections.push({
       start: blocks.length,
       markings: [...watermarksOf(story), ...margins.flatMap(({ markings }) => markings)],
     });
-    for (const block of [...header, ...story.blocks]) blocks.push(block);
+    for (const block of [...header, ...withDetails(story.blocks, details)]) blocks.push(block);
     if (story.isCovered) doubt = 'a shape or picture lies behind or in front of the text, and may hide some of it';
   }
-  return { blocks, footer: paragraphsIn(footer ?? []), sections, omitted: reader.omitted, doubt };
+  return {
+    blocks,
+    footer: paragraphsIn(footer ?? []),
+    sections,
+    omitted: reader.omitted,
+    doubt,
+    isRearranged: moved.size > 0,
+  };
 }
 
 /** The properties of a section are in its last paragraph, or at the end of the body. */
@@ -59,9 +82,10 @@ function* sectionsOf(body: Element): Iterable<{ content: Element[]; properties?:
 
 const watermarksOf = ({ watermarks }: Story): Marking[] => watermarks.map((text) => ({ text, kind: 'watermark' }));
 
-function withMarkings(story: Story): { blocks: Block[]; markings: Marking[] } {
-  const lines = withoutClosedDays(paragraphsIn(story.blocks).map(plainText)).map(
+function withMarkings(story: Story): Margin {
+  const blocks = withoutPageNumbers(story.blocks);
+  const lines = withoutClosedDays(paragraphsIn(blocks).map(plainText)).map(
     (text): Marking => ({ text, kind: 'running-line' }),
   );
-  return { blocks: story.blocks, markings: [...watermarksOf(story), ...lines] };
+  return { blocks, markings: [...watermarksOf(story), ...lines], isEmpty: story.blocks.length === 0 };
 }

@@ -7,8 +7,9 @@ import { type Block, type Omitted, paragraphsIn, plainText } from '../model.ts';
 import { omissionOf } from '../visibility.ts';
 import { shadingOf, type Theme, themeOf, wordColour } from './colours.ts';
 import { at, isOn, setting, valueAt } from './elements.ts';
-import { controlBox, Fields, symbolOf, withMarks } from './forms.ts';
+import { controlBox, Fields, isPageField, symbolOf, withMarks } from './forms.ts';
 import { numberer } from './lists.ts';
+import { pageNumberMark } from './margins.ts';
 import type { WordPackage } from './package.ts';
 import { isBackdrop, isBlackGround, mayBeLogo, mayCoverText, shapesIn } from './shapes.ts';
 import { appearanceOf, isCollapsed, type Styles, type Surroundings, stylesOf } from './styles.ts';
@@ -36,6 +37,8 @@ interface Context extends Surroundings {
   readonly isNumberCell?: boolean;
   /** A black shape is anchored behind the paragraph. */
   readonly isOnBlack?: boolean;
+  /** Within a simple field that gives a page number. */
+  readonly isPageNumber?: boolean;
 }
 
 /** An element whose formatting is resolved. */
@@ -63,17 +66,20 @@ export class StoryReader {
   /** A ticked box differs from a crossed one only in a document that has both. */
   readonly #tickedBox: string;
   readonly #cells = new Map<Element, Surroundings>();
+  readonly #isRevision: boolean;
+  #marksPageNumbers = false;
   #fields = new Fields();
   #watermarks: string[] = [];
   #length = 0;
   /** A shape may hide some text if the story has at least this many characters. */
   #coveredFrom = Number.POSITIVE_INFINITY;
 
-  constructor(parts: WordPackage) {
+  constructor(parts: WordPackage, isRevision: boolean) {
+    this.#isRevision = isRevision;
     this.#styles = stylesOf(parts.styles);
     this.#theme = themeOf(parts);
     this.#numberOf = numberer(parts.numbering);
-    this.#tickedBox = findAll(parts.body, 'sym').some((symbol) => symbolOf(symbol) === '☒') ? '☑' : '☒';
+    this.#tickedBox = findAll(parts.body, 'sym').some((symbol) => symbolOf(symbol, isRevision) === '☒') ? '☑' : '☒';
     const isColoured = !parts.settings || isOn([parts.settings], 'displayBackgroundShape');
     this.#page = {
       paragraph: [],
@@ -82,7 +88,8 @@ export class StoryReader {
     };
   }
 
-  read(elements: readonly Element[]): Story {
+  read(elements: readonly Element[], marksPageNumbers = false): Story {
+    this.#marksPageNumbers = marksPageNumbers;
     [this.#fields, this.#watermarks, this.#length, this.#coveredFrom] = [new Fields(), [], 0, Number.POSITIVE_INFINITY];
     const blocks = elements.flatMap((element) => blocksOf(this.#resolve(element, this.#page), meaningOf, this.omitted));
     return { blocks, watermarks: this.#watermarks, isCovered: this.#length >= this.#coveredFrom };
@@ -112,14 +119,14 @@ export class StoryReader {
       case 'r':
         return this.#run(element, context);
       case 't':
-        this.#fields.noteText(textOf(element));
-        return this.#text(
-          withMarks(textOf(element), context.font ?? '').replace(/[\r\n]/g, ' '),
-          context,
-          this.#fields.isInInstruction,
-        );
+        return this.#typed(textOf(element), context);
+      case 'instrText':
+        this.#fields.noteInstruction(textOf(element));
+        return [];
+      case 'fldSimple':
+        return this.#content(element, { ...context, isPageNumber: isPageField(attributes.instr ?? '') });
       case 'sym':
-        return this.#text(symbolOf(element)?.replace('☑', this.#tickedBox), context);
+        return this.#text(symbolOf(element, this.#isRevision)?.replace('☑', this.#tickedBox), context);
       case 'fldChar':
         return this.#text(
           this.#fields.step(element, context.isVisible === true),
@@ -142,6 +149,14 @@ export class StoryReader {
         return text ? [node({ text })] : this.#content(element, context);
       }
     }
+  }
+
+  #typed(text: string, context: Context): Element[] {
+    this.#fields.noteText(text);
+    const isPageNumber = this.#marksPageNumbers && (context.isPageNumber || this.#fields.isInPageNumber);
+    const own = isPageNumber ? text.replace(/^[\s-]{0,3}(?:\d{1,5}|[ivxlc]{1,9})[\s-]{0,3}$/i, pageNumberMark) : text;
+    const shown = withMarks(own, context.font ?? '', this.#isRevision).replace(/[\r\n]/g, ' ');
+    return this.#text(shown, context, this.#fields.isInInstruction);
   }
 
   #text(text: string | undefined, { boxes, isVisible }: Context, isInstruction = false): Element[] {
