@@ -12,7 +12,8 @@ export function uncheckedPages({ extraction, review }: Pick<MinutesRecord, 'extr
 
 /** The unchecked pages of a web page or a Word file. They share one cause, so they are released together. */
 export function uncheckedText(record: MinutesRecord): number[] {
-  const isText = record.file.attachmentsEmbedded.some((name) => /^source[-\d]{0,7}\.(?:html|md|docx)$/.test(name));
+  const { name, producer } = record.file;
+  const isText = producer === null && /\.(?:x?html?|md|markdown|docx)$/i.test(name);
   return isText ? uncheckedPages(record) : [];
 }
 

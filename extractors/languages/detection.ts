@@ -20,8 +20,8 @@ const longestWord = 30;
 
 /** A declared language needs this much of the best one's share. */
 const closeShare = 0.9;
-/** Function words that are also parts of surnames. */
-const nameParticles = new Set(['de', 'den', 'der', 'van', 'von', 'da', 'das', 'do', 'dos', 'du', 'del', 'la', 'le']);
+/** Function words that are also parts of names. */
+const nameParticles = new Set('af an da das de del den der do dos du el la le te van von'.split(' '));
 
 interface FunctionWords {
   readonly places: ReadonlyMap<string, readonly number[]>;

@@ -6,6 +6,7 @@ import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
 import { absenceGovernsGroups, absenceLabelHolds, absentListRunsOn, groupEndsAbsence } from './absent-lists.ts';
+import { itemCellIsNoPerson } from './item-cells.ts';
 import {
   chairHasGrounds,
   labelIsNoPerson,
@@ -46,6 +47,7 @@ const constraints = {
   wardIsNoPerson,
   groupIsNoPerson,
   postIsNoPerson,
+  itemCellIsNoPerson,
   namedOnce,
   surnameJoinsName,
   rollHasLastWord,

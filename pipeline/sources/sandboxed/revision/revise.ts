@@ -123,7 +123,7 @@ function summed(notes: readonly Notes[], vocabulary: ReadonlySet<string>): Types
 }
 
 const keyOf = (page: TextPage | undefined): string | undefined =>
-  page?.lines.map(({ text, x, baseline }) => `${x} ${baseline} ${text}`).join('\n');
+  page?.lines.map(({ text, x, baseline, font = 0 }) => `${x} ${baseline} ${font} ${text}`).join('\n');
 
 const keysIn = (text: string): string[] => wordsIn(text).map(({ key }) => key);
 

@@ -30,6 +30,7 @@ const titleHeads = listMatcher(lexicons.flatMap(({ language }) => language.web.t
 const itemWords = new Set(lexicons.flatMap(({ language }) => language.items.words));
 /** `4.1`, `61 §`, `Ö 3`, `PS 12/23`, `5a)`. The groups are the marks around the number. */
 const itemNumber = /^(§|\p{L}{1,18}\.?)? ?\d{1,4}(?:[./]\d{1,4}){0,3}(?:\.?[a-z])?[.):]? ?(§)?$/u;
+const amount = /^\D{0,4}[\d., ]{1,15}[.,]\d\d\D{0,4}$/;
 const date = /^\d{1,2}[./]\d{1,2}[./]\d{2,4}$/;
 /** Shares of the rows that have a number and of the page's text, and the mean length of titles under no head. */
 const limits = { numbered: 0.5, text: 1 / 3, title: 18 } as const;
@@ -96,16 +97,19 @@ function itemTable({ rows }: Table): ItemTable | null {
     columns.find((each) => each.isNumbered);
   const others = columns.filter((each) => each !== number && each.length > 0 && !each.isNumbered);
   const named = others.find(({ label }) => names(titleHeads, label));
-  const title =
-    named ??
-    others.find(({ column, length }) => column > (number?.column ?? 0) && length >= (limits.title / 2) * body.length);
+  const later = others.filter(({ column }) => column > (number?.column ?? 0));
+  const title = named ?? later.find(({ length }) => length >= (limits.title / 2) * body.length) ?? later[0];
   if (!number || !title) return null;
   const isPlainList =
     !head &&
     body.length > 2 &&
     title.length >= limits.title * body.length &&
     title.cells.every(({ paragraphs }) => paragraphs.length === 1);
-  const isItems = number.isMarked || (number.isNumberHead && number.isNumbered) || named || isPlainList;
+  const hasAmounts = columns.some(
+    (each) => each !== number && each.cells.every((cell) => amount.test(textOf(cell)) && !date.test(textOf(cell))),
+  );
+  const isItems =
+    number.isMarked || named || (!hasAmounts && ((number.isNumberHead && number.isNumbered) || isPlainList));
   return isItems ? { head, number: number.column, title: title.column } : null;
 }
 
@@ -122,6 +126,7 @@ function paragraphsOf(row: Row, { head, ...columns }: ItemTable): Paragraph[] {
     .filter((cell) => cell !== numberCell && cell !== titleCell && textOf(cell))
     .flatMap((cell) => {
       const label = textOf(head && cellAt(head, cell.column)).replace(/:$/, '');
+      if (label.toLowerCase() === textOf(cell).toLowerCase()) return [];
       const [own, ...more] = cell.paragraphs;
       return own && label
         ? [{ ...own, runs: [...paragraph(`${label}: `).runs, ...own.runs] }, ...more]
