@@ -5,7 +5,7 @@ import type { LeftOutReason, PublishReport, ReportedDocument } from './options.t
 const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
   'not-cleared': 'Not cleared for publication. Clear it in `minutebook review`, or add --unreviewed.',
   unchecked:
-    'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review`, or for scans run `minutebook reextract --apply` with OCR.',
+    'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored': 'A masked passage is no longer found. Mask it again in `minutebook review`.',
   superseded: 'Another version of the meeting is published instead.',

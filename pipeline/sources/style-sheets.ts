@@ -2,6 +2,7 @@
 import path from 'node:path';
 import * as z from 'zod';
 import { MinutebookError } from '../errors.ts';
+import { errnoOf } from '../store/faults.ts';
 import type { Converter } from './converter.ts';
 import { hasExtension } from './file-kind.ts';
 import { sourceLimits } from './limits.ts';
@@ -21,7 +22,9 @@ export async function styleSheetsOf(source: Source, converter: Converter): Promi
     }));
     return (await converter.run(delivery, { kind: 'style-sheets', pages }, z.base64().nullable())) ?? undefined;
   } catch (error) {
-    if (error instanceof MinutebookError && ['not_pdf', 'limit'].includes(error.code)) return undefined;
+    const isOfFile =
+      error instanceof MinutebookError ? ['not_pdf', 'limit'].includes(error.code) : errnoOf(error) !== null;
+    if (isOfFile) return undefined;
     throw error;
   }
 }

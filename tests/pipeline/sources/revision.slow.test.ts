@@ -87,3 +87,28 @@ it('sends no text to OCR, however odd it looks', async () => {
   for (const ocr of ['auto', 'force'] as const)
     expect(pagesNeedingOcr(judgePages({ info, pages }), { ...defaultConfiguration, ocr })).toEqual([]);
 });
+
+it('says where each stored word is when the rows of a table become items', async () => {
+  const titles = ['Quay wall', 'Dues', 'Pilots', 'Slipway'];
+  const rows = titles.map((title, i) => `<tr><td>Holm<td>${i + 1}<td>Motion<td>${title}`);
+  const old = await stored(`<table><tr><th>Mover<th>Item<th>Type<th>Title${rows.join('')}</table>`);
+  const { pdf, typeset } = await revise(old, () => {});
+  const placesOf = (name: string, file: Buffer) =>
+    placedWords(file).flatMap((word) => (word.startsWith(`${name} `) ? [word.split(' ').slice(2).map(Number)] : []));
+  for (const name of ['Holm', 'Motion']) {
+    const moved = placesOf(name, old).map(([x = 0, y = 0]) => {
+      const move = typeset.moves?.find(({ baseline, start, end }) => baseline === y && start <= x && x < end);
+      return move && [x + move.dx, y + move.dy];
+    });
+    expect(moved).toHaveLength(4);
+    expect(moved).toEqual(placesOf(name, pdf));
+  }
+});
+
+it('does not count the pieces of a cut word as removed, which would end a mask on them', async () => {
+  const name = 'Hohenbrunnerlindqvistson';
+  const old = await stored(`<table><tr><td>${name}${'<td>some words that fill a column'.repeat(6)}</table>`);
+  const { pdf, typeset } = await revise(old, () => {});
+  expect([old, pdf].map((file) => placedWords(file).join().includes(name))).toEqual([false, true]);
+  expect(typeset).toMatchObject({ revised: 'reflowed', removedWords: [] });
+});

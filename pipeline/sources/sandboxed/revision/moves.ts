@@ -17,19 +17,7 @@ export function movesBetween(
 ): { moves: Move[]; joined: string[] } {
   const now = linesOf(fresh);
   const old = withCutWordsJoined(linesOf(stored), new Set(now.flat().map(({ text }) => text)));
-  const pairs = align(old, now);
-  // Cells may have changed their order. A word that is left as often on both sides keeps its own.
-  const paired = new Set(pairs.values());
-  const left = Map.groupBy(
-    old.flat().filter((word) => !paired.has(word)),
-    ({ text }) => text,
-  );
-  for (const [text, words] of Map.groupBy(
-    now.flat().filter((word) => !pairs.has(word)),
-    ({ text }) => text,
-  ))
-    for (const [i, before] of left.get(text)?.length === words.length ? (left.get(text) ?? []).entries() : [])
-      pairs.set(words[i] ?? before, before);
+  const pairs = pairsOf(old, now);
   const moves: Move[] = [];
   for (const word of now.flat()) {
     let x = word.x;
@@ -50,6 +38,29 @@ export function movesBetween(
   }
   const joined = old.flat().flatMap(({ pieces }) => (pieces.length > 1 ? pieces.map(({ text }) => text) : []));
   return { moves: moves.length > maxMoves ? [] : moves, joined };
+}
+
+/**
+ * The stored word for each new one. Rows keep their order but their cells may not, which misleads an alignment. So a word
+ * that occurs as often as before is paired by counting, and any other only together with a neighbour.
+ */
+function pairsOf(old: Word[][], now: Word[][]): Map<Word, Word> {
+  const [before, after] = [old.flat(), now.flat()];
+  const aligned = align(old, now);
+  const places = new Map(before.map((word, i) => [word, i]));
+  const pairs = new Map<Word, Word>();
+  for (const [i, word] of after.entries()) {
+    const own = aligned.get(word);
+    const isBeside = (step: number): boolean =>
+      after[i + step]?.text === before[(places.get(own ?? word) ?? 0) + step]?.text;
+    if (own && (isBeside(-1) || isBeside(1))) pairs.set(word, own);
+  }
+  const earlier = Map.groupBy(before, ({ text }) => text);
+  for (const [text, words] of Map.groupBy(after, ({ text }) => text)) {
+    const same = earlier.get(text) ?? [];
+    if (same.length === words.length) for (const [i, word] of words.entries()) pairs.set(word, same[i] ?? word);
+  }
+  return pairs;
 }
 
 /** Cell by cell, as they are read. */
