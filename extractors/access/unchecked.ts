@@ -10,13 +10,6 @@ export function uncheckedPages({ extraction, review }: Pick<MinutesRecord, 'extr
   );
 }
 
-/** The unchecked pages of a web page or a Word file. They share one cause, so they are released together. */
-export function uncheckedText(record: MinutesRecord): number[] {
-  const { name, producer } = record.file;
-  const isText = producer === null && /\.(?:x?html?|md|markdown|docx)$/i.test(name);
-  return isText ? uncheckedPages(record) : [];
-}
-
 /** True if the header or attendance is on such a page, because facts on every page may repeat their names. */
 export function isUncheckedDocument(record: MinutesRecord): boolean {
   const pages = uncheckedPages(record);

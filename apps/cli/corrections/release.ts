@@ -1,12 +1,14 @@
 // `minutebook corrections release-all`: lists the withheld web pages and Word files of a delivery, and releases them.
+
 import path from 'node:path';
 import type { Command } from 'commander';
-import { uncheckedPages, uncheckedText } from '../../../extractors/access/unchecked.ts';
+import { uncheckedPages } from '../../../extractors/access/unchecked.ts';
 import { localAuthor } from '../../../pipeline/corrections/local.ts';
 import { type Archive, saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { readCorrections } from '../../../pipeline/corrections/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
+import { uncheckedText } from '../../../pipeline/public/unchecked-text.ts';
 import { currentRecords, readVersion } from '../../../pipeline/records/repository.ts';
 import { runEvents } from '../../../pipeline/run/run-log.ts';
 import { orCorruption } from '../../../pipeline/store/faults.ts';

@@ -3,8 +3,8 @@
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import { uncheckedText } from '../../../extractors/access/unchecked.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { uncheckedText } from '../../../pipeline/public/unchecked-text.ts';
 import { undecidedMatches } from '../../../pipeline/public/undecided.ts';
 import { contradictoryVotes } from '../../../schemas/contradictory-votes.ts';
 import type { CorrectionState, Edit } from '../../../schemas/correction.ts';

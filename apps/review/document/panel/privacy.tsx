@@ -1,8 +1,10 @@
 // Says why text is withheld or must be seen again: unchecked pages, words that are new since a clearance, and closures.
+
 import type { ReactNode } from 'react';
 import { isClosedDocument } from '../../../../extractors/access/closed-text.ts';
-import { pagesOf, uncheckedPages, uncheckedText } from '../../../../extractors/access/unchecked.ts';
+import { pagesOf, uncheckedPages } from '../../../../extractors/access/unchecked.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
+import { uncheckedText } from '../../../../pipeline/public/unchecked-text.ts';
 import type { Item } from '../../../../schemas/record.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
