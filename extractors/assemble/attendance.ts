@@ -8,6 +8,7 @@ import { byStart, overlap } from '../annotations/spans.ts';
 import { entryOf, titleOf } from '../parse/people/entries.ts';
 import { personFinder } from '../parse/people/person-finder.ts';
 import { remarksIn } from '../parse/people/remarks.ts';
+import { withoutTitles } from '../parse/people/titles.ts';
 import type { Segmented } from '../segment/model.ts';
 import type { Span } from '../text/span.ts';
 import { evidenceOf, sliceOf } from '../text/span.ts';
@@ -49,7 +50,7 @@ function personAt(annotation: AttendeeAnnotation, names: readonly Span[], segmen
   const absent = remarks.find(({ named }) => named)?.named?.name ?? null;
   return {
     id: '',
-    name: entry.name,
+    name: withoutTitles(entry.name, lexicon),
     verbatim: sliceOf(layout.text, entry.span),
     party: entry.party,
     organization: entry.organization,

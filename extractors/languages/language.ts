@@ -10,6 +10,7 @@ import { handlingWords } from './handling-words.ts';
 import { historicalWords } from './historical-words.ts';
 import { itemWords } from './item-words.ts';
 import { meetingWords } from './meeting-words.ts';
+import { presenceWords } from './presence-words.ts';
 import { privacyWords } from './privacy-words.ts';
 import { resultWords } from './result-words.ts';
 import { sectionWords } from './section-words.ts';
@@ -21,6 +22,7 @@ export const wordListSchemas = {
   general: generalWords,
   meeting: meetingWords,
   attendance: attendanceWords,
+  presence: presenceWords,
   items: itemWords,
   sections: sectionWords,
   decisions: decisionWords,

@@ -5,7 +5,9 @@ import { bestValue, type Candidate } from '../../sources/tagger/decode/candidate
 import { acceptedOnce, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import { attributes } from '../../sources/tagger/labels.ts';
 import { constrained, type Reading, type Resolved } from '../constraints.ts';
+import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceGovernsGroups, absenceLabelHolds, absentListRunsOn, groupEndsAbsence } from './absent-lists.ts';
+import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { itemCellIsNoPerson } from './item-cells.ts';
 import {
   chairHasGrounds,
@@ -18,7 +20,14 @@ import {
   subheadingIsNoPerson,
   wardIsNoPerson,
 } from './names.ts';
-import { groupIsNoPerson, postIsNoPerson, rowNamesReplaced } from './neighbours.ts';
+import {
+  employerIsNoPerson,
+  groupIsNoPerson,
+  postIsNoPerson,
+  rowNamesReplaced,
+  substituteReplacesPerson,
+} from './neighbours.ts';
+import { officerIsNamedSo, rowGivesOffice, visitorIsGuest } from './offices.ts';
 import {
   absenceIsNoPresence,
   attendanceOpensMinutes,
@@ -48,7 +57,12 @@ const constraints = {
   groupIsNoPerson,
   postIsNoPerson,
   itemCellIsNoPerson,
+  employerIsNoPerson,
+  substituteReplacesPerson,
+  initialBeginsName,
   namedOnce,
+  namesakesStayApart,
+  columnHoldsSurnames,
   surnameJoinsName,
   rollHasLastWord,
   asideKeepsRoll,
@@ -58,10 +72,15 @@ const constraints = {
   absenceLabelHolds,
   absenceGovernsGroups,
   groupEndsAbsence,
+  enclosedAbsenceIsNotOwn,
+  sentenceGivesAbsence,
   absenceIsNoPresence,
   rowNamesReplaced,
   officeFollowsName,
   chairHasGrounds,
+  rowGivesOffice,
+  officerIsNamedSo,
+  visitorIsGuest,
   totalEqualsCount,
 };
 

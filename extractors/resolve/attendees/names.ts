@@ -31,6 +31,9 @@ const partHeadings = perLexicon(({ language: { items } }) =>
   listMatcher([...items.open, ...items.closed, ...items.agenda, ...items.contents]),
 );
 
+/** The name alone, where the attendee's span is a whole entry. */
+export const nameSpanOf = (each: Attendee): Span => each.entry?.nameSpan ?? each;
+
 /** Its words, without particles. */
 export function nameLength(name: string): number {
   return name.split(/\s+/u).filter((word) => /\p{Lu}/u.test(word)).length;

@@ -1,18 +1,24 @@
 // Constraints that read a name by the brackets and cells next to it.
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
-import { withinLine } from '../../annotations/spans.ts';
+import { overlapIndex, withinLine } from '../../annotations/spans.ts';
+import { statesPresence } from '../../parse/people/labels.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
 import { isFormOfAddress, officesIn } from '../../parse/people/roles.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
-import { sliceOf } from '../../text/span.ts';
+import { nameWordsOf } from '../../text/names/name-words.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
+import { isVisitorTitle } from './offices.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
 /** Characters on either side of a name that may belong to its entry. */
 const reach = 160;
+/** The probability that a name needs if only a substitution mentions it. */
+const minReplaced = 0.2;
 
 /** "Holm (Vote ~Port Ash~), Ek (Vote Port Ash), Lund (Vote Port Ash)": what three people have in brackets is a group. */
 export function groupIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
@@ -60,5 +66,44 @@ export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Taggi
     if (!remark || isNamed || ranges.length === 0 || hasOffice) return each;
     const isWhole = items.every((item) => ranges.some(([, from = '', to = from]) => +from <= +item && +item <= +to));
     return { ...each, status: items.length === 0 ? 'unknown' : isWhole ? 'substituted' : 'partial' };
+  });
+}
+
+/** "Sgt Bo Ek (~Elmshire Constabulary~)": brackets after a person that hold an institution or a post name nobody. */
+export function employerIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  const { stops } = nameWordsOf(lexicon);
+  return readings.filter((each, i) => {
+    const before = readings[i - 1];
+    if (each.entry || !before) return true;
+    const from = (before.entry?.nameSpan ?? before).end;
+    const [bracket = ''] = /^ \([^():,;]{2,80}\)/u.exec(layout.text.slice(from, from + reach)) ?? [];
+    const span = { start: from, end: from + bracket.length };
+    if (each.end > span.end) return true;
+    const words = sliceOf(folded, span);
+    if (statesPresence(words, lexicon) || remarksIn(layout.text, span, lexicon).length > 0) return true;
+    const isInstitution = hasPhrase(stops, sliceOf(folded, each)) || isVisitorTitle(sliceOf(folded, each), lexicon);
+    const isWhole = each.start === span.start + 2 && each.end === span.end - 1;
+    return !isInstitution && (isWhole || !hasPhrase(stops, folded.slice(each.end, span.end)));
+  });
+}
+
+/** "Bo Ek (Amt für ~Umwelt~)": the word for "for" makes no substitute if the network sees no name after it. */
+export function substituteReplacesPerson(readings: readonly Attendee[], { rules, candidates }: Tagging): Attendee[] {
+  const { text } = rules.segmented.layout;
+  const scoredAt = overlapIndex(candidates.filter(({ role }) => role === 'attendee'));
+  const isDoubtful = (each: Attendee): boolean => scoredAt(each).every(({ probability }) => probability < minReplaced);
+  const things = readings.filter(
+    (each) =>
+      each.status === 'substituted' &&
+      isDoubtful(each) &&
+      each.entry?.titles.length === 0 &&
+      rules.reading.mentions.filter(({ person }) => person.name === each.entry?.name).length === 1 &&
+      /\p{Lu}\p{Ll}{2,30} \p{Ll}{2,4} $/u.test(text.slice(Math.max(0, each.start - reach), each.start)),
+  );
+  return readings.flatMap((each) => {
+    const thing = things.find((other) => each.substituteFor && overlaps(other, each.substituteFor));
+    if (!thing) return things.includes(each) ? [] : each;
+    return isDoubtful(each) ? [] : { ...each, substituteFor: undefined, office: 'unknown' };
   });
 }

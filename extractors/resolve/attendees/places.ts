@@ -4,6 +4,7 @@ import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
+import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted, isAccepted, sourced, type Tagging } from '../../sources/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -11,6 +12,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** The probability that a name needs if it continues a list. */
 const minListed = 0.2;
+/** The same after "and" in the header. */
+const minJoined = 0.1;
 /** The share of an enumeration that gives the rest its status. */
 const minMajority = 2 / 3;
 
@@ -39,19 +42,31 @@ export function absenceIsNoPresence(readings: readonly Attendee[], tagging: Tagg
 }
 
 /** "Holm, ~Ek~, Lund": a doubtful name next to others of a list is one of them. */
-export function listHasNoGaps(readings: readonly Attendee[], { candidates, rules }: Tagging): Attendee[] {
+export function listHasNoGaps(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { candidates, rules } = tagging;
   const { text } = rules.segmented.layout;
-  const adjoins = (end = 0, start = 0): boolean => /^[,\n] ?$|^,\n$/u.test(text.slice(end, start));
+  const { and } = rules.segmented.lexicon.language.general;
+  const from = accepted(tagging, 'heading')[0]?.start ?? 0;
+  const continues = (before: Attendee, { start, end, probability }: Candidate): boolean => {
+    const gap = text.slice(before.end, start);
+    if (/^[,\n] ?$|^,\n$/u.test(gap)) return probability >= minListed;
+    const isFullName = /^\p{Lu}.{1,40} \p{Lu}/u.test(text.slice(start, end)) && /^[.\n]/u.test(text.charAt(end));
+    return start < from && isFullName && probability >= minJoined && and.some((word) => gap === ` ${word} `);
+  };
   const all = [...readings];
   // Old minutes put a person's village after the comma.
   if (eraOf(rules) === 'old') return all;
   for (const each of candidates) {
-    if (each.role !== 'attendee' || each.probability < minListed || isAccepted(each) || spansIn(all, each).length > 0)
-      continue;
+    if (each.role !== 'attendee' || isAccepted(each) || spansIn(all, each).length > 0) continue;
     const at = indexAfter(all, each.start);
     const before = all[at - 1];
-    if (before && !before.entry && adjoins(before.end, each.start))
-      all.splice(at, 0, { ...before, ...sourced(each), candidate: each, office: 'unknown' });
+    if (before && !before.entry && continues(before, each))
+      all.splice(at, 0, {
+        ...before,
+        ...sourced(each),
+        candidate: each,
+        office: before.office === 'member' ? 'member' : 'unknown',
+      });
   }
   return all;
 }

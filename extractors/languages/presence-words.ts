@@ -1,0 +1,22 @@
+// The schema of presence.yaml: words by which the attendees are checked after tagging. The tagger does not see them.
+import * as z from 'zod';
+import { phrases, rows } from './list-schemas.ts';
+
+/** `partial`: an apology for coming late or leaving early. `other`: the same words about something else. */
+const absenceMeaning = z.enum(['excused', 'absent', 'partial', 'other']);
+export type AbsenceMeaning = z.infer<typeof absenceMeaning>;
+
+export const presenceWords = z.strictObject({
+  /** Words that report an absence, whether the names come before or after them. The longest match wins. */
+  absences: rows(absenceMeaning),
+  /** Words after those that name the absentees, where the subject only reports it: "on behalf of". */
+  onBehalf: phrases,
+  /** Titles of people who hold their office in another body. */
+  visitors: phrases,
+  /** Titles that are dropped from the start of a name, besides those in attendance.yaml. */
+  titles: phrases,
+  /** Words between a visitor and the organisation that sent them: "was present from". */
+  sentBy: phrases,
+  /** Titles of members, in countries where councillors of other councils are listed below them with its initials. */
+  councillors: phrases,
+});

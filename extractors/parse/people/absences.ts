@@ -1,0 +1,119 @@
+// Reads whom a sentence reports as absent, in any word order.
+//
+//   Cllr Ek had sent an apology as he was away.     There were apologies from Ann Holm and Bo Ek.
+//   Ann Holm apologised on behalf of Bo Ek.         Ann Holm, Ida Lund (Bo Ek excused)
+import { byStart, disjoint } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import type { AbsenceMeaning } from '../../languages/presence-words.ts';
+import type { SourceText } from '../../segment/model.ts';
+import type { NameSpan } from '../../text/names/names.ts';
+import { findPhrases, hasPhrase, listMatcher, longestAt, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { placedIn, type Span } from '../../text/span.ts';
+import { statesPresence } from './labels.ts';
+import { isInBracket, peopleBeside } from './name-ends.ts';
+
+export interface Absence {
+  readonly status: Exclude<AbsenceMeaning, 'other'>;
+  /** The words that report it. */
+  readonly cue: Span;
+  /** The brackets that it is printed in, with what they hold. */
+  readonly bracket: Span | null;
+  readonly people: readonly NameSpan[];
+  /** The text after the cue that goes on naming absentees, if they follow it. */
+  readonly rest: Span | null;
+  /** Those who only pass on the apologies. */
+  readonly speakers: readonly NameSpan[];
+}
+
+/** Characters on either side of the cue in which its people are sought. */
+const reach = 600;
+
+const matchersOf = perLexicon(({ language: { presence, general, results } }) => ({
+  absences: phraseMatcher(presence.absences),
+  onBehalf: listMatcher(presence.onBehalf),
+  denials: listMatcher([...results.negations, ...general.none.filter((word) => /^\p{L}/u.test(word))]),
+  clauses: listMatcher([...general.that, ...general.and]),
+}));
+
+export function absencesIn(sentence: Span, source: SourceText): Absence[] {
+  const { layout, folded, lexicon } = source;
+  const matches = findPhrases(matchersOf(lexicon).absences, folded.slice(sentence.start, sentence.end));
+  const cues = disjoint(matches.toSorted((a, b) => b.end - b.start - (a.end - a.start)))
+    .map((match) => ({ ...placedIn(match, sentence), meaning: match.meaning }))
+    .sort(byStart);
+  let taken = sentence.start;
+  return cues.flatMap(({ meaning: status, ...cue }, i): Absence[] => {
+    const bracket = bracketAround(cue, sentence, layout.text);
+    const before = { start: Math.max(taken, cue.start - reach, bracket ? bracket.start + 1 : 0), end: cue.start };
+    const end = Math.min(cues[i + 1]?.start ?? sentence.end, cue.end + reach, bracket ? bracket.end - 1 : Infinity);
+    taken = cue.end;
+    const isLabel = /^\s?:/u.test(layout.text.slice(cue.end, cue.end + 2));
+    if (status === 'other' || isLabel || isDenied(before, source)) return [];
+    const subjects = subjectsIn(before, source);
+    const objects = objectsIn({ start: cue.end, end }, subjects.length > 0, source);
+    const [first, last] = [objects[0], objects.at(-1)];
+    if (!first || !last) return [{ status, cue, bracket, people: subjects, rest: null, speakers: [] }];
+    taken = last.span.end;
+    const rest = { start: first.span.start, end };
+    const isMixed = statesPresence(folded.slice(last.span.end, end), lexicon);
+    // "…, and Bo Ek arrived late": the last name begins another clause.
+    const opensClause = isMixed && objects.length > 1 && /^ \p{Ll}/u.test(layout.text.slice(taken, taken + 2));
+    const people = opensClause ? objects.slice(0, -1) : objects;
+    return [{ status, cue, bracket, people, rest: isMixed ? null : rest, speakers: subjects }];
+  });
+}
+
+function bracketAround(cue: Span, sentence: Span, text: string): Span | null {
+  const before = { start: Math.max(sentence.start, cue.start - reach), end: cue.start };
+  const start = before.start + text.slice(before.start, before.end).lastIndexOf('(');
+  const length = text.slice(cue.end, Math.min(sentence.end, cue.end + reach)).indexOf(')');
+  return isInBracket(text, before) && start >= before.start && length >= 0
+    ? { start, end: cue.end + length + 1 }
+    : null;
+}
+
+/** "No apologies", "was not excused" */
+function isDenied({ start, end }: Span, { folded, lexicon }: SourceText): boolean {
+  const [words = ''] = /(?:\p{L}{1,20} ){1,2}$/u.exec(folded.slice(Math.max(start, end - 42), end)) ?? [];
+  return hasPhrase(matchersOf(lexicon).denials, words);
+}
+
+/** The people before the cue, with at most a verb between them: "Bo Ek had also sent". */
+function subjectsIn(before: Span, { layout: { text }, folded, lexicon }: SourceText): NameSpan[] {
+  const printed = text.slice(before.start, before.end);
+  const verb = /(?:,? \p{Ll}[\p{Ll}'’]{0,20}){0,4},? (?:\p{Ll}['’])?$/u.exec(printed);
+  if (!verb) return [];
+  const end = before.start + verb.index;
+  const words = folded.slice(end, before.end);
+  if (statesPresence(words, lexicon) || hasPhrase(matchersOf(lexicon).clauses, words)) return [];
+  const named = peopleBeside(text, { start: before.start, end }, 'right', lexicon);
+  const gapBefore = (i: number): string => folded.slice(named[i - 1]?.nameSpan.end, named[i]?.span.start);
+  const from = named.findLastIndex((_, i) => i > 0 && statesPresence(gapBefore(i), lexicon));
+  if (from > 0) return named.slice(from);
+  const lead = folded.slice(before.start, named[0]?.span.start ?? end);
+  const continuesList = /:\s{0,2}$/u.test(lead) || statesPresence(lead.split(/[,;]/u).at(-1) ?? '', lexicon);
+  if (!continuesList) return named;
+  // "Present were Ann Holm and Ida Lund, Bo Ek was away": the list ends with the name after its "and".
+  const closing = named.findIndex((_, i) => i > 0 && lexicon.language.general.and.includes(gapBefore(i).trim()));
+  return closing < 0 ? [] : named.slice(closing + 1);
+}
+
+/** The people after the cue. If it has a subject, a word such as "from" must lead to them. */
+function objectsIn(after: Span, hasSubject: boolean, { layout: { text }, folded, lexicon }: SourceText): NameSpan[] {
+  const printed = text.slice(after.start, after.end);
+  const peopleFrom = (start: number): NameSpan[] => peopleBeside(text, { start, end: after.end }, 'left', lexicon);
+  if (!hasSubject) {
+    const [lead] = /^(?:[ ,:]{1,3}\p{Ll}[\p{Ll}'’.]{0,20}){0,9}[ ,:\t]{1,3}(?=\p{Lu})/u.exec(printed) ?? [];
+    return lead && !statesPresence(lead, lexicon) ? peopleFrom(after.start + lead.length) : [];
+  }
+  const [verb = ''] = /^(?: \p{Ll}{1,20}){1,6} /u.exec(printed) ?? [];
+  for (const [i, { index }] of [...verb.matchAll(/ /gu)].entries()) {
+    const start = after.start + index + 1;
+    const end = longestAt(matchersOf(lexicon).onBehalf, folded, start, after.end);
+    const people = end > start ? peopleFrom(end) : [];
+    // Further from the cue, a name without a title is more often a place: "for his absence from Port Ash".
+    const isPerson = people[0] && (i < 2 || people[0].titles.length > 0);
+    if (isPerson && !text.slice(end, people[0]?.nameSpan.start).includes(',')) return people;
+  }
+  return [];
+}

@@ -1,0 +1,159 @@
+// Keeps the offices with their holders, and tells visitors from members.
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { regionAt } from '../../annotations/regions.ts';
+import { indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
+import { eraOf } from '../../assemble/era.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { officeOf } from '../../parse/people/roles.ts';
+import { accepted, type Tagging } from '../../sources/tagger/decode/choice.ts';
+import { nameWordsOf } from '../../text/names/name-words.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameSpanOf } from './names.ts';
+import { openingIn } from './opening.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Characters on either side of a name that may hold its title. */
+const titleReach = 50;
+/** Characters at the start of the minutes that name the body. */
+const headerLength = 300;
+/** Members who must head a list, for a title or an abbreviation to mark those below them as visitors. */
+const minPlainMembers = 4;
+
+const visitorTitles = perLexicon(({ language }) => listMatcher(language.presence.visitors));
+const councillors = perLexicon(({ language }) => listMatcher(language.presence.councillors));
+const sentBy = perLexicon(({ language }) => listMatcher(language.presence.sentBy));
+const chairing = perLexicon(({ language: { attendance } }) =>
+  listMatcher(
+    [...attendance.offices, ...attendance.meetingOffices, ...attendance.tasks]
+      .flatMap(([office, phrases]) => (office === 'chair' || office === 'presiding' ? phrases : []))
+      .map((phrase) => phrase.replace(/^\{name\} | \{name\}$/u, ''))
+      .filter((phrase) => !phrase.includes('{name}')),
+  ),
+);
+
+export const isVisitorTitle = (folded: string, lexicon: Lexicon): boolean => hasPhrase(visitorTitles(lexicon), folded);
+
+/** "Vice-chair: Ann Holm⏎Councillors: ~Bo Ek~⏎~Ida Lund~": an office that opens a row ends the one above it. */
+export function rowGivesOffice(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  let officer: Attendee | undefined;
+  let isBelowMembers = false;
+  return readings.map((each) => {
+    if (tagging.isAdapted || !regionAt(tagging, 'roster', each)) return each;
+    const name = nameSpanOf(each);
+    const line = withinLine(layout.text, name, titleReach);
+    const lead = folded.slice(line.start, name.start).replace(/[:\t].{0,8}$| $/u, '');
+    const office = lead === '' ? null : officeOf(lead, lexicon);
+    const isBare = name.end >= line.end;
+    if (office === 'member') isBelowMembers = true;
+    else if (office || (lead === '' && !isBare)) isBelowMembers = false;
+    if (office === 'vice-chair' && isBare && ['chair', 'member', 'unknown'].includes(each.office)) {
+      const hasChair = readings.some((other) => other.office === 'chair' && other.start < each.start);
+      officer = hasChair ? { ...each, office } : each;
+      return officer;
+    }
+    if (!isBelowMembers && each.office === 'vice-chair') officer = each;
+    const runsOn = isBelowMembers && isBare && officer && each.office === 'vice-chair';
+    return runsOn ? { ...each, office: 'member' } : each;
+  });
+}
+
+/** "The Chairman welcomed ~Bo Ek~": outside the roster, a chair needs words that say so and are no one else's title. */
+export function officerIsNamedSo(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  const headings = accepted(tagging, 'heading');
+  const hasChair = readings.some((each) => each.office === 'chair' && regionAt(tagging, 'roster', each));
+  return readings.map((each) => {
+    if (tagging.isAdapted || !hasChair || each.entry || each.office !== 'chair' || regionAt(tagging, 'roster', each))
+      return each;
+    const [block = each] = spansIn(layout.blocks, each);
+    const [sentence = each] = spansIn(sentencesIn(layout.text, block, lexicon), each);
+    const isOwn = (cue: Span): boolean =>
+      !/^,? \p{Lu}/u.test(layout.text.slice(cue.end, cue.end + 3)) ||
+      (cue.end <= each.start && !/ \p{Ll}/u.test(layout.text.slice(cue.end, each.start)));
+    const cues = findPhrases(chairing(lexicon), folded.slice(sentence.start, sentence.end));
+    const heading = headings[indexAfter(headings, each.start) - 1];
+    const isChair =
+      cues.some((cue) => isOwn(placedIn(cue, sentence))) ||
+      (heading && hasPhrase(chairing(lexicon), sliceOf(folded, heading)));
+    return isChair ? each : { ...each, office: 'guest' };
+  });
+}
+
+/**
+ * Nobody is a member who holds office in another body, or who is said to have come from one.
+ *
+ *   County Councillor Bo Ek      Ida Lund (ECC)      Dan Friis was present from Elm Estates.
+ */
+export function visitorIsGuest(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  if (tagging.isAdapted || eraOf(tagging.rules) === 'old') return [...readings];
+  const visitors = new Set([
+    ...titledVisitors(readings, tagging),
+    ...abbreviatedVisitors(readings, tagging),
+    ...representatives(readings, tagging),
+  ]);
+  return readings.map((each) =>
+    visitors.has(each) && ['member', 'unknown'].includes(each.office) ? { ...each, office: 'guest' } : each,
+  );
+}
+
+/** A title whose first word names this body, or that most attendees have, is that of its own members. */
+function titledVisitors(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = segmented;
+  const header = folded.slice(0, Math.min(readings[0]?.start ?? 0, headerLength)).split(/\P{L}/u);
+  const titled = readings.filter((each, i) => {
+    const name = nameSpanOf(each);
+    const line = withinLine(layout.text, name, titleReach);
+    const previous = readings[i - 1]?.end ?? 0;
+    // What follows the previous name in the row may be that person's title.
+    const separator = previous > line.start ? /[,;)\t]/u : /[,;]/u;
+    const before = folded.slice(Math.max(line.start, previous), name.start).split(separator).at(-1);
+    const [bracket = ''] = /^ \([^()]{1,50}\)/u.exec(folded.slice(name.end, line.end)) ?? [];
+    const words = `${before}${bracket}`;
+    const isOtherBody = ({ start, end }: Span): boolean =>
+      !header.includes(words.slice(start, end).split(' ')[0] ?? '');
+    return i >= minPlainMembers && findPhrases(visitorTitles(lexicon), words).some(isOtherBody);
+  });
+  return 2 * titled.length < readings.length ? titled : [];
+}
+
+/** The members head the list with nothing after their names. Initials, parties and offices are no other body. */
+function abbreviatedVisitors(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  const abbreviationOf = (each: Attendee): string | undefined => {
+    const name = nameSpanOf(each);
+    const [, letters] = /^ \((\p{Lu}{3,4})\)/u.exec(layout.text.slice(name.end, name.end + titleReach)) ?? [];
+    const words = letters && folded.slice(name.end + 2, name.end + 2 + letters.length);
+    const { any, parties, honours } = nameWordsOf(lexicon);
+    return words && !hasPhrase(any, words) && !hasPhrase(parties, words) && !honours.has(words) ? letters : undefined;
+  };
+  const roll = readings.filter((each) => regionAt(tagging, 'roster', each));
+  const first = roll.findIndex(abbreviationOf);
+  const members = first < 0 ? roll : roll.slice(0, first);
+  const isCouncil = members.some((each) =>
+    hasPhrase(councillors(lexicon), sliceOf(folded, withinLine(layout.text, each, titleReach))),
+  );
+  const hasBrackets = members.filter((each) => layout.text.startsWith(' (', nameSpanOf(each).end)).length > 2;
+  if (members.length < minPlainMembers || !isCouncil || hasBrackets) return [];
+  return readings.filter((each) => abbreviationOf(each) && each.start > (members.at(-1)?.start ?? 0));
+}
+
+/** A sentence of their own, after the one that names the members. */
+function representatives(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  const { paragraphs } = openingIn(tagging);
+  return readings.filter((each, i) => {
+    const name = nameSpanOf(each);
+    if (i < 2 || each.status !== 'present' || !paragraphs.some((block) => overlaps(block, each))) return false;
+    const [, verb, rest] =
+      /^((?: \p{Ll}{1,12}){0,3}?) (\p{Ll}{2,12} \p{Lu})/u.exec(layout.text.slice(name.end, name.end + titleReach)) ??
+      [];
+    if (rest === undefined || !/[.]\s$/u.test(layout.text.slice(each.start - 2, each.start))) return false;
+    const from = name.end + (verb?.length ?? 0) + 1;
+    return openingOf(sentBy(lexicon), folded.slice(from, from + rest.length)) !== null;
+  });
+}

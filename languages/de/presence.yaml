@@ -1,0 +1,15 @@
+# German: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [entschuldig* sich (für|bei|dafür)]
+  - partial: [entschuldig* … verspätung]
+  - excused: [entschuldigt, entschuldigte, entschuldigung*,
+      (hat|haben|hatte|hatten|lässt|lassen|ließ|ließen) sich … entschuldig*,
+      (ist|sind|war|waren) … (entschuldigt|verhindert), (fehlt|fehlen|fehlte|fehlten) … entschuldigt, verhindert,
+      '(kann|können|konnte|konnten) … nicht [an der sitzung] (teilnehmen|anwesend sein|kommen)',
+      (hat|haben|hatte|hatten) abgesagt]
+  - absent: [abwesend, unentschuldigt, nicht (anwesend|erschienen)]
+onBehalf: [von, vom]
+visitors: [polizei*]
+titles: []
+sentBy: [vom]
+councillors: []

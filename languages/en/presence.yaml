@@ -1,0 +1,17 @@
+# English: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [no apolog*, apologi* for (the|not|any|this|that|a|an), apologi* to, absence of a quorum]
+  - partial: ['apolog* for [his|her|their|the] (lateness|late arrival|early departure|arriving late|being late|leaving early)',
+      apologi* … (be late|arrive late|leave early)]
+  - excused: [apolog*, apolog* for (the absence*|not attending|not being able to attend), regrets,
+      '[was|were] excused', (unable|not able) to (attend|be present|come|make it|make the meeting|join),
+      (could not|couldn't|cannot|can't) (attend|be present|come|make it|make the meeting|join),
+      (leave of|excused) absence*, excuse the absence*, absent (with|due to|because of|owing to|through),
+      absence* … (approved|excused)]
+  - absent: [absent, 'absent without [an] (apolog*|notice|excuse)', unexcused, not (present|in attendance),
+      (did not|didn't|failed to) attend, in the absence]
+onBehalf: [from, for, of, on behalf of, for absence (from|of|for)]
+visitors: [(district|county|borough|unitary) (councillor*|cllr*), constabulary, constable, pcso, police]
+titles: [constable, sgt, sergeant, revd, major]
+sentBy: [from, representing]
+councillors: [councillor*, cllr*]

@@ -1,0 +1,15 @@
+# Spanish: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [se disculp* por]
+  - partial: [disculp* (su|el) retraso]
+  - excused: [excusa*, excusó,
+      '(excus*|justific*|disculp*) [su|la|sus|las] (asistencia|ausencia*|inasistencia*|no asistencia)',
+      (ausencia*|inasistencia*) (justificad*|excusad*),
+      no (pudo|pudieron|puede|pueden|ha podido|han podido) (asistir|acudir)]
+  - absent: [ausente*, con la* ausencia*,
+      'no (asiste|asisten|asistió|asistieron|acude|acuden|acudió|acudieron) [sin excusa*]', sin (excusa*|justificar)]
+onBehalf: [de, del]
+visitors: [guardia civil]
+titles: []
+sentBy: [representando]
+councillors: []

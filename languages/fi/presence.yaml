@@ -1,0 +1,11 @@
+# Finnish: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - partial: [ilmoitt* myöhästyvänsä]
+  - excused: [estynyt, estyneet, estyneitä, estyneenä, estyneinä, esteen, esteestä*,
+      ilmoitt* (poissaolosta*|poissaolonsa), (ei|eivät) (päässyt|päässeet) (paikalle|kokoukseen|osallistumaan)]
+  - absent: [poissa, (ei|eivät) (ollut|olleet) (läsnä|paikalla), (ei|eivät) (osallistunut|osallistuneet) kokoukseen]
+onBehalf: [seuraavilta]
+visitors: [poliisi*]
+titles: []
+sentBy: []
+councillors: []

@@ -1,0 +1,13 @@
+# French: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [(s'excuse|s'excusent) (pour|de|du|auprès)]
+  - partial: [(s'excuse|s'excusent|excusé*) (pour|de) (son|leur) retard]
+  - excused: [excusé*, excuser, excuses, s'excuse*, 'absent* [et] excusé*', excuse* (l'absence|les absences), empêché*,
+      '(n''a|n''ont) [pas] pu (être présent*|assister|venir|participer)',
+      'ne (peut|peuvent|pouvait|pouvaient) [pas] (être présent*|assister|venir|participer)']
+  - absent: [absent*, '[absent*] non excusé*', (n'était|n'étaient|n'est|ne sont) pas présent*, en l'absence]
+onBehalf: [de, des, du]
+visitors: [sous-préf*, gendarmerie]
+titles: []
+sentBy: [représentant]
+councillors: []

@@ -1,0 +1,14 @@
+# Dutch: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [verontschuldig* zich voor]
+  - partial: [(komt|komen) later]
+  - excused: [afgemeld, afmelding*, afbericht*, verhinderd, verhindering, verontschuldig*,
+      (heeft|hebben|had|hadden) zich … (afgemeld|verontschuldigd),
+      '(afwezig met|met) (kennisgeving|bericht) [afwezig]',
+      '(kan|kon|kunnen|konden) [helaas|vandaag|vanavond] niet (aanwezig zijn|komen|deelnemen)']
+  - absent: [afwezig, afwezig zonder (kennisgeving|bericht|afmelding), niet aanwezig]
+onBehalf: [van, namens]
+visitors: [wijkagent*]
+titles: []
+sentBy: [namens]
+councillors: []

@@ -1,0 +1,13 @@
+# Norwegian: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - partial: [meld* forsinke*]
+  - excused: [forfall, avbud, forhindret, forhindra,
+      'kunne [dessverre] (ikke|ikkje) (møte|delta|komme|kome|stille|være til stede)',
+      hadde (ikke|ikkje) (anledning|høve) til å (møte|delta|komme), sykmeldt, sykemeldt]
+  - absent: [fraværende, fråverande, 'uten [å melde|meldt] forfall', '(uteble|uteblitt) [uten forfall]',
+      (ikke|ikkje) (til stede|tilstede|til stades|møtt), møtte (ikke|ikkje)]
+onBehalf: [fra, frå, for, på vegne av]
+visitors: [politikontakt*]
+titles: []
+sentBy: [fra, frå]
+councillors: []

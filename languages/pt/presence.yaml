@@ -1,0 +1,14 @@
+# Portuguese: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - other: [falta de]
+  - partial: [justific* o atraso]
+  - excused: ['justific* [a|as] [sua|suas] (falta*|ausência*)', (falta*|ausência*|ausente*) justificad*,
+      (faltou|faltaram) (justificadamente|por motivo*),
+      não (pôde|pode|puderam|podem) (comparecer|estar presente*|participar)]
+  - absent: [ausente*, (faltou|faltaram), (a|as) ausência*, não (compareceu|compareceram),
+      não (estava|estavam|esteve|estiveram) presente*]
+onBehalf: [de, do, da, dos, das]
+visitors: [polícia]
+titles: [ver., vers., verª, verª., ver.ª]
+sentBy: [representando]
+councillors: []

@@ -1,0 +1,12 @@
+# Swedish: absences in sentences, and visitors. Keys: extractors/languages/presence-words.ts.
+absences:
+  - partial: [anmäl* sen ankomst]
+  - excused: [förhinder, återbud, förhindrad, förhindrade,
+      'kunde [tyvärr] (inte|ej) (närvara|delta|deltaga|komma|vara med)', hade inte möjlighet att (närvara|delta|komma),
+      '(anmäl*|meddela*) [sin] frånvaro', sjukskriven]
+  - absent: [frånvarande, uteblev, utan anmält förhinder, (inte|ej) närvarande, närvarade (inte|ej)]
+onBehalf: [från, av, för]
+visitors: [kommunpolis*]
+titles: []
+sentBy: [från]
+councillors: []
