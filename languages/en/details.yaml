@@ -104,6 +104,7 @@ defeated: ['(was|were) [therefore] not [re|re-](elected|appointed)', '(failed|fa
 offices: [
   '[first|second|1st|2nd|acting|interim|honorary|hon.|assistant|deputy|vice|co|board|general|membership|recording|social|events|parish|internal|executive|meeting|returning|past] [-] [vice] [-] (chair|chairman|chairwoman|chairperson|president|secretary|treasurer|mayor|clerk|auditor*|director*|trustee*|officer|councillor*|supervisor|captain*|representative*|rep|delegate*|alternate*|convenor|convener|commissioner*|teller*|scrutineer*|moderator|coordinator|webmaster|editor|liaison|examiner|governor*|warden|librarian) [pro tem*|elect]',
   vp, '[ordinary|general|executive] (committee|board|council) member*', 'member*[-]at[-]large',
+  member* at large,
   board of (directors|trustees), committee, board, council, councilor*, counselor*]
 occupations: [elder, elders, deacon, bishop, squire, major, general]
 respectively: [respectively]
@@ -111,6 +112,7 @@ prepositions: [of, for, at, in, 'on', with]
 othersAfter: [
   (moved|proposed|seconded|second|nominated|supported|support|made|offered|motion|motioned|vacated|held|nomination|introduced|recommended|appointed|led) (by|from),
   '(moved|mover|proposed|proposer|prop|prop.|seconded|seconder|second|sec.|2nd|motion) [:|-]',
+  '(proposed|nominated) (for|as) [*] * by', '(approved|agreed|accepted|carried) [unanimously] by the',
   (replace|replacing|replaces|succeed|succeeding|succeeds), in place of,
   (resignation|retirement|absence|death|motion|nomination|proposal) of, from, representing,
   '(ayes|yeas|noes|nays|abstain*|absent|against|opposed) [:]', term of]

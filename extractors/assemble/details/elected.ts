@@ -9,7 +9,7 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
 import { choosesThing } from './choices.ts';
 import { namesIn } from './names.ts';
-import { labelOf, officeCues, officesIn } from './offices.ts';
+import { labelOf, officeCues, officesIn, withCommittee } from './offices.ts';
 import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
@@ -56,7 +56,7 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
     const { name, office = titled.length === 1 ? titled[0] : undefined } =
       mentions.find((each) => each.office) ?? mentions[0] ?? {};
     if (!name) return [];
-    const printed = office ? sliceOf(segmented.layout.text, office) : null;
+    const printed = office ? sliceOf(segmented.layout.text, withCommittee(office, place)) : null;
     return [
       { name: name.text, ...personIdOf(place, name.text), office: printed, evidence: cite(place, name, 'elected') },
     ];
@@ -89,10 +89,13 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   if (!isElection && !sentences.some((sentence) => hasCue(electing, folded, sentence))) return [];
   const stated: Candidate[] = [];
   const nominated: Candidate[] = [];
+  const year = place.context.meetingDate?.slice(0, 4);
   let opening: Span | undefined;
   let isOpen = isElection;
   for (const sentence of sentences.flatMap((each) => entriesOf(each, place))) {
-    const isExcluded = hasCue(notElected, folded, sentence);
+    // "Elected 2013" marks a sitting member, except in the minutes of that year.
+    const exclusions = cuesIn(notElected, folded, sentence);
+    const isExcluded = exclusions.length > 0 && !exclusions.some((cue) => year && sliceOf(folded, cue).endsWith(year));
     const found = isExcluded || hasCue(defeated, folded, sentence) ? [] : candidatesAt(sentence, place);
     const withOffice = found.map((each) => ({ ...each, office: each.office ?? opening }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);

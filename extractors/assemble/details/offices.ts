@@ -1,6 +1,7 @@
 // Finds the offices of an election, and pairs them with the names of its sentence.
 import type { Scope } from '../../parse/context.ts';
 import { officesIn as rolesOf } from '../../parse/people/roles.ts';
+import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
 import type { Name } from './names.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
@@ -24,11 +25,30 @@ export function officesIn(span: Span, scope: Scope): Span[] {
       continue;
     const last = offices.at(-1);
     const between = layout.text.slice(last?.end ?? office.start, office.start);
-    if (last && (/^ ?[/-] ?$/u.test(between) || lexicon.language.general.and.some((word) => between === ` ${word} `)))
-      offices[offices.length - 1] = { start: last.start, end: office.end };
+    const isJoined =
+      /^ ?[/-] ?$/u.test(between) ||
+      (between === ' ' && /^[,;.]/u.test(folded.charAt(office.end))) ||
+      lexicon.language.general.and.some((word) => between === ` ${word} `);
+    if (last && isJoined) offices[offices.length - 1] = { start: last.start, end: office.end };
     else offices.push(office);
   }
   return offices;
+}
+
+/** "Chairman of the Finance Committee" is not the chair of the body that elects him, unless that is the committee. */
+export function withCommittee(office: Span, { segmented, context }: Scope): Span {
+  const { layout, folded, lexicon } = segmented;
+  const { committees, electing } = detailWords(lexicon);
+  const [clause = '', link = ''] =
+    /^ (\p{Ll}{1,3}) [\p{L} &-]{3,70}/u.exec(layout.text.slice(office.end, office.end + 76)) ?? [];
+  const [noun] = cuesIn(committees, folded, { start: office.end, end: office.end + clause.length });
+  if (!noun || !lexicon.language.details.prepositions.includes(link)) return office;
+  const words = folded.slice(office.end + link.length + 2, noun.end).split(' ');
+  const name = words.filter((word, i) => i > 0 || !lexicon.language.meeting.articles.includes(word)).join(' ');
+  const isOwn = context.bodies.some((body) => fold(body).includes(name));
+  const whole = { start: office.start, end: noun.end };
+  const isOneName = officeCues({ start: office.end, end: noun.start }, { segmented, context }).length === 0;
+  return isOwn || !isOneName || hasCue(electing, folded, whole) ? office : whole;
 }
 
 /** "Tournament Secretary: Ann Ek": the whole label, if it ends in an office. */

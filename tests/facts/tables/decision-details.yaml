@@ -482,6 +482,12 @@
   cases:
     - da: Jan Skov blev valgt som dirigent og Eva Lund som referent.
       elected: "Jan Skov: dirigent | Eva Lund: referent"
+    - en: It was resolved that Bo Holm be elected as Chairman of the Harbour Committee.
+      elected: "Bo Holm: Chairman of the Harbour Committee"
+    - en: Cllr Ek was proposed for Chairman by Cllr Holm, seconded by Cllr Lund and elected.
+      elected: "Ek: Chairman"
+    - en: Ann Ek was elected President and Bo Holm was elected Secretary Treasurer.
+      elected: "Ann Ek: President | Bo Holm: Secretary Treasurer"
     - da: Ann Ek blev valgt som formand med 9 stemmer. Bo Holm fik 4 stemmer.
       elected: "Ann Ek: formand"
     - da: Til Snefoged valgtes Gdr. Ib Skov, Ringby.
