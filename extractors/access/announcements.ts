@@ -18,7 +18,7 @@ export interface Announcement {
 
 /** Characters between the closing phrase and a word such as "later". */
 const maxDistance = 60;
-const clockTime = /\d[.:]\d\d(?!\d)|\d ?[ap]\.?m\b/u;
+export const clockTime = /\d[.:]\d\d(?!\d)|\d ?[ap]\.?m\b/u;
 
 /** Null if the public may have left at this point. */
 export function announcementIn(

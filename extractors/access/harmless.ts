@@ -6,15 +6,20 @@ import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../text/span.ts';
-import { accessPhrases, lexiconFor, triggerPhrases } from './phrases.ts';
+import { accessPhrases, lexiconFor, type PhraseKind, triggerPhrases } from './phrases.ts';
 
 /** Characters of a line that may be a title or a row of a form. */
 export const maxFormLine = 400;
 
+/** Characters of an answer on the next line, with the line feed. */
+const maxAnswerLength = 6;
+
+const openKinds: readonly PhraseKind[] = ['openParts', 'openMarkers', 'reopening'];
+
 export const titleWords = perLexicon(({ language }) => listMatcher(language.meeting.titles));
 
 /** Text between brackets, dashes and other separators. */
-const clausePattern = /[\p{L}\d](?:(?! [-–—/] )[^()[\],;:|\t\n])*/gu;
+const clausePattern = /[\p{L}\d](?:(?! [-–—/] )[^()[\],;:|\t\n]){0,400}/gu;
 /** The value of a field ends with its cell or sentence, or at the next label. "No. 12" is a number. */
 const answerPattern =
   /^(?:(?: ?[:?][ \t\n]?| [-–] |\t)(\p{L}{2,5})(?=$|\n|\t(?!\d)|\)|[.,;](?!\s?\d)| \p{Lu}[\p{L} ]{1,25}:)|\n(\p{L}{2,5})(?=$|\n))/u;
@@ -39,7 +44,7 @@ export function harmlessIn(text: string, language: string): Span[] {
 
 /** A quick test that spares most lines the search for every closing phrase. */
 function mayBeHarmless(text: string, line: Span, folded: string): boolean {
-  const withAnswer = fold(text.slice(line.start, line.end + '\nfalse'.length));
+  const withAnswer = fold(text.slice(line.start, line.end + maxAnswerLength));
   return (
     /[\t☐□]|\[ \]/u.test(sliceOf(text, line)) ||
     hasPhrase(accessPhrases('negatives'), withAnswer) ||
@@ -48,7 +53,8 @@ function mayBeHarmless(text: string, line: Span, folded: string): boolean {
 }
 
 export function linesOf(text: string): Span[] {
-  return Array.from(text.matchAll(/[^\n\f]+/gu), ({ 0: line, index }) => ({ start: index, end: index + line.length }));
+  const ends = [...Array.from(text.matchAll(/[\n\f]/gu), ({ index }) => index), text.length];
+  return ends.map((end, i) => ({ start: (ends[i - 1] ?? -1) + 1, end })).filter(({ start, end }) => start < end);
 }
 
 /** Replaces the spans with spaces, so that offsets stay the same. */
@@ -63,9 +69,7 @@ export function blanked(text: string, spans: readonly Span[]): string {
 
 /** The words and phrases that can call something closed. */
 export function closedWordsIn(folded: string, language: string): Span[] {
-  const triggers = findPhrases(triggerPhrases(language), folded).filter(
-    ({ meaning }) => !/^(?:re)?open/u.test(meaning),
-  );
+  const triggers = findPhrases(triggerPhrases(language), folded).filter(({ meaning }) => !openKinds.includes(meaning));
   return [...triggers, ...findPhrases(accessPhrases('closedWords'), folded)];
 }
 

@@ -12,7 +12,7 @@ import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
-import { approvesClosedMinutes, isDefeated, resumptionIn } from './session-end.ts';
+import { approvesClosedMinutes, isAttendanceRemark, isDefeated, resumptionIn } from './session-end.ts';
 import { isOpening, type Position, type Signal, signalOf } from './signals.ts';
 import type { ItemText, Source } from './source.ts';
 import { statementsIn } from './statements.ts';
@@ -123,8 +123,14 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   }
   // "Executive session: None."
   else if (title && !isOpening(title) && !(isUnused && (title.bare || isMotion))) applyTitle(scan, title);
-  for (const sentence of sentences.slice(reopens ? 1 : 0))
-    if (sentence.signal) applySentence(scan, sentence, sentence.signal);
+  let previous = title;
+  for (const sentence of sentences) {
+    const { signal, text } = sentence;
+    const isAfterSession = previous?.kind === 'reopening' && signal?.kind === 'mention' && !signal.withdraws;
+    if (!signal || (isAfterSession && isAttendanceRemark(text, signal.at, source.record))) continue;
+    if (!reopens || sentence !== first) applySentence(scan, sentence, signal);
+    previous = signal;
+  }
 }
 
 /** As `signalOf`, but a closed session at another time closes no more than the item that reports it. */

@@ -7,6 +7,7 @@ import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../text/span.ts';
+import { clockTime } from './announcements.ts';
 import { closedWordsIn, linesOf, titleWords } from './harmless.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
 import type { Signal } from './signals.ts';
@@ -52,8 +53,7 @@ export function noteAround(source: Source, line: Span, sentence: Span, signal: S
   const printed = sliceOf(text, sentence);
   const note = { start: line.start, end: title ? title.start - 1 : line.end };
   if (isHeldBeforehand(printed, signal, record.language)) return title || line.start > 0 ? note : null;
-  const isNarrative =
-    signal?.kind === 'mention' && /\d[.:]\d\d|\d ?[ap]\.?m\b|\d ?(?:h|uhr|uur)\b|\bkl/iu.test(printed);
+  const isNarrative = signal?.kind === 'mention' && clockTime.test(fold(printed));
   const folded = fold(printed);
   const isNote =
     isNarrative && isReport(folded, signal, record.language) && namesPrivateMeeting(folded, record.language);

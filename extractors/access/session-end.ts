@@ -4,11 +4,15 @@
 //   The board moved out of closed session at 8:40 pm.
 import { perLexicon } from '../languages/lexicon.ts';
 import { fold } from '../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '../text/phrases/matcher.ts';
+import { clockTime } from './announcements.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
+import type { Scanned } from './source.ts';
 
 /** Characters that leave room for a date, but not for business. */
 const maxDateLength = 40;
+/** Characters from the name of the session to the end of a remark about attendance. */
+const maxRemarkLength = 60;
 /** Characters of a sentence that only gives a time, a seconder or a result. */
 const maxResultLength = 32;
 
@@ -19,6 +23,8 @@ const failures = perLexicon(({ language: { votes, decisions } }) =>
     ),
   ),
 );
+
+const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
 /** The offset of the statement, or null if there is none, or the sentence closes the meeting again. */
 export function resumptionIn(sentence: string): number | null {
@@ -34,7 +40,7 @@ export function resumptionIn(sentence: string): number | null {
   // "The non-public session resumed."
   const isNegated = has('negatives', /\p{L}{0,6}.$/u.exec(folded.slice(0, match.start))?.[0] ?? '');
   // A motion to close may also say that the meeting is to reopen. Only a time shows that it did.
-  const isPlan = closings.some(({ end }) => end <= match.start) && !/\d[.:]\d\d/u.test(rest);
+  const isPlan = closings.some(({ end }) => end <= match.start) && !clockTime.test(rest);
   return isNegated || isPlan || has('later', rest) || has('mentions', rest) ? null : match.start;
 }
 
@@ -44,6 +50,15 @@ export function isDefeated(following: readonly string[], language: string): bool
   return following
     .slice(0, business < 0 ? undefined : business)
     .some((sentence) => hasPhrase(failures(lexiconFor(language)), fold(sentence)));
+}
+
+/** "Ann Lee left the meeting during the closed session.", where `at` is the offset of its last words. */
+export function isAttendanceRemark(sentence: string, at: number, { attendance, language }: Scanned): boolean {
+  return (
+    sentence.length - at <= maxRemarkLength &&
+    attendance.some(({ name }) => sentence.slice(0, at).includes(name)) &&
+    hasPhrase(movements(lexiconFor(language)), fold(sentence))
+  );
 }
 
 /** The approval of closed minutes discloses nothing, unless the sentence goes on to say what they contain. */

@@ -49,9 +49,12 @@ describe('a closed session', () => {
   });
 
   it('includes an item whose title is closed business, but not a motion to reopen', async () => {
-    const script = (title: string) =>
-      `!Minutes of the Council|Present: Alma Quill, Ben Ode|1|${wording.en[2]}|!2. ${title}|That we resume to an open public meeting. Carried.|3`;
+    const script = (title: string, remark = '~') =>
+      `!Minutes of the Council|Present: Alma Quill, Ben Ode|1|${wording.en[2]}|!2. ${title}|That we resume to an open public meeting. Carried.|${remark}|3`;
     expect(await published('en', script('A. Quill, B. Ode'))).toBe('123');
+    const remarks = ['Ben Ode left the meeting during the closed session.', 'Zebra was heard in the closed session.'];
+    expect(await published('en', script('A. Quill, B. Ode', remarks[0]))).toBe('123');
+    expect(await published('en', script('A. Quill, B. Ode', remarks[1]))).toBe('13');
     expect(await published('en', script('Dismissal of Zebra'))).toBe('13');
   });
 
