@@ -106,6 +106,7 @@ const selection = z.union([
 export type TextSelection = z.infer<typeof selection>;
 
 const fact = z.string().max(100).describe('a JSON Pointer (/items/0/decisions/1, /meeting/date) or an id (i1.d2, p3)');
+const onward = z.boolean().optional().describe('also the later items that are withheld for the same reason');
 const edge = z.enum(['start', 'end']).describe('the boundary with the previous or the next meeting of the file');
 
 export const edit = z.discriminatedUnion('op', [
@@ -125,13 +126,7 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('merge'), fact }).describe('joins an item to the one before it'),
   z.strictObject({ op: z.literal('split'), selection }).describe('starts an item with the selection as its heading'),
   z.strictObject({ op: z.literal('close'), fact }).describe('an item or attachment'),
-  z
-    .strictObject({
-      op: z.literal('open'),
-      fact,
-      onward: z.boolean().optional().describe('also the later items that are withheld for the same reason'),
-    })
-    .describe('an item or attachment'),
+  z.strictObject({ op: z.literal('open'), fact, onward }).describe('an item or attachment'),
   z
     .strictObject({
       op: z.literal('mask'),

@@ -39,8 +39,6 @@ export interface Archive {
   /** The preferred version of each, the latest first and the undated last. */
   readonly meetings: readonly Meeting[];
   readonly byId: ReadonlyMap<string, Meeting>;
-  /** The number of documents that are withheld whole or not cleared. */
-  readonly unpublished: number;
   contentOf(meeting: Meeting): Content;
 }
 
@@ -81,15 +79,11 @@ export function readArchive(db: DatabaseSync): Archive {
     reviewed: row.reviewed === 1,
     withheldItems: Number(row.withheld_items),
   }));
-  const unpublished = db.prepare(
-    "SELECT count(*) AS count FROM site_documents WHERE reason NOT IN ('filtered', 'no-record', 'damaged')",
-  );
   const content = db.prepare('SELECT content FROM site_contents WHERE id = ?');
   return {
     db,
     meetings,
     byId: new Map(meetings.map((meeting) => [meeting.id, meeting])),
-    unpublished: Number(unpublished.get()?.count),
     contentOf: ({ id }) => JSON.parse(inflateRawSync(content.get(id)?.content as Uint8Array).toString()),
   };
 }

@@ -53,10 +53,6 @@ export const danish: SiteText = {
   unreadablePages: 'Nogle sider kunne ikke læses, så der kan mangle tekst.',
   withheldItem: 'Ikke-offentligt punkt',
   withheldItems: counted('punkt er ikke offentligt og er udeladt.', 'punkter er ikke offentlige og er udeladt.'),
-  unpublished: counted(
-    'yderligere møde har et referat, der ikke er offentligt.',
-    'yderligere møder har referater, der ikke er offentlige.',
-  ),
   withheldAttachments: counted('bilag er ikke offentligt.', 'bilag er ikke offentlige.'),
   noItems: 'Der er ikke fundet dagsordenspunkter i dette dokument.',
   replaced: 'Denne udgave er erstattet af en anden',

@@ -51,10 +51,6 @@ export const english = {
   unreadablePages: 'Some pages could not be read, so text may be missing.',
   withheldItem: 'Item not public',
   withheldItems: counted('item is not public and has been left out.', 'items are not public and have been left out.'),
-  unpublished: counted(
-    'further meeting has minutes that are not public.',
-    'further meetings have minutes that are not public.',
-  ),
   withheldAttachments: counted('attachment is not public.', 'attachments are not public.'),
   noItems: 'No agenda items were identified in this document.',
   replaced: 'This version has been replaced',

@@ -50,7 +50,7 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
 
 function homePage(site: Site): SiteFile {
   const { text, archive } = site;
-  const content = html`<p class="lead">${text.homeLead}</p>${archive.unpublished > 0 && html`<p class="withheld">${text.unpublished(archive.unpublished)}</p>`}
+  const content = html`<p class="lead">${text.homeLead}</p>
 <form class="query" action="${paths.search}" role="search"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></form>
 <div class="columns"><section><h2>${text.bodies}</h2>${bodyList(site)}</section>
 <section><h2>${text.latest}</h2>${meetingList(site, '', archive.meetings.slice(0, latestCount))}
