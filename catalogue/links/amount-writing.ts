@@ -3,7 +3,7 @@ import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
 import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { chequesAmong } from './cheques.ts';
-import { dayOrNull, textOrNull } from './values.ts';
+import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
 
@@ -12,7 +12,7 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
   if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
   const rows = db
     .prepare(
-      `SELECT a.*, x.item, x.text, x.operative, CASE
+      `SELECT a.*, x.item, x.text, x.operative, x.votes, nullif(a.text_start, x.text_start) AS own_start, CASE
           WHEN NOT m.preferred THEN 'another version of the minutes is counted'
           WHEN x.outcome NOT IN ${sqlList(adopted)} THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
@@ -56,7 +56,8 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   const isOperative = row.operative !== null && !String(row.text).includes(String(row.verbatim));
   const wording = String(isOperative ? row.operative : row.text);
   const sum = `${row.value} ${row.currency}`;
-  return item ? [{ id: String(row.id), item, decision: String(row.decision), sum, wording, isOperative }] : [];
+  const details = { sum, wording, isOperative, isVoted: row.votes !== '[]', offset: numberOrNull(row.own_start) };
+  return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details }] : [];
 }
 
 function itemsIn(db: DatabaseSync, scope: string | null): Map<string, MoneyItem> {

@@ -1,4 +1,6 @@
 // Decides which amounts belong in a sum of expenditure, so that money that is printed several times counts once.
+import { lexiconFor } from '../../extractors/languages/languages.ts';
+import { restates } from '../../extractors/parse/decisions/restatement.ts';
 import { termsOf } from '../facets/terms.ts';
 import { rules } from './rules.ts';
 import { type Titled, titleIndex, titleMatch } from './titles.ts';
@@ -36,9 +38,13 @@ export interface Grant {
   readonly decision: string;
   /** Value and currency. */
   readonly sum: string;
+  /** Where it is printed. Two decisions may refer to one list. */
+  readonly offset: number | null;
   /** The words that state it: the decision's own, or else its operative text. */
   readonly wording: string;
   readonly isOperative: boolean;
+  /** Its decision has a vote. */
+  readonly isVoted: boolean;
 }
 
 /** Why a grant is left out of sums, by id. Both lists are of one organization, and the grants in order of time. */
@@ -72,7 +78,9 @@ export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyIt
 function isRestated(one: Grant, other: Grant): boolean {
   if (one.item.parent === other.item.id || other.item.parent === one.item.id) return true;
   if (one.item !== other.item || one.decision === other.decision) return false;
-  return one.isOperative !== other.isOperative || one.wording === other.wording;
+  if (one.offset !== null && one.offset === other.offset) return true;
+  if (one.isOperative !== other.isOperative || one.wording === other.wording) return true;
+  return !(one.isVoted && other.isVoted) && restates(one.wording, other.wording, lexiconFor(one.item.language));
 }
 
 /** One body may file unrelated grants under one case number, so there the titles must agree too. */

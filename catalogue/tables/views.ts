@@ -67,6 +67,12 @@ const facetColumns = {
   place: 'mentioned_places',
 };
 
+/** Rounds a sum to the smallest unit of `x.currency` by ISO 4217. A whole number stays an integer. */
+function money(sum: string): string {
+  const rounded = `round(${sum}, iif(x.currency IN ('CLP', 'ISK', 'JPY', 'PYG', 'XOF', 'XPF'), 0, 2))`;
+  return `iif(${rounded} = CAST(${rounded} AS INTEGER), CAST(${rounded} AS INTEGER), ${rounded})`;
+}
+
 export const totalsCover = 'Adopted expenditure and approved payments. No transfers, income, fees or rates.';
 
 export const views: readonly View[] = [
@@ -102,7 +108,8 @@ export const views: readonly View[] = [
   {
     name: 'expenditure_totals',
     note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency, with the number of decisions that it rests on and how many of those are in reviewed documents. `unknown` counts the amounts left out as unknown, and `total` is null if there are no others.',
-    sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency, sum(x.value) FILTER (WHERE x.counted) AS total,
+    sql: `SELECT x.body_id, b.organization, x.body_name, substr(x.date, 1, 4) AS year, x.currency,
+      ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total,
       count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
       count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers
       FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,

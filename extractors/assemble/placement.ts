@@ -140,13 +140,15 @@ function ownersOf(
       return !rival || vote.fact.result !== 'fail' || overlap(rival, vote.annotation) === 0;
     });
   const owners = votes.map((vote) => possible(vote).find(({ link }) => link !== undefined && link === vote.link));
-  for (const [i, vote] of votes.entries()) {
-    const distance = ({ fact }: Placed<Decision>): number => voteDistance(factSpan(fact), factSpan(vote.fact));
-    owners[i] ??= possible(vote)
-      .filter((decision) => !(decision.isRuled && vote.isRuled) && !owners.includes(decision))
-      .filter((decision) => distance(decision) <= maxLinkDistance)
-      .sort((a, b) => distance(a) - distance(b))[0];
-  }
+  // A vote within a decision has the first claim to it.
+  for (const reach of [0, maxLinkDistance])
+    for (const [i, vote] of votes.entries()) {
+      const distance = ({ fact }: Placed<Decision>): number => voteDistance(factSpan(fact), factSpan(vote.fact));
+      owners[i] ??= possible(vote)
+        .filter((decision) => !(decision.isRuled && vote.isRuled) && !owners.includes(decision))
+        .filter((decision) => distance(decision) <= reach)
+        .sort((a, b) => distance(a) - distance(b))[0];
+    }
   return new Map(votes.map((vote, i) => [vote, owners[i]]));
 }
 

@@ -1,7 +1,7 @@
 // The schema of details.yaml: the details of a decision. They locate no decision, and the tagger does not see them.
 import * as z from 'zod';
-import { amountKind } from '../../schemas/decision.ts';
-import { phrases } from './list-schemas.ts';
+import { amountKind, ballotOption } from '../../schemas/decision.ts';
+import { phrases, rows } from './list-schemas.ts';
 
 export const detailWords = z.strictObject({
   /** Words with which a decision refers to the recommendation: "as recommended". */
@@ -10,12 +10,16 @@ export const detailWords = z.strictObject({
   motions: phrases,
   /** Words that show that the motion is printed after the decision. */
   following: phrases,
+  /** Words that refer to a list printed before the decision. */
+  preceding: phrases,
   /** Words of a sentence that puts a motion: "moved that". */
   moving: phrases,
   /** Words after which a sentence says what is moved or decided: "to", "that". */
   substance: phrases,
   /** Words before the numbers of a recommendation's points. */
   points: phrases,
+  /** Words that record the readings of the measure that was just moved: "read a third time". */
+  readings: phrases,
   /** Labels of the parts of a proposal that are not put to the meeting: its reasons, its authors. */
   reasons: phrases,
 
@@ -27,6 +31,13 @@ export const detailWords = z.strictObject({
   transfers: phrases,
   /** Words that cast doubt on all expenditure in their sentence: it is ended, borrowed, applied for or received. */
   unspent: phrases,
+  /** Words for a fine, and words that show that the body imposes it and does not pay it. */
+  penalties: phrases,
+  imposing: phrases,
+  /** Words that refuse the sum in their clause: "declined", "not to grant". */
+  refusing: phrases,
+  /** Words directly before the sum that an applicant asked for. */
+  asked: phrases,
   /** Words for a contract, and for the budget that is raised to cover it. */
   contracts: phrases,
   cover: phrases,
@@ -61,6 +72,11 @@ export const detailWords = z.strictObject({
   opposing: phrases,
   /** Words of dissent that precede the names. */
   opposedBy: phrases,
+  /** Words before and after the names of those who voted one way, in addition to those of votes.yaml. */
+  votersAfter: rows(ballotOption),
+  votersBefore: rows(ballotOption),
+  /** Short and plural titles before members' names, in addition to those of votes.yaml: "Cllrs". */
+  titles: phrases,
   /** Words that mark a name as that of a political group. */
   groups: phrases,
   /** Well-known parties. */
@@ -82,6 +98,8 @@ export const detailWords = z.strictObject({
   places: phrases,
   /** A matter did not come to a vote. */
   unvoted: phrases,
+  /** A motion found no seconder, in addition to the rulings of results.yaml. */
+  unseconded: phrases,
   /** Verbs of deciding that may as well open a refusal: "resolved to". */
   deciding: phrases,
   /** Polite refusals, which rule out an adoption: "unable to accede". */

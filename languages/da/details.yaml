@@ -2,10 +2,12 @@
 recommendations: ['*indstilling*', som (indstillet|anbefalet), det indstillede, '[*]anbefaling*', at-punkt*]
 motions: ['*forslag*', som foreslået]
 following: [følgende, nedenstående]
+preceding: [ovenstående, ovennævnte]
 moving: [foreslog, foreslår, foreslås, (stillede|stiller|fremsatte|fremsætter) … *forslag*, 'forslag [#] (om|:)',
   indstiller, indstillede, indstilles]
 substance: [at, om]
 points: [at, ad, '*punkt', '*punkter', '*punkterne', pkt., pkt, indstilling, indstillingerne, nr.]
+readings: ['(første|anden|tredje|1.|2.|3.) behandling']
 reasons: [motivering, motivation, begrundelse, stillet af]
 amounts:
   expenditure: ['*bevilling*', bevilge*, bevillige*, afsætte*, afsat, afsatte, frigive*, '*tilskud*', støtte*, yde*,
@@ -26,6 +28,12 @@ unspent: ['(*tilskud*|*støtte*|*bevilling*) … (ophører|bortfalder|annulleres
   (søge|søges|ansøge|ansøges) … (*fond|*fonden|*ministeriet*|staten|statens|*tilskud),
   'ikke [at] (forlænge*|videreføre*|forny*)', (forlænges|videreføres|fornyes) ikke,
   '(modtage|acceptere|tage imod|takke ja til) [et|en] [*] (*tilskud*|*støtte*|*gave|*gaven|donation*)', sælge … pris]
+penalties: [bøde, bøden, bøder, '*bod', strafgebyr*, kontrolafgift*]
+imposing: [pålæg*, pålagt, idøm*, opkræv*, udsted*, skal betale]
+refusing: [afslå*, afslog, afslag, afvis(e|er|es|t|te),
+  'ikke [at] (bevilge*|yde*|støtte|støttes|give*|imødekomme*|godkende*)',
+  '(bevilges|ydes|gives|imødekommes|bevilger|yder|giver) ikke']
+asked: ['(søgt|søger|søgte|ansøgt|ansøger|ansøgte|ansøgning|ansøgningen) (om|på) [et] [tilskud] [på]']
 contracts: ['*kontrakt*', entreprise*, tilbuddet]
 cover: [tillægsbevilling*, udgiftsbevilling*]
 totals: [i alt, ialt, total, sum, tilsammen, subtotal]
@@ -52,6 +60,11 @@ opposing: [(ønskede|ønsker) … (tilført|ført til) (beslutningsprotokollen|p
   '(forlangte|begærede) … (tilført|ført til) protokol*']
 opposedBy: ['(imod|mod) [forslaget|indstillingen] (stemte|stemmer) [#] [:]',
   '(stemte|stemmer|stemme) (imod|mod) (\(|:)', 'imod [:] [#] (:|\()', forbehold fra, 'mindretal* (\(|bestående af)']
+votersAfter:
+  - no: ['(nej-stemme|nej-stemmer|modstemme|modstemmer) fra', '(stemme|stemmer) (imod|mod) fra']
+votersBefore:
+  - no: ['(stemte|stemmer) (derimod|dog imod|dog mod)', 'har stemt (imod|mod|nej)']
+titles: [byrådsmedlemmerne, rådmændene, d'herrer]
 groups: ['*gruppe', '*gruppen', '*grupper', '*grupperne', liste, '*parti', '*partiet']
 parties: [socialdemokrat*, venstre, '*konservative*', enhedslisten*, alternativet, radikale*, liberal alliance,
   moderaterne, danmarksdemokraterne, nye borgerlige, kristendemokraterne, '*folkeparti*', '*listen', sf, df]
@@ -89,6 +102,7 @@ unvoted: ['ikke [*] (til|under) afstemning',
   'ikke (foretaget|afholdt|holdt|gennemført|begæret|krævet) [nogen] afstemning', (ingen|ikke) afstemning,
   afstemning* (fandt|blev|var) ikke (sted|foretaget|afholdt|gennemført|nødvendig|begæret), ikke stemt(.| om),
   (stemte|stemtes) ikke om, 'afstemning: ingen']
+unseconded: ['(bortfaldt|faldt) … (manglende|uden) (støtte|sekundering)']
 undecided: ['ikke (truffet|taget) [nogen|endelig] (beslutning|afgørelse|stilling|bestemmelse)',
   '(traf|tog) ikke [nogen|endelig] (beslutning|afgørelse|stilling)', ingen (beslutning|afgørelse),
   (beslutning|afgørelse|bestemmelse) blev ikke (truffet|taget), 'intet [blev] (besluttet|vedtaget)',

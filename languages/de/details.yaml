@@ -3,10 +3,12 @@ recommendations: [beschlussvorschl*, '*empfehlung*', '*vorlage', verwaltungsvors
   wie (vorgeschlagen|empfohlen)]
 motions: ['*antrag', '*antrags', '*antrages', '*anträge*', '*vorschlag', antragsgemäß, wie beantragt]
 following: [folgende*, nachstehende*]
+preceding: [obige*, vorstehende*, oben genannte*]
 moving: [beantragt, beantragen, beantragte, (stellt|stellte|stellen) (den|einen|folgenden) antrag, den antrag gestellt,
   (schlägt|schlug|schlagen) … vor, wird vorgeschlagen, 'antrag [#] :', 'vorschlag [*] [*] :']
 substance: [dass, daß, auf, zur, zum, für, über]
 points: ['*punkt', '*punkte', '*punkten', ziffer, ziffern, ziff., nr.]
+readings: ['in (erster|zweiter|dritter|1.|2.|3.) lesung']
 reasons: [begründung, sachverhalt]
 amounts:
   expenditure: ['*zuschuss*', '*zuschüsse*', bewillig*, '*ausgabe*', '*kosten*', '*kauf', kaufen, gekauft, anschaff*,
@@ -25,6 +27,11 @@ transfers: [umbuch*, umgebucht, umzubuchen, '*umschicht*', umgeschichtet, mittel
 unspent: ['*zuschuss* … (gestrichen|widerrufen|entfällt)', (streichung|widerruf|wegfall) … (*zuschuss*|förderung), kontokorrent*,
   kassenkredit*, kreditlinie*, kreditaufnahme*, (aufnahme|verlängerung) … *kredit*, annahme … (*spende*|zuwendung*),
   '*spende* … (angenommen|anzunehmen)', (förder*|*zuschuss*) … (zu beantragen|zu stellen), 'nicht [zu] verlänger*']
+penalties: [bußgeld*, bussgeld*, '*geldbuße*', '*strafe', ordnungsgeld*, zwangsgeld*]
+imposing: [verhäng*, festgesetzt, festzusetzen, auferleg*, erhoben, hat … zu zahlen]
+refusing: [abgelehnt, abzulehnen, ablehnen, lehnt, versagt, 'nicht [zu] (gewähr*|bewillig*|genehmig*)',
+  '(kein|keinen|keine) (*zuschuss|förderung|spende)']
+asked: ['(beantragt|beantragte|beantragten|antrag auf|bittet um) [einen|eine] [zuschuss|förderung] [in höhe] [von]']
 contracts: ['*auftrag*', vergabe, vergeben, zuschlag]
 cover: [kreditüberschreitung*, überplanmäßig*, außerplanmäßig*, nachtragskredit*]
 totals: [summe, gesamt, gesamtsumme, gesamtbetrag, zwischensumme, insgesamt, zusammen, total]
@@ -47,6 +54,15 @@ opposing: [(gibt|gab|geben|gaben) … (ablehnung|widerspruch|bedenken) zu protok
 opposedBy: [gegen die stimme* (von|der|des),
   '(gegenstimme|gegenstimmen|nein-stimme|nein-stimmen|neinstimme*|nein|dagegen) [:] [#] (\(|:)',
   gegenstimme* (von|der|des), 'dagegen (stimmt|stimmte|stimmen|stimmten) [:]']
+votersAfter:
+  - no: ['(gegenstimme|gegenstimmen|nein-stimme|nein-stimmen|neinstimme|neinstimmen) (von|der|des|durch)',
+      'gegen die (stimme|stimmen)']
+  - abstain: ['(stimmenthaltung|stimmenthaltungen|enthaltung|enthaltungen) (von|der|des|durch)']
+votersBefore:
+  - no: ['(stimmt|stimmte|stimmen|stimmten|votiert|votierte|votierten) (dagegen|mit nein|gegen (den|die|diesen))',
+      '(hat|haben) (dagegen|mit nein) gestimmt']
+titles: [stv, rm, grin, strin, gv, gemeinderäte, gemeinderätinnen, stadträte, stadträtinnen, ratsmitglieder, ratsherren,
+  stadtverordnete, stadtverordneten, gemeindevertreter, herren]
 groups: ['*fraktion', '*fraktionen', gruppe, '*partei', '*liste']
 parties: [cdu, csu, spd, fdp, afd, grüne*, linke*, bündnis*, freie wähler, övp, spö, fpö, neos, svp, glp]
 genitive: null
@@ -71,6 +87,7 @@ unvoted: ['abstimmung [*] (fand|findet|erfolgt*|wurde|wird|war|ist) [daher|heute
   abgestimmt (wird|wurde) nicht, abstimmung (entfällt|entfiel|unterbleibt|unterblieb),
   'abstimmung (kommt|kam) es [*] nicht', 'von (einer|der) abstimmung (wird|wurde) [*] abgesehen',
   nicht zu einer abstimmung]
+unseconded: ['mangels (unterstützer*|sekundierung)']
 undecided: ['(beschluss|entscheidung|beschlussfassung) (wird|wurde|ist|war) [*] nicht (gefasst|gefaßt|getroffen|erforderlich)',
   beschlussfassung (erfolgt*|fand|findet) nicht,
   (kein|keinen|keine|ohne) (beschluss|beschlüsse|beschlussfassung|entscheidung)]

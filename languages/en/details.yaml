@@ -3,10 +3,12 @@ recommendations: [recommendation*, as (recommended|proposed|outlined|set out|det
   'recommends:']
 motions: [motion, motions, proposal, proposition, resolution, the amendment]
 following: [following, below]
+preceding: [above, above-mentioned, aforementioned, foregoing]
 moving: [moved, moves, motioned, '(made|makes|make|offered|put forward) [a|the] motion', motion (to|that|by|from|for),
   'motion [was] [duly] (made|offered)', 'motion:', proposed, proposes, 'proposal (to|that|:)', be it resolved]
 substance: [to, that, approving, authorizing, authorising, accepting, adopting, appointing, awarding]
 points: ['recommendation[s]', 'point[s]', 'paragraph[s]', 'part[s]', 'clause[s]']
+readings: ['read (a|the|for a|for the) (first|second|third) … time[s]', '(first|second|third) reading[s]']
 reasons: [reason*, background, rationale]
 amounts:
   expenditure: [pay, pays, paying, paid, spend*, spent, purchas*, buy, buying, bought, donat*, grant, grants, granted,
@@ -15,7 +17,7 @@ amounts:
     bid, tender, estimate, contract*, agreement with, 'not [to] exceed*', up to, reimburs*, sponsor*, give, giving,
     gift, hire, order, budget (of|for), earmark*, set aside, honorari*, stipend*, bonus*, scholarship*, premium,
     change order, repair*, replac*, install*, by (bank|bacs|wire|electronic) transfer, income tax,
-    grant application (from|by)]
+    grant application (from|by), (total|purchase|contract) price, '(the|to) supply (of|and)']
   income: [income, revenue*, receipts, receiv(e|ed|ing), precept, levy, sale, sell, sold, proceeds,
     accept* … (donation*|grant*|gift*), '(grant*|donation*|funding|contribution*|gift*) from {name}',
     '(apply|application) for [a|the] [*] (grant*|funding)', grant application,
@@ -28,7 +30,8 @@ amounts:
     invest, no action]
 payments: [(schedule|list) of (accounts|expenditure),
   payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
-  disbursement*, payroll, accounts (payable|for payment), (to|be) (pay|paid), renew*]
+  disbursement*, payroll, accounts (payable|for payment), 'accounts … (totaling|totalling)',
+  (to|be) (pay|paid), renew*]
 transfers: ['transfer[s] (of|from|to|between|up to)', to transfer, transferring, 'transfer [the] (funds|sum|budget)',
   (budget|internal|interfund|inter-account|reserve) transfer*, vire, vired, virement*, reallocat*, re-allocat*,
   "(to|into) [the|its] [*|*'s] (reserves|(savings|deposit|reserve) account)", 'to move (£|$|€)* … from']
@@ -38,6 +41,16 @@ unspent: [discontinu*, rescind*, revok*, '(cancel*|terminat*|withdraw|cease|stop
   apply (to|for) … (grant|funding), (bid|offer|tender) … sale of, sale of … (bid|bidder),
   'not [to|be] (renew*|extend*|continu*)',
   sell … cost, 'accept* [the|a] payment of … from', to invoice the, be (asked to pay|invoiced|billed)]
+penalties: ['fine[s] (of|for|in the|totalling|totaling|to|against|on)', '(a|the|civil|administrative|#) fine', fines,
+  fined, penalt*, forfeiture*]
+imposing: [impos*, levy, levied, assess*, fined, 'to fine', 'issu*', '(ordered|required|ordering|requiring) … to pay',
+  '(shall|must) pay',
+  '(paid|payable|pay|pays) … to the (city|town|township|county|village|council|board|commission|association|district)',
+  respondent*, licensee*, violat*, uphold, upheld]
+refusing: [refus(e|es|ed|ing), den(y|ies|ied), declin(e|es|ed), reject, rejects, rejected, 'turn(ed|s) down', turn down,
+  'not [to|be] (grant|granted|award|awarded|approve|approved|fund|funded|support|supported|donate|contribute|give|given|make|made|pay|paid|accept|accepted|purchase|buy|spend|proceed)',
+  'no (grant|donation|contribution|funding|award) [of] … [be|is|was] (made|given|awarded|granted)', unsuccessful]
+asked: ['(requested|requesting|requests|request|asked|asking|applied|applying|application) [for|of] [a] [grant|donation|contribution|sum] [of]']
 contracts: [contract, contracts, bid, tender, agreement with, change order]
 cover: [budget (amendment|adjustment), amend* … budget, appropriat(e|ion|ing)]
 totals: [total, totals, subtotal, totalling, totaling, in all]
@@ -84,6 +97,23 @@ opposedBy: [
   '(nay|nays|noes|nos|no|against|opposed|opposing|dissenting|dissent|no votes|those opposed|voting (no|nay|against)) [:|-] [#] (:|-|\()',
   (nays|noes), '# (against|opposed|no|nay|nays) (\(|-)', (opposed|voted against) by, 'dissenting vote[s] (by|from|of)',
   objected to by]
+votersAfter:
+  - no: ['(vote|votes|voting) (against|no|nay|in opposition) [was|were] [cast] (by|from)',
+      '(dissenting|nay|negative|opposing|contrary) vote[s] [was|were] [cast] (by|from|of)',
+      'no vote[s] [was|were] [cast] (by|from)', '(opposed|voted against) by',
+      '(those|members|councillors) (opposed|against|dissenting) (was|were|being)',
+      '(voting|voted) (against|no|nay|in opposition|in the negative) [the motion] (was|were|:)', 'against (was|were)']
+  - yes: ['(those|members|councillors) (in favour|in favor|in support) (was|were|being)', 'vote[s] (in favour|in favor) (by|from)']
+  - abstain: ['abstention[s] (by|from|of)']
+votersBefore:
+  - no: ['[who] (voted|voting|votes|vote) (in opposition|in the negative|to oppose|contrary|nay|against)',
+      '(was|were) [recorded as] [being|having] (opposed|against|voting against|voted against|voting no|in the negative)',
+      dissented, '(cast|casting) [a|the] [only|lone|sole] (no|nay|negative|dissenting|opposing) vote[s]',
+      '(asked|requested|wished) … (vote|votes) against … (recorded|noted|minuted)',
+      '(asked|requested|wished) … (recorded|noted|minuted) … (voted|voting) against']
+  - yes: ['[who] (voted|voting) (in favour|in favor|in the affirmative|in support|aye|yea|yes|for the motion)']
+titles: [cllrs, clrs, clr, crs, couns, coun, councilmen, councilwomen, councilpersons, aldermen, alderwomen,
+  alderpersons, alders, selectmen, selectpersons, cms]
 groups: [group, groups, party, caucus]
 parties: [labour, conservative*, liberal democrat*, lib dem*, greens, snp, plaid cymru, reform uk, sinn féin,
   fianna fáil, fine gael]
@@ -127,6 +157,8 @@ unvoted: ['no [formal|final|official|roll call|further] (vote|voting|roll call|b
   (not|never) voted(.| on| upon), not (take|hold|call|require) a vote, there was not a vote,
   (not|never) (call*|ask*) for (a|the) (vote|ayes|yeas|roll|show of hands),
   (refrained from|stopped short of|without) voting, '(vote|roll call): (none|n/a|not taken)']
+unseconded: ['(died|dies|failed|fails|lapsed|lapses) (for|due to|from|through) [a|the] (lack|want) of [a] (support|2nd|seconding)',
+  '(no|without a) second was (made|offered|given|received|heard|forthcoming)', 'second* [by] [:|-] (none|no one|nobody)']
 undecided: ['no [formal|final|official] (action|decision*|motion*|appointment*|election|resolution) [was|were|is] (taken|made|reached|offered|held|passed)',
   '(took|made|reached|came to) no [formal|final|official] (action|decision)',
   '(did not|declined to) (take [any] action|act on|(make|reach) a decision)', not (acted (on|upon)|decided),

@@ -3,10 +3,12 @@ recommendations: [dictamen, recomendación, recomendaciones, propuesta de (acuer
   (conforme a|de acuerdo con|según) (la propuesta|lo propuesto)]
 motions: [propuesta, moción, proposición, enmienda]
 following: [siguiente*]
+preceding: [anteriores, arriba]
 moving: [propone, proponen, propuso, mociona, 'propuesta [#] :',
   '(presenta|presentó|hizo|hace) (la|una) [siguiente] (moción|propuesta)']
 substance: [que, para, sobre, de (*ar|*er|*ir)]
 points: [punto, puntos, apartado, apartados]
+readings: ['en (primera|segunda|tercera) lectura']
 reasons: [exposición de motivos, justificación]
 amounts:
   expenditure: [gasto*, subvenci*, conced*, conces*, otorg*, adjudic*, compra*, adqui*, pagar, abonar, destin*, asign*,
@@ -19,6 +21,10 @@ payments: [factura*, pago, pagos]
 transfers: [transferencia* (de crédito*|entre|interna*), traspas*]
 unspent: [(suprimir|revocar|anular) … (subvención|ayuda), (línea|póliza) de crédito,
   (aceptar|aceptación de) (la|una|el) (subvención|ayuda|donación|donativo)]
+penalties: [multa, multas, sanción, sanciones, penalidad*]
+imposing: [impon*, impuest(a|as), sancionar, infracci*, 'deberá (pagar|abonar)']
+refusing: [deneg*, deniega*, desestim*, rechaz*, 'no [se] (conceder|concede|otorgar|otorga|aprobar)']
+asked: ['(solicita|solicitó|solicitan|solicitud de) [una] [subvención|ayuda] [de]']
 contracts: [contrato, adjudic*]
 cover: [suplemento de crédito]
 totals: [total, subtotal, suma]
@@ -44,6 +50,12 @@ opposing: [(vota|votan|votó|votaron|votando) en contra, (se opone|se oponen|se 
   (manifiesta|manifestó) su (desacuerdo|oposición|disconformidad), (salva|salvó) su voto]
 opposedBy: ['voto* en contra [:] [#] (de|del|\(|:)', 'en contra [:] [#] (\(|:)',
   '(vota|votan|votó|votaron) en contra [:]', voto particular (de|del)]
+votersAfter:
+  - no: ['(voto|votos) (contrario|contrarios|negativo|negativos|desfavorable|desfavorables) (de|del)',
+      con la oposición (de|del)]
+votersBefore:
+  - no: ['[que|quien|quienes] (vota|votan|votó|votaron|ha votado|han votado) (en contra|negativamente)']
+titles: [cjal, cjales, ediles, edil, regidores, regidoras, sras, dres]
 groups: [grupo, grupos, partido, bancada, bloque]
 parties: [psoe, pp, vox, iu, podemos, ciudadanos, sumar, pnv, erc, bng, popular, socialista, izquierda unida]
 genitive: null
@@ -64,6 +76,7 @@ othersAfter: [(propuesto|propuesta|secundado|secundada) por, (propuesta|sustituc
 othersBefore: [(propone|propuso|secunda|agradece), '(obtiene|obtuvo) # voto*']
 unvoted: [no (llegó|llega) a (votarse|someterse), 'no (se|fue|es) (somet*|proced*|pas*) a [la] votación',
   'no se (realiz*|celebr*|efect*|produ*) [la|ninguna] votación', no (hubo|hay) votación, no se (vota|votó)]
+unseconded: ['(por|a) falta de (apoyo|secundante|segundo)']
 undecided: ['no se (adopt*|tom*) [ningún|ninguna] (acuerdo|decisión)', 'sin adoptar* [ningún] acuerdo']
 nothing: [no (hay|hubo|existen), ningún, ninguna, nada]
 awaiting: [(que|para|por) aprobar, '(para|de) [su] aprobación']

@@ -3,9 +3,11 @@ recommendations: ['*ehdotuksen mukai*', '*ehdotuksen mukaan', '*esityksen mukai*
   päätösesity*, pohjaehdotu*, pohjaesity*]
 motions: [ehdotus, ehdotuksen, esitys, esityksen]
 following: [seuraava*]
+preceding: [edellä, yllä]
 moving: [ehdotti, ehdottaa, esitti, esittää, esitetään, ehdotetaan]
 substance: [että]
 points: [kohta, kohdat, kohdan, kohtien]
+readings: ['(ensimmäisessä|toisessa) käsittelyssä']
 reasons: [perustelu*]
 amounts:
   expenditure: [myön(tää|si|nettiin|netään), '*avustu*', '*määräraha*', '*hankin*', hankki*, hankitaan, osta*, oste*,
@@ -17,6 +19,10 @@ payments: [lasku, laskut, laskun, laskujen]
 transfers: [määrärahasiir*, määrärahan siir*, siirto säästötilille, sisäinen siirto]
 unspent: [lakkaut* … *avustu*, luottolimiit*, hakea … *avustusta,
   (ottaa vastaan|vastaanottaa) … (*avustu*|*lahjoitu*)]
+penalties: ['*sakko', '*sakon', '*sakkoa', '*seuraamusmaksu*', '*virhemaksu*']
+imposing: [määrä(tä|si|ttiin|tään), tuomit*, peri(ä|tään), velvoit*]
+refusing: [hylä*, hylkä*, evä(tä|ttiin|tään), '(ei|ettei) myönne*', olla myöntämättä]
+asked: ['(hakee|haki|hakenut|anoo) [avustusta]']
 contracts: ['*sopimu*', urak*]
 cover: [lisämääräraha*]
 totals: [yhteensä, yht., summa]
@@ -37,6 +43,11 @@ opposing: [(jätti|jättivät|ilmoitti|ilmoittivat|esitti|esittivät) … eriäv
   vastustivat]
 opposedBy: ['eriävän mielipiteen* (jätti|jättivät|ilmoitti|ilmoittivat) [:]', 'vastaan (äänesti|äänestivät) [:]',
   'ei-ään* [#] (:|\()']
+votersAfter:
+  - no: ['(ehdotusta|esitystä) vastaan (äänesti|äänestivät)', vastaan äänesti]
+votersBefore:
+  - no: ['(äänesti|äänestivät) (ehdotusta|esitystä) vastaan']
+titles: [valt, kaupunginvaltuutetut, kunnanvaltuutetut]
 groups: ['*ryhmä', '*ryhmän', '*puolue']
 parties: [kokoomu*, keskusta*, sdp, perussuomalais*, vihre*, vasemmistoliit*, rkp, kristillisdemokraat*]
 genitive: null
@@ -55,6 +66,7 @@ prepositions: [kuten]
 othersAfter: [ehdottajana, kannattajana]
 othersBefore: [(ehdotti|esitti|kannatti|kannattamana|avasi|kutsui|tilalle), 'sai # ääntä']
 unvoted: [ei äänestetty, äänestystä ei, ei (toimitettu|suoritettu|pidetty) äänestystä]
+unseconded: ['(raukesi|raukeaa) … (kannattamattomana|kannatuksetta)']
 undecided: ['ei [tehty|tehnyt] (päätöstä|päätöksiä)', päätöstä ei tehty]
 nothing: [ei]
 awaiting: [hyväksyttäv*, päätettäv*, käsiteltäv*]

@@ -4,10 +4,12 @@ recommendations: [recommandation*, avis de la commission, comme (proposé|recomm
   '(adopte|adoptent|approuve|approuvent|accepte|acceptent) … (la présente délibération|cette proposition|ces propositions|cette demande)']
 motions: [proposition*, motion, résolution, l'amendement]
 following: [suivant*, ci-dessous]
+preceding: [ci-dessus, susmentionné*]
 moving: [propose, proposent, a proposé, il est proposé, 'proposition [#] :', soumet, proposons,
   '(est|sera) demandé (au|aux)', "sollicite l'autorisation"]
 substance: [que, qu', pour, visant, de (*er|*ir), d'*er]
 points: [point, points, article, articles]
+readings: ['en (première|deuxième|seconde|troisième) lecture']
 reasons: [motifs, exposé des motifs]
 amounts:
   expenditure: ['*subvention*', attribu*, accord(e|er|é|ée), allou*, octro*, vers(e|er|ement), achat*, achet*,
@@ -24,6 +26,11 @@ payments: [facture*, paiement*, comptes à payer]
 transfers: [virement* (de crédit*|interne*), transfert* de (crédit*|fonds), transférer, virement* (vers|sur) le livret]
 unspent: [(supprim*|suppression|annul*) … subvention*, ligne de (crédit|trésorerie),
   accept* (un|une|le|la|les|ce|cette) (don|dons|legs|donation*|subvention*)]
+penalties: [amende, amendes, pénalité*, astreinte*]
+imposing: [inflig*, impos(e|er|ée|ées), appliqu*, '(devra|devront) (payer|verser)', à la commune]
+refusing: [refus(e|er|é|ée|ent), rejet(te|er|é|ée),
+  'ne pas (accorder|attribuer|verser|allouer|octroyer|donner suite|subventionner)', "n'(accorde|attribue|octroie) pas"]
+asked: ['(sollicite|sollicité|demande|demandé|demandée) [de|une] [subvention|aide] [de]']
 contracts: [marché, devis]
 cover: [décision modificative]
 totals: [total, totaux]
@@ -46,6 +53,13 @@ opposing: [(vote|votent|a voté|ont voté|votant|ayant voté) contre, (s'oppose|
   'qui (vote|votent|a voté|ont voté) contre']
 opposedBy: ['contre [:] [#] (\(|:)', '# [voix|vote|votes] contre [:|-|de]', '(vote|votent|a voté|ont voté) contre [:]',
   (dissidence|opposition) de]
+votersAfter:
+  - no: ['(voix|vote|votes) contre[,] (celle|celles|celui|ceux) de',
+      '(a|ont) voté contre [la proposition|la résolution|la délibération]']
+votersBefore:
+  - no: ['[qui] (ayant voté|se prononce|se prononcent|se prononçant|s''est prononcé*|se sont prononcé*) contre',
+      'qui (vote|votent|a voté|ont voté) contre']
+titles: [mrs, mr, melle, conseillères, échevins]
 groups: [groupe, groupes, liste, parti]
 parties: [ps, lr, rn, pcf, eelv, lfi, udi, modem]
 genitive: null
@@ -66,6 +80,7 @@ othersAfter: [(proposé|proposée|appuyé|appuyée|secondé|secondée) par,
 othersBefore: [(propose|appuie|seconde|remercie|demande|ouvre), '(obtient|a obtenu) # voix']
 unvoted: ['pas (l''objet d''un|l''objet de|lieu à [un]|procédé (au|à un)|[eu] de) vote(.|,| sur)',
   'pas [été] (mis*|soumis*) (aux voix|au vote)', aucun vote n'*, 'vote n''a pas [eu] lieu']
+unseconded: ["(faute|absence|manque) (d'appui|de secondeur|d'un appuyeur)"]
 undecided: [(aucune|pas de|pas pris de) (décision|délibération)]
 nothing: [aucun, aucune, rien, pas de]
 awaiting: [à (approuver|adopter|valider|voter|l'approbation)]

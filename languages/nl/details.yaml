@@ -3,10 +3,12 @@ recommendations: ['conform [het] (voorstel|advies|besloten)', conform, 'overeenk
   (raads|college|bestuurs)voorstel*, advies, aanbeveling*, ontwerpbesluit, beslispunt*]
 motions: [voorstel, voorstellen, motie, amendement]
 following: [volgende, onderstaand*]
+preceding: [bovenstaande, bovengenoemde]
 moving: [(stelt|stelde|stellen) … voor, voorgesteld wordt, wordt voorgesteld, 'voorstel [#] (:|om)',
   (dient|diende) … motie, doet een voorstel]
 substance: [dat, om, tot, te]
 points: ['*punt', '*punten', onderdeel, onderdelen]
+readings: ['in (eerste|tweede|derde) lezing']
 reasons: [toelichting, motivering]
 amounts:
   expenditure: ['*krediet*', '*subsidie*', beschikbaar, toeken*, toe te kennen, '*uitgave*', '*kosten*', aanschaf*,
@@ -20,6 +22,11 @@ amounts:
 payments: [factuur, facturen, declaratie*, betalingen]
 transfers: [overhevel*, over te hevelen, overgeheveld, 'naar [de] (spaarrekening|*reserve)', interne overboeking*]
 unspent: ['*subsidie* … (beëindigen|in te trekken|stop te zetten|aan te vragen)', kredietfaciliteit*]
+penalties: ['*boete', '*boetes', dwangsom*]
+imposing: [opleggen, op te leggen, opgelegd, legt, moet betalen]
+refusing: [afwijzen, af te wijzen, afgewezen, weiger*, geweigerd,
+  'niet (toe te kennen|toegekend|te verlenen|verleend|te honoreren)', 'geen (*subsidie|bijdrage|donatie)']
+asked: ['(vraagt|vragen|gevraagde|aangevraagde|aanvraag|verzoek) [om|van|voor] [een] [subsidie|bijdrage] [van]']
 contracts: [opdracht, gunnen]
 cover: [begrotingswijziging*]
 totals: [totaal, subtotaal, totaalbedrag]
@@ -39,6 +46,11 @@ opposing: [(stemt|stemmen|stemde|stemden) tegen, (heeft|hebben) (tegengestemd|te
   (wordt|worden|wenst|wensen|wil|willen) geacht … tegen*, (kan|kunnen) niet instemmen, (is|zijn|was|waren) tegen]
 opposedBy: ['tegen [het voorstel|de motie|het amendement] (stemde|stemden|stemt|stemmen) [:]', 'tegen [:] [#] (:|\()',
   'tegenstem* (van|:)', 'stem* van … tegen :']
+votersAfter:
+  - no: ['(tegenstem|tegenstemmen) van', '(stem|stemmen) tegen van']
+votersBefore:
+  - no: ['(heeft|hebben) tegen gestemd', '(wordt|worden) geacht tegen* … gestemd']
+titles: [dhr, mevr, mw, schepenen, gemeenteraadsleden]
 groups: ['*fractie', '*fracties', '*partij', lijst]
 parties: [vvd, cda, pvda, d66, groenlinks, sp, pvv, sgp, christenunie, cu, bbb, pvdd, n-va, cd&v, vooruit, groen,
   open vld, vlaams belang]
@@ -60,6 +72,7 @@ othersAfter: [(voorgedragen|voorgesteld) door, in plaats van, (opvolger|voordrac
 othersBefore: [(stelt voor|draagt|dankt|bedankt|opent), '(krijgt|kreeg) # stem*']
 unvoted: ['niet [over] gestemd', geen stemming, 'niet (in|tot [een]) stemming', stemming (vindt|vond) niet plaats,
   van stemming … afgezien]
+unseconded: [bij gebrek aan (steun|ondersteuning)]
 undecided: [geen (besluit|besluiten|beslissing|besluitvorming)]
 nothing: [geen, niets]
 awaiting: [(vast te stellen|goed te keuren), ter (vaststelling|goedkeuring)]

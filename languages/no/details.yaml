@@ -3,10 +3,12 @@ recommendations: ['*innstilling*', '*tilråding*', som (innstilt|tilrådd|anbefa
   (rådmannens|kommunedirektørens) forslag]
 motions: ['*forslag*', '*framlegg*', som foreslått]
 following: [følgende, følgjande, nedenfor]
+preceding: [ovenstående, ovennevnte]
 moving: [foreslo, foreslår, foreslås, (fremmet|fremmer|fremja|fremsatte|satte fram|la fram) … (*forslag*|*framlegg*),
   'forslag [#] (om|:)', innstiller]
 substance: [at, om, å]
 points: ['*punkt', '*punktene', '*punkta', pkt., pkt]
+readings: ['(første|andre|annen|1.|2.) gangs (behandling|handsaming)']
 reasons: [motivering, begrunnelse, grunngjeving, forslagsstiller]
 amounts:
   expenditure: ['*bevilgning*', bevilge*, '*løyv*', avsette*, avsatt, sette* av, '*tilskudd*', '*tilskot*', '*støtte*',
@@ -21,6 +23,11 @@ payments: [betalinger, betalingene, regningene, regning, regningen, regninger, f
 transfers: [overføre, overføres, overføring*, omdisponer*, omposter*, omfordel*]
 unspent: ['*tilskudd* … (opphører|bortfaller|avvikles)', kassekreditt*, (søke|søkes) … *tilskudd*,
   '(motta|ta imot|takke ja til) [et|en] [*] (*tilskudd*|*støtte*|gave*)']
+penalties: [bot, boten, bøter, '*mulkt*', overtredelsesgebyr*]
+imposing: [ilegg*, ilagt, pålegg*, pålagt, skal betale, må betale]
+refusing: [avslå*, avslo, avslag, avvis(e|er|es|t|te), '(ikke|ikkje) [å] (bevilge*|innvilge*|støtte|gi|løyve)',
+  '(bevilges|innvilges|gis|bevilger|innvilger|gir) (ikke|ikkje)']
+asked: ['(søkt|søker|søkte|søknad|søknaden) (om|på) [et] [tilskudd|støtte] [på]']
 contracts: ['*kontrakt*', anbud*]
 cover: [tilleggsbevilgning*]
 totals: [sum, totalt, total, til sammen, i alt]
@@ -43,6 +50,11 @@ opposing: [(ba om|ønsket) … (protokolltilførsel|protokollført|protokollert)
   '(voterte|voterede) (mot|imot)']
 opposedBy: ['(mot|imot) (stemte|stemmer|røysta) [#] [:]', 'mot # (stemme|stemmer|røyst|røyster) (\(|:|avgitt av|fra)',
   dissens (fra|frå), 'mindretall* (\(|bestående av)']
+votersAfter:
+  - no: ['(mot|imot) [#|en|én|ei|to|tre|fire|fem] (stemme|stemmer|stemmen|stemmene|røyst|røyster) (avgitt av|fra|frå|til)']
+votersBefore:
+  - no: ['har (stemt|røysta) (mot|imot)', '(voterte|voterede) (mot|imot)']
+titles: [repr, representantane, kommunestyrerepresentantene]
 groups: ['*gruppe', '*gruppen', '*gruppa', '*parti', '*partiet', '*lista', '*listen']
 parties: [arbeiderpartiet, ap, høyre, høgre, frp, senterpartiet, sp, sv, krf, venstre, rødt, raudt, mdg, miljøpartiet*,
   '*folkeparti']
@@ -69,6 +81,7 @@ unvoted: [ikke (stemt|votert)(.| over), ikkje røysta(.| over),
   '(ikke|ikkje) [*] [opp] (til|under) (votering|avstemning|avstemming|røysting)',
   'ikke (foretatt|holdt|gjennomført) [noen] (votering|avstemning)', ingen (votering|avstemning),
   (votering|avstemning) (fant|ble) ikke]
+unseconded: ['(falt|bortfalt) … (manglende|uten) støtte']
 undecided: ['(ikke|ikkje) (fattet|fatta|gjort|truffet) [noe|noko] vedtak', '(fattet|gjorde) ikke [noe] vedtak',
   (ingen|intet) vedtak, vedtak ble ikke fattet]
 nothing: [ingen, intet, ingenting, ikke (noe|noen)]

@@ -3,10 +3,12 @@ recommendations: [parecer, recomendação, recomendações,
   '(nos termos|de acordo com|conforme) [d]a (proposta|informação)', conforme proposto, proposta de deliberação]
 motions: [proposta, moção, requerimento, emenda]
 following: [seguinte*, abaixo]
+preceding: [acima, supra]
 moving: [propõe, propôs, propuseram, propõe-se, proponho, foi proposto, 'proposta [#] :',
   '(apresentou|apresenta) (a|uma) [seguinte] (proposta|moção)', sugeriu]
 substance: [que, para, sobre, de (*ar|*er|*ir)]
 points: [ponto, pontos, alínea, alíneas, item, itens]
+readings: ['em (primeira|segunda|terceira) leitura']
 reasons: [justificação, justificativa, fundamentação]
 amounts:
   expenditure: [despesa*, subsídio*, apoio*, atribu*, conced*, adjudic*, compra*, aquisi*, adquirir, pagar, gast*,
@@ -17,6 +19,10 @@ amounts:
 payments: [fatura*, factura*, pagamento*]
 transfers: [transferência* (entre|interna*), remaneja*, 'para [a] [conta] poupança']
 unspent: [(revogar|cancelar|cessar) … (subsídio|apoio), linha de crédito]
+penalties: [multa, multas, coima, coimas, penalidade*]
+imposing: [aplic*, impor, impost(a|as), infraç*, contraordenaç*, 'deverá pagar']
+refusing: [indefer*, recus(ar|ado|ada|ou), rejeit*, neg(ar|ado|ada|ou), 'não (conceder|atribuir|aprovar|apoiar)']
+asked: ['(solicita|solicitou|solicitando|pedido de) [um] [subsídio|apoio] [de|no valor de]']
 contracts: [contrato, adjudic*]
 cover: [crédito suplementar]
 totals: [total, subtotal, soma]
@@ -36,6 +42,12 @@ opposing: [(vota|votam|votou|votaram|votando) contra, (opôs-se|opuseram-se|se o
   (manifestou-se|manifestaram-se) contra]
 opposedBy: ['voto* contra [:] [#] (do|da|dos|das|de|\(|:)', voto* contrário* (do|da|dos|das|de),
   'contra [:] [#] (\(|:)', '(votou|votaram) contra [:]', 'voto* [de] vencido* (do|da|de)']
+votersAfter:
+  - no: ['(voto|votos) (contrário|contrários|desfavorável|desfavoráveis|vencido|vencidos)[,] (de|do|da|dos|das)',
+      '(vencido|vencida|vencidos|vencidas) (o|a|os|as)', '(votou|votaram) (contrariamente|contrário|contrários)']
+votersBefore:
+  - no: ['[que] (votou|votaram|vota|votam) (contra|contrariamente|contrário|contrária|contrários|vencido|vencida|vencidos)']
+titles: [ver, vers, verª, veras, dep, deps, sras, edis, conselheiros, conselheiras]
 groups: [grupo, grupos, partido, bancada, coligação]
 parties: [ps, psd, cds*, cdu, pcp, be, chega, il, pan, pt, psdb, mdb, psol]
 genitive: null
@@ -55,6 +67,7 @@ othersAfter: [(proposto|proposta|indicado|indicada) (por|pelo|pela), '(substitui
 othersBefore: [(propôs|propõe|indicou|nomeou|agradeceu), '(obteve|recebeu) # voto*']
 unvoted: [não (chegou a ser|foi) votad*, não foi (submetid*|post*|colocad*|sujeit*) (a|à) votação,
   'não (houve|se procedeu (a|à)|se realizou [a]) votação']
+unseconded: [por falta de (apoio|apoiamento)]
 undecided: ['não (foi tomada|houve) [qualquer|nenhuma] (deliberação|decisão)', nenhuma (deliberação|decisão)]
 nothing: [não (há|houve|havia), nenhum, nenhuma, nada]
 awaiting: [(a|para|por) aprovar, para aprovação]

@@ -4,9 +4,11 @@ recommendations: ['enligt [*] [*] [*] (förslag*|beslutsförslag*)', 'i enlighet
   förslag* till beslut, att-sats*]
 motions: ['*förslag*', motion, motionen, proposition, propositionen, '*yrkande*']
 following: [följande, nedan*]
+preceding: [ovanstående, ovannämnda]
 moving: [föreslår, föreslog, föreslås, yrkar, yrkade, yrkas, 'förslag [#] (om|:|att)', äskar]
 substance: [att, om]
 points: ['*punkt', '*punkterna', '*punkten', att-sats, att-satserna, p.]
+readings: ['(första|andra) (läsningen|behandlingen)']
 reasons: [beredning, motivering*, bakgrund]
 amounts:
   expenditure: [bevilja*, anslå*, '*anslag*', avsätt*, avsatt*, bidrag, bidraget, '*bidrag (på|om|med)', '*utgift*',
@@ -20,6 +22,10 @@ payments: [betalningar*, faktura*, fakturor*, räkningar*, utbetal*, utlägg*]
 transfers: [överföra, överföring*, omföra, omföring*, omdisponer*, omfördel*, ombudgeter*]
 unspent: ['*bidrag* … (upphör|dras in)', checkkredit*, kreditlimit*, ansöka … *bidrag*,
   '(motta|ta emot|tacka ja till) [ett|en] [*] (*bidrag*|gåva*|donation*)']
+penalties: [böter*, vite, vitet, '*sanktionsavgift*', straffavgift*]
+imposing: [påför*, utdöm*, förelägg*, ålägg*, ta ut, tas ut, '(ska|skall) betala']
+refusing: [avslå*, avslog*, avslag, '(inte|ej) [att] (bevilja*|anslå*|ge|stödja)', '(beviljas|beviljar|ges) (inte|ej)']
+asked: ['(ansökt|ansöker|ansökte|ansökan|sökt|söker) (om|på) [ett] [bidrag] [på|om|med]']
 contracts: ['*avtal*', anbud*]
 cover: [tilläggsanslag*]
 totals: [summa, totalt, total, delsumma, sammanlagt]
@@ -40,6 +46,11 @@ opposing: [(reserverar|reserverade) sig,
   (röstade|röstar) (mot|emot|nej), (var|är) emot, (motsätter|motsatte) sig, '(anmälde|antecknade) sin reservation']
 opposedBy: [(reserverar|reserverade) sig, 'reservation* [mot beslutet] [anmäls|anmäldes|lämnas|lämnades] (från|av|:)',
   '(nej|emot) (röstar|röstade) [:]', 'nej-röster [#] :']
+votersAfter:
+  - no: ['(nej-röst|nej-röster|nejröst|nejröster) från']
+votersBefore:
+  - no: ['har röstat (mot|emot|nej)']
+titles: [fullmäktigeledamöterna, ledamoten]
 groups: ['*gruppen', '*grupp', ledamöter, ledamöterna, '*parti', '*partiet']
 parties: [socialdemokraterna, moderaterna, sverigedemokraterna, centerpartiet, vänsterpartiet, kristdemokraterna,
   liberalerna, miljöpartiet, folkpartiet]
@@ -65,6 +76,7 @@ othersBefore: [(föreslår|föreslog|nominerar|nominerade|yrkar|yrkade|valde|uts
   'fick # röst*']
 unvoted: [ingen (omröstning|votering), (omröstning|votering) (hölls|genomfördes|begärdes|begärs|skedde|ägde) (inte|ej),
   '(inte|ej) [upp] till (omröstning|votering)', (röstade|röstades) inte om]
+unseconded: ['(förföll|föll) … (utan|i brist på) (stöd|understöd)']
 undecided: [beslut (fattades|fattas|togs|tas) (inte|ej), (inget|inga|inte något) beslut]
 nothing: [inga, inget, ingen, ingenting, inte (något|några)]
 awaiting: [att (godkänna|anta|behandla|besluta|justera|fastställa), (för|till) (godkännande|beslut)]

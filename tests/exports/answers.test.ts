@@ -180,3 +180,26 @@ it("counts a grant once if the meeting's schedule lists its cheque", async () =>
   const rows = rowsOf(await catalogueOf(record), 'SELECT counted FROM amounts ORDER BY id');
   expect(rows.map(({ counted }) => counted)).toEqual([1, 1, 0, 1]);
 }, 120_000);
+
+const spending = (text: string, id: number, value: number, more: Partial<Decision> = {}) =>
+  decision(1, text, { id: `i1.d${id}`, outcome: 'adopted', amounts: [sum(value, 'expenditure')], ...more });
+const totalOf = async (decisions: Decision[]) =>
+  rowsOf(await catalogueOf(meeting(decisions)), 'SELECT total FROM expenditure_years').map(({ total }) => total);
+const printedAt = (value: number, start: number) => ({
+  amounts: [{ ...sum(value, 'expenditure'), evidence: on(3, start, start + 5) }],
+});
+
+it('rounds a total to the unit of its currency', async () => {
+  expect(await totalOf([spending('Bro', 1, 0.1), spending('Mole', 2, 0.2)])).toEqual([0.3]);
+});
+
+it('counts a sum once if a stored record has both the motion and its adoption, or two decisions on one list', async () => {
+  const [moved, adopted] = [
+    'Forslag: køb af ny kran til havnen for 900 kr.',
+    'Køb af ny kran til havnen for 900 kr. godkendt.',
+  ];
+  const first = spending(moved, 1, 900, printedAt(900, 10));
+  expect(await totalOf([first, spending(adopted, 2, 900, printedAt(900, 70))])).toEqual([900]);
+  expect(await totalOf([first, spending('Regningen betales.', 2, 900, printedAt(900, 10))])).toEqual([900]);
+  expect(await totalOf([first, spending(adopted.replace('kran', 'båd'), 2, 900, printedAt(900, 70))])).toEqual([1800]);
+});

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { adopted } from '../../catalogue/outcomes.ts';
 import { unknownAmounts } from '../../catalogue/rows/unknown-amounts.ts';
 import { extractPages } from '../../pipeline/run/extract-pages.ts';
 import type { Decision, Item, Vote } from '../../schemas/record.ts';
@@ -47,6 +48,9 @@ const facts: Record<string, Fact> = {
   amounts: ofDecisions(({ amounts }) => amounts.map(({ kind, value }) => `${kind} ${value}`)),
   expenditure: ofDecisions(({ amounts }) =>
     amounts.flatMap(({ kind, value }) => (kind === 'expenditure' ? value : [])),
+  ),
+  counted: ofDecisions(({ outcome, amounts }) =>
+    amounts.flatMap(({ kind, value }) => (kind === 'expenditure' && adopted.includes(outcome) ? value : [])),
   ),
   unknownAmounts: (items, { language }) =>
     list(

@@ -25,7 +25,7 @@ export interface Setting {
   readonly title?: string | undefined;
 }
 
-/** `text` is item 2 and may go on with numbered headings. A line feed starts a paragraph; `!` sets it bold. */
+/** `text` is item 2 and may go on with numbered headings. A line feed starts a paragraph; `!` sets it bold, and `~` indents a line. */
 export function itemMinutes(code: Code, text: string, setting: Setting = {}) {
   const [heading, body, label, opening, welcome, business, closing, nothing] = frames[code].split('|');
   const { metBy = body, metOn = '2021-03-09', present = 'Anna Holm, Peter Lund, Ida Berg, Bo Ek' } = setting;
@@ -34,5 +34,6 @@ export function itemMinutes(code: Code, text: string, setting: Setting = {}) {
     ...[`!${heading} ${metBy}`, metOn, `${label} ${present}`, `!1. ${opening}`, `${welcome}`],
     ...[`!2. ${setting.title ?? business}`, ...text.split('\n'), `!${last}. ${closing}`, `${nothing}`],
   ];
-  return documentOf(paragraphs.flatMap((paragraph) => [...(paragraph.match(/\S.{0,78}(?= |$)/gu) ?? []), '']));
+  const lines = paragraphs.flatMap((paragraph) => [...(paragraph.match(/\S.{0,78}(?= |$)/gu) ?? []), '']);
+  return documentOf(lines.map((line) => line.replace(/^~/u, ' ')));
 }

@@ -5,6 +5,7 @@ import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
+import { clauseOf, refusedAmong } from './refusals.ts';
 import { type Cue, cuesIn, detailWords, hasCue } from './words.ts';
 
 export interface Passage {
@@ -23,6 +24,9 @@ export interface FoundAmount extends Money, Pick<Passage, 'offset'> {
   readonly isTransfer?: boolean;
   /** The list that has a word before it. */
   readonly role?: 'cover' | 'contracts' | undefined;
+  /** Its clause refuses it, or it is only what an applicant asked for. */
+  readonly isRefused?: boolean;
+  readonly isAsked?: boolean;
   /** No word says what it is, or two words disagree. */
   readonly isUnexplained?: boolean;
 }
@@ -33,6 +37,8 @@ const afterFactor = 2;
 const maxGap = 2;
 /** Characters from a word of transfer to its amount. */
 const transferReach = 80;
+/** Sums side by side that are the columns of a row. Two may be the last payment and the total. */
+const minColumns = 3;
 
 export function amountsIn(passages: readonly Passage[], title: string, lexicon: Lexicon): FoundAmount[] {
   if (!passages.some(({ text }) => /\d/u.test(text))) return [];
@@ -41,12 +47,15 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
   let paysBills = hasCue(words.payments, ...heading);
   // For a sentence without a word of its own: the kind of the list's opening, or of the item's title.
   let context = paysBills ? 'expenditure' : cuesIn(words.amounts, ...heading).at(-1)?.meaning;
+  // "That the contract be awarded to Ek Ltd. For a total of $900.": the kind of the sentence before, if it had no sum.
+  let pending: AmountKind | undefined;
   const found = passages.flatMap(({ text, offset }) => {
     const folded = fold(text);
     const all = moneyIn(text, lexicon);
     return sentencesIn(text, { start: 0, end: text.length }, lexicon).flatMap((sentence) => {
       const payments = cuesIn(words.payments, folded, sentence);
       const kinds = cuesIn(words.amounts, folded, sentence);
+      const isAmongBills = paysBills;
       // "Payment of the audit fee" is a bill; "the fee for late payment" is not.
       paysBills ||= payments.some((bill) =>
         kinds.every((cue) => cue.meaning === 'expenditure' || cue.start >= bill.start),
@@ -60,9 +69,17 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       const amounts = all.filter(({ start }) => start >= sentence.start && start < sentence.end);
       if (amounts.length === 0 && /[:\p{L}]/u.test(text.charAt(sentence.end - 1)))
         context = cues.at(-1)?.meaning ?? context;
+      const inherited = hasCue(words.totals, folded, sentence) ? pending : undefined;
+      pending =
+        amounts.length === 0 && cues.every(({ meaning }) => meaning === cues[0]?.meaning)
+          ? cues[0]?.meaning
+          : undefined;
       const isListed = payments.length === 0 && (cues.length === 0 || paysBills);
       const isEntry = isListed && amounts.length === 1 && !hasCue(words.totals, folded, sentence);
       const isUnspent = amounts.length > 0 && hasCue(words.unspent, folded, sentence);
+      const refused = refusedAmong(amounts, sentence, folded, lexicon);
+      const earlier = earlierColumns(amounts, text);
+      const isImposed = hasCue(words.imposing, folded, sentence);
       return amounts.map((money, i): FoundAmount & { isUnspent: boolean } => {
         // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
         const next = amounts[i + 1]?.start ?? Infinity;
@@ -78,19 +95,25 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
         const isTransfer = transfers.some((each) => each === cue || leads(each) || follows(each));
         // "Transfer the grant of £900" may or may not be a payment.
         const isUnclear = isTransfer && cue?.meaning === 'expenditure' && cue.end <= money.start;
-        const kind = isTransfer ? 'other' : (cue?.meaning ?? context);
+        const clause = clauseOf(money, amounts, sentence, folded, lexicon);
+        // Without words of imposing it, "pay a fine of £90" does not say who pays whom.
+        const isFine = hasCue(words.penalties, folded, clause) && (isImposed || !isAmongBills);
+        const named = isFine && isImposed ? 'fee' : (cue?.meaning ?? inherited ?? context);
+        const kind = isTransfer ? 'other' : named;
         const isShare = hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
         const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
         const lead = { start: amounts[i - 1]?.end ?? sentence.start, end: money.start };
         return {
           ...money,
-          isUnspent,
+          isUnspent: isUnspent || isFine || earlier.includes(money),
+          isRefused: refused.includes(money),
+          isAsked: cuesIn(words.asked, folded, lead).some(({ end }) => money.start - end <= maxGap),
           role: (['cover', 'contracts'] as const).find((role) => hasCue(words[role], folded, lead)),
           offset,
           isListed,
           isEntry,
           isTransfer,
-          isUnexplained: counts && (isUnclear || !kind),
+          isUnexplained: counts && (isUnclear || !kind) && !refused.includes(money),
           kind: (counts && kind) || 'other',
         };
       });
@@ -104,6 +127,17 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       ? { ...amount, kind: 'other', isUnexplained: true }
       : amount,
   );
+}
+
+/** "Scouts  £300  £500  £400": of last year's sum, the one applied for and the one granted, only the last counts. */
+function earlierColumns(amounts: readonly Money[], text: string): Money[] {
+  const rows: Money[][] = [];
+  for (const [i, money] of amounts.entries()) {
+    const previous = amounts[i - 1];
+    if (previous && /^[ \t]{1,9}$/u.test(text.slice(previous.end, money.start))) rows.at(-1)?.push(money);
+    else rows.push([money]);
+  }
+  return rows.flatMap((row) => (row.length >= minColumns ? row.slice(0, -1) : []));
 }
 
 function nearest(cues: readonly Cue<AmountKind>[], money: Span): Cue<AmountKind> | undefined {

@@ -10,6 +10,7 @@ import { localCurrency } from './currency.ts';
 import { dittoAmounts } from './ditto.ts';
 import { addingUpTo, announcedPayments, listedPayments } from './payments.ts';
 import { cite, isCarried, type Place, passagesOf, surroundings } from './place.ts';
+import { onlyRefuses } from './refusals.ts';
 import { isRequested } from './requests.ts';
 import { printedAt } from './typed.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
@@ -29,7 +30,8 @@ export function amountsOf(place: Place, operative: readonly DecisionPart[], mark
     () => listedPayments(place, operative),
     () => acceptedOffer(place),
   ];
-  const amounts = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
+  const printed = sources.reduce<FoundAmount[]>((found, read) => (found.length > 0 ? found : read()), []);
+  const amounts = withoutUngranted(printed, place);
   const given = markedAmounts(marked, amounts, place);
   const further = amounts
     .filter(({ value }) => !given.some((each) => each.value === value))
@@ -41,6 +43,24 @@ export function amountsOf(place: Place, operative: readonly DecisionPart[], mark
     const kind = given.length === 0 && named === 'expenditure' && span && isRequested(span, place) ? 'other' : named;
     return { value, currency: currency ?? local(), verbatim, kind, evidence: cite(place, span, 'amount') };
   });
+}
+
+/**
+ * "Resolved to decline the grant of £500." is adopted, and spends nothing. Nor does the sum that was asked for, beside
+ * the one that is granted. In a rejected decision the sums keep their kind, as the outcome says that they are not spent.
+ */
+function withoutUngranted(amounts: readonly FoundAmount[], place: Place): FoundAmount[] {
+  const { decision, passages, segmented } = place;
+  if (decision.outcome === 'rejected') return [...amounts];
+  const isOwn = ({ offset, start }: FoundAmount): boolean =>
+    offset === null || passages.some((each) => each.start <= offset + start && offset + start < each.end);
+  const refusesAll = amounts.length > 0 && !amounts.some(isOwn) && onlyRefuses(hull(passages), segmented);
+  const isGranted = amounts.some(({ kind, isAsked }) => kind === 'expenditure' && !isAsked);
+  return amounts.map((amount) =>
+    amount.kind === 'expenditure' && (refusesAll || amount.isRefused || (amount.isAsked && isGranted))
+      ? { ...amount, kind: 'other' }
+      : amount,
+  );
 }
 
 /** Only within the item, since another may be closed. The value is always parsed from the page. */
@@ -118,7 +138,10 @@ function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
     const same = kept.findLast(({ value, currency }) => value === amount.value && currency === amount.currency);
     // Money that is received and then appropriated is both income and expenditure.
     const isPassedOn = same?.kind === 'income' && amount.kind === 'expenditure' && amount.role === 'cover';
-    if (!same || isPassedOn || (amount.isListed && same.isListed)) kept.push(amount);
+    // One applicant may be refused the sum that another is granted.
+    const isOtherGrant = Boolean(same?.isRefused) !== Boolean(amount.isRefused) && same?.offset === amount.offset;
+    if (!same || isPassedOn || isOtherGrant || (amount.isListed && same.isListed)) kept.push(amount);
+    else if (same.isAsked && amount.kind === 'expenditure') kept[kept.indexOf(same)] = amount;
     else if (same.kind === 'other') same.kind = amount.kind;
   }
   // A total that includes a transfer is more than was spent.
@@ -128,7 +151,7 @@ function countedOnce(amounts: readonly FoundAmount[]): FoundAmount[] {
       total.kind = 'other';
   }
   for (const kind of ['expenditure', 'income'] as const) {
-    const counted = kept.filter((each) => each.kind === kind);
+    const counted = kept.filter((each) => each.kind === kind && !each.isRefused && !each.isAsked);
     for (const [i, total] of counted.entries())
       for (const neighbours of [counted.slice(0, i).reverse(), counted.slice(i + 1)]) {
         const parts = total.kind === kind ? addingUpTo(total.value, neighbours) : [];

@@ -20,18 +20,29 @@ export function dissentOf(place: Place): Dissent[] {
   const after = afterDecision(place);
   // The decision may end within a sentence.
   const own = [...passages.slice(0, -1), hull([...passages.slice(-1), ...(after ? [after] : [])])];
+  const linked = item.votes.filter(({ id }) => decision.votes.includes(id));
+  const unlinked = item.votes.filter(
+    ({ id, evidence }) => sharedLength(evidence, own) > 0 && !item.decisions.some((other) => other.votes.includes(id)),
+  );
+  // After a unanimous vote, or one that names those in favour, another vote is on another motion.
+  const isComplete = linked.some(
+    ({ majority, ballots }) => majority === 'unanimous' || ballots.some(({ option }) => option === 'yes'),
+  );
+  const others = unlinked.filter(
+    (vote) => isComplete && vote.ballots.length > 0 && sharedLength(vote.evidence, passages) === 0,
+  );
   const votes = item.votes.filter(
-    ({ id, evidence }) =>
-      decision.votes.includes(id) ||
-      (sharedLength(evidence, own) > 0 && !item.decisions.some((other) => other.votes.includes(id))),
+    (vote) => linked.includes(vote) || (unlinked.includes(vote) && !others.includes(vote)),
   );
   const recorded = labelled.filter((body) => overlap(body, surroundings(place, []).after) > 0);
   // Those who voted against a lost motion or amendment were the majority.
   const isLost = (vote: Vote): boolean =>
     vote.result === 'fail' || vote.result === 'tied' || decision.outcome === 'rejected';
-  const lost = votes.filter(isLost).map(factSpan);
+  const skipped = [...votes.filter(isLost), ...others].map(factSpan);
   const spoken =
-    decision.outcome === 'rejected' ? [] : sentencesOf(place, own).filter((each) => sharedLength([each], lost) === 0);
+    decision.outcome === 'rejected'
+      ? []
+      : sentencesOf(place, own).filter((each) => sharedLength([each], skipped) === 0);
   const entries = [
     ...spoken.flatMap((sentence) => dissentIn(sentence, place)),
     ...sentencesOf(place, recorded).flatMap((sentence) => dissentIn(sentence, place)),

@@ -21,10 +21,12 @@ const maxSkipped = 2;
 const maxTitleWords = 4;
 /** By which a total may differ from the sum of its parts, for rounding. */
 const tolerance = 0.011;
+/** The share of the payments that an unlabelled total must reach. */
+const minTotalShare = 0.7;
 
 interface Row extends Span {
   readonly money: Money;
-  /** A transfer, or a row of a table that names income or a balance. */
+  /** A transfer, a closing total, or a row of a table that names income or a balance. */
   readonly isOther: boolean;
 }
 
@@ -37,8 +39,10 @@ export function listedPayments(place: Place, operative: readonly DecisionPart[])
   const isBrief = [segment.title, hull(passages)].every((span) => wordsIn(place, span) <= maxTitleWords);
   if (!isNamed && !(isBrief && item.decisions.length === 1 && names(segment.title))) return [];
   const { before, after } = surroundings(place);
-  const below = rowsIn(after, 'down', place);
-  return paymentsOf(below.length > 0 ? below : rowsIn(before, 'up', place), place);
+  const [above, below] = [rowsIn(before, 'up', place), rowsIn(after, 'down', place)];
+  // The list below "the above payments" belongs to the next decision.
+  const refersBack = hasCue(detailWords(segmented.lexicon).preceding, segmented.folded, hull(passages));
+  return paymentsOf(below.length > 0 && !(refersBack && above.length > 0) ? below : above, place);
 }
 
 /** "Resolved to pay these bills:" opens a list, however many of its rows the decision's text includes. */
@@ -58,7 +62,9 @@ export function announcedPayments(place: Place): FoundAmount[] {
   return [opening, ...rest].every(isRead) ? paymentsOf(rows, place) : [];
 }
 
-function paymentsOf(rows: readonly Row[], { segmented: { folded, lexicon } }: Place): FoundAmount[] {
+function paymentsOf(printed: readonly Row[], place: Place): FoundAmount[] {
+  const { folded, lexicon } = place.segmented;
+  const rows = withClosingTotal(printed, place);
   const entries: Money[] = [];
   return rows.map(({ money, isOther, ...row }, i) => {
     const parts = addingUpTo(money.value, entries).length;
@@ -69,6 +75,32 @@ function paymentsOf(rows: readonly Row[], { segmented: { folded, lexicon } }: Pl
     if (!isTotal) entries.unshift(money);
     return { ...money, offset: 0, isListed: true, kind: isTotal || isOther ? 'other' : 'expenditure' };
   });
+}
+
+/**
+ * Marks an unlabelled total beside or below the last payment. It need not add up, since a row may have been misread.
+ *
+ *     Mowing      £40.00
+ *     Printing     £9.50    £49.50
+ */
+function withClosingTotal(rows: readonly Row[], { segmented: { layout, lexicon } }: Place): readonly Row[] {
+  const [last, above] = [rows.at(-1), rows.slice(0, -1)];
+  if (!last || above.length === 0) return rows;
+  const besideLast = ({ start, money }: Row): Money | undefined => {
+    const before = layout.text.slice(start, money.start).trimEnd();
+    const sum = moneyIn(before, lexicon).find(({ end }) => end === before.length);
+    return sum && { ...sum, start: start + sum.start, end: start + sum.end };
+  };
+  const payment = besideLast(last);
+  const sum = above.reduce((total, { money }) => total + money.value, payment?.value ?? 0);
+  const total = { ...last, isOther: true };
+  if (last.money.value < minTotalShare * sum) return rows;
+  if (!payment) {
+    const isAlone = !/\p{L}/u.test(layout.text.slice(above.at(-1)?.end, last.money.start));
+    return isAlone && above.length > 1 ? [...above, total] : rows;
+  }
+  // In a table of net and gross sums, every row has two.
+  return 2 * above.filter(besideLast).length < above.length ? [...above, { ...last, money: payment }, total] : rows;
 }
 
 /** In printed order: the rows from the decision up to prose or to a line about income or balances. */

@@ -7,13 +7,19 @@ import { type Span, trimmed } from '../../text/span.ts';
 /** The earlier kind wins a word that fits two: "Verkauf", "indtægtsbevilling". */
 const kinds = ['income', 'expenditure', 'fee', 'other'] as const;
 
+const against = (rows: Lexicon['language']['details']['votersAfter']): string[] =>
+  rows.flatMap(([option, phrases]) => (option === 'no' ? phrases : []));
+
 export const detailWords = perLexicon(({ language: { decisions, details, results, votes } }: Lexicon) => ({
   recommendations: listMatcher(details.recommendations),
   motions: listMatcher(details.motions),
   following: listMatcher(details.following),
+  preceding: listMatcher(details.preceding),
   moving: listMatcher(details.moving),
   substance: listMatcher(details.substance),
   points: listMatcher(details.points),
+  unseconded: listMatcher(details.unseconded),
+  readings: listMatcher(details.readings),
   reasons: listMatcher(details.reasons),
   everybody: listMatcher(decisions.everybody),
   amendments: listMatcher(results.amendments),
@@ -21,6 +27,10 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   payments: listMatcher(details.payments),
   transfers: listMatcher(details.transfers),
   unspent: listMatcher(details.unspent),
+  penalties: listMatcher(details.penalties),
+  imposing: listMatcher(details.imposing),
+  refusing: listMatcher(details.refusing),
+  asked: listMatcher(details.asked),
   contracts: listMatcher(details.contracts),
   cover: listMatcher(details.cover),
   totals: listMatcher(details.totals),
@@ -32,8 +42,8 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   superiors: listMatcher(details.superiors),
   requests: listMatcher(details.requests),
   regions: phraseMatcher(Object.entries(details.regions)),
-  opposing: listMatcher(details.opposing),
-  opposedBy: listMatcher(details.opposedBy),
+  opposing: listMatcher([...details.opposing, ...against(details.votersBefore)]),
+  opposedBy: listMatcher([...details.opposedBy, ...against(details.votersAfter)]),
   groups: listMatcher(details.groups),
   parties: listMatcher(details.parties),
   electing: listMatcher(details.electing),

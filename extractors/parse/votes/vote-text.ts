@@ -41,7 +41,7 @@ export function voteAt(annotation: VoteAnnotation, scope: Scope): Vote {
   const { found, motion } =
     (located && (parts.mover || annotation.source === 'rules')) || !item
       ? { found: { ...factsIn(passages, scope), spans: passages }, motion: [] }
-      : withSurroundings(passages, item, scope);
+      : withSurroundings(passages, item, scope, annotation.ballots);
   const counts = withMarkedCounts(found.counts, parts, segmented);
   const { result = null } = annotation;
   // "Motion carried 2-5" failed, and its words show the contradiction.
@@ -87,6 +87,7 @@ function withSurroundings(
   passages: readonly Span[],
   item: ItemSegment,
   scope: Scope,
+  ballots: VoteAnnotation['ballots'],
 ): { found: VoteFacts; motion: Span[] } {
   const { segmented, context } = scope;
   const span = hull(passages);
@@ -94,13 +95,16 @@ function withSurroundings(
   const inside = statementsAt(passages, scope);
   const lead = inside.some(({ kind, vote }) => kind === 'motion' && vote.mover) ? [] : motionBefore(span, all);
   const touched = all.filter(({ unit }) => overlap(unit, span) > 0);
-  const later = all.filter(({ unit }) => unit.start >= span.end);
-  const end = later.findIndex(({ kind }) => kind !== 'tally' && kind !== 'seconding');
-  const after = end < 0 ? later : later.slice(0, end);
-  const [own, below] = [factsIn(passages, scope), joined(after.filter(({ kind }) => kind === 'tally'))];
-  // Another count in favour opens the next vote.
-  const isNext = hasBothSides(own.counts) && !own.sided && (below.counts.yes ?? own.counts.yes) !== own.counts.yes;
-  const tallies = isNext && own.ballots.length > 0 ? noVote : below;
+  const after = statementsBelow(span, all);
+  const own = factsIn(passages, scope);
+  const below = talliesBelow(own, span, all);
+  // Where the ballots are settled, a tally without figures or any of their names is that of the next vote.
+  const names = ballots?.map(({ name }) => name);
+  const isOwn =
+    !names?.length ||
+    Object.values(below.counts).some((count) => count !== null) ||
+    sharedLength(below.spans, names) > 0;
+  const tallies = isOwn ? below : noVote;
   const stated = joinedFacts(own, tallies);
   const { mover, seconder } = joined([...inside, ...lead, ...touched, ...after]);
   const near = joined(touched);
@@ -113,6 +117,20 @@ function withSurroundings(
     spans: [...passages, ...tallies.spans],
   };
   return { found: withProposer(found, item, segmented), motion: motionIn([...inside, ...lead], segmented) };
+}
+
+function statementsBelow(vote: Span, statements: readonly Statement[]): Statement[] {
+  const later = statements.filter(({ unit }) => unit.start >= vote.end);
+  const end = later.findIndex(({ kind }) => kind !== 'tally' && kind !== 'seconding');
+  return end < 0 ? later : later.slice(0, end);
+}
+
+/** What the tallies directly below a vote add to its `own` facts, given the statements of its item. */
+export function talliesBelow(own: VoteFacts, vote: Span, statements: readonly Statement[]): VoteFacts {
+  const below = joined(statementsBelow(vote, statements).filter(({ kind }) => kind === 'tally'));
+  // Another count in favour opens the next vote.
+  const isNext = hasBothSides(own.counts) && !own.sided && (below.counts.yes ?? own.counts.yes) !== own.counts.yes;
+  return isNext && own.ballots.length > 0 ? noVote : below;
 }
 
 /** What the passages of a vote say, with the counts in columns beside the text. */

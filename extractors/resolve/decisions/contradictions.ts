@@ -3,9 +3,10 @@
 import { passagesOf } from '../../annotations/annotation.ts';
 import { choosesThing } from '../../assemble/details/choices.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
-import { hasCue } from '../../assemble/details/words.ts';
+import { detailWords, hasCue } from '../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
 import { inactionIn } from '../../parse/decisions/inaction.ts';
+import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -25,6 +26,34 @@ export function lostVoteRejects(decision: Decision, { votes, segmented }: Settin
   if (decision.source !== 'profile' || !last || votes.some(({ result }) => result !== 'fail')) return decision;
   const later = last.end < decision.end && outcomeIn(segmented, [{ start: last.end, end: decision.end }]);
   return later || decision.outcome === 'withdrawn' ? decision : withOutcome(decision, 'rejected');
+}
+
+export function isUnseconded(sentence: Span, { folded, lexicon }: Setting['segmented']): boolean {
+  const ruling = rulingIn(sliceOf(folded, sentence), lexicon);
+  return ruling?.meaning === 'unseconded' || hasCue(detailWords(lexicon).unseconded, folded, sentence);
+}
+
+/** "Ek moved to sell the boat. The motion died for lack of a second.", unless the sentence is about a later motion. */
+export function unsecondedIsNotAdopted(decision: Decision, setting: Setting): Decision {
+  const { segmented, votes } = setting;
+  const { folded, lexicon } = segmented;
+  if (!(carried.has(decision.outcome) || decision.outcome === 'unknown') || isListed(decision)) return decision;
+  const { motions, moving, seconderAfter } = voteMatchers(lexicon);
+  const end = Math.min(setting.end, decision.end + maxLinkDistance);
+  const sentences = sentencesOf(setting, [{ start: decision.start, end }]);
+  const lapse = sentences.find((each) => isUnseconded(each, segmented));
+  if (!lapse || votes.some(({ result }) => result === 'pass')) return decision;
+  const [first = lapse, ...others] = sentences.filter(({ start }) => start <= lapse.start);
+  const isSettled = (each: Span): boolean =>
+    each !== lapse && (carried.has(reportedOutcome(each, segmented)) || hasCue(seconderAfter, folded, each));
+  const isAnother = (each: Span): boolean =>
+    isOnAnother(sliceOf(folded, first), sliceOf(folded, each), lexicon) ||
+    (each.start >= decision.end &&
+      (hasCue(moving, folded, each) || hasCue(motions, folded, each)) &&
+      (each !== lapse || isMoved(each, segmented)));
+  const own = sentences.filter(({ start }) => start < Math.max(decision.end, lapse.end));
+  if (own.some(isSettled) || others.some(isAnother)) return decision;
+  return { ...decision, outcome: 'rejected', outcomeWords: lapse };
 }
 
 /** "No minutes to approve.", "Ek moved to sell. It never came to a vote.", unless another clause decides. */

@@ -28,9 +28,16 @@ import {
   rulesFollowMotion,
   tieIsNoRejection,
 } from './grounds.ts';
-import { labelHasDecision, lostMotionCounts, mainMotionCounts, voteImpliesDecision } from './implied.ts';
+import {
+  labelHasDecision,
+  lostMotionCounts,
+  mainMotionCounts,
+  movedTitleIsDecided,
+  voteImpliesDecision,
+} from './implied.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
+import { motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
 import { formHasVerdict, rowHasVerdict, titleIsNotDecided } from './rows.ts';
 import {
   amendmentIsPartOfMotion,
@@ -55,6 +62,7 @@ const onText = {
   labelHasDecision,
   voteImpliesDecision,
   titleIsNotDecided,
+  movedTitleIsDecided,
   // Where it starts and ends
   rulesGiveEdges,
   endsWithItem,
@@ -79,6 +87,8 @@ const onOutcome = {
   formulaIsNoApproval,
   adoptionIsNotNegated,
   resultIsStatedOnce,
+  motionIsDecidedOnce,
+  tallyIsNoDecision,
   amendmentAmends,
   dittoRepeats,
   sentenceIsWhole,
@@ -89,6 +99,8 @@ export const decisionConventions: readonly string[] = [
   historyConvention,
   ...Object.keys(onText),
   'resultIsStatedOnce',
+  'motionIsDecidedOnce',
+  'tallyIsNoDecision',
 ].filter((name) => name !== 'endsWithItem' && name !== 'lostMotionCounts');
 
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {

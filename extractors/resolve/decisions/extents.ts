@@ -169,7 +169,7 @@ export function labelJoins(decisions: readonly Decision[], context: DecisionCont
   });
 }
 
-function joined(
+export function joined(
   decisions: readonly Decision[],
   context: DecisionContext,
   join: (first: Decision, second: Decision) => Decision | null,
@@ -184,7 +184,7 @@ function joined(
   return found;
 }
 
-function withPassage(first: Decision, second: Decision): Decision {
+export function withPassage(first: Decision, second: Decision): Decision {
   const passages = [...passagesOf(first), ...passagesOf(second)].map(({ start, end }) => ({ start, end }));
   return { ...first, end: second.end, passages };
 }

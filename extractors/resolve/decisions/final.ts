@@ -7,7 +7,13 @@ import type { Annotated } from '../../assemble/draft.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { constrained } from '../constraints.ts';
 import { itemAround, type Setting } from './context.ts';
-import { electionHasPerson, electionHasWinner, inactionDecidesNothing, lostVoteRejects } from './contradictions.ts';
+import {
+  electionHasPerson,
+  electionHasWinner,
+  inactionDecidesNothing,
+  lostVoteRejects,
+  unsecondedIsNotAdopted,
+} from './contradictions.ts';
 import { failedUndoingChangesNothing, lostRivalIsNotOutcome } from './rivals.ts';
 
 /** Span similarity from which a lower source's outcome serves for a text that states none. */
@@ -18,6 +24,7 @@ const constraints: Record<string, (decision: DecisionAnnotation, setting: Settin
   lostVoteRejects,
   lostRivalIsNotOutcome,
   failedUndoingChangesNothing,
+  unsecondedIsNotAdopted,
   inactionDecidesNothing,
   electionHasWinner,
   electionHasPerson,

@@ -8,7 +8,7 @@ import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../sources/tagger/decode/candidates.ts';
 import { accepted } from '../../sources/tagger/decode/choice.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isAboutAnother, itemAround } from './context.ts';
 import { carried, decisionAt } from './outcomes.ts';
 
@@ -16,6 +16,8 @@ import { carried, decisionAt } from './outcomes.ts';
 const minTouched = 0.2;
 /** From this confidence, a won vote implies a likely decision even if no parser can read it. */
 const sureVote = 0.7;
+/** Characters of a motion that may follow the part of it that is read as a heading. */
+const maxMotionRest = 200;
 
 /** "Ek moved to sell the boat. The motion was lost." */
 export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
@@ -94,6 +96,24 @@ export function voteImpliesDecision(decisions: readonly Decision[], context: Dec
     return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', outcome }] : [];
   });
   return [...found, ...stated];
+}
+
+/** "12 Ek, Holm: That we buy a mower⏎for $900. Carried.": a motion that is printed as the heading is decided by its vote. */
+export function movedTitleIsDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { layout, folded, lexicon } = context.rules.segmented;
+  const added = context.headings.flatMap((heading): Decision[] => {
+    const opening = [...folded.slice(heading.start, heading.end).matchAll(/: (\p{L}{2,5}) /gu)].find(([, word = '']) =>
+      lexicon.language.general.that.includes(word),
+    );
+    const [vote] = opening ? spansIn(context.votes, itemAround(heading, context)) : [];
+    if (!opening || vote?.result !== 'pass' || vote.start < heading.end || vote.start - heading.end > maxMotionRest)
+      return [];
+    if (spansIn(decisions, hull([heading, vote])).length > 0) return [];
+    const motion = trimmed(layout.text, { start: heading.start + opening.index + 2, end: vote.start });
+    const outcome = outcomeIn(context.rules.segmented, [motion])?.outcome ?? 'adopted';
+    return [{ ...motion, source: vote.source, confidence: vote.confidence, role: 'decision', outcome }];
+  });
+  return [...decisions, ...added];
 }
 
 /** Adds the likeliest candidate, if possible one of the rules', to each item that has one of the `grounds` but no decision. */

@@ -20,6 +20,6 @@ export function withOperative(
   });
   return decisions.map((decision) => {
     const operative = owned.get(decision)?.map(({ start, end }) => ({ start, end }));
-    return operative ? { ...decision, operative } : decision;
+    return operative && !decision.operative ? { ...decision, operative } : decision;
   });
 }

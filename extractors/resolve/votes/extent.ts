@@ -16,7 +16,7 @@ import { itemAround } from '../decisions/context.ts';
 import { isCounted, outside, read, statementsAround, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 
 /** The confidence of a vote that only the parser has found. */
-const parsedConfidence = 0.7;
+export const parsedConfidence = 0.7;
 /** From this confidence, a vote stands without a known word of voting or a motion before it. */
 const likelyVote = 0.7;
 /** From this confidence, a vote stands beside words for another time. */
@@ -139,7 +139,7 @@ function differ(one: VoteCounts, other: VoteCounts): boolean {
 }
 
 /** In the background of a case, in an earlier decision, or with words for another time. */
-function isQuoted(span: Span, context: VoteContext): boolean {
+export function isQuoted(span: Span, context: VoteContext): boolean {
   const { items, folded, lexicon } = context.rules.segmented;
   const sections = items.flatMap((item) =>
     item.sections.filter(({ role, heading }) => heading && quotingRoles.has(role)),

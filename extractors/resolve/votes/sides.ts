@@ -1,6 +1,7 @@
 // Constraints for text that mentions the sides of a vote without counting them.
 import { hull, sharedLength, united } from '../../annotations/spans.ts';
 import { yesOrNo } from '../../languages/international.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import type { Statement } from '../../parse/statements/statements.ts';
@@ -121,6 +122,23 @@ export function oppositionIsNoPass(vote: Vote, context: VoteContext): Vote {
   if (isAgainst && sides[0]?.start === 0 && lexicon.language.decisions.everybody.includes(rest))
     return { ...vote, result: 'fail' };
   return isAgainst && /^(?:\S{1,30} ){0,3}\S{1,30}$/u.test(words) ? { ...vote, result: null } : vote;
+}
+
+/** "Against: Ek, Holm." names a minority. Without words of defeat, it does not say that the motion was lost. */
+export function opponentsAreNoDefeat(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { facts, counts, result } = read(vote, context);
+  if (result !== 'fail' || facts.result !== null || counts.yes !== null || !counts.no || facts.sided) return vote;
+  if (vote.settled?.result || facts.ballots.length === 0 || facts.ballots.some(({ option }) => option === 'yes'))
+    return vote;
+  const { listed, tallied } = sizeOfBody(vote, votes, context);
+  const item = itemAround(vote, context);
+  const near = { start: Math.max(item.start, vote.start - restReach), end: Math.min(item.end, vote.end + restReach) };
+  const isMinority = 2 * counts.no < (tallied || listed);
+  const isOpen = vote.result
+    ? isMinority && !hasGrounds('rejected', outside(near, [vote]), context.rules.segmented)
+    : true;
+  const isRefused = outcomeIn(context.rules.segmented, textOf(vote))?.outcome === 'rejected';
+  return isOpen && !isRefused ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
 }
 
 /** "For: 4. Against: 4. It was adopted on the chair's casting vote." */

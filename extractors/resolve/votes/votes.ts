@@ -31,7 +31,14 @@ import {
   voteEndsWithItem,
   voteWasHeld,
 } from './extent.ts';
-import { castingVoteBreaksTie, keyIsNoVote, oppositionIsNoPass, restIsOtherSide } from './sides.ts';
+import { namedVotersAreBallots, wordIsNoVoter } from './named-voters.ts';
+import {
+  castingVoteBreaksTie,
+  keyIsNoVote,
+  opponentsAreNoDefeat,
+  oppositionIsNoPass,
+  restIsOtherSide,
+} from './sides.ts';
 
 type Constraints = Record<string, Constraint<VoteAnnotation, VoteContext>>;
 
@@ -47,9 +54,12 @@ const constraints: Constraints = {
   keyIsNoVote,
   moversPrecedeVote,
   voteWasHeld,
+  ...onEach({ wordIsNoVoter }),
+  namedVotersAreBallots,
   ...onEach({ brokenNameIsOneVoter, allIsNoVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
   ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
   ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
+  ...onEach({ opponentsAreNoDefeat }),
 };
 
 function onEach(checks: Record<string, (vote: Vote, context: VoteContext, all: readonly Vote[]) => Vote>): Constraints {
