@@ -1,4 +1,4 @@
-// Up to release 0.8.0, `assist --enqueue` put documents into a queue in Redis. Workers move those jobs into the store.
+// Up to release 0.9.0, `assist --enqueue` put documents into a queue in Redis. Workers move those jobs into the store.
 import { Queue } from 'bullmq';
 import { BackoffWorker } from '../queue/backoff-worker.ts';
 import { jobData, prefixOf } from '../queue/jobs.ts';

@@ -152,7 +152,7 @@ describe.each(Object.entries(routes))('%s', (_name, ask) => {
   });
 });
 
-it('finishes the jobs that release 0.8.0 queued in Redis', async () => {
+it('finishes the jobs that release 0.9.0 queued in Redis', async () => {
   const site = await siteOf('applied');
   const connection = connectRedis(redis.url, { patient: false });
   const queue = new Queue('model', { connection, prefix: prefixOf(site.store.place, 'assist-1') });
