@@ -69,7 +69,7 @@ export async function assistEach(ids: readonly string[], run: AssistRun): Promis
 }
 
 /** Rethrows an error that is not about the document. */
-export function failedDocument(id: string, error: unknown): Assisted {
+function failedDocument(id: string, error: unknown): Assisted {
   if (!(error instanceof MinutebookError) || isTransient(error.code)) throw error;
   return { id, status: 'failed', message: error.message };
 }

@@ -13,8 +13,10 @@ import { saveCorrection } from '../../../pipeline/corrections/save.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { assistDocument, currentRecord, type Send } from '../../../pipeline/model/assist.ts';
 import { openRequestFile, readResponses } from '../../../pipeline/model/batch-files.ts';
-import { noUsage } from '../../../pipeline/model/budget.ts';
+import { Budget, noUsage } from '../../../pipeline/model/budget.ts';
 import { openClient } from '../../../pipeline/model/client.ts';
+import { UselessAnswers } from '../../../pipeline/model/run.ts';
+import { openSender } from '../../../pipeline/model/sender.ts';
 import { openTranscriber, type TranscriberOptions } from '../../../pipeline/model/transcription/transcribe.ts';
 import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import { turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
@@ -98,6 +100,7 @@ async function archiveOf({ bytes = scan, ocr = readAs(0.4), replies = [completio
   return {
     ...options,
     id,
+    client,
     received: model.received,
     record: () => currentRecord(store, id),
     images: (request = 0) =>
@@ -165,6 +168,19 @@ it.each([
     });
   expect(await record()).toEqual(before);
   expect(received).toHaveLength(1);
+  // A higher output limit can change only an answer that was cut off.
+  await transcribe({ settings: { ...settings, parameters: { max_completion_tokens: 24_000 } } });
+  expect(received).toHaveLength(reason === 'cut off' ? 2 : 1);
+});
+
+it('stops within a book after three pages whose answers are useless', async () => {
+  const book = await PDFDocument.create();
+  for (const page of await book.copyPages(await PDFDocument.load(scan), [0, 0, 0, 0])) book.addPage(page);
+  const replies = [completion('', { finish_reason: 'length' })];
+  const { transcribe, store, client } = await archiveOf({ bytes: await book.save(), replies });
+  const [useless, { signal }] = [new UselessAnswers(), new AbortController()];
+  const send = openSender({ store, settings, client, signal, useless, budget: new Budget() });
+  expect((await transcribe({ send, useless })).pages).toMatchObject({ refused: 3, waiting: 1 });
 });
 
 it('serves a file whose OCR failed, after an outage, from an endpoint that ignores the schema', async () => {
