@@ -89,12 +89,15 @@ function isWithin(text: RowText, { header, formal, date }: Part, host: Header, a
   if (age > 0 && !formal && hasCue(text, header.title, 'previous') && !header.opensPage) return true;
   const title = text.rows[header.title];
   const isItem = !!title && isEmphasised(title) && !hasCue(text, header.title, 'meeting', 'minutes', 'body', 'date');
-  return (!date || isItem) && !formal && !isWordedAlike(text, header, host) && !hasKnownTemplate(text, header, [host]);
+  const isAlike = isWordedAlike(text, header, host) || hasKnownTemplate(text, header, [host]);
+  return !formal && ((isItem && !header.opensPage) || ((isItem || !date) && !isAlike));
 }
 
 /** Text above the only formal heading that has no day and no list of attendees of its own. */
-function isPreamble(text: RowText, { header, date }: Part, minutes: Part): boolean {
+function isPreamble(text: RowText, { header }: Part, minutes: Part): boolean {
   const [from, to] = [header.from, minutes.header.from];
+  // Further down, a date is one that the preamble mentions.
+  const date = dateAt(text, from, 2 * t.edgeRows);
   const hasOwnDay = date && (!minutes.date || daysAfter(date, minutes.date) !== 0);
   return !!minutes.formal && !hasOwnDay && to - from <= t.preambleRows && !hasAttendanceLabel(text, from, to);
 }
