@@ -43,6 +43,8 @@ export const rules = {
   /** Other meetings of a body, on either side, that show its standing wording, and how many of them must have it. */
   standingNeighbours: 3,
   standingMeetings: 2,
+  /** Share of the other word pairs that versions have in common. Consecutive meetings of a body rarely reach it. */
+  sameBusiness: 0.45,
   /** Word pairs beyond the standing wording that a document needs for them to show its business. */
   minBusiness: 8,
   /** Amounts, dates and references that two documents need for them to be compared, and the share that versions keep. */

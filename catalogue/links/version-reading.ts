@@ -58,6 +58,7 @@ export function versionReader(db: DatabaseSync): VersionReader {
           classification: textOrNull(row.classification),
           previousMeeting: textOrNull(row.previous_meeting),
         },
+        closing: { endTime: textOrNull(row.end_time), nextMeeting: textOrNull(row.next_meeting) },
         attendees: once(() => new Set(attendance.all(id).map(({ name }) => slug(String(name))))),
         content: once(() => contentOf(id)),
         standing: once(() => recurring(around.map((day) => contentOf(day.id).shingles))),

@@ -29,6 +29,8 @@ export interface Version {
   readonly statusRank: number;
   /** Different values of these indicate two meetings. */
   readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>>;
+  /** These differ between two meetings too, but also between the parts of one. */
+  readonly closing: Readonly<Record<'endTime' | 'nextMeeting', string | null>>;
   attendees(): ReadonlySet<string>;
   content(): Content;
   /** The word pairs that its body also prints on other days. */
@@ -91,17 +93,18 @@ function supersedes(preferred: Version, other: Version, isDated: boolean): strin
   if (isSameText && hasSameBusiness(preferred, other, rules.containedText)) return 'same text';
   const isPlaced = isDated && (preferred.body ?? other.body) !== null;
   if (!isPlaced || (!other.isAgenda && headersDiffer(preferred, other))) return null;
+  if (!other.isAgenda && closingsDiffer(preferred, other)) return null;
   const matched = matchedTitles(own, others);
   if (other.isAgenda && matched >= rules.sameItems * others.headings.length) return 'agenda of the meeting';
   // An extract for a committee is in its council's minutes too, so a copy under another name must be about as long.
   const isContained = holds(rules.containedText) && (isSameBody || shared >= rules.containedText * own.shingles.size);
-  if (isContained && matched > 0 && hasSameBusiness(preferred, other, rules.revisedText))
+  if (isContained && matched > 0 && hasSameBusiness(preferred, other, rules.sameBusiness))
     return 'its text is in the preferred version';
   const isRevised =
     isSameBody &&
     shared >= rules.revisedText * Math.min(others.shingles.size, own.shingles.size) &&
     matched >= rules.sameItems * Math.max(1, others.headings.length, own.headings.length);
-  return isRevised && hasSameBusiness(preferred, other, rules.revisedText) ? 'same items, revised text' : null;
+  return isRevised && hasSameBusiness(preferred, other, rules.sameBusiness) ? 'same items, revised text' : null;
 }
 
 /** A committee and its council may treat the same cases on one day, so equal text alone does not show a misread name. */
@@ -169,6 +172,10 @@ function headersDiffer({ header: own }: Version, { header: other }: Version): bo
   return (['startTime', 'number', 'classification', 'previousMeeting'] as const).some((key) =>
     differ(own[key], other[key]),
   );
+}
+
+function closingsDiffer({ closing: own }: Version, { closing: other }: Version): boolean {
+  return differ(own.endTime, other.endTime) || differ(own.nextMeeting, other.nextMeeting);
 }
 
 /** Two documents that both number several items from 1, or have the same standing items, are two meetings. */

@@ -26,7 +26,7 @@ type Dated = HeadDate & { readonly iso: string };
 
 interface Choice {
   readonly segmented: Segmented;
-  readonly heading: Span;
+  readonly heading: Span | undefined;
   /** Those of the heading. */
   readonly dates: readonly HeadDate[];
   readonly likeliest: Span & { readonly value: string };
@@ -39,8 +39,7 @@ export function resolveDate(likeliest: FieldAnnotation | undefined, tagging: Tag
   if (tagging.isAdapted) return likeliest;
   if (isIndexOfMeetings(segmented)) return undefined;
   const heading = headingOf(segmented);
-  if (!heading) return likeliest;
-  const dates = datesOfHeading(segmented, heading).filter((date) => !isSuperseded(segmented, date));
+  const dates = heading ? heldDatesOf(segmented, heading) : [];
   const value = likeliest && valueAround(segmented, 'date', likeliest, reading.context.meetingDate);
   if (!value) {
     // A date on a line of its own may be that of writing.
@@ -49,6 +48,10 @@ export function resolveDate(likeliest: FieldAnnotation | undefined, tagging: Tag
   }
   const choice = { segmented, heading, dates, likeliest: value };
   return stampIsNotTheMeeting(choice) ?? headingOutranksText(choice) ?? weekdayFits(choice) ?? likeliest;
+}
+
+function heldDatesOf(segmented: Segmented, heading: Span): HeadDate[] {
+  return datesOfHeading(segmented, heading).filter((date) => !isSuperseded(segmented, date));
 }
 
 const hasYear = (date: HeadDate): date is Dated => date.iso !== null;
@@ -65,8 +68,11 @@ function fieldOf(date: Dated, rule: string, isYearInferred = false): FieldAnnota
 
 /** "APPROVED BY COUNCIL⏎~20 March 2024~⏎Minutes of 21 February 2024" */
 function stampIsNotTheMeeting({ segmented, heading, dates, likeliest }: Choice): FieldAnnotation | undefined {
-  if (!isStamped(segmented, likeliest, heading) || dates.some(({ iso }) => iso === likeliest.value)) return undefined;
-  const earlier = dates.filter(hasYear).find(({ iso }) => {
+  const top = hull(headZoneOf(segmented).head.flatMap(({ span, title }) => (title ? span : [])));
+  if (!isStamped(segmented, likeliest, heading ?? top) || dates.some(({ iso }) => iso === likeliest.value))
+    return undefined;
+  // Some minutes have no title, or their date above it.
+  const earlier = (dates.length > 0 ? dates : heldDatesOf(segmented, top)).filter(hasYear).find(({ iso }) => {
     const days = daysBetween(iso, likeliest.value);
     return days > 0 && days <= approvalDays;
   });
@@ -80,7 +86,7 @@ function headingOutranksText({ segmented, heading, dates, likeliest }: Choice): 
   const isSameDay = ({ month, day }: HeadDate): boolean =>
     nearestWithDay(likeliest.value, month, day) === likeliest.value;
   const isRepeated = dates.some((date) => isSameDay(date) && (date === first || !overlaps(date.span, likeliest)));
-  if (!first || isRepeated || likeliest.start >= layout.bodyEnd) return undefined;
+  if (!heading || !first || isRepeated || likeliest.start >= layout.bodyEnd) return undefined;
   const block = layout.blocks.find((each) => overlaps(each, likeliest));
   const text = block ? sliceOf(folded, block) : '';
   const isInText = !overlaps(heading, likeliest) && (likeliest.start > heading.end || text.length > t.titleBlockChars);

@@ -19,6 +19,8 @@ interface Part {
   /** Its title that says "minutes", if a list of attendees follows. A preamble may precede it. */
   readonly formal: Header | undefined;
   readonly date: RowDate | undefined;
+  /** The row at which the next part starts. */
+  readonly end: number;
 }
 
 /** `headers` include the first meeting's, which always stays. */
@@ -43,7 +45,7 @@ export function wholeMinutes(text: RowText, headers: readonly Header[]): readonl
 
 function partOf(text: RowText, header: Header, end: number): Part {
   const formal = formalHeader(text, header.from, Math.min(end, header.from + t.preambleRows));
-  return { header, formal, date: dateAt(text, (formal ?? header).title, formal ? t.headerRows / 2 : t.edgeRows) };
+  return { header, formal, end, date: dateAt(text, (formal ?? header).title, formal ? t.headerRows / 2 : t.edgeRows) };
 }
 
 /** The first title of minutes that has a list of attendees below it, and none above. */
@@ -82,15 +84,19 @@ function isSameKind(text: RowText, { header, formal }: Part, host: Header): bool
 }
 
 /** `age` is the days by which it is older than the host. */
-function isWithin(text: RowText, { header, formal, date }: Part, host: Header, age: number): boolean {
+function isWithin(text: RowText, { header, formal, date, end }: Part, host: Header, age: number): boolean {
+  const { from, title, opensPage } = header;
+  const isAttended = formal !== undefined || hasAttendanceLabel(text, from, Math.min(end, title + 2 * t.headerRows));
+  const isApproval = hasCue(text, title, 'previous') && !isAttended;
+  const isAlike = !isApproval && (isWordedAlike(text, header, host) || hasKnownTemplate(text, header, [host]));
+  // Whether minutes on pages of their own are enclosed has been decided by their labels and numbering.
+  if (opensPage && (isAttended || isAlike)) return false;
   if (age > 0 && age <= t.enclosureDays) return true;
-  if (hasAttendanceLabel(text, header.from, header.title + 2 * t.headerRows)) return false;
   // The minutes of an annual meeting are approved a year later.
-  if (age > 0 && !formal && hasCue(text, header.title, 'previous') && !header.opensPage) return true;
-  const title = text.rows[header.title];
-  const isItem = !!title && isEmphasised(title) && !hasCue(text, header.title, 'meeting', 'minutes', 'body', 'date');
-  const isAlike = isWordedAlike(text, header, host) || hasKnownTemplate(text, header, [host]);
-  return !formal && ((isItem && !header.opensPage) || ((isItem || !date) && !isAlike));
+  if (isApproval) return !opensPage && (!date || age > 0);
+  const isItem =
+    text.rows.slice(title, title + 1).some(isEmphasised) && !hasCue(text, title, 'meeting', 'minutes', 'body', 'date');
+  return !isAttended && ((isItem && !opensPage) || (!date && !isAlike));
 }
 
 /** Text above the only formal heading that has no day and no list of attendees of its own. */

@@ -33,6 +33,11 @@ describe('the date of the meeting', () => {
     expect((await read(...head, ...danish)).meeting.date).toBe('2024-02-21');
   });
 
+  it('is not that of a stamp on minutes without a title', async () => {
+    const head = ['!APPROVED', '!20 March 2024', '', '!Eastby Rowing Club', '21 February 2024', ''];
+    expect((await read(...head, present, ...items)).meeting.date).toBe('2024-02-21');
+  });
+
   it('stays below the title "Approved minutes"', async () => {
     const head = ['!Eastby Town Council', '!Approved Minutes', '20 March 2024', 'Agenda circulated 12 March 2024'];
     expect((await read(...head, '', present, ...items)).meeting.date).toBe('2024-03-20');

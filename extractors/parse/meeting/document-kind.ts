@@ -3,6 +3,7 @@ import { perLexicon } from '../../languages/lexicon.ts';
 import { memoised } from '../../memoised.ts';
 import type { Segmented } from '../../segment/model.ts';
 import { findDates } from '../../text/dates.ts';
+import { fold } from '../../text/folding.ts';
 import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { headZoneOf } from './head-zone.ts';
 import { labelKindOf } from './heading.ts';
@@ -19,12 +20,10 @@ const matchers = perLexicon(({ language: { items } }) => ({
 
 /** A register such as "04/03/2024 ⇥ 2024-07 ⇥ Harbour dues ⇥ Approved", whose lines come from several meetings. */
 export const isIndexOfMeetings = memoised((segmented: Segmented): boolean => {
-  const { layout, folded, lexicon } = segmented;
-  const lines = [...layout.text.slice(0, layout.bodyEnd).matchAll(/[^\n]+/gu)];
-  const dateOf = ({ 0: line, index: start }: RegExpExecArray): string[] =>
-    findDates(folded.slice(start, start + Math.min(line.length, entryLength)), lexicon.calendar).flatMap(
-      ({ iso }) => iso ?? [],
-    );
+  const { layout, lexicon } = segmented;
+  const lines = layout.text.slice(0, layout.bodyEnd).split('\n').filter(Boolean);
+  const dateOf = (line: string): string[] =>
+    findDates(fold(line.slice(0, entryLength)), lexicon.calendar).flatMap(({ iso }) => iso ?? []);
   if (!lines.slice(0, index.titleLines + 1).some((line) => dateOf(line).length > 0)) return false;
   const dates = lines.flatMap((line) => dateOf(line).slice(0, 1));
   return (
