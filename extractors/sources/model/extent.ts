@@ -17,8 +17,11 @@ const ofVote: ReadonlySet<StatementKind> = new Set(['seconding', 'result', 'verd
 /** What precedes the words of a motion that is quoted in full. */
 const leadIn = /(?::\s{0,2}["“„«]?|\s["“„«])$/u;
 
-/** `others` is the text of the item's other decisions. A sentence that is shared with one of them stays as it was cut. */
-export function extentOf(pointed: readonly Span[], others: readonly Span[], draft: Draft): Span[] {
+/**
+ * `others` is the text of the item's other decisions: a sentence that is shared with one stays as it was cut. If the motion
+ * `isAmended`, its result stays too, as that may state the change.
+ */
+export function extentOf(pointed: readonly Span[], others: readonly Span[], isAmended: boolean, draft: Draft): Span[] {
   const { segmented, context } = draft;
   const { layout, lexicon } = segmented;
   const whole = hull(pointed);
@@ -33,10 +36,12 @@ export function extentOf(pointed: readonly Span[], others: readonly Span[], draf
     const isMotion = own.some(({ kind }) => kind === 'motion');
     const isVote = own.every(({ kind }) => ofVote.has(kind));
     const joined = isMotion ? motionIn(sentence, hull(cut), draft) : hull(cut);
-    return [{ spans: isOwn(sentence) ? [joined] : cut, isMotion, isVote }];
+    return [
+      { spans: isOwn(sentence) ? [joined] : cut, isMotion, isVote, opensList: layout.text[sentence.end - 1] === ':' },
+    ];
   });
   const last = pieces.findLastIndex(({ isVote }) => !isVote);
-  const kept = pieces[last]?.isMotion ? pieces.slice(0, last + 1) : pieces;
+  const kept = pieces[last]?.isMotion && !pieces[last].opensList && !isAmended ? pieces.slice(0, last + 1) : pieces;
   const spans = kept.flatMap((piece) => piece.spans);
   // What the answer has between and around these sentences, such as a bullet, stays.
   const { start, end } = hull(spans.length > 0 ? spans : pointed);

@@ -49,7 +49,8 @@ export function motionsOf(
     const pointed = texts[i] ?? [];
     if (pointed.length === 0) return [];
     const others = texts.filter((other) => other.length > 0 && !sameSpan(hull(other), hull(pointed)));
-    const found = decisionOf(decision, extentOf(pointed, others.flat(), draft), draft, pointers);
+    const passages = extentOf(pointed, others.flat(), decision.outcome === 'adopted-amended', draft);
+    const found = decisionOf(decision, passages, draft, pointers);
     const at = votes.findLastIndex((vote) => overlap(vote, found) === 0 && sharedLength([vote], pointed) > 0);
     const vote = votes[at];
     if (vote) votes[at] = { ...vote, link: spanKey(found) };
