@@ -1,5 +1,5 @@
 // Who in a list is a person, and who is a member, an officer or a visitor.
-import { asAttendance, reader } from './minutes-frames.ts';
+import { asAttendance, asItems, reader } from './minutes-frames.ts';
 import { names, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
@@ -9,7 +9,7 @@ const members = [
   'C. Dahl present; D. Friis present; E. Gram present; F. Lund present',
 ].join('; ');
 
-testFacts(import.meta.filename, 1, [
+testFacts(import.meta.filename, 0, [
   ...rows('en', reader('en', asAttendance, people), [
     [council, members],
     [`${council}\nG. Moe (EDC)`, `${members}; G. Moe present guest`],
@@ -28,6 +28,13 @@ testFacts(import.meta.filename, 1, [
     ['Teilnehmer: A. Holm B. Lund, C. Dahl D. Friis', 'A. Holm; B. Lund; C. Dahl; D. Friis'],
     ['Teilnehmer: A. Holm, B. Lund, Herr Dahl (Büro für Umweltfragen)', 'A. Holm; B. Lund; Dahl'],
   ]),
+  ...rows(
+    'da club, elected',
+    reader('da club', asItems, ({ items }) =>
+      items.flatMap(({ decisions }) => decisions.flatMap(({ elected = [] }) => elected.map(({ name }) => name))),
+    ),
+    [['!1. Valg af bestyrelse\nAnna Holm, formand, blev valgt 2021.\n\n!2. {topic}\n…', ['Anna Holm']]],
+  ),
   ...rows('pt, names', reader('pt', asAttendance, names), [
     ['Presidente: Ver. Ana Lopes.\nPresentes: Rui Matos e Inês Prado.', 'Ana Lopes; Rui Matos; Inês Prado'],
   ]),

@@ -156,7 +156,8 @@ export function enclosedAbsenceIsNotOwn(readings: readonly Attendee[], tagging: 
   if (sentences.length === 0) return readings;
   return readings.flatMap((each) => {
     const own = isAway(each) ? apartFrom(sentences, each, readings, tagging) : [each];
-    // The only apologies may just come late on the agenda.
-    return own.length === 0 && apologies.length === 0 ? each : own;
+    // The first apologies may just come late on the agenda.
+    const isFirst = apologies.length === 0 && each.start < (enclosed[1]?.start ?? Infinity);
+    return own.length === 0 && isFirst ? each : own;
   });
 }

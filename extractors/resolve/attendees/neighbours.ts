@@ -6,6 +6,7 @@ import { statesPresence } from '../../parse/people/labels.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
 import { isFormOfAddress, officesIn } from '../../parse/people/roles.ts';
 import type { Tagging } from '../../sources/tagger/decode/choice.ts';
+import { fold } from '../../text/folding.ts';
 import { nameWordsOf } from '../../text/names/name-words.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '../../text/span.ts';
@@ -88,19 +89,22 @@ export function employerIsNoPerson(readings: readonly Attendee[], { rules: { seg
   });
 }
 
-/** "Bo Ek (Amt für ~Umwelt~)": the word for "for" makes no substitute if the network sees no name after it. */
+/** "Bo Ek (Amt für ~Umwelt~)": the word for "for" makes no substitute after an institution, or before no likely name. */
 export function substituteReplacesPerson(readings: readonly Attendee[], { rules, candidates }: Tagging): Attendee[] {
-  const { text } = rules.segmented.layout;
+  const { layout, lexicon } = rules.segmented;
   const scoredAt = overlapIndex(candidates.filter(({ role }) => role === 'attendee'));
   const isDoubtful = (each: Attendee): boolean => scoredAt(each).every(({ probability }) => probability < minReplaced);
-  const things = readings.filter(
-    (each) =>
-      each.status === 'substituted' &&
-      isDoubtful(each) &&
-      each.entry?.titles.length === 0 &&
-      rules.reading.mentions.filter(({ person }) => person.name === each.entry?.name).length === 1 &&
-      /\p{Lu}\p{Ll}{2,30} \p{Ll}{2,4} $/u.test(text.slice(Math.max(0, each.start - reach), each.start)),
-  );
+  const { representing, stops } = nameWordsOf(lexicon);
+  const things = readings.filter((each) => {
+    if (each.status !== 'substituted' || each.entry?.titles.length !== 0) return false;
+    const before = layout.text.slice(Math.max(0, each.start - reach), each.start);
+    const [, bracket, noun] = /(\(?)(\p{Lu}\p{Ll}{2,30}) \p{Ll}{2,4} $/u.exec(before) ?? [];
+    if (!noun || rules.reading.mentions.filter(({ person }) => person.name === each.entry?.name).length > 1)
+      return false;
+    const isInstitution = [representing, stops].some((words) => hasPhrase(words, fold(noun)));
+    const isPost = officesIn(fold(noun), lexicon).length > 0 || nameLength(each.entry.name) > 1;
+    return isDoubtful(each) || (bracket && isInstitution && !isPost);
+  });
   return readings.flatMap((each) => {
     const thing = things.find((other) => each.substituteFor && overlaps(other, each.substituteFor));
     if (!thing) return things.includes(each) ? [] : each;

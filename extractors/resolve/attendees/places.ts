@@ -1,6 +1,7 @@
 // Constraints on where in the minutes the attendees are named.
 
 import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { regionAt } from '../../annotations/regions.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
@@ -12,7 +13,7 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** The probability that a name needs if it continues a list. */
 const minListed = 0.2;
-/** The same after "and" in the header. */
+/** The same after "and" at the end of a roster. */
 const minJoined = 0.1;
 /** The share of an enumeration that gives the rest its status. */
 const minMajority = 2 / 3;
@@ -46,12 +47,12 @@ export function listHasNoGaps(readings: readonly Attendee[], tagging: Tagging): 
   const { candidates, rules } = tagging;
   const { text } = rules.segmented.layout;
   const { and } = rules.segmented.lexicon.language.general;
-  const from = accepted(tagging, 'heading')[0]?.start ?? 0;
   const continues = (before: Attendee, { start, end, probability }: Candidate): boolean => {
     const gap = text.slice(before.end, start);
     if (/^[,\n] ?$|^,\n$/u.test(gap)) return probability >= minListed;
     const isFullName = /^\p{Lu}.{1,40} \p{Lu}/u.test(text.slice(start, end)) && /^[.\n]/u.test(text.charAt(end));
-    return start < from && isFullName && probability >= minJoined && and.some((word) => gap === ` ${word} `);
+    const isInRoster = regionAt(tagging, 'roster', before) !== undefined;
+    return isInRoster && isFullName && probability >= minJoined && and.some((word) => gap === ` ${word} `);
   };
   const all = [...readings];
   // Old minutes put a person's village after the comma.
