@@ -32,6 +32,10 @@ export const partyMembers = `attendance a ON a.meeting = m.id AND a.party_key = 
 const heldMeetings =
   "FROM meetings l JOIN documents ld ON ld.id = l.id WHERE l.body_id = m.body_id AND ld.kind <> 'agenda'";
 
+/** False for an agenda or an index `d`. Minutes that were taken for one still count, by their attendance or decisions. */
+export const isHeld = `(d.kind NOT IN ('agenda', 'other') OR EXISTS (SELECT 1 FROM attendance WHERE meeting = d.id)
+  OR EXISTS (SELECT 1 FROM items i CROSS JOIN decisions x ON x.item = i.id WHERE i.meeting = d.id))`;
+
 const meetingCount = 'count(DISTINCT m.meeting_key)';
 /** False for an attendance entry `a` that is doubtful. Review and correction give an entry confidence 1. */
 export const isCertainAttendance: string = `coalesce(a.confidence, 1) >= ${lowConfidence}`;
@@ -207,13 +211,13 @@ export const views: readonly View[] = [
   },
   {
     name: 'body_years',
-    note: 'Meetings, items, decisions and pages of each body by year.',
+    note: 'Meetings, items, decisions and pages of each body by year. A bare agenda or index is not counted.',
     sql: `SELECT b.id AS body_id, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       ${meetingCount} AS meetings, sum(d.pages) AS pages,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions
       FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
-      WHERE m.preferred GROUP BY b.id, year`,
+      WHERE m.preferred AND ${isHeld} GROUP BY b.id, year`,
   },
   {
     name: 'meeting_documents',

@@ -354,3 +354,9 @@ describe('for any archive', () => {
     await fc.assert(property, { ...runs, numRuns: 3 * runs.numRuns });
   });
 });
+
+it('counts no bare agenda as a meeting, but minutes that were taken for one', async () => {
+  const agenda = { more: { documentKind: 'agenda' as const } };
+  const file = await catalogueOf(...months(0, 3, board), meeting(3, [], agenda), meeting(4, board, agenda));
+  expect(lines(file, 'SELECT meetings FROM body_years')).toEqual(['4']);
+});
