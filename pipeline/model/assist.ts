@@ -23,8 +23,8 @@ import { outlineNow, recordNow } from './reading-now.ts';
 import { type FailedReply, isEndpointFailure, type Reply } from './reply.ts';
 import { forgetSplit, storedReply, storedReplyTo, storeReply } from './repository.ts';
 import { type ModelRequest, settingsHash } from './request.ts';
-import type { UselessAnswers } from './run.ts';
 import type { RequestSettings } from './settings.ts';
+import type { UselessAnswers } from './useless-answers.ts';
 
 export interface SentDocument {
   readonly id: string;

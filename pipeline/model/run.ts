@@ -5,27 +5,13 @@ import { isTransient } from '../run/result.ts';
 import type { Assisted } from './assist.ts';
 import type { Usage } from './budget.ts';
 import { isEndpointFailure } from './reply.ts';
+import { maxUseless, type UselessAnswers } from './useless-answers.ts';
 
 /** After this many in a row, the next documents would fail too. */
 const maxEndpointFailures = 3;
 
-/** Useless answers in a row that end a run. A model that has given a usable one gets more chances. */
-const maxUseless = { atFirst: 3, later: 5 } as const;
 /** Milliseconds between two checks for the first usable answer. */
 const checkInterval = 50;
-
-/** Counts the documents and pages whose answers were paid for but could not be used. */
-export class UselessAnswers {
-  hadUsable = false;
-  areTooMany = false;
-  #inRow = 0;
-
-  count(isUsable: boolean): void {
-    this.hadUsable ||= isUsable;
-    this.#inRow = isUsable ? 0 : this.#inRow + 1;
-    this.areTooMany ||= this.#inRow >= (this.hadUsable ? maxUseless.later : maxUseless.atFirst);
-  }
-}
 
 export interface AssistRun {
   readonly jobs: number;

@@ -8,8 +8,8 @@ import { countRestrictions } from './disclosure.ts';
 import { type Body, limitNames } from './parameters.ts';
 import type { Reply } from './reply.ts';
 import type { Tokens } from './request.ts';
-import type { UselessAnswers } from './run.ts';
 import type { RequestSettings } from './settings.ts';
+import type { UselessAnswers } from './useless-answers.ts';
 
 export interface Route {
   readonly store: Store;

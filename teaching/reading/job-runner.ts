@@ -15,7 +15,7 @@ import {
   removeJob,
 } from '../../pipeline/model/jobs.ts';
 import { isEndpointFailure } from '../../pipeline/model/reply.ts';
-import { UselessAnswers } from '../../pipeline/model/run.ts';
+import { UselessAnswers } from '../../pipeline/model/useless-answers.ts';
 import { documentState, listedMeetings } from '../../pipeline/records/repository.ts';
 import { baseVersion } from '../../pipeline/records/versions.ts';
 import { faultOf } from '../../pipeline/run/result.ts';

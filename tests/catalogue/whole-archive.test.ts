@@ -1,53 +1,12 @@
-// Whole archives: organizations, bodies, rosters and offices, and what one wrong document may change.
+// The organizations and bodies of whole archives.
 import path from 'node:path';
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { spellingOf } from '../../catalogue/links/edits/bodies.ts';
 import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
-import type { Attendance, MinutesRecord } from '../../schemas/record.ts';
-import { catalogueOf, dumped, rowsOf, testFolder, updated } from './archive.ts';
-import {
-  ballot,
-  decision,
-  inventedRecord,
-  item,
-  keep,
-  on,
-  person,
-  type Said,
-  section,
-  storeOf,
-  vote,
-} from './invented.ts';
-
-type Listed = string | readonly [string, Partial<Attendance>];
-
-const board = ['Ada Finch', 'Boris Plum', 'Cora Reed', 'Dan Quill', 'Eve Marsh'];
-const strangers = ['Finn Oakes', 'Gwen Lowe', 'Hugo Stern', 'Ivy Brook', 'Jon Vale'];
-const surnames = board.map((name) => name.split(' ')[1] ?? '');
-const firstNames = board.map((name) => name.split(' ')[0] ?? '');
-
-/** The tenth of the month, counted from January 2020. */
-const dateOf = (month: number) => new Date(Date.UTC(2020, month, 10)).toISOString().slice(0, 10);
-
-function meeting(month: number, listed: readonly Listed[], more: Partial<Said> = {}): MinutesRecord {
-  return inventedRecord({
-    name: `minutes-${1000 + month}`,
-    language: 'en',
-    organization: 'Elm Rowing Club',
-    body: 'Board',
-    date: dateOf(month),
-    attendance: listed.map((entry, at) =>
-      typeof entry === 'string' ? person(at + 1, entry) : person(at + 1, ...entry),
-    ),
-    ...more,
-  });
-}
-
-const months = (from: number, count: number, listed: readonly Listed[], more: Partial<Said> = {}) =>
-  Array.from({ length: count }, (_, at) => meeting(from + at, listed, more));
-
-const lines = (file: string, sql: string) => rowsOf(file, sql).map((row) => Object.values(row).map(String).join(' | '));
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { catalogueOf, testFolder, updated } from './archive.ts';
+import { board, firstNames, lines, meeting, months, strangers, surnames } from './club.ts';
+import { item, section, storeOf } from './invented.ts';
 
 async function bodiesOf(...records: MinutesRecord[]) {
   return lines(
@@ -147,100 +106,6 @@ describe('the bodies of an archive', () => {
   });
 });
 
-describe('the roster', () => {
-  const linked = async (name: string, ...records: MinutesRecord[]) =>
-    lines(
-      await catalogueOf(...records),
-      `SELECT p.name, p.ambiguous FROM attendance a JOIN people p ON p.id = a.person JOIN meetings m ON m.id = a.meeting
-        WHERE a.name = '${name}' ORDER BY m.date`,
-    );
-  const rest = board.filter((name) => name !== 'Dan Quill');
-
-  it.each(['Quill', 'Dan', 'D. Quill', 'Dan Q.', 'Quill, Dan', 'QUILL Dan', 'Cllr Quill', 'Mr. D. Quill', 'Dan Quil'])(
-    'links %s to the one member who fits',
-    async (name) => {
-      expect(await linked(name, ...months(0, 5, board), meeting(5, [...rest, name]))).toEqual(['Dan Quill | 0']);
-    },
-  );
-
-  it('links a surname by the date, and leaves it ambiguous while two hold office', async () => {
-    const [dan, both, zoe] = [board, [...board, 'Zoe Quill'], [...rest, 'Zoe Quill']];
-    const records = [dan, dan, null, dan, both, null, both, zoe, null, zoe].map((listed, at) =>
-      meeting(4 * at, listed ?? [...rest, 'Quill']),
-    );
-    expect(await linked('Quill', ...records)).toEqual(['Dan Quill | 0', 'Quill | 1', 'Zoe Quill | 0']);
-  });
-
-  it('does not take a member for a visitor of that surname', async () => {
-    const visit = meeting(5, [...surnames, 'Zoe Quill']);
-    expect(new Set(await linked('Quill', ...months(0, 5, surnames), visit))).toEqual(new Set(['Quill | 0']));
-  });
-
-  it('has a term for each stay, and none for staff or speakers', async () => {
-    const clerk = ['Ivy Brook', { role: 'staff' }] as const;
-    const file = await catalogueOf(
-      ...months(0, 3, [...board, clerk]),
-      meeting(3, [...rest, 'Ivy Brook', 'Jon Vale']),
-      ...[10, 20, 30].map((month) => meeting(month, [...rest, clerk])),
-      ...months(40, 3, [...board, clerk]),
-    );
-    expect(lines(file, "SELECT name, first_date, last_date FROM members WHERE name > 'D' ORDER BY 1, 2")).toEqual([
-      'Dan Quill | 2020-01-10 | 2020-03-10',
-      'Dan Quill | 2023-05-10 | 2023-07-10',
-      'Eve Marsh | 2020-01-10 | 2023-07-10',
-    ]);
-    expect(lines(file, 'SELECT DISTINCT name FROM attendance_rate ORDER BY 1')).toEqual(board);
-  });
-
-  it('counts apologies, and says how many meetings are unknown', async () => {
-    const away = meeting(2, [...rest, ['Quill', { status: 'excused' }]]);
-    const file = await catalogueOf(...months(0, 2, board), away, meeting(3, rest), meeting(4, []), meeting(5, board));
-    expect(rowsOf(file, "SELECT meetings, present, unknown FROM attendance_rate WHERE name = 'Dan Quill'")).toEqual([
-      { meetings: 4, present: 3, unknown: 2 },
-    ]);
-  });
-
-  it('finds a voter whom the attendance misses, and doubts one who is no member', async () => {
-    const ballots = [ballot('Quill', null, 'no'), ballot('Resolution', null, 'no')];
-    const items = [item(1, 'Oars', { votes: [vote(1, ballots, { mover: 'Cllr Finch', seconder: 'Carried' })] })];
-    const file = await catalogueOf(...months(0, 3, board), meeting(3, rest, { items }));
-    expect(lines(file, 'SELECT name FROM voting_record')).toEqual(['Dan Quill']);
-    expect(lines(file, 'SELECT name FROM people ORDER BY 1')).toEqual(board);
-    expect(lines(file, 'SELECT mover_person FROM votes')).toEqual(['elm-rowing-club/board/ada-finch']);
-    expect(lines(file, 'SELECT kind, name FROM unknown_voters')).toEqual(['ballot | Resolution', 'seconder | Carried']);
-  });
-});
-
-it('gives one row for a term of office, despite stand-ins, re-elections and the chairs of committees', async () => {
-  const chairedBy = (chair: string) => board.map((name): Listed => (name === chair ? [name, { role: 'chair' }] : name));
-  const electing = (name: string) => ({
-    items: [
-      item(1, 'Election', {
-        decisions: [
-          decision(1, 'Elected.', { outcome: 'elected', elected: [{ name, office: 'Chairman', evidence: on(3) }] }),
-        ],
-      }),
-    ],
-  });
-  const [ada, boris] = [chairedBy('Ada Finch'), chairedBy('Boris Plum')];
-  const file = await catalogueOf(
-    meeting(0, ada, electing('Finch')),
-    meeting(1, boris),
-    meeting(2, ada, electing('Cora Reed')),
-    meeting(3, ada, electing('Ada Finch')),
-    ...months(4, 2, ada),
-    meeting(6, ada, electing('Plum')),
-    ...months(7, 2, boris),
-  );
-  expect(
-    lines(file, 'SELECT name, office_key, first_date, last_date, succeeded_on FROM offices ORDER BY 2, 3'),
-  ).toEqual([
-    'Ada Finch | chair | 2020-01-10 | 2020-07-10 | 2020-07-10',
-    'Boris Plum | chair | 2020-07-10 | 2020-09-10 | null',
-    'Cora Reed | other-chair | 2020-03-10 | 2020-03-10 | null',
-  ]);
-});
-
 describe('an edit that was made before the linking joined its target to another', () => {
   async function edited(records: MinutesRecord[], edit: Parameters<typeof appendEdit>[1]) {
     const store = await storeOf(...records);
@@ -279,79 +144,6 @@ describe('an edit that was made before the linking joined its target to another'
       name: 'Appeals Panel',
     });
     expect(lines(file, 'SELECT body, meetings FROM body_years ORDER BY 1')).toEqual(['Appeals Panel | 2', 'Board | 4']);
-  });
-});
-
-describe('for any archive', () => {
-  const runs = { seed: Number(process.env.FUZZ_SEED ?? 63), numRuns: Number(process.env.FUZZ_CASES ?? 12) };
-  const forms = [board, surnames, firstNames, board.map((name) => name.replace(/\w+ /, `${name[0]}. `))];
-
-  /** The lists change their form every four meetings, and one member may be missing. */
-  const archives = fc
-    .record({
-      organization: fc.constantFrom('Elm Rowing Club', null),
-      periods: fc.array(fc.constantFrom(...forms.filter((form) => form !== firstNames)), {
-        minLength: 1,
-        maxLength: 2,
-      }),
-      informal: fc.boolean(),
-      missing: fc.array(fc.nat(14), { minLength: 16, maxLength: 16 }),
-    })
-    .map(({ organization, periods, informal, missing }) =>
-      [...(informal ? [firstNames] : []), board, ...periods].flatMap((form, period) =>
-        [0, 1, 2, 3].map((at) => {
-          const month = 4 * period + at;
-          return meeting(
-            month,
-            form.filter((_, index) => at < 2 || index !== missing[month]),
-            { organization },
-          );
-        }),
-      ),
-    );
-
-  const faults = fc.oneof(
-    fc.record({ organization: fc.constantFrom('Harbour Trust', 'Elm', 'Elm Rowing Club Hall', 'Ada Finch') }),
-    fc.record({ body: fc.constantFrom('Harbour Committee', 'Bord', 'The Meeting') }),
-    fc.record({ date: fc.constantFrom('1920-03-04', '2019-02-02', '2020-03-10', '2024-05-06') }),
-    fc
-      .constantFrom('Zoe Quill', 'Dan Quilt', 'Dan Peter Quill', 'Ada Quill', 'Resolution', 'Quill Marsh')
-      .map((wrong) => ({ attendance: board.map((name, at) => person(at + 1, name === 'Dan Quill' ? wrong : name)) })),
-  );
-
-  it('the order of import does not matter', async () => {
-    const orders = fc
-      .tuple(archives, faults)
-      .map(([records, fault]) => [...records, meeting(20, board, fault)])
-      .chain((records) => fc.shuffledSubarray(records, { minLength: records.length }));
-    const property = fc.asyncProperty(orders, async (records) => {
-      const [store, file] = [await storeOf(), path.join(testFolder(), 'catalogue.sqlite')];
-      for (const [at, record] of records.entries()) {
-        await keep(store, record);
-        if (at % 3 === 0) await updated(store, file);
-      }
-      await updated(store, file);
-      expect(dumped(file)).toEqual(dumped(await catalogueOf(...records.toReversed())));
-    });
-    await fc.assert(property, { ...runs, numRuns: Math.ceil(runs.numRuns / 3) });
-  });
-
-  it('one added document with a wrong organization, body, date or name changes nothing about the others', async () => {
-    const property = fc.asyncProperty(archives, faults, async (records, fault) => {
-      const { organization } = records[0]?.meeting ?? {};
-      const business = [item(1, 'New oars', { sections: [section('Twelve oars were ordered for 900 pounds.')] })];
-      const added = meeting(records.length, board, { organization: organization ?? null, items: business, ...fault });
-      // The id of an organization without a name holds that of one of its documents, so it is left out.
-      const facts = (file: string) =>
-        lines(
-          file,
-          `SELECT m.id, m.date, m.preferred, b.organization, b.name AS body, a.name, p.name AS linked, p.ambiguous, p.member, p.id AS person
-            FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id JOIN attendance a ON a.meeting = m.id JOIN people p ON p.id = a.person
-            WHERE m.id <> '${added.id}' ORDER BY a.id`,
-        ).map((line) => line.replace(/\/[0-9a-f]{12}\//, '/'));
-      expect(facts(await catalogueOf(...records, added))).toEqual(facts(await catalogueOf(...records)));
-    });
-    await fc.assert(property, { ...runs, numRuns: 3 * runs.numRuns });
   });
 });
 

@@ -3,7 +3,6 @@ import { byFrequency } from '../frequency.ts';
 import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
-import { nameFromBodyPrefixes } from './body-prefixes.ts';
 import { sampleOf } from './evidence.ts';
 import { memberKey } from './members.ts';
 import { compareOrganizations, organizationKey } from './name-similarity.ts';
@@ -51,6 +50,21 @@ function supportedNames(named: readonly Signature[], all: readonly Signature[]):
       .reduce((sum, meeting) => sum + votesOf(meeting), 0);
     return votes >= Math.max(2, rules.namingPart * all.length) && !isMember(name);
   });
+}
+
+/** The text also names the neighbours' councils, so a name counts only if the body meets in that place, and it clearly leads. */
+function nameFromBodyPrefixes(meetings: readonly Signature[]): string | null {
+  if (meetings.length < rules.series) return null;
+  const mentions = meetings.flatMap((meeting) =>
+    meeting.bodyPrefixes().map((name) => ({ name, place: slug(name.slice(0, -(meeting.body ?? '').length)) })),
+  );
+  const locations = meetings.map(({ location }) => `-${slug(location ?? '')}-`);
+  const [first = [], second = []] = [...Map.groupBy(mentions, ({ place }) => place)]
+    .filter(([, found]) => found.length >= Math.max(rules.series, rules.namingPart * meetings.length))
+    .filter(([place]) => locations.filter((location) => location.includes(`-${place}-`)).length >= 2)
+    .map(([, found]) => found.map(({ name }) => name))
+    .sort((one, other) => other.length - one.length);
+  return first.length >= 2 * second.length ? (byFrequency(first)[0] ?? null) : null;
 }
 
 /** The most frequent supplied name, otherwise the most frequent printed one. */

@@ -15,9 +15,9 @@ import { assistDocument, currentRecord, type Send } from '../../../pipeline/mode
 import { openRequestFile, readResponses } from '../../../pipeline/model/batch-files.ts';
 import { Budget, noUsage } from '../../../pipeline/model/budget.ts';
 import { openClient } from '../../../pipeline/model/client.ts';
-import { UselessAnswers } from '../../../pipeline/model/run.ts';
 import { openSender } from '../../../pipeline/model/sender.ts';
 import { openTranscriber, type TranscriberOptions } from '../../../pipeline/model/transcription/transcribe.ts';
+import { UselessAnswers } from '../../../pipeline/model/useless-answers.ts';
 import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import { turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { openReaderPool } from '../../../pipeline/pdf/pool.ts';

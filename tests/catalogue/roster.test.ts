@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { catalogueOf, rowsOf } from './archive.ts';
+import { board, type Listed, lines, meeting, months, surnames } from './club.ts';
+import { ballot, decision, item, on, vote } from './invented.ts';
+
+describe('the roster', () => {
+  const linked = async (name: string, ...records: MinutesRecord[]) =>
+    lines(
+      await catalogueOf(...records),
+      `SELECT p.name, p.ambiguous FROM attendance a JOIN people p ON p.id = a.person JOIN meetings m ON m.id = a.meeting
+        WHERE a.name = '${name}' ORDER BY m.date`,
+    );
+  const rest = board.filter((name) => name !== 'Dan Quill');
+
+  it.each(['Quill', 'Dan', 'D. Quill', 'Dan Q.', 'Quill, Dan', 'QUILL Dan', 'Cllr Quill', 'Mr. D. Quill', 'Dan Quil'])(
+    'links %s to the one member who fits',
+    async (name) => {
+      expect(await linked(name, ...months(0, 5, board), meeting(5, [...rest, name]))).toEqual(['Dan Quill | 0']);
+    },
+  );
+
+  it('links a surname by the date, and leaves it ambiguous while two hold office', async () => {
+    const [dan, both, zoe] = [board, [...board, 'Zoe Quill'], [...rest, 'Zoe Quill']];
+    const records = [dan, dan, null, dan, both, null, both, zoe, null, zoe].map((listed, at) =>
+      meeting(4 * at, listed ?? [...rest, 'Quill']),
+    );
+    expect(await linked('Quill', ...records)).toEqual(['Dan Quill | 0', 'Quill | 1', 'Zoe Quill | 0']);
+  });
+
+  it('does not take a member for a visitor of that surname', async () => {
+    const visit = meeting(5, [...surnames, 'Zoe Quill']);
+    expect(new Set(await linked('Quill', ...months(0, 5, surnames), visit))).toEqual(new Set(['Quill | 0']));
+  });
+
+  it('has a term for each stay, and none for staff or speakers', async () => {
+    const clerk = ['Ivy Brook', { role: 'staff' }] as const;
+    const file = await catalogueOf(
+      ...months(0, 3, [...board, clerk]),
+      meeting(3, [...rest, 'Ivy Brook', 'Jon Vale']),
+      ...[10, 20, 30].map((month) => meeting(month, [...rest, clerk])),
+      ...months(40, 3, [...board, clerk]),
+    );
+    expect(lines(file, "SELECT name, first_date, last_date FROM members WHERE name > 'D' ORDER BY 1, 2")).toEqual([
+      'Dan Quill | 2020-01-10 | 2020-03-10',
+      'Dan Quill | 2023-05-10 | 2023-07-10',
+      'Eve Marsh | 2020-01-10 | 2023-07-10',
+    ]);
+    expect(lines(file, 'SELECT DISTINCT name FROM attendance_rate ORDER BY 1')).toEqual(board);
+  });
+
+  it('counts apologies, and says how many meetings are unknown', async () => {
+    const away = meeting(2, [...rest, ['Quill', { status: 'excused' }]]);
+    const file = await catalogueOf(...months(0, 2, board), away, meeting(3, rest), meeting(4, []), meeting(5, board));
+    expect(rowsOf(file, "SELECT meetings, present, unknown FROM attendance_rate WHERE name = 'Dan Quill'")).toEqual([
+      { meetings: 4, present: 3, unknown: 2 },
+    ]);
+  });
+
+  it('finds a voter whom the attendance misses, and doubts one who is no member', async () => {
+    const ballots = [ballot('Quill', null, 'no'), ballot('Resolution', null, 'no')];
+    const items = [item(1, 'Oars', { votes: [vote(1, ballots, { mover: 'Cllr Finch', seconder: 'Carried' })] })];
+    const file = await catalogueOf(...months(0, 3, board), meeting(3, rest, { items }));
+    expect(lines(file, 'SELECT name FROM voting_record')).toEqual(['Dan Quill']);
+    expect(lines(file, 'SELECT name FROM people ORDER BY 1')).toEqual(board);
+    expect(lines(file, 'SELECT mover_person FROM votes')).toEqual(['elm-rowing-club/board/ada-finch']);
+    expect(lines(file, 'SELECT kind, name FROM unknown_voters')).toEqual(['ballot | Resolution', 'seconder | Carried']);
+  });
+});
+
+it('gives one row for a term of office, despite stand-ins, re-elections and the chairs of committees', async () => {
+  const chairedBy = (chair: string) => board.map((name): Listed => (name === chair ? [name, { role: 'chair' }] : name));
+  const electing = (name: string) => ({
+    items: [
+      item(1, 'Election', {
+        decisions: [
+          decision(1, 'Elected.', { outcome: 'elected', elected: [{ name, office: 'Chairman', evidence: on(3) }] }),
+        ],
+      }),
+    ],
+  });
+  const [ada, boris] = [chairedBy('Ada Finch'), chairedBy('Boris Plum')];
+  const file = await catalogueOf(
+    meeting(0, ada, electing('Finch')),
+    meeting(1, boris),
+    meeting(2, ada, electing('Cora Reed')),
+    meeting(3, ada, electing('Ada Finch')),
+    ...months(4, 2, ada),
+    meeting(6, ada, electing('Plum')),
+    ...months(7, 2, boris),
+  );
+  expect(
+    lines(file, 'SELECT name, office_key, first_date, last_date, succeeded_on FROM offices ORDER BY 2, 3'),
+  ).toEqual([
+    'Ada Finch | chair | 2020-01-10 | 2020-07-10 | 2020-07-10',
+    'Boris Plum | chair | 2020-07-10 | 2020-09-10 | null',
+    'Cora Reed | other-chair | 2020-03-10 | 2020-03-10 | null',
+  ]);
+});
