@@ -127,7 +127,7 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   for (const sentence of sentences) {
     const { signal, text } = sentence;
     const isAfterSession = previous?.kind === 'reopening' && signal?.kind === 'mention' && !signal.withdraws;
-    if (!signal || (isAfterSession && isAttendanceRemark(text, signal.at, source.record))) continue;
+    if (!signal || (isAfterSession && isAttendanceRemark(text, signal.at, language))) continue;
     if (!reopens || sentence !== first) applySentence(scan, sentence, signal);
     previous = signal;
   }

@@ -7,7 +7,6 @@ import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '../text/phrases/matcher.ts';
 import { clockTime } from './announcements.ts';
 import { accessPhrases, lexiconFor } from './phrases.ts';
-import type { Scanned } from './source.ts';
 
 /** Characters that leave room for a date, but not for business. */
 const maxDateLength = 40;
@@ -53,12 +52,8 @@ export function isDefeated(following: readonly string[], language: string): bool
 }
 
 /** "Ann Lee left the meeting during the closed session.", where `at` is the offset of its last words. */
-export function isAttendanceRemark(sentence: string, at: number, { attendance, language }: Scanned): boolean {
-  return (
-    sentence.length - at <= maxRemarkLength &&
-    attendance.some(({ name }) => sentence.slice(0, at).includes(name)) &&
-    hasPhrase(movements(lexiconFor(language)), fold(sentence))
-  );
+export function isAttendanceRemark(sentence: string, at: number, language: string): boolean {
+  return sentence.length - at <= maxRemarkLength && hasPhrase(movements(lexiconFor(language)), fold(sentence));
 }
 
 /** The approval of closed minutes discloses nothing, unless the sentence goes on to say what they contain. */
