@@ -20,6 +20,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
   },
   'Inspect results:': {
     review: async () => (await import('./commands/inspect/review.ts')).addReview,
+    'check-up': async () => (await import('./check-up/command.ts')).addCheckUp,
     show: async () => (await import('./commands/inspect/show.ts')).addShow,
     status: async () => (await import('./commands/inspect/status.ts')).addStatus,
     failures: async () => (await import('./commands/inspect/failures.ts')).addFailures,

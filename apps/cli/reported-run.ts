@@ -12,6 +12,8 @@ import { openStore } from '../../pipeline/store/address.ts';
 import type { ModelChoice } from '../../schemas/model-choice.ts';
 import type { AssistReport } from '../../teaching/reading/report.ts';
 import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
+import { checkUpAfterImport } from './check-up/after-import.ts';
+import { checkUpText, commandText } from './check-up/view.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
 import { warnNotJoined } from './intake/join-pages.ts';
@@ -35,6 +37,8 @@ export interface ReportedRun
   /** For `--report`. */
   readonly report?: { readonly file: string; readonly sources: readonly Source[] } | undefined;
   readonly strict: boolean;
+  /** Adds the check-up of the store to the report, unless the run is quiet or was stopped. */
+  readonly checkUp?: boolean;
   /** For `--model`. Runs after the last document. */
   readonly assist?: ((outcomes: RunResult['outcomes'], signal: AbortSignal) => Promise<AssistReport>) | undefined;
   readonly choice?: ModelChoice | undefined;
@@ -72,7 +76,15 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     folders.has(path) ? 'apart' : 'joined',
   );
   const files = apart.reduce((sum, { images }) => sum + images - 1, total);
-  show(end, { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }) }, { ...run, joined });
+  const isFinished = end.stop === null && !interruption.signal.aborted;
+  const checked = run.checkUp && isFinished && !settings.quiet ? run.store : null;
+  const checkUp = checked !== null &&
+    settings.json && { checkUp: await checkUpAfterImport(checked, end.outcomes, interruption.signal) };
+  show(
+    end,
+    { ...reportOn(end.outcomes, files), ...profiles, ...(assist && { assist }), ...checkUp },
+    { ...run, joined },
+  );
   for (const line of skipWarnings(run.skipped)) notice(line);
   const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
   if (tip) notice(tip);
@@ -89,9 +101,16 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
     await writeReport(run.report.file, rowsOfRun(run.report.sources, end.outcomes), run.skipped, store);
   }
+  if (checked !== null && !settings.json) await showCheckUp(checked, end, interruption.signal);
   if (end.stop !== null) tell(end.stop, settings.json);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
+}
+
+async function showCheckUp(store: string, { outcomes }: RunResult, signal: AbortSignal): Promise<void> {
+  const checkUp = await checkUpAfterImport(store, outcomes, signal);
+  if (checkUp === null) print(`\nTo check the whole archive: ${commandText([], { store })}`);
+  else if (checkUp.meetings > 0) print(`\n${checkUpText(checkUp, { store })}`);
 }
 
 /** A single document beside its result has no report: the result, or what was wrong, says all. */

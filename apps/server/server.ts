@@ -11,6 +11,7 @@ import { addAuthHook } from './auth/hook.ts';
 import { openUploadSlots } from './backpressure.ts';
 import { addBullBoard, type BoardAddress } from './bull-board.ts';
 import { addArchiveRoutes } from './catalogue/archive-routes.ts';
+import { addCheckUpRoutes } from './catalogue/check-up-routes.ts';
 import { addLinkRoutes } from './catalogue/link-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { HttpError } from './http-errors.ts';
@@ -108,6 +109,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addArchiveRoutes(inner, context);
     addSearchRoutes(inner, context);
     addLinkRoutes(inner, context);
+    addCheckUpRoutes(inner, context);
     addAssistRoutes(inner, context);
     addTeaching(inner, context);
     addPublicationRoutes(inner, context);

@@ -2,6 +2,7 @@
 import './archive.css';
 import { type ReactNode, useState } from 'react';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { CheckUpLink } from '../check-up/check-up-page.tsx';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -38,6 +39,7 @@ export function ArchivePage(): ReactNode {
           <h1>{t.title}</h1>
           {query.data && <Counts overview={query.data} />}
           {!!query.data?.documents && <MergeButton subject="body" />}
+          {!!query.data?.documents && <CheckUpLink />}
           {hasFiles && canReview && (
             <ModelRunButton filters={filters.values} isOpen={showsModel} setOpen={setShowsModel} />
           )}

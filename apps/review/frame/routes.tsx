@@ -4,6 +4,7 @@ import { Link, Route, Switch } from 'wouter';
 import { ArchivePage } from '../archive/archive-page.tsx';
 import { CasePage } from '../cases/case-page.tsx';
 import { OpenMattersPage } from '../cases/open-matters-page.tsx';
+import { CheckUpPage } from '../check-up/check-up-page.tsx';
 import { DocumentPage } from '../document/document-page.tsx';
 import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
@@ -24,6 +25,7 @@ export function Routes(): ReactNode {
       <Route path="/person" component={PersonPage} />
       <Route path="/case" component={CasePage} />
       <Route path="/open-matters" component={OpenMattersPage} />
+      <Route path="/check-up" component={CheckUpPage} />
       <Route path="/teach" component={TeachPage} />
       <Route path="/publish" component={PublishPage} />
       <Route path="/documents/:id" component={DocumentPage} />

@@ -16,6 +16,7 @@ const pages = [
   '/person',
   '/case',
   '/open-matters',
+  '/check-up',
   '/publish',
   '/teach',
   '/teach/*',

@@ -50,7 +50,7 @@ export function editFor(db: DatabaseSync, request: EditRequest): NewEdit {
   };
 }
 
-function checkedName(typed: string | undefined): string | undefined {
+export function checkedName(typed: string | undefined): string | undefined {
   const name = typed
     ?.normalize('NFC')
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
@@ -59,7 +59,11 @@ function checkedName(typed: string | undefined): string | undefined {
   throw new MinutebookError('bad_args', `A name needs a letter or digit, and at most ${maxNameLength} characters.`);
 }
 
-function referenceTo(subject: NewEdit['subject'], id: string, appearances: readonly Appearance[]): Reference {
+export function referenceTo(
+  subject: NewEdit['subject'],
+  id: string,
+  appearances: readonly Pick<Appearance, 'document' | 'name' | 'organization'>[],
+): Reference {
   const spellings = appearances.map(({ name, organization }) =>
     subject === 'body' ? spellingOf({ organization, body: name }) : digestOf(name ?? ''),
   );

@@ -43,6 +43,14 @@ it('lists the other versions of a file, but not for the public', async () => {
   expect(await json(url, {}, ['public'])).toMatchObject({ code: 'no_scope' });
 });
 
+it('gives the check-up to readers, and takes answers from reviewers only', async () => {
+  expect(await json('/v1/check-up', {}, ['read'])).toHaveProperty('doubts');
+  expect(await json('/v1/check-up', {}, ['public'])).toMatchObject({ code: 'no_scope' });
+  const dismissal = { method: 'POST', body: { action: 'dismiss' } } as const;
+  expect(await json('/v1/check-up/0', dismissal, ['read'])).toMatchObject({ code: 'no_scope' });
+  expect(await json('/v1/check-up/0', dismissal, ['review'])).toMatchObject({ code: 'bad_args' });
+});
+
 it('removes single metadata values and keeps the others, as the command does', async () => {
   const patch = (body: object) => json(`/v1/documents/${ids[2]}/metadata`, { method: 'PATCH', body });
   await patch({ shelfMark: 'A-12', date: '2024', access: 'sealed', extra: { Box: '7', Donor: 'Estate' } });

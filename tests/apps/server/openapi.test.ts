@@ -42,6 +42,8 @@ describe('the OpenAPI document', () => {
       '/v1/cases/open',
       '/v1/catalogue',
       '/v1/changes',
+      '/v1/check-up',
+      '/v1/check-up/{id}',
       '/v1/disputes',
       '/v1/documents',
       '/v1/documents/{id}',

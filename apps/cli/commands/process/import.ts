@@ -111,6 +111,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
           signal,
         });
       }),
+    checkUp: true,
     strict: options.strict ?? false,
     besideResults: false,
   });

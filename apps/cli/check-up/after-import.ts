@@ -1,0 +1,28 @@
+// Runs the check-up for the summary of an import, if that takes little time compared with the import.
+import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
+import type { Outcome } from '../../../pipeline/run/entries.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { isS3Address } from '../../../pipeline/store/s3-address.ts';
+
+/** The store may hold `perNew` documents for each new one and `max` in all. A folder may always hold `folder`. */
+const documentLimits = { perNew: 3, folder: 50, max: 5_000 } as const;
+
+/** Null if the store is too large, or if the check-up fails: the import has succeeded all the same. */
+export async function checkUpAfterImport(
+  address: string,
+  outcomes: readonly Outcome[],
+  signal: AbortSignal,
+): Promise<CheckUp | null> {
+  const added = outcomes
+    .filter(({ status }) => status === 'read' || status === 'partly-read')
+    .reduce((sum, { summary }) => sum + (summary?.meetings ?? 1), 0);
+  const { perNew, folder, max } = documentLimits;
+  const limit = Math.min(max, Math.max(perNew * added, isS3Address(address) ? 0 : folder));
+  if (limit === 0) return null;
+  try {
+    const { temporaryCheckUp } = await import('../../../catalogue/check-up/temporary.ts');
+    return await temporaryCheckUp(await openStore(address, { create: false }), limit, signal);
+  } catch {
+    return null;
+  }
+}

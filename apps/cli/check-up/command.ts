@@ -1,0 +1,77 @@
+// `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
+import type { Command } from 'commander';
+import { checkUpOf, findDoubt } from '../../../catalogue/check-up/check-up.ts';
+import { dismiss, readDismissals } from '../../../catalogue/check-up/dismissals.ts';
+import { type Settlement, saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
+import { localAuthor } from '../../../pipeline/corrections/local.ts';
+import { openRebuilder } from '../../../pipeline/inputs/rebuild.ts';
+import { openStore } from '../../../pipeline/store/address.ts';
+import { addCatalogueOptions, type CatalogueOptions, update, withCatalogue } from '../catalogue-access.ts';
+import { addExamples } from '../examples.ts';
+import { settingsOf } from '../settings.ts';
+import { counted, print, printJson } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
+import { checkUpText } from './view.ts';
+
+export function addCheckUp(program: Command): void {
+  const command = program
+    .command('check-up')
+    .summary('show what was understood of the archive, and settle doubts')
+    .description(
+      'Counts the organisations, bodies, meetings and members of a store, and lists the doubts with the widest ' +
+        'effect. Each comes with a command that settles it for the whole archive.',
+    );
+  addCatalogueOptions(command)
+    .option('--all', 'list every doubt, also the dismissed ones')
+    .action(async (options: CatalogueOptions & { all?: true }) => {
+      const dismissed = await readDismissals(await openStore(options.store, { create: false }));
+      const checkUp = await withCatalogue(options, command, (db) => checkUpOf(db, dismissed, options.all));
+      if (settingsOf(command).json) printJson(checkUp);
+      else print(checkUpText(checkUp, options));
+    });
+  command
+    .command('settle <id> [answer]')
+    .description('merge, confirm, or give the name or date that a doubt asks for')
+    .action((id: string, answer: string | undefined) => settle(id, answer, command));
+  command
+    .command('dismiss <id>')
+    .description('change nothing, and stop listing a doubt')
+    .action(async (id: string) => {
+      const options = command.opts<CatalogueOptions>();
+      await withCatalogue(options, command, (db) => findDoubt(db, id));
+      await dismiss(await openStore(options.store, { create: false }), id);
+      report({ dismissed: id }, 'Dismissed. `minutebook check-up --all` still lists it.', command);
+    });
+  addExamples(command, [
+    ['check-up', 'checks ./minutes-store'],
+    ['check-up settle 5d41402abc "Elm Park Trust"', 'answers a doubt about a name'],
+    ['check-up dismiss 7d793037a0', 'says that two similar names are two people'],
+  ]);
+}
+
+async function settle(id: string, answer: string | undefined, command: Command): Promise<void> {
+  const options = { ...command.opts<CatalogueOptions>(), update: true };
+  const settlement = await withCatalogue(options, command, (db) => settlementOf(db, findDoubt(db, id), answer));
+  const store = await openStore(options.store, { create: false });
+  const rebuilder = openRebuilder({ store, address: options.store });
+  await saveSettlement(settlement, { store, rebuilder, author: localAuthor(undefined) }).finally(rebuilder.close);
+  await update(options, command, false);
+  report({ settled: id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
+}
+
+function undoCommands({ edits, dates }: Settlement): string[] {
+  const undo = `minutebook ${edits[0]?.subject === 'body' ? 'bodies' : 'people'} undo`;
+  if (edits.length > 0)
+    return [edits.length > 1 ? `${undo} (${counted(edits.length, 'time')}, once for each body)` : undo];
+  return dates.map(({ id, needsCorrection }) =>
+    needsCorrection
+      ? `minutebook corrections undo ${id.slice(0, shownDigits)}`
+      : `minutebook metadata --id ${id.slice(0, shownDigits)} --unset date`,
+  );
+}
+
+function report(result: object, message: string, command: Command): void {
+  const { json, quiet } = settingsOf(command);
+  if (json) printJson(result);
+  else if (!quiet) print(message);
+}

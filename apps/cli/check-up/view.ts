@@ -1,0 +1,67 @@
+// The check-up as text, with a command for each doubt.
+import pc from 'picocolors';
+import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
+import { doubtText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { storeOption } from '../options.ts';
+import { counted, oneLine, printable } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
+
+export interface Place {
+  readonly store: string;
+  readonly catalogue?: string | undefined;
+}
+
+const maxLength = 400;
+const maxSuggestions = 4;
+
+export function checkUpText(checkUp: CheckUp, place: Place): string {
+  const { doubts, moreDoubts } = checkUp;
+  const lines = [`The archive has ${summaryText(checkUp)}.`, ...doubts.map((doubt) => doubtLines(doubt, place))];
+  if (doubts.length === 0) lines.push('The check-up found nothing in doubt.');
+  else lines.push(`\nIf something is right as it is: ${commandText(['dismiss', 'ID'], place)}`);
+  if (moreDoubts > 0) lines.push(`${counted(moreDoubts, 'more doubt')}: ${commandText(['--all'], place)}`);
+  return lines.join('\n');
+}
+
+function doubtLines(doubt: Doubt, place: Place): string {
+  const { id, action, documents, suggestions, dismissed } = doubt;
+  const command = (label: string, ...words: string[]): string => `${label}: ${commandText(words, place)}`;
+  const suggested = suggestions.slice(0, maxSuggestions).map((each) => `“${oneLine(each)}”`);
+  const isLikely = doubt.kind === 'inferred-organization' || doubt.kind === 'overruled-date';
+  const [likely = ''] = isLikely ? suggestions : [];
+  const answer = isPlainName(likely) ? `"${likely}"` : action === 'date' ? 'YYYY-MM-DD' : '"NAME"';
+  const commands = {
+    name: command('Confirm or give the name', 'settle', id, answer),
+    date: command('Confirm or give the date', 'settle', id, answer),
+    merge: command('Merge them', 'settle', id),
+    confirm: command('Confirm the dates', 'settle', id),
+    none: command('Import the minutes, or if there are none', 'dismiss', id),
+  };
+  return [
+    `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,
+    ...documents.map((one) =>
+      pc.dim(`${one.id.slice(0, shownDigits)}  ${one.date ?? 'no date'}  ${oneLine(one.name)}`),
+    ),
+    ...(suggested.length > 0 && !isLikely ? [`It may be ${suggested.join(' or ')}.`] : []),
+    commands[action ?? 'none'],
+  ].join('\n    ');
+}
+
+/** True if sh, cmd.exe and PowerShell all take it literally between double quotes. Other names are not put in a command. */
+const isPlainName = (text: string): boolean => /^[\p{L}\p{N}][\p{L}\p{M}\p{N} .,'’#/–-]{0,199}$/u.test(text);
+
+export function commandText(words: readonly string[], { store, catalogue }: Place): string {
+  return [
+    'minutebook check-up',
+    ...words,
+    ...(store === storeOption().defaultValue ? [] : ['--store', quotedPath(store)]),
+    ...(catalogue === undefined ? [] : ['--catalogue', quotedPath(catalogue)]),
+  ].join(' ');
+}
+
+/** On Windows, a backslash before the closing quote would escape it. */
+function quotedPath(typed: string): string {
+  const path = printable(typed).replaceAll(/[\n\t]/g, ' ');
+  if (/^[\w./][\w./:-]{0,4096}$/.test(path)) return path;
+  return process.platform === 'win32' ? `"${path.replace(/\\$/, '\\.')}"` : `'${path.replaceAll("'", `'\\''`)}'`;
+}

@@ -1,0 +1,135 @@
+// The page that says what was understood of the archive, and lets a reviewer settle the doubts.
+import './check-up.css';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useId, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
+import type { DoubtRequest } from '../../server/catalogue/check-up-routes.ts';
+import { request } from '../frame/api.ts';
+import { useCatalogue } from '../frame/catalogue.ts';
+import { useFormat } from '../frame/format.ts';
+import { useMessages } from '../frame/language.tsx';
+import { links } from '../frame/links.ts';
+import { useCan } from '../frame/session.ts';
+import { useTitle } from '../frame/title.ts';
+import { Failure } from '../manage/notices.tsx';
+import { Button } from '../ui/button.tsx';
+import { EmptyState, QueryState } from '../ui/states.tsx';
+import { messages } from './messages.ts';
+
+export function CheckUpLink(): ReactNode {
+  const t = useMessages(messages);
+  if (!useCan('read')) return null;
+  return (
+    <Link href="/check-up" className="button small">
+      {t.title}
+    </Link>
+  );
+}
+
+export function CheckUpPage(): ReactNode {
+  const t = useMessages(messages);
+  const query = useCatalogue<CheckUp>('/v1/check-up');
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [done, setDone] = useState<DoubtRequest['action'] | null>(null);
+  const onDone = (action: DoubtRequest['action']): void => {
+    setDone(action);
+    // The button that had the focus disappears with its doubt.
+    heading.current?.focus({ preventScroll: true });
+  };
+  useTitle(t.title);
+  return (
+    <div className="page stack">
+      <div className="row">
+        <h1 ref={heading} tabIndex={-1}>
+          {t.title}
+        </h1>
+        <span role="status" className="muted">
+          {done && t.done[done]}
+        </span>
+      </div>
+      <QueryState query={query}>
+        {(checkUp) => (
+          <>
+            <h2>{t.summary(checkUp)}</h2>
+            {checkUp.doubts.length === 0 ? <EmptyState title={t.none} /> : <p className="muted">{t.help}</p>}
+            {checkUp.doubts.map((doubt) => (
+              <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
+            ))}
+            {checkUp.moreDoubts > 0 && <p className="muted">{t.more(checkUp.moreDoubts)}</p>}
+          </>
+        )}
+      </QueryState>
+    </div>
+  );
+}
+
+interface DoubtProps {
+  readonly doubt: Doubt;
+  onDone(action: DoubtRequest['action']): void;
+}
+
+function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const client = useQueryClient();
+  const canReview = useCan('review');
+  const textId = useId();
+  const { action, suggestions } = doubt;
+  const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: (body: DoubtRequest) => request(`/v1/check-up/${doubt.id}`, { body }),
+    onSuccess: (_response, body) => onDone(body.action),
+    onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
+  });
+  return (
+    <form
+      className="card doubt"
+      aria-labelledby={textId}
+      onSubmit={(event) => {
+        event.preventDefault();
+        mutate({ action: 'settle', answer });
+      }}
+    >
+      <div className="stack">
+        <p id={textId}>{t.doubt(doubt, doubt.dates.map(format.date))}</p>
+        <ul className="plain-list row">
+          {doubt.documents.map(({ id, name, date }) => (
+            <li key={id}>
+              <Link href={links.document(id)}>{format.meeting(name, date)}</Link>
+            </li>
+          ))}
+        </ul>
+      </div>
+      {canReview && (
+        <div className="row">
+          {(action === 'name' || action === 'date') && (
+            <input
+              required
+              type={action === 'date' ? 'date' : 'text'}
+              aria-label={t.fields[action]}
+              placeholder={t.fields[action]}
+              list={action === 'name' ? `${textId}-suggestions` : undefined}
+              value={answer ?? ''}
+              onChange={({ target }) => setAnswer(target.value)}
+            />
+          )}
+          <datalist id={`${textId}-suggestions`}>
+            {suggestions.map((value) => (
+              <option key={value} value={value} />
+            ))}
+          </datalist>
+          {action !== null && (
+            <Button type="submit" variant="primary" disabled={isPending}>
+              {t.actions[action]}
+            </Button>
+          )}
+          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>
+            {t.dismiss}
+          </Button>
+        </div>
+      )}
+      <Failure error={error} />
+    </form>
+  );
+}

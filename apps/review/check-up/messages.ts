@@ -1,0 +1,76 @@
+// Messages of the check-up page.
+import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
+import { doubtText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { defineMessages } from '../frame/language.tsx';
+
+const counted = (count: number, one: string, several: string): string =>
+  `${count.toLocaleString('da')} ${count === 1 ? one : several}`;
+
+const danishReasons: Readonly<Record<string, string>> = {
+  "the file's name gives another date": 'filnavnet angiver en anden dato',
+  'the printed weekday does not fit': 'ugedagen i referatet passer ikke',
+  'it calls a later meeting the previous one': 'det kalder et senere møde for det forrige',
+  'it is out of order in its file': 'det bryder rækkefølgen i filen',
+  'it is years from the other meetings': 'det ligger flere år fra de andre møder',
+};
+
+function danishSummary({ organizations, bodies, meetings, firstDate, lastDate, members }: CheckUp): string {
+  const [first, last] = [firstDate?.slice(0, 4), lastDate?.slice(0, 4)];
+  const years = first === last ? ` i ${first}` : ` fra ${first} til ${last}`;
+  return [
+    counted(organizations, 'organisation', 'organisationer'),
+    counted(bodies, 'organ', 'organer'),
+    counted(meetings, 'møde', 'møder') + (first ? years : ''),
+    counted(members, 'medlem', 'medlemmer'),
+  ].join(', ');
+}
+
+function danishDoubt(doubt: Doubt, [date, otherDate]: readonly string[]): string {
+  const [name, otherName] = doubt.names.map((each) => `“${each}”`);
+  const [file, otherFile] = doubt.documents.map((document) => document.name);
+  const body = doubt.body === null ? 'et ukendt organ' : `“${doubt.body}”`;
+  const meetings = counted(doubt.meetings, 'møde', 'møder');
+  const texts: Record<Doubt['kind'], string> = {
+    'unknown-organization': `Det vides ikke, hvilken organisation ${body} hører til (${meetings}).`,
+    'inferred-organization': `Organisationens navn ${name} er udledt og ikke læst i en overskrift (${meetings}).`,
+    'unnamed-body': `Organet bag ${meetings} har ikke sit eget navn og står som ${name}.`,
+    'duplicate-body': `Organet ${otherName} (${meetings}) er måske det samme som ${name}.`,
+    'duplicate-person': `${name} og ${otherName} i ${body} er måske samme person (${meetings}).`,
+    'ambiguous-name': `Det er uklart, hvem ${name} er på ${meetings} i ${body}.`,
+    'unknown-voter': `${name} stemmer eller stiller forslag på ${meetings} i ${body}, men er ikke knyttet til et medlem eller en deltager.`,
+    'missing-date': `Et møde i ${file} har ingen dato.`,
+    'inferred-dates': `Dato eller årstal for ${meetings} i ${body} er udledt af filnavne eller andre møder.`,
+    'overruled-date': `${file} er dateret ${date} ud fra filnavnet eller møderækken, men der står ${otherDate} i referatet.`,
+    'doubtful-date': `Et møde i ${file} er dateret ${date}, men ${danishReasons[doubt.reason ?? ''] ?? 'noget taler imod det'}.`,
+    'same-day': `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
+    gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
+  };
+  return texts[doubt.kind];
+}
+
+export const messages = defineMessages({
+  en: {
+    title: 'Check-up',
+    summary: (checkUp: CheckUp) => `The archive has ${summaryText(checkUp)}.`,
+    help: 'These doubts affect the most meetings. Your answer applies to the whole archive.',
+    none: 'Nothing is in doubt',
+    more: (n: number) => `${n.toLocaleString('en')} more will appear as you settle these.`,
+    doubt: doubtText,
+    fields: { name: 'Name', date: 'Date' },
+    actions: { name: 'Save the name', date: 'Save the date', merge: 'Merge', confirm: 'Confirm the dates' },
+    dismiss: 'Leave as it is',
+    done: { settle: 'Saved.', dismiss: 'It is no longer listed.' },
+  },
+  da: {
+    title: 'Arkivtjek',
+    summary: (checkUp) => `Arkivet har ${danishSummary(checkUp)}.`,
+    help: 'Disse tvivlsspørgsmål berører flest møder. Dit svar gælder for hele arkivet.',
+    none: 'Der er ingen tvivlsspørgsmål',
+    more: (n) => `Yderligere ${n.toLocaleString('da')} vises, efterhånden som du afgør disse.`,
+    doubt: danishDoubt,
+    fields: { name: 'Navn', date: 'Dato' },
+    actions: { name: 'Gem navnet', date: 'Gem datoen', merge: 'Slå sammen', confirm: 'Bekræft datoerne' },
+    dismiss: 'Lad det stå',
+    done: { settle: 'Gemt.', dismiss: 'Det vises ikke længere.' },
+  },
+});

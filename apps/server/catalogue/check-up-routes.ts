@@ -1,0 +1,55 @@
+// Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
+import * as z from 'zod';
+import { checkUpOf, findDoubt } from '../../../catalogue/check-up/check-up.ts';
+import { dismiss, readDismissals } from '../../../catalogue/check-up/dismissals.ts';
+import { checkUp } from '../../../catalogue/check-up/schema.ts';
+import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
+import type { App, ServerContext } from '../app.ts';
+import { authorOf } from '../auth/hook.ts';
+import { errorResponses } from '../responses.ts';
+
+const doubtRequest = z.discriminatedUnion('action', [
+  z.strictObject({ action: z.literal('settle'), answer: z.string().max(1_000).optional().describe('a name or date') }),
+  z.strictObject({ action: z.literal('dismiss') }),
+]);
+export type DoubtRequest = z.infer<typeof doubtRequest>;
+
+export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: ServerContext): void {
+  app.get(
+    '/v1/check-up',
+    {
+      config: { scope: 'read' },
+      schema: {
+        summary: 'What was understood of the archive, and the doubts with the widest effect',
+        response: { 200: checkUp, ...errorResponses },
+      },
+    },
+    async (_request, reply) => {
+      const dismissed = await readDismissals(store);
+      return reply.code(200).send(await catalogue.read(false, (db) => checkUpOf(db, dismissed)));
+    },
+  );
+  app.post(
+    '/v1/check-up/:id',
+    {
+      config: { scope: 'review' },
+      schema: {
+        summary: 'Settle or dismiss a doubt',
+        params: z.object({ id: z.string().max(100) }),
+        body: doubtRequest,
+        response: { 204: z.undefined(), ...errorResponses },
+      },
+    },
+    async (request, reply) => {
+      const { params, body } = request;
+      const settlement = await catalogue.read(false, (db) => {
+        const doubt = findDoubt(db, params.id);
+        return body.action === 'settle' ? settlementOf(db, doubt, body.answer) : null;
+      });
+      if (settlement === null) await dismiss(store, params.id);
+      else await saveSettlement(settlement, { store, rebuilder, author: authorOf(request) });
+      if (settlement?.edits.length) catalogue.changed(null);
+      return reply.code(204).send();
+    },
+  );
+}

@@ -1,0 +1,135 @@
+// Finds doubts about organizations and bodies: a missing or inferred name, and one body under two names.
+import type { DatabaseSync } from 'node:sqlite';
+import { jaccardIndex } from '../../extractors/text/similarity.ts';
+import { bodyName, compareBodies, isAssembly, isKindOfMeeting } from '../links/bodies/name-similarity.ts';
+import { unnamedBody } from '../links/bodies/resolution.ts';
+import { nameForm } from '../links/name-forms.ts';
+import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
+import type { Finding } from './schema.ts';
+
+interface BodyRow {
+  readonly id: string;
+  readonly name: string;
+  readonly key: string;
+  readonly organization: string | null;
+  readonly reason: string;
+}
+
+interface Body extends BodyRow {
+  /** In the order of their dates. */
+  readonly meetings: readonly (Document & { readonly language: string })[];
+  readonly dates: readonly string[];
+  readonly surnames: ReadonlySet<string>;
+}
+
+/** A body under a new name has this share of its members in common with the old one, and both have several meetings. */
+const renamed = { members: 0.6, meetings: 3 } as const;
+
+export function bodyDoubts(db: DatabaseSync): Finding[] {
+  return [...Map.groupBy(readBodies(db), ({ key }) => key).values()].flatMap((bodies) => {
+    const { named = [], unnamed = [] } = Object.groupBy(bodies, ({ name }) =>
+      name === unnamedBody || isKindOfMeeting(name) ? 'unnamed' : 'named',
+    );
+    return [
+      ...organizationDoubts(bodies),
+      ...unnamed.map((body) => unnamedDoubt(body, named)),
+      ...named.flatMap((one, at) => named.slice(at + 1).flatMap((other) => duplicateDoubts(one, other))),
+    ];
+  });
+}
+
+/** The largest first. */
+function readBodies(db: DatabaseSync): Body[] {
+  const byBody = <Row>(sql: string): Map<string, Row[]> =>
+    Map.groupBy(rowsOf<Row & { body: string }>(db, sql), ({ body }) => body);
+  const meetings = byBody<Body['meetings'][number]>(
+    `SELECT m.body_id AS body, m.id, d.name, m.date, d.language FROM ${heldMeetings} ORDER BY m.date NULLS LAST, m.id`,
+  );
+  const members = byBody<{ name: string }>('SELECT body_id AS body, name FROM people WHERE member');
+  return rowsOf<BodyRow>(
+    db,
+    'SELECT id, name, organization_key AS key, organization, organization_reason AS reason FROM bodies ORDER BY id',
+  )
+    .map((row) => ({
+      ...row,
+      meetings: meetings.get(row.id) ?? [],
+      dates: meetings.get(row.id)?.flatMap(({ date }) => date ?? []) ?? [],
+      surnames: new Set(members.get(row.id)?.flatMap(({ name }) => nameForm(name)?.family ?? [])),
+    }))
+    .filter((body) => body.meetings.length > 0)
+    .sort((one, other) => other.meetings.length - one.meetings.length);
+}
+
+const exampleOf = ({ meetings }: Body): Document[] => meetings.slice(0, 1).map(documentOf);
+
+function organizationDoubts(bodies: readonly Body[]): Finding[] {
+  const doubtful = bodies.filter(({ organization, reason }) => organization === null || reason.startsWith('inferred'));
+  const [largest] = doubtful;
+  if (largest === undefined) return [];
+  const { organization } = largest;
+  const suggestions = [...new Set(bodies.flatMap((body) => body.organization ?? []))];
+  return [
+    {
+      kind: organization === null ? 'unknown-organization' : 'inferred-organization',
+      key: largest.key,
+      meetings: doubtful.reduce((sum, { meetings }) => sum + meetings.length, 0),
+      body: largest.name,
+      names: organization === null ? [] : [organization],
+      subjects: doubtful.map(({ id }) => id),
+      documents: exampleOf(largest),
+      action: 'name',
+      suggestions,
+    },
+  ];
+}
+
+function unnamedDoubt(body: Body, named: readonly Body[]): Finding {
+  return {
+    kind: 'unnamed-body',
+    meetings: body.meetings.length,
+    names: [body.name],
+    subjects: [body.id],
+    documents: exampleOf(body),
+    action: 'name',
+    suggestions: named.filter(({ surnames }) => !surnames.isDisjointFrom(body.surnames)).map(({ name }) => name),
+  };
+}
+
+function duplicateDoubts(larger: Body, smaller: Body): Finding[] {
+  if (isAssembly(larger.name) !== isAssembly(smaller.name)) return [];
+  if (!hasSimilarName(larger, smaller) && !isRenamed(larger, smaller)) return [];
+  if (!new Set(larger.dates).isDisjointFrom(new Set(smaller.dates))) return [];
+  return [
+    {
+      kind: 'duplicate-body',
+      meetings: smaller.meetings.length,
+      names: [larger.name, smaller.name],
+      subjects: [larger.id, smaller.id],
+      documents: [larger, smaller].flatMap(exampleOf),
+      action: 'merge',
+    },
+  ];
+}
+
+/** "Board" and "Library Board" are two bodies if both meet regularly over the same period, or have other members. */
+function hasSimilarName(larger: Body, smaller: Body): boolean {
+  const wordsOf = ({ name, organization }: Body): readonly string[] => bodyName(name, organization);
+  const similarity = compareBodies(wordsOf(larger), wordsOf(smaller), larger.meetings[0]?.language ?? 'und');
+  if (similarity !== 'shortened') return similarity === 'variant';
+  const sharesMembers = 2 * smaller.surnames.intersection(larger.surnames).size >= smaller.surnames.size;
+  return sharesMembers && (smaller.meetings.length < renamed.meetings || areConsecutive(larger, smaller));
+}
+
+function isRenamed(larger: Body, smaller: Body): boolean {
+  return (
+    smaller.meetings.length >= renamed.meetings &&
+    areConsecutive(larger, smaller) &&
+    smaller.surnames.size > 0 &&
+    jaccardIndex(larger.surnames, smaller.surnames) >= renamed.members
+  );
+}
+
+function areConsecutive(one: Body, other: Body): boolean {
+  const endsBefore = (first: Body, second: Body): boolean => (first.dates.at(-1) ?? '9') < (second.dates[0] ?? '');
+  return endsBefore(one, other) || endsBefore(other, one);
+}

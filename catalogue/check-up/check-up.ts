@@ -1,0 +1,70 @@
+// Counts what a catalogue holds, and ranks the doubts about it by the meetings that they affect.
+import { hash } from 'node:crypto';
+import type { DatabaseSync } from 'node:sqlite';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { nameForm } from '../links/name-forms.ts';
+import { slug } from '../links/names.ts';
+import { textOrNull } from '../links/values.ts';
+import { bodyDoubts } from './bodies.ts';
+import { dateDoubts } from './dates.ts';
+import { peopleDoubts } from './people.ts';
+import { heldMeetings, rowsOf } from './rows.ts';
+import type { CheckUp, Doubt, Finding } from './schema.ts';
+
+/** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
+const listed = { total: 6, ofKind: 2 } as const;
+const idDigits = 10;
+
+/** With `all`, it lists every doubt, also the dismissed ones. */
+export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all = false): CheckUp {
+  const found = findDoubts(db)
+    .map((doubt) => ({ ...doubt, dismissed: dismissed.has(doubt.id) }))
+    .filter((doubt) => all || !doubt.dismissed);
+  const leading = new Set(
+    [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
+  );
+  const doubts = all ? found : found.filter((doubt) => leading.has(doubt)).slice(0, listed.total);
+  return { ...countsOf(db), doubts, moreDoubts: found.length - doubts.length };
+}
+
+/** Throws `bad_args` if there is none. */
+export function findDoubt(db: DatabaseSync, id: string): Doubt {
+  const found = findDoubts(db).find((doubt) => doubt.id === id);
+  if (found !== undefined) return found;
+  throw new MinutebookError('bad_args', 'No doubt has this id. It may be settled already; run the check-up again.');
+}
+
+function findDoubts(db: DatabaseSync): Doubt[] {
+  return [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db)]
+    .map(doubtOf)
+    .sort((one, other) => other.meetings - one.meetings);
+}
+
+function doubtOf({ key, kind, meetings, ...fields }: Finding): Doubt {
+  const identity = key ?? fields.subjects?.toSorted().join(' ');
+  const id = hash('sha256', `${kind} ${identity}`).slice(0, idDigits);
+  const empty = { body: null, names: [], dates: [], reason: null, subjects: [], documents: [], suggestions: [] };
+  return { id, kind, meetings, ...empty, ...fields, dismissed: false };
+}
+
+/** Bodies that a user gave one organization count as one, and so does a member of several of its bodies. */
+function countsOf(db: DatabaseSync): Omit<CheckUp, 'doubts' | 'moreDoubts'> {
+  const organization = 'coalesce(b.organization, b.organization_key) AS organization';
+  const hasMet = `b.id IN (SELECT m.body_id FROM ${heldMeetings})`;
+  const bodies = rowsOf<{ organization: string }>(db, `SELECT ${organization} FROM bodies b WHERE ${hasMet}`);
+  const members = rowsOf<{ organization: string; name: string }>(
+    db,
+    `SELECT ${organization}, p.name FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.member AND ${hasMet}`,
+  );
+  const held = db
+    .prepare(`SELECT count(*) AS count, min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`)
+    .get();
+  return {
+    organizations: new Set(bodies.map((body) => slug(body.organization))).size,
+    bodies: bodies.length,
+    meetings: Number(held?.count),
+    firstDate: textOrNull(held?.first),
+    lastDate: textOrNull(held?.last),
+    members: new Set(members.map((one) => `${slug(one.organization)} ${nameForm(one.name)?.key}`)).size,
+  };
+}

@@ -1,0 +1,156 @@
+// Finds doubts about people: one member under two names, names that fit several people, and voters who fit nobody.
+import type { DatabaseSync } from 'node:sqlite';
+import { withinOneEdit } from '../../extractors/text/similarity.ts';
+import { isAssembly } from '../links/bodies/name-similarity.ts';
+import { isClipped, type NameForm, nameForm, omitsPart, standsFor, wordsOf } from '../links/name-forms.ts';
+import { slug } from '../links/names.ts';
+import { type Document, documentOf, rowsOf } from './rows.ts';
+import type { Finding } from './schema.ts';
+
+interface Appearance extends Document {
+  readonly bodyId: string;
+  readonly body: string;
+  readonly personName: string;
+}
+
+interface PersonRow extends Appearance {
+  readonly person: string;
+  readonly member: number;
+  readonly ambiguous: number;
+  /** 1 in a list of attendees, 0 in a vote. */
+  readonly listed: number;
+}
+
+interface Person extends PersonRow {
+  readonly form: NameForm;
+  readonly appearances: readonly PersonRow[];
+}
+
+/** Two people who appear further apart than this are taken for namesakes. */
+const maxYearsApart = 4;
+/** Letters from which a word that differs in one of them may be a misspelling. */
+const minMisspelled = 4;
+
+export function peopleDoubts(db: DatabaseSync): Finding[] {
+  const people = readPeople(db);
+  const similarTo = similarPeople(people.filter(({ ambiguous }) => !ambiguous));
+  // Anyone may move a motion at a general meeting, whose minutes seldom list those who came.
+  const voters = rowsOf<Appearance>(
+    db,
+    `SELECT DISTINCT v.body_id AS bodyId, v.body_name AS body, v.name AS personName, d.id, d.name, v.date
+      FROM unknown_voters v JOIN documents d ON d.id = v.meeting WHERE v.body_id NOT NULL ORDER BY v.date, d.id, v.name`,
+  ).filter(({ body }) => !isAssembly(body));
+  return [
+    ...people.flatMap((person) => (person.ambiguous ? ambiguityDoubts : duplicateDoubts)(person, similarTo(person))),
+    ...[...Map.groupBy(voters, ({ bodyId, personName }) => `${bodyId}/${slug(personName)}`)].flatMap(([key, all]) =>
+      all.slice(0, 1).map(
+        (first): Finding => ({
+          ...nameDoubt('unknown-voter', first, all, similarTo(first)),
+          key,
+          subjects: [first.bodyId],
+        }),
+      ),
+    ),
+  ];
+}
+
+function readPeople(db: DatabaseSync): Person[] {
+  const rows = rowsOf<PersonRow>(
+    db,
+    `SELECT p.id AS person, p.name AS personName, p.member, p.ambiguous, b.id AS bodyId, b.name AS body, d.id, d.name,
+      m.date, max(a.listed) AS listed
+      FROM (SELECT person, meeting, 1 AS listed FROM attendance
+        UNION ALL SELECT x.person, i.meeting, 0 FROM ballots x JOIN votes v ON v.id = x.vote JOIN items i ON i.id = v.item
+          WHERE x.attendance IS NULL
+        UNION ALL SELECT v.mover_person, i.meeting, 0 FROM votes v JOIN items i ON i.id = v.item
+        UNION ALL SELECT v.seconder_person, i.meeting, 0 FROM votes v JOIN items i ON i.id = v.item) a
+      JOIN people p ON p.id = a.person JOIN bodies b ON b.id = p.body_id JOIN meetings m ON m.id = a.meeting AND m.preferred
+      JOIN documents d ON d.id = m.id GROUP BY p.id, m.id ORDER BY p.id, m.date NULLS LAST, m.id`,
+  );
+  return [...Map.groupBy(rows, ({ person }) => person).values()].flatMap((appearances) => {
+    const [first] = appearances;
+    const form = first && nameForm(first.personName);
+    return first && form ? [{ ...first, form, appearances }] : [];
+  });
+}
+
+/** Finds the people of a body whose name may be the given one. Only names with a word that starts alike are compared. */
+function similarPeople(people: readonly Person[]): (named: Appearance) => Person[] {
+  const keysOf = (body: string, form: NameForm): string[] =>
+    wordsOf(form).flatMap((word) => (word.length > 1 ? `${body} ${word[0]}` : []));
+  const index = Map.groupBy(
+    people.flatMap((person) => keysOf(person.bodyId, person.form).map((key) => ({ key, person }))),
+    ({ key }) => key,
+  );
+  return (named) => {
+    const form = nameForm(named.personName);
+    if (form === null) return [];
+    const candidates = keysOf(named.bodyId, form).flatMap((key) => index.get(key)?.map(({ person }) => person) ?? []);
+    return [...new Set(candidates)]
+      .filter((other) => other !== named && (mayBe(form, other.form) || mayBe(other.form, form)))
+      .sort((one, other) => other.appearances.length - one.appearances.length);
+  };
+}
+
+/** True if `short` is `full` abbreviated, or with one word misspelled. */
+function mayBe(short: NameForm, full: NameForm): boolean {
+  if (standsFor(short, full) || omitsPart(short, full) || isClipped(short, full)) return true;
+  const [words, others] = [wordsOf(short), wordsOf(full)];
+  const isMisspelled = (word: string, other = ''): boolean =>
+    Math.min(word.length, other.length) >= minMisspelled && word[0] === other[0] && withinOneEdit(word, other);
+  if (words.length === 1) return isMisspelled(short.family, full.family);
+  const differing = words.flatMap((word, at) => (word === others[at] ? [] : isMisspelled(word, others[at])));
+  return words.length === others.length && differing.length === 1 && differing.every(Boolean);
+}
+
+/** Reports the rarer of two people who are never listed together, unless a user has split them. */
+function duplicateDoubts(person: Person, similar: readonly Person[]): Finding[] {
+  const lists = ({ appearances }: Person): Set<string> =>
+    new Set(appearances.flatMap(({ id, listed }) => (listed ? id : [])));
+  const years = ({ appearances }: Person): number[] =>
+    appearances.flatMap(({ date }) => (date ? Number(date.slice(0, 4)) : []));
+  const endsLongBefore = (one: Person, other: Person): boolean =>
+    (years(other)[0] ?? 0) - (years(one).at(-1) ?? Number.POSITIVE_INFINITY) > maxYearsApart;
+  const [other, second] = similar.filter(
+    (each) =>
+      (each.member || person.member) &&
+      ![each, person].some((one) => one.person.includes('.split-')) &&
+      !endsLongBefore(each, person) &&
+      !endsLongBefore(person, each) &&
+      lists(each).isDisjointFrom(lists(person)),
+  );
+  if (other === undefined || second !== undefined) return [];
+  const lead = other.appearances.length - person.appearances.length;
+  if (lead < 0 || (lead === 0 && other.person > person.person)) return [];
+  const pair = standsFor(other.form, person.form) ? [person, other] : [other, person];
+  return [
+    {
+      kind: 'duplicate-person',
+      meetings: person.appearances.length,
+      body: person.body,
+      names: pair.map(({ personName }) => personName),
+      subjects: pair.map((one) => one.person),
+      documents: pair.map(documentOf),
+      action: 'merge',
+    },
+  ];
+}
+
+/** A name that fits nobody, such as two names run together, cannot be settled by saying who it is. */
+function ambiguityDoubts(person: Person, similar: readonly Person[]): Finding[] {
+  const fitting = similar.filter(({ form }) => standsFor(person.form, form));
+  if (!fitting.some(({ member }) => member)) return [];
+  return [{ ...nameDoubt('ambiguous-name', person, person.appearances, fitting), subjects: [person.person] }];
+}
+
+function nameDoubt(kind: Finding['kind'], first: Appearance, all: readonly Appearance[], fitting: Person[]): Finding {
+  return {
+    kind,
+    meetings: new Set(all.map(({ id }) => id)).size,
+    body: first.body,
+    names: [first.personName],
+    documents: [documentOf(first)],
+    action: 'name',
+    suggestions: [...new Set(fitting.map(({ personName }) => personName))],
+  };
+}

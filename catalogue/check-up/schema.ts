@@ -1,0 +1,50 @@
+// The result of the check-up: what was understood of an archive, and what is in doubt.
+import * as z from 'zod';
+
+export const doubt = z.strictObject({
+  id: z.string(),
+  kind: z.enum([
+    'unknown-organization',
+    'inferred-organization',
+    'unnamed-body',
+    'duplicate-body',
+    'duplicate-person',
+    'ambiguous-name',
+    'unknown-voter',
+    'missing-date',
+    'inferred-dates',
+    'overruled-date',
+    'doubtful-date',
+    'same-day',
+    'gap',
+  ]),
+  meetings: z.int().describe('how many it affects; for a gap, about how many are missing'),
+  body: z.string().nullable(),
+  names: z.array(z.string()).describe('the names in doubt; a merge keeps the first'),
+  dates: z.array(z.string()),
+  reason: z.string().nullable(),
+  subjects: z.array(z.string()).describe('the ids of the bodies or people'),
+  documents: z.array(z.strictObject({ id: z.string(), name: z.string(), date: z.string().nullable() })),
+  action: z
+    .enum(['name', 'date', 'merge', 'confirm'])
+    .nullable()
+    .describe('what settles it; name and date need an answer'),
+  suggestions: z.array(z.string()).describe('likely answers'),
+  dismissed: z.boolean(),
+});
+export type Doubt = z.infer<typeof doubt>;
+
+/** What a query finds. Its kind, subjects and `key` identify it from one check-up to the next. */
+export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> & Partial<Doubt> & { readonly key?: string };
+
+export const checkUp = z.strictObject({
+  organizations: z.int(),
+  bodies: z.int(),
+  meetings: z.int(),
+  firstDate: z.string().nullable(),
+  lastDate: z.string().nullable(),
+  members: z.int(),
+  doubts: z.array(doubt).describe('those with the widest effect first'),
+  moreDoubts: z.int().describe('how many are not listed'),
+});
+export type CheckUp = z.infer<typeof checkUp>;

@@ -1,0 +1,115 @@
+// Turns the answer to a doubt into link edits and dates, and saves them.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { saveCorrection } from '../../pipeline/corrections/save.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Rebuilder } from '../../pipeline/inputs/rebuild.ts';
+import { setMetadata } from '../../pipeline/metadata/update.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import { appendEdit, type NewEdit } from '../links/edits/repository.ts';
+import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';
+import { slug } from '../links/names.ts';
+import { rowsOf } from './rows.ts';
+import type { Doubt } from './schema.ts';
+
+interface NewDate {
+  readonly id: string;
+  readonly date: string;
+  /** Metadata cannot date one meeting of a volume, nor overrule a correction. */
+  readonly needsCorrection: boolean;
+}
+
+export interface Settlement {
+  readonly edits: readonly NewEdit[];
+  readonly dates: readonly NewDate[];
+}
+
+/** Throws `bad_args` if the answer does not fit the doubt. */
+export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | undefined): Settlement {
+  const { action, documents } = doubt;
+  const refuse = (message: string): never => {
+    throw new MinutebookError('bad_args', message);
+  };
+  if (action === null) return refuse('Import the missing minutes, or dismiss this doubt if there are none.');
+  if (action === 'name') {
+    // The printed command has this word where the answer goes.
+    const name = answer === 'NAME' ? undefined : checkedName(answer);
+    return { edits: namingEdits(db, doubt, name ?? refuse('Give the name as the answer.')), dates: [] };
+  }
+  if (action === 'date') {
+    const date = z.iso.date().safeParse(answer).data ?? refuse('Give the date as the answer, such as 2024-03-12.');
+    if (doubt.kind === 'same-day' && date === doubt.dates[0])
+      refuse('That is its date already. Dismiss this doubt if both meetings were held.');
+    return { edits: [], dates: documents.slice(0, 1).map(({ id }) => newDate(db, id, date)) };
+  }
+  if (answer !== undefined) refuse('This doubt takes no answer.');
+  if (action === 'confirm')
+    return { edits: [], dates: documents.flatMap(({ id, date }) => (date ? newDate(db, id, date) : [])) };
+  const subject = doubt.kind === 'duplicate-body' ? 'body' : 'person';
+  return { edits: [editFor(db, { subject, action: 'merge', targets: doubt.subjects })], dates: [] };
+}
+
+function newDate(db: DatabaseSync, id: string, date: string): NewDate {
+  const found = db.prepare(
+    `SELECT 1 FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ? AND (d.review <> 'unreviewed'
+      OR EXISTS (SELECT 1 FROM documents o WHERE o.file_id = d.file_id AND o.id <> d.id))`,
+  );
+  return { id, date, needsCorrection: found.get(id) !== undefined };
+}
+
+/** A name that another body of the organization has, or another person of the body, merges the two. */
+function namingEdits(db: DatabaseSync, doubt: Doubt, name: string): NewEdit[] {
+  const [own = ''] = doubt.subjects;
+  const namesakes = (sql: string): string[] => {
+    const found = rowsOf<{ id: string; name: string }>(db, sql, own).filter((row) => slug(row.name) === slug(name));
+    if (found.length < 2) return found.map(({ id }) => id);
+    throw new MinutebookError('bad_args', 'Several have this name. Rename or merge them first.');
+  };
+  const naming = (subject: NewEdit['subject'], [other]: string[]): NewEdit[] => [
+    other === undefined
+      ? editFor(db, { subject, action: 'rename', targets: [own], name })
+      : editFor(db, { subject, action: 'merge', targets: [other, own] }),
+  ];
+  const people = 'SELECT id, name FROM people WHERE NOT ambiguous AND body_id =';
+  switch (doubt.kind) {
+    case 'unnamed-body':
+      return naming(
+        'body',
+        namesakes('SELECT id, name FROM bodies WHERE id <> ?1 AND scope = (SELECT scope FROM bodies WHERE id = ?1)'),
+      );
+    case 'ambiguous-name':
+      return naming('person', namesakes(`${people} (SELECT body_id FROM people WHERE id = ?)`));
+    case 'unknown-voter':
+      return [voterEdit(db, doubt, name, namesakes(`${people} ?`))];
+    default:
+      return doubt.subjects.map((id) =>
+        editFor(db, { subject: 'body', action: 'rename', targets: [id], organization: name }),
+      );
+  }
+}
+
+/** An unknown voter has no row in `people`, so the edit refers to the votes that print the name. */
+function voterEdit(db: DatabaseSync, { subjects: [body = ''], names }: Doubt, name: string, known: string[]): NewEdit {
+  const printed = slug(names[0] ?? '');
+  const votes = rowsOf<{ document: string; name: string; organization: null }>(
+    db,
+    'SELECT meeting AS document, name, NULL AS organization FROM unknown_voters WHERE body_id = ?',
+    body,
+  ).filter((vote) => slug(vote.name) === printed);
+  const voter = referenceTo('person', `${body}/${printed}`, votes);
+  if (known.length === 0) return { subject: 'person', action: 'rename', targets: [voter], name };
+  const edit = editFor(db, { subject: 'person', action: 'rename', targets: known });
+  return { ...edit, action: 'merge', targets: [...edit.targets, voter] };
+}
+
+export async function saveSettlement(
+  { edits, dates }: Settlement,
+  { store, rebuilder, author }: { readonly store: Store; readonly rebuilder: Rebuilder; readonly author: string },
+): Promise<void> {
+  for (const edit of edits) await appendEdit(store, edit);
+  for (const { id, date, needsCorrection } of dates) {
+    const correction = { author, edits: [{ op: 'set', fact: 'date', values: { value: date } } as const] };
+    if (needsCorrection) await saveCorrection({ store, rebuilder }, id, correction);
+    else await setMetadata(id, { date }, { store, rebuilder });
+  }
+}

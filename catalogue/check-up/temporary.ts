@@ -1,0 +1,30 @@
+// The check-up after an import. It uses a temporary catalogue, so it changes nothing in the store and waits for no lock.
+import { partsOfKey } from '../../pipeline/store/keys.ts';
+import type { Store } from '../../pipeline/store/store.ts';
+import { changesFor, sourcesOf, writeChanges } from '../changes.ts';
+import { addIndices, defineTables, inTransaction, openForWriting } from '../database.ts';
+import { checkUpOf } from './check-up.ts';
+import { readDismissals } from './dismissals.ts';
+import type { CheckUp } from './schema.ts';
+
+/** Null, without reading a record, if the store has more than `maxDocuments`. Rejects once `signal` is aborted. */
+export async function temporaryCheckUp(
+  store: Store,
+  maxDocuments: number,
+  signal: AbortSignal,
+): Promise<CheckUp | null> {
+  const ids = new Set<string | undefined>();
+  for await (const { key } of store.list('records/')) if (ids.add(partsOfKey(key)?.id).size > maxDocuments) return null;
+  const sources = await sourcesOf(store);
+  // Without a name, SQLite keeps the database in memory or in a temporary file, and deletes it on closing.
+  using db = openForWriting('');
+  db.exec('PRAGMA foreign_keys = OFF');
+  await inTransaction(db, async () => {
+    defineTables(db);
+    await writeChanges(db, store, changesFor(db, sources), {
+      beforeLinks: () => addIndices(db),
+      onProgress: () => signal.throwIfAborted(),
+    });
+  });
+  return checkUpOf(db, await readDismissals(store));
+}

@@ -1,0 +1,41 @@
+// The check-up in English sentences, for the terminal and the app. The caller makes the document's text safe to show.
+import type { CheckUp, Doubt } from './schema.ts';
+
+const counted = (count: number, one: string, several = `${one}s`): string =>
+  `${count.toLocaleString('en')} ${count === 1 ? one : several}`;
+
+/** "1 organisation, 3 bodies, 181 meetings from 2001 to 2015, 23 members" */
+export function summaryText({ organizations, bodies, meetings, firstDate, lastDate, members }: CheckUp): string {
+  const [first, last] = [firstDate?.slice(0, 4), lastDate?.slice(0, 4)];
+  const years = first === last ? ` in ${first}` : ` from ${first} to ${last}`;
+  return [
+    counted(organizations, 'organisation'),
+    counted(bodies, 'body', 'bodies'),
+    counted(meetings, 'meeting') + (first ? years : ''),
+    counted(members, 'member'),
+  ].join(', ');
+}
+
+/** `dates` are those of the doubt, as they are to be shown. */
+export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): string {
+  const [name, otherName] = doubt.names.map((each) => `“${each}”`);
+  const [file, otherFile] = doubt.documents.map((document) => document.name);
+  const body = doubt.body === null ? 'an unknown body' : `“${doubt.body}”`;
+  const meetings = counted(doubt.meetings, 'meeting');
+  const texts: Record<Doubt['kind'], string> = {
+    'unknown-organization': `The organisation of ${body} is unknown (${meetings}).`,
+    'inferred-organization': `The organisation's name ${name} is inferred, not read from a heading (${meetings}).`,
+    'unnamed-body': `The body of ${meetings} has no name of its own, and is listed as ${name}.`,
+    'duplicate-body': `The body ${otherName} (${meetings}) may be the same as ${name}.`,
+    'duplicate-person': `${name} and ${otherName} in ${body} may be one person (${meetings}).`,
+    'ambiguous-name': `It is not clear who ${name} is in ${meetings} of ${body}.`,
+    'unknown-voter': `${name} votes or moves a motion in ${meetings} of ${body}, but is not linked to a member or attendee.`,
+    'missing-date': `A meeting in ${file} has no date.`,
+    'inferred-dates': `The date or year of ${meetings} of ${body} is inferred from file names or other meetings.`,
+    'overruled-date': `${file} is dated ${date} by its name or series, but prints ${otherDate}.`,
+    'doubtful-date': `A meeting in ${file} is dated ${date}, but ${doubt.reason}.`,
+    'same-day': `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
+    gap: `There are no minutes of ${body} between ${date} and ${otherDate}. About ${meetings} may be missing.`,
+  };
+  return texts[doubt.kind];
+}

@@ -1,0 +1,64 @@
+// The check-up from the import's summary to the last doubt, with the command and in Chromium.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import type { Doubt } from '../../../catalogue/check-up/schema.ts';
+import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import { makePdf, minutesLines } from '../command.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+
+it('lists doubts after an import, and settles each with one action', async () => {
+  const [folder, { store, run, json }] = [newFolder(), cliFor(newFolder())];
+  const undated = (number: number) => minutesLines(number).with(1, 'Minutes of the meeting held in the village hall');
+  const withMember = (number: number, name: string) =>
+    minutesLines(number).map((line) => line.replace('B. Millrace', `B. Millrace, ${name}`));
+  const files = {
+    one: withMember(1, 'E. Pike'),
+    two: withMember(8, 'E. Pike'),
+    three: withMember(15, 'E. Pike'),
+    four: withMember(22, 'E. Pyke'),
+    bench: undated(2),
+    gate: undated(3),
+    pond: undated(4),
+  };
+  for (const [name, lines] of Object.entries(files))
+    fs.writeFileSync(path.join(folder, `${name}.pdf`), await makePdf([{ lines }]));
+  const imported = await run('import', folder);
+  expect(imported.code).toBe(0);
+  expect(imported.stdout).toMatch(/The archive has 1 organisation, 1 body, 7 meetings in 2024, \d members\./);
+  expect(fs.readdirSync(store)).not.toContain('catalogue.sqlite');
+  const { checkUp } = JSON.parse((await run('import', folder, '--json')).stdout);
+  expect(await json('import', folder)).not.toHaveProperty('checkUp');
+  expect(await json('check-up')).toEqual(checkUp);
+
+  const [, id = ''] = /check-up settle (\w+) YYYY-MM-DD/.exec(imported.stdout) ?? [];
+  // A reviewed document gets its date as a correction, and the one in the browser as metadata.
+  await json('corrections', 'review', checkUp.doubts.find((doubt: Doubt) => doubt.id === id).documents[0].id);
+  expect(await json('check-up', 'settle', id, '2024-04-02')).toEqual({ settled: id });
+  expect(await run('check-up', 'settle', id, '2024-04-02')).toMatchObject({ code: 1 });
+
+  const server = await startReview(store);
+  await using _running = { [Symbol.asyncDispose]: server.close };
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  await page.getByRole('link', { name: 'Check-up' }).click();
+  const duplicate = page.getByRole('form', { name: /may be one person/ });
+  await duplicate.waitFor();
+  expect(await axeFindings(page, 'check-up')).toEqual([]);
+  await duplicate.getByRole('button', { name: 'Merge' }).click();
+  await duplicate.waitFor({ state: 'detached' });
+  const dates = page.getByRole('form', { name: /has no date/ });
+  await dates.first().getByLabel('Date', { exact: true }).fill('2025-01-07');
+  await dates.first().getByRole('button', { name: 'Save the date' }).click();
+  await page.getByText('7 meetings from 2024 to 2025').waitFor();
+
+  await page.getByRole('button', { name: 'Dansk' }).click();
+  await page
+    .getByRole('form', { name: /har ingen dato/ })
+    .getByRole('button', { name: 'Lad det stå' })
+    .click();
+  await page.getByText('Der er ingen tvivlsspørgsmål').waitFor();
+  await page.reload();
+  await page.getByText('7 møder fra 2024 til 2025').waitFor();
+});

@@ -1,0 +1,202 @@
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { checkUpAfterImport } from '../../apps/cli/check-up/after-import.ts';
+import { checkUpText } from '../../apps/cli/check-up/view.ts';
+import { checkUpOf, findDoubt } from '../../catalogue/check-up/check-up.ts';
+import { dismiss, readDismissals } from '../../catalogue/check-up/dismissals.ts';
+import { settlementOf } from '../../catalogue/check-up/settlement.ts';
+import { temporaryCheckUp } from '../../catalogue/check-up/temporary.ts';
+import { summaryText } from '../../catalogue/check-up/wording.ts';
+import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { reading, rowsOf, testFolder, updated } from './archive.ts';
+import { ballot, inventedRecord, item, person, type Said, section, storeOf, vote } from './invented.ts';
+
+const board = ['Ada Finch', 'Boris Plum', 'Cora Reed', 'Dirk Stolt'];
+const listed = (...names: string[]) => names.map((name, at) => person(at + 1, name, { role: 'member' }));
+const months = (year: number, count: number) =>
+  Array.from({ length: count }, (_, at) => `${year}-${String(at + 1).padStart(2, '0')}-10`);
+
+function minutes(date: string | null, said: Partial<Said> = {}): MinutesRecord {
+  return inventedRecord({
+    name: `board-${date}`,
+    language: 'en',
+    organization: 'Elm Park Trust',
+    body: 'Board',
+    date,
+    attendance: listed(...board),
+    items: [item(1, `Repairs of ${date}`)],
+    ...said,
+  });
+}
+
+const series = (said: Partial<Said> = {}) => months(2019, 9).map((date) => minutes(date, said));
+
+async function archiveOf(...records: MinutesRecord[]) {
+  const [store, file] = [await storeOf(...records), path.join(testFolder(), 'catalogue.sqlite')];
+  const check = async (all = false) => {
+    await updated(store, file);
+    const dismissed = await readDismissals(store);
+    return reading(file, (db) => checkUpOf(db, dismissed, all));
+  };
+  const first = await check();
+  const doubt = () => reading(file, (db) => findDoubt(db, first.doubts[0]?.id ?? ''));
+  const settlement = (answer?: string) => reading(file, (db) => settlementOf(db, doubt(), answer));
+  const settle = async (answer?: string) => {
+    for (const edit of settlement(answer).edits) await appendEdit(store, edit);
+    return check();
+  };
+  return { ...first, store, file, check, doubt, settlement, settle };
+}
+
+describe('the check-up', () => {
+  it('says what was understood, and doubts nothing in a regular series', async () => {
+    const archive = await archiveOf(...series(), minutes('2018-12-10'));
+    expect(summaryText(archive)).toBe('1 organisation, 1 body, 10 meetings from 2018 to 2019, 4 members');
+    expect(archive.doubts).toEqual([]);
+  });
+
+  it('names an unknown organization in all its bodies at once', async () => {
+    const committee = ['2019-02-20', '2019-04-20', '2019-06-20'].map((date) =>
+      minutes(date, { organization: null, body: 'Finance Committee' }),
+    );
+    const archive = await archiveOf(...series({ organization: null }), ...committee);
+    expect(archive.doubts).toMatchObject([{ kind: 'unknown-organization', meetings: 12 }]);
+    for (const answer of [undefined, 'NAME', '…']) expect(() => archive.settlement(answer)).toThrow(/name/);
+    expect(await archive.settle('Elm Park Trust')).toMatchObject({ organizations: 1, bodies: 2, doubts: [] });
+    expect(rowsOf(archive.file, 'SELECT DISTINCT organization FROM bodies')).toEqual([
+      { organization: 'Elm Park Trust' },
+    ]);
+  });
+
+  it('names an unnamed body', async () => {
+    const archive = await archiveOf(...series({ body: null }));
+    expect(archive.doubts).toMatchObject([{ kind: 'unnamed-body', meetings: 9 }]);
+    expect((await archive.settle('Trustees')).doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT name FROM bodies')).toEqual([{ name: 'Trustees' }]);
+  });
+
+  it('merges a body that changed its name', async () => {
+    const earlier = months(2018, 12).map((date) => minutes(date, { body: 'Management Committee' }));
+    const archive = await archiveOf(...earlier, ...series({ body: 'Executive Council' }));
+    expect(archive.doubts).toMatchObject([{ kind: 'duplicate-body', meetings: 9 }]);
+    expect(await archive.settle()).toMatchObject({ bodies: 1, doubts: [] });
+  });
+
+  it('merges two spellings of a member, but not people who are listed together', async () => {
+    const later = (...names: string[]) =>
+      ['2019-10-10', '2019-11-10', '2019-12-10'].map((date) => minutes(date, { attendance: listed(...names) }));
+    const archive = await archiveOf(...series(), ...later(...board.with(1, 'Boris Plume')));
+    expect(archive.doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Boris Plum', 'Boris Plume'] }]);
+    expect(await archive.settle()).toMatchObject({ members: 4, doubts: [] });
+    expect((await archiveOf(...series(), ...later(...board, 'Boris Plume'))).doubts).toEqual([]);
+  });
+
+  it('asks who an ambiguous name is', async () => {
+    const attendance = listed('Finch', ...board.slice(1));
+    const archive = await archiveOf(
+      ...series({ attendance: listed(...board, 'Edwin Finch') }),
+      minutes('2019-05-20', { attendance }),
+    );
+    expect(archive.doubts).toMatchObject([{ kind: 'ambiguous-name', suggestions: ['Ada Finch', 'Edwin Finch'] }]);
+    expect((await archive.settle('Edwin Finch')).doubts).toEqual([]);
+    expect(rowsOf(archive.file, "SELECT person FROM attendance WHERE name = 'Finch'")).toEqual([
+      { person: 'elm-park-trust/board/edwin-finch' },
+    ]);
+  });
+
+  it.each(['Cora Reed', 'Nell Quist'])('gives the votes of an unknown voter to %s', async (name) => {
+    const items = [item(1, 'Fence', { votes: [vote(1, [ballot('Quist', null, 'no')])] })];
+    const archive = await archiveOf(...series(), minutes('2019-10-10', { items }));
+    expect(archive.doubts).toMatchObject([{ kind: 'unknown-voter', names: ['Quist'] }]);
+    expect((await archive.settle(name)).doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT name FROM voting_record')).toEqual([{ name }]);
+  });
+
+  it('asks for a date that is missing, inferred, contradicted or far from the others', async () => {
+    const cases = [
+      ['missing-date', minutes(null)],
+      ['inferred-dates', minutes(null, { name: 'board-2019-10-10' })],
+      ['doubtful-date', minutes('2019-10-24', { name: 'board-2019-10-10' })],
+      ['doubtful-date', minutes('1991-10-10', { name: 'autumn' })],
+    ] as const;
+    for (const [kind, record] of cases) {
+      const archive = await archiveOf(...series(), record);
+      expect(archive.doubts).toMatchObject([{ kind, documents: [{ id: record.id }] }]);
+      const answer = kind === 'inferred-dates' ? undefined : '2019-10-10';
+      expect(archive.settlement(answer).dates).toEqual([{ id: record.id, date: '2019-10-10', needsCorrection: false }]);
+      expect(() => archive.settlement('2019-02-30')).toThrow(/answer/);
+    }
+  });
+
+  it('reports two documents of one day that both count', async () => {
+    const business = (name: string, ...titles: string[]) =>
+      minutes('2019-10-10', {
+        name,
+        items: titles.map((title, at) => item(at + 1, title, { sections: [section(title)] })),
+      });
+    const pair = [business('one', 'Pond dredging', 'New gate'), business('two', 'Annual fair', 'Insurance claim')];
+    const archive = await archiveOf(...series(), ...pair);
+    expect(archive.doubts).toMatchObject([{ kind: 'same-day', dates: ['2019-10-10'] }]);
+    expect(() => archive.settlement('2019-10-10')).toThrow(/Dismiss/);
+  });
+
+  it('reports a gap until it is dismissed, but no summer recess', async () => {
+    const dates = [...months(2018, 12).toSpliced(6, 2), ...months(2020, 6)];
+    const archive = await archiveOf(...dates.map((date) => minutes(date)));
+    expect(archive.doubts).toMatchObject([{ kind: 'gap', dates: ['2018-12-10', '2020-01-10'], meetings: 12 }]);
+    await dismiss(archive.store, archive.doubt().id);
+    expect((await archive.check()).doubts).toEqual([]);
+    expect((await archive.check(true)).doubts).toMatchObject([{ kind: 'gap', dismissed: true }]);
+  });
+
+  it('lists few doubts, those with the widest effect first', async () => {
+    const undated = ['a', 'b', 'c', 'd'].map((name) =>
+      minutes(null, { name, organization: null, items: [item(1, name)] }),
+    );
+    const { doubts, moreDoubts } = await archiveOf(...series({ organization: null }), ...undated);
+    expect(doubts.map(({ kind }) => kind)).toEqual(['unknown-organization', 'missing-date', 'missing-date']);
+    expect(moreDoubts).toBe(2);
+  });
+});
+
+describe('the check-up in the terminal', () => {
+  it('keeps the text of a document out of its commands and away from the terminal', async () => {
+    const checkUp = await archiveOf(...series({ organization: null }));
+    const textOf = (name: string) => {
+      const doubts = [
+        { ...checkUp.doubt(), kind: 'inferred-organization' as const, names: [name], suggestions: [name] },
+      ];
+      return checkUpText({ ...checkUp, doubts }, { store: 'my store' });
+    };
+    expect(textOf("St. Olaf's Sogneråd")).toMatch(/settle \w+ "St\. Olaf's Sogneråd" --store ['"]my store['"]\n/);
+    for (const name of [
+      'A$(b)',
+      'A`b`',
+      'A%B%',
+      'A!',
+      'A" b',
+      'A” b',
+      'A&b',
+      '--store=b',
+      'A\nb',
+      'A\u001b[2J\u202e',
+    ]) {
+      expect(textOf(name)).toMatch(/settle \w+ "NAME" --store/);
+      expect(textOf(name)).not.toMatch(/\u202e|\[2J|A\nb/);
+    }
+  });
+});
+
+describe('the check-up after an import', () => {
+  it('equals that of the catalogue, and leaves a large store unread', async () => {
+    const { store, check } = await archiveOf(...series({ organization: null }));
+    const { signal } = new AbortController();
+    expect(await temporaryCheckUp(store, 9, signal)).toEqual(await check());
+    expect(await temporaryCheckUp({ ...store, get: () => Promise.reject(new Error('read')) }, 8, signal)).toBeNull();
+  });
+
+  it('is left out if it fails', async () => {
+    expect(await checkUpAfterImport(path.join(testFolder(), 'gone'), [], new AbortController().signal)).toBeNull();
+  });
+});
