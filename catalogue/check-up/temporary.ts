@@ -1,5 +1,5 @@
 // The check-up after an import. It uses a temporary catalogue, so it changes nothing in the store and waits for no lock.
-import { partsOfKey } from '../../pipeline/store/keys.ts';
+import { currentRecords } from '../../pipeline/records/repository.ts';
 import type { Store } from '../../pipeline/store/store.ts';
 import { changesFor, sourcesOf, writeChanges } from '../changes.ts';
 import { addIndices, defineTables, inTransaction, openForWriting } from '../database.ts';
@@ -13,8 +13,8 @@ export async function temporaryCheckUp(
   maxDocuments: number,
   signal: AbortSignal,
 ): Promise<CheckUp | null> {
-  const ids = new Set<string | undefined>();
-  for await (const { key } of store.list('records/')) if (ids.add(partsOfKey(key)?.id).size > maxDocuments) return null;
+  let documents = 0;
+  for await (const _ of currentRecords(store)) if (++documents > maxDocuments) return null;
   const sources = await sourcesOf(store);
   // Without a name, SQLite keeps the database in memory or in a temporary file, and deletes it on closing.
   using db = openForWriting('');

@@ -7,7 +7,7 @@ import { engineVersion } from '../ocr/engine/version.ts';
 /** In the order in which a document passes them. Raised whenever the same input may give another output. */
 const versions = {
   intake: '1',
-  read: `8 pdfjs ${pdfjs.version}`,
+  read: `9 pdfjs ${pdfjs.version}`,
   judge: '3',
   recognise: `6 ${engineVersion}`,
   'lay out': '18',

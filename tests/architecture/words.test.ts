@@ -151,7 +151,7 @@ describe('words of languages', () => {
     const known = await knowledge();
     expect(known.entries.size).toBeGreaterThan(100);
     expect(code.flatMap((file) => wordsOfLanguages(file, known))).toEqual([]);
-    const hardCoded = sourceFile('extractors/a.ts', "const words = ['godkendt', 'unanimously', 'apologies'];");
+    const hardCoded = sourceFile('extractors/a.ts', "const words = ['godkendt', 'unanimously', 'afbud'];");
     expect(wordsOfLanguages(hardCoded, known)).toHaveLength(3);
   });
 });

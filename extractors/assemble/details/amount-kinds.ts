@@ -52,6 +52,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
   const found = passages.flatMap(({ text, offset }) => {
     const folded = fold(text);
     const all = moneyIn(text, lexicon);
+    const earlier = earlierColumns(all, text);
     return sentencesIn(text, { start: 0, end: text.length }, lexicon).flatMap((sentence) => {
       const payments = cuesIn(words.payments, folded, sentence);
       const kinds = cuesIn(words.amounts, folded, sentence);
@@ -78,7 +79,6 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       const isEntry = isListed && amounts.length === 1 && !hasCue(words.totals, folded, sentence);
       const isUnspent = amounts.length > 0 && hasCue(words.unspent, folded, sentence);
       const refused = refusedAmong(amounts, sentence, folded, lexicon);
-      const earlier = earlierColumns(amounts, text);
       const isImposed = hasCue(words.imposing, folded, sentence);
       return amounts.map((money, i): FoundAmount & { isUnspent: boolean } => {
         // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
@@ -100,7 +100,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
         const isFine = hasCue(words.penalties, folded, clause) && (isImposed || !isAmongBills);
         const named = isFine && isImposed ? 'fee' : (cue?.meaning ?? inherited ?? context);
         const kind = isTransfer ? 'other' : named;
-        const isShare = hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
+        const isShare = !inherited && hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
         const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
         const lead = { start: amounts[i - 1]?.end ?? sentence.start, end: money.start };
         return {

@@ -99,7 +99,7 @@ function namesOnly(cell: Span, scope: PartyScope): Name[] | null {
   const names = namesIn(span, [], scope);
   const cuts = names.map(({ from, end }) => ({ start: from, end }));
   const rest = outside(span, cuts, layout.text).flatMap(
-    (each) => sliceOf(folded, each).match(/[^\s\d.,;()•–-]+/gu) ?? [],
+    (each) => sliceOf(folded, each).match(/[^\s\d.,;()•–-]{1,60}/gu) ?? [],
   );
   return rest.every((word) => and.includes(word)) && names.every(({ text }) => text.length > 1) ? names : null;
 }
