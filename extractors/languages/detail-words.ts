@@ -31,6 +31,8 @@ export const detailWords = z.strictObject({
   transfers: phrases,
   /** Words that cast doubt on all expenditure in their sentence: it is ended, borrowed, applied for or received. */
   unspent: phrases,
+  /** Words for a change of the budget, or for leave to spend before it is adopted. The lines of either are no spending. */
+  budgets: phrases,
   /** Words for a fine, and words that show that the body imposes it and does not pay it. */
   penalties: phrases,
   imposing: phrases,
@@ -49,6 +51,10 @@ export const detailWords = z.strictObject({
   breakdown: phrases,
   /** Words directly after an amount that make it a rate: "per member". */
   rates: phrases,
+  /** The first words of those rates that may also precede their amount: "The cost [per] member is £5". */
+  per: phrases,
+  /** Plain words between the two ends of a range. */
+  ranges: phrases,
   /** Words directly before an amount that make it a former or a compared one: "from", "instead of". */
   former: phrases,
   /** Words in the name of a body that reports to another. */

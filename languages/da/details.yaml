@@ -27,7 +27,9 @@ unspent: ['(*tilskud*|*støtte*|*bevilling*) … (ophører|bortfalder|annulleres
   '(ophør|ophøre|bortfald|annullere|opsige|stoppe|fjerne) … (*tilskud*|*støtte*|*bevilling*)', kassekredit*, byggekredit*, trækningsret*,
   (søge|søges|ansøge|ansøges) … (*fond|*fonden|*ministeriet*|staten|statens|*tilskud),
   'ikke [at] (forlænge*|videreføre*|forny*)', (forlænges|videreføres|fornyes) ikke,
-  '(modtage|acceptere|tage imod|takke ja til) [et|en] [*] (*tilskud*|*støtte*|*gave|*gaven|donation*)', sælge … pris]
+  '(modtage|acceptere|tage imod|takke ja til) [et|en] [*] (*tilskud*|*støtte*|*gave|*gaven|donation*)', sælge … pris,
+  (kræve|kræver|inddrive) … (af|fra|hos), (tilbudte|tilbudt) (beløb|sum), (udgifter*|forbrug*) … før budgettet*]
+budgets: [budgetændring*, budgetrevision*, (revideret|foreløbigt|midlertidigt) budget, før budgettet*]
 penalties: [bøde, bøden, bøder, '*bod', strafgebyr*, kontrolafgift*]
 imposing: [pålæg*, pålagt, idøm*, opkræv*, udsted*, skal betale]
 refusing: [afslå*, afslog, afslag, afvis(e|er|es|t|te),
@@ -42,6 +44,8 @@ breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dække
 rates: [
   (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund),
   '(pr.|pr|per|/) (*time|gang|dag|*dag|læs|favn|meter|indbygger|hl)', '(i|om) (timen|dagen)']
+per: [pr., pr, per]
+ranges: [til]
 former: [fra, i stedet for, over, under, mod]
 committees: ['*udvalg', '*udvalget', '*nævn', '*nævnet', '*kommission', '*kommissionen']
 superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, sognerådet, amtsrådet, økonomiudvalget,

@@ -26,7 +26,10 @@ payments: [rechnung, rechnungen, zahlung, zahlungen, auslagen]
 transfers: [umbuch*, umgebucht, umzubuchen, '*umschicht*', umgeschichtet, mittelübertrag*, zuführung (zur|an die) *rücklage]
 unspent: ['*zuschuss* … (gestrichen|widerrufen|entfällt)', (streichung|widerruf|wegfall) … (*zuschuss*|förderung), kontokorrent*,
   kassenkredit*, kreditlinie*, kreditaufnahme*, (aufnahme|verlängerung) … *kredit*, annahme … (*spende*|zuwendung*),
-  '*spende* … (angenommen|anzunehmen)', (förder*|*zuschuss*) … (zu beantragen|zu stellen), 'nicht [zu] verlänger*']
+  '*spende* … (angenommen|anzunehmen)', (förder*|*zuschuss*) … (zu beantragen|zu stellen), 'nicht [zu] verlänger*',
+  (zurückzufordern|einzufordern|zurückgefordert|eingefordert), angebotene* (betrag|summe),
+  vorläufige* haushaltsführung]
+budgets: [nachtragshaushalt*, haushaltsänderung*, budgetänderung*, vorläufige* haushaltsführung]
 penalties: [bußgeld*, bussgeld*, '*geldbuße*', '*strafe', ordnungsgeld*, zwangsgeld*]
 imposing: [verhäng*, festgesetzt, festzusetzen, auferleg*, erhoben, hat … zu zahlen]
 refusing: [abgelehnt, abzulehnen, ablehnen, lehnt, versagt, 'nicht [zu] (gewähr*|bewillig*|genehmig*)',
@@ -38,6 +41,8 @@ totals: [summe, gesamt, gesamtsumme, gesamtbetrag, zwischensumme, insgesamt, zus
 offers: [(das|dem) angebot, den betrag, (der|den) zuschuss, bewillig*, verwillig*]
 breakdown: [davon, hiervon, aufgeteilt, finanziert, deckung, gedeckt]
 rates: [(pro|je|/) (mitglied|person|haushalt|stunde|stück|kind|teilnehmer|kopf)]
+per: [pro, je]
+ranges: [bis]
 former: [statt, anstatt, bisher, über, unter]
 committees: ['*ausschuss*', '*kommission', '*beirat', ortschaftsrat*]
 superiors: [gemeinderat, stadtrat, kreistag, gemeindevertretung, stadtverordnetenversammlung, mitgliederversammlung]

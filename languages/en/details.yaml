@@ -28,7 +28,7 @@ amounts:
     net (assets|worth), profit, loss, transfer*, (annual|operating|proposed|draft|final|total) budget,
     '(adopt*|approv*|accept*) the [#] budget', threshold, limit, insured, valued at, write off, forgive, savings,
     invest, no action]
-payments: [(schedule|list) of (accounts|expenditure),
+payments: [(schedule|list) of (accounts|expenditure), 'statement[s] of accounts dated',
   payment*, cheque*, checks, 'check (for|#|no)', invoice*, bills, bill (for|from), warrants, vouchers, claims,
   disbursement*, payroll, accounts (payable|for payment), 'accounts … (totaling|totalling)',
   (to|be) (pay|paid), renew*]
@@ -40,7 +40,12 @@ unspent: [discontinu*, rescind*, revok*, '(cancel*|terminat*|withdraw|cease|stop
   (grant|funding) application to, (submit*|submission of) … (grant|funding) (application|request|bid),
   apply (to|for) … (grant|funding), (bid|offer|tender) … sale of, sale of … (bid|bidder),
   'not [to|be] (renew*|extend*|continu*)',
-  sell … cost, 'accept* [the|a] payment of … from', to invoice the, be (asked to pay|invoiced|billed)]
+  sell … cost, 'accept* [the|a] payment of … from', to invoice the, be (asked to pay|invoiced|billed),
+  applies (to|for) … (grant|funding), (ask|asks) … for the (£|$|€)*, to (claim|reclaim|recover|demand),
+  (reclaims|recovers), (council|board|committee|association|club) (claims|demands), (sum|amount|price) offered,
+  (offered|offer) … to the (council|board|association), '(council|board|association) [:] (is|be) paid',
+  (spend*|expenditure*) … before the budget]
+budgets: [budget (amendment*|adjustment*|revision*), (amended|revised|interim|provisional) budget, before the budget]
 penalties: ['fine[s] (of|for|in the|totalling|totaling|to|against|on)', '(a|the|civil|administrative|#) fine', fines,
   fined, penalt*, forfeiture*]
 imposing: [impos*, levy, levied, assess*, fined, 'to fine', 'issu*', '(ordered|required|ordering|requiring) … to pay',
@@ -62,6 +67,8 @@ breakdown: [of which, (funded|financed|met|paid|taken) from, made up of, consist
 rates: [
   (per|a|an|each|/) (hour|hr|member|person|head|household|unit|lot|student|adult|child|mile|night|day|ton|load|share|ticket),
   each]
+per: [per]
+ranges: [to]
 former: [from, instead of, rather than, over, under, above, below, more than, less than, 'vat [of]', including, incl.,
   inc.]
 committees: ['*committee', subcommittee, working (group|party)]

@@ -18,7 +18,9 @@ amounts:
 payments: [lasku, laskut, laskun, laskujen]
 transfers: [määrärahasiir*, määrärahan siir*, siirto säästötilille, sisäinen siirto]
 unspent: [lakkaut* … *avustu*, luottolimiit*, hakea … *avustusta,
-  (ottaa vastaan|vastaanottaa) … (*avustu*|*lahjoitu*)]
+  (ottaa vastaan|vastaanottaa) … (*avustu*|*lahjoitu*),
+  periä takaisin, tarjottu (summa|määrä), ennen talousarvion hyväksymistä]
+budgets: [talousarviomuuto*, talousarvion muut*, lisätalousarvio*, ennen talousarvion hyväksymistä]
 penalties: ['*sakko', '*sakon', '*sakkoa', '*seuraamusmaksu*', '*virhemaksu*']
 imposing: [määrä(tä|si|ttiin|tään), tuomit*, peri(ä|tään), velvoit*]
 refusing: [hylä*, hylkä*, evä(tä|ttiin|tään), '(ei|ettei) myönne*', olla myöntämättä]
@@ -29,6 +31,8 @@ totals: [yhteensä, yht., summa]
 offers: [tarjous, tarjouksen, hakemus, hakemuksen]
 breakdown: [josta, joista, rahoitetaan, katetaan]
 rates: ['/ (jäsen|henkilö|tunti|kokous|hlö)', jäseneltä, henkilöltä, kokoukselta, tunnilta]
+per: [jäseneltä, henkilöltä, kokoukselta, tunnilta]
+ranges: []
 former: [yli, alle]
 committees: ['*lautakunta', '*lautakunnan', '*jaosto*', '*toimikunta', kunnanhallitus, kaupunginhallitus]
 superiors: ['*valtuustolle', '*valtuustolta', kunnanhallitukselle, kaupunginhallitukselle, kunnanhallitukselta,

@@ -25,7 +25,10 @@ amounts:
 payments: [facture*, paiement*, comptes à payer]
 transfers: [virement* (de crédit*|interne*), transfert* de (crédit*|fonds), transférer, virement* (vers|sur) le livret]
 unspent: [(supprim*|suppression|annul*) … subvention*, ligne de (crédit|trésorerie),
-  accept* (un|une|le|la|les|ce|cette) (don|dons|legs|donation*|subvention*)]
+  accept* (un|une|le|la|les|ce|cette) (don|dons|legs|donation*|subvention*),
+  (réclamer|recouvrer), (somme|montant) (offert|offerte), avant (le vote|l'adoption) du budget, quart des crédits]
+budgets: [décision* modificative*, budget (supplémentaire|rectificatif), avant (le vote|l'adoption) du budget,
+  quart des crédits, ouverture anticipée]
 penalties: [amende, amendes, pénalité*, astreinte*]
 imposing: [inflig*, impos(e|er|ée|ées), appliqu*, '(devra|devront) (payer|verser)', à la commune]
 refusing: [refus(e|er|é|ée|ent), rejet(te|er|é|ée),
@@ -37,6 +40,8 @@ totals: [total, totaux]
 offers: [(le|ce) devis, (cette|l') (offre|dépense|subvention)]
 breakdown: [dont, réparti*, financé*, soit, sur les]
 rates: [(par|/) (personne|membre|adhérent|élève|enfant|heure|habitant|repas|jour|m2)]
+per: [par]
+ranges: [à]
 former: [au lieu de, plus de, moins de]
 committees: [commission, comité]
 superiors: [conseil, assemblée générale]

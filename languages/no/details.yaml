@@ -22,7 +22,10 @@ amounts:
 payments: [betalinger, betalingene, regningene, regning, regningen, regninger, faktura*, utbetal*, refunder*, utlegg*]
 transfers: [overføre, overføres, overføring*, omdisponer*, omposter*, omfordel*]
 unspent: ['*tilskudd* … (opphører|bortfaller|avvikles)', kassekreditt*, (søke|søkes) … *tilskudd*,
-  '(motta|ta imot|takke ja til) [et|en] [*] (*tilskudd*|*støtte*|gave*)']
+  '(motta|ta imot|takke ja til) [et|en] [*] (*tilskudd*|*støtte*|gave*)',
+  (kreve|krever|innkreve) … (av|fra|hos), (tilbudte|tilbudt) (beløp*|sum*), utgifter* … før budsjettet]
+budgets: [budsjettendring*, budsjettjustering*, budsjettregulering*, (revidert|foreløpig|midlertidig) budsjett,
+  før budsjettet]
 penalties: [bot, boten, bøter, '*mulkt*', overtredelsesgebyr*]
 imposing: [ilegg*, ilagt, pålegg*, pålagt, skal betale, må betale]
 refusing: [avslå*, avslo, avslag, avvis(e|er|es|t|te), '(ikke|ikkje) [å] (bevilge*|innvilge*|støtte|gi|løyve)',
@@ -34,6 +37,8 @@ totals: [sum, totalt, total, til sammen, i alt]
 offers: [tilbudet, søknaden, beløpet, søknadssummen, bevilge*, innvilge*]
 breakdown: [fordelt, fordeles, herav, hvorav, finansier*, dekkes (av|ved|fra|over), tas fra]
 rates: [(pr.|pr|per|/) (medlem|person|husstand|time|tonn|stk|barn|elev|deltaker|semester)]
+per: [pr., pr, per]
+ranges: [til]
 former: [fra, frå, i stedet for, over, under, mot]
 committees: ['*utvalg', '*utvalget', '*utval', '*utvalet', '*komité*', '*komite*', formannskap*, '*nemnd*']
 superiors: [kommunestyret, bystyret, fylkestinget, heradsstyret, formannskapet, årsmøtet, generalforsamlingen]

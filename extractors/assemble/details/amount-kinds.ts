@@ -5,6 +5,7 @@ import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { fold } from '../../text/folding.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import type { Span } from '../../text/span.ts';
+import { openAmong } from './open-sums.ts';
 import { clauseOf, refusedAmong } from './refusals.ts';
 import { type Cue, cuesIn, detailWords, hasCue } from './words.ts';
 
@@ -49,6 +50,7 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
   let context = paysBills ? 'expenditure' : cuesIn(words.amounts, ...heading).at(-1)?.meaning;
   // "That the contract be awarded to Ek Ltd. For a total of $900.": the kind of the sentence before, if it had no sum.
   let pending: AmountKind | undefined;
+  let isBudget = hasCue(words.budgets, ...heading);
   const found = passages.flatMap(({ text, offset }) => {
     const folded = fold(text);
     const all = moneyIn(text, lexicon);
@@ -79,6 +81,8 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
       const isEntry = isListed && amounts.length === 1 && !hasCue(words.totals, folded, sentence);
       const isUnspent = amounts.length > 0 && hasCue(words.unspent, folded, sentence);
       const refused = refusedAmong(amounts, sentence, folded, lexicon);
+      const open = openAmong(amounts, sentence, folded, lexicon);
+      isBudget ||= hasCue(words.budgets, folded, sentence);
       const isImposed = hasCue(words.imposing, folded, sentence);
       return amounts.map((money, i): FoundAmount & { isUnspent: boolean } => {
         // In "pay the clerk £300 and transfer £900", the second verb belongs to the second amount.
@@ -103,9 +107,12 @@ export function amountsIn(passages: readonly Passage[], title: string, lexicon: 
         const isShare = !inherited && hasCue(words.breakdown, folded, { start: sentence.start, end: money.start });
         const counts = !isShare && (kind === 'fee' || isWholeSum(money, sentence, folded, lexicon));
         const lead = { start: amounts[i - 1]?.end ?? sentence.start, end: money.start };
+        // A line of a budget has no word of its own, or a sign of increase.
+        const isBudgetLine =
+          isBudget && !paysBills && (!(cue || inherited) || folded.slice(lead.start, lead.end).trimEnd().endsWith('+'));
         return {
           ...money,
-          isUnspent: isUnspent || isFine || earlier.includes(money),
+          isUnspent: isUnspent || isFine || isBudgetLine || earlier.includes(money) || open.includes(money),
           isRefused: refused.includes(money),
           isAsked: cuesIn(words.asked, folded, lead).some(({ end }) => money.start - end <= maxGap),
           role: (['cover', 'contracts'] as const).find((role) => hasCue(words[role], folded, lead)),

@@ -97,7 +97,9 @@ function withClosingTotal(rows: readonly Row[], { segmented: { layout, lexicon }
   if (last.money.value < minTotalShare * sum) return rows;
   if (!payment) {
     const isAlone = !/\p{L}/u.test(layout.text.slice(above.at(-1)?.end, last.money.start));
-    return isAlone && above.length > 1 ? [...above, total] : rows;
+    // Below a single payment, a larger sum without a payee carries on the total of an earlier list.
+    const isCarriedOn = last.money.value > sum && !/\p{L}/u.test(sliceOf(layout.text, last));
+    return isAlone && (above.length > 1 || isCarriedOn) ? [...above, total] : rows;
   }
   // In a table of net and gross sums, every row has two.
   return 2 * above.filter(besideLast).length < above.length ? [...above, { ...last, money: payment }, total] : rows;

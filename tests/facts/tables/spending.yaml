@@ -304,3 +304,54 @@
       expenditure: "-"
     - fi: Hallitus päätti ottaa vastaan 500 euron avustuksen.
       expenditure: "-"
+- topic: Money that comes in
+  cases:
+    - en: It was resolved that the Council applies for the higher grant of £18,000.
+      expenditure: "-"
+    - en: It was resolved that the Council asks Oak Builders again for the £7,000 due under its agreement with them.
+      expenditure: "-"
+    - en: Resolved to reclaim the repair cost of £700 from the driver.
+      expenditure: "-"
+    - en: Resolved that the sum offered, £6,000, is too little to pay for the upkeep of the green.
+      expenditure: "-"
+    - en: Resolved to ask Oak Builders to repair the gate for £200.
+      expenditure: "200"
+    - fr: Le conseil décide de réclamer le coût de 900 euros à l'entreprise.
+      expenditure: "-"
+- topic: Budgets
+  cases:
+    - fr: |-
+        Le conseil décide d'inscrire les dépenses suivantes :
+        Entretien des chemins + 2 300,00 €
+        Travaux de toiture + 4 100,00 €
+      title: Décision modificative n°2
+      expenditure: "-"
+    - fr: Le conseil autorise le maire à engager des dépenses de 20 000 € avant le vote du budget, sur des crédits de 80 000 €.
+      expenditure: "-"
+    - en: Resolved to approve the budget amendment and to buy a mower for $900.
+      expenditure: "900"
+- topic: Prices of a unit and ranges
+  cases:
+    - da: Det blev vedtaget at købe fælles hækklipning, og udgiften pr. husstand bliver højst 75 kr.
+      expenditure: "-"
+      unknownAmounts: "75"
+    - de: Der Gemeinderat beschließt eine Entschädigung von 30 bis 60 Euro für die Helfer.
+      expenditure: "-"
+      unknownAmounts: "60"
+    - en: Resolved to pay the helpers £30 to £60.
+      expenditure: "-"
+    - en: Resolved to pay the warden £12 per hour and to buy a spade for £30.
+      expenditure: "30"
+    - da: Det blev vedtaget at hæve tilskuddet fra 300 til 500 kr.
+      expenditure: "500"
+- topic: Approved accounts and awards
+  cases:
+    - en: Resolved that the statement of accounts dated May 4 and 18; June 1, 2021; totaling $81,250.40 be approved.
+      expenditure: "81250.4"
+    - en: Resolved that the Statement of Accounts, with reserves of £40,000, be approved.
+      expenditure: "-"
+    - en: |-
+        Oak Builders, gate £52.00
+        £9,310.00
+        Resolved that the above payment be approved.
+      expenditure: "52"
