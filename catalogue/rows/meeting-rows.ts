@@ -70,6 +70,7 @@ export function attendanceRows(record: MinutesRecord, ids: Ids): AttendanceRow[]
     confidence: entry.confidence,
     ...placeOf(entry.evidence),
     party_key: partyKey(entry.party, record.language),
+    confirmed: 0,
   }));
 }
 

@@ -126,6 +126,7 @@ export const attendance = table({
     confidence,
     ...place,
     party_key: partyKey,
+    confirmed: column('flag', '1 if several confident entries show that the person was a member in this term'),
   },
   indices: ['status', 'name'],
 });

@@ -38,7 +38,7 @@ export const isHeld = `(d.kind NOT IN ('agenda', 'other') OR EXISTS (SELECT 1 FR
 
 const meetingCount = 'count(DISTINCT m.meeting_key)';
 /** False for an attendance entry `a` that is doubtful. Review and correction give an entry confidence 1. */
-export const isCertainAttendance: string = `coalesce(a.confidence, 1) >= ${lowConfidence}`;
+export const isCertainAttendance: string = `(coalesce(a.confidence, 1) >= ${lowConfidence} OR a.confirmed)`;
 const certain = `${meetingCount} FILTER (WHERE ${isCertainAttendance})`;
 const isPresent = "a.status IN ('present', 'partial', 'remote')";
 // Programs divide by the number of meetings, so it is never zero.
@@ -133,7 +133,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'attendance_rate',
-    note: 'Attendance per member and year. `meetings` counts those that list the member as present or absent, and `unknown` the other meetings of their term. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`. A year with no others is counted from those, and has `all_doubtful` = 1.',
+    note: 'Attendance per member and year. `meetings` counts those that list the member as present or absent, and `unknown` the other meetings of their term. Partial and remote attendance count as present. Unreviewed entries with a confidence below 0.7 are counted only in `doubtful`, unless the roster has `confirmed` them. A year with no others is counted from those, and has `all_doubtful` = 1.',
     sql: `SELECT p.id AS person, p.name, b.organization, b.name AS body, substr(m.date, 1, 4) AS year,
       ${counted} AS meetings, ${attended} AS present,
       round(100.0 * ${attended} / ${counted}, 1) AS percent, p.ambiguous, ${meetingCount} - ${certain} AS doubtful,

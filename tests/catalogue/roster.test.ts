@@ -57,6 +57,17 @@ describe('the roster', () => {
     ]);
   });
 
+  it("counts a member's apologies although their confidence is low, but not a stranger's", async () => {
+    const doubtful = { status: 'excused', confidence: 0.5 } as const;
+    const file = await catalogueOf(
+      ...months(0, 3, board),
+      meeting(3, [...rest, ['Quill', doubtful], ['Vale', doubtful]]),
+    );
+    expect(lines(file, 'SELECT name, percent, doubtful FROM attendance_rate WHERE percent < 100')).toEqual([
+      'Dan Quill | 75 | 0',
+    ]);
+  });
+
   it('finds a voter whom the attendance misses, and doubts one who is no member', async () => {
     const ballots = [ballot('Quill', null, 'no'), ballot('Resolution', null, 'no')];
     const items = [item(1, 'Oars', { votes: [vote(1, ballots, { mover: 'Cllr Finch', seconder: 'Carried' })] })];

@@ -19,13 +19,15 @@ interface Candidate {
 }
 
 /** Share of the meetings between a person's first and last that list a member. A frequent visitor has less. */
-const minPresence = 0.25;
+const minPresence = 0.5;
 
 /** Named votes and motions in a person's meetings, after which it is telling that none is theirs. */
 const minVotes = 10;
 
 /** More silent regulars than this are back benchers rather than staff. */
 const maxOnlookers = 5;
+
+const isAbsent = ({ status = '' }: Entry): boolean => ['absent', 'excused', 'substituted'].includes(status);
 
 const entriesOf = (person: Person): Entry[] => person.entries.map(({ entry }) => entry);
 
@@ -50,17 +52,29 @@ export function rosterOf(people: readonly Person[], attendance: readonly Entry[]
     attendance,
     voting.length >= rules.series ? new Set(voting.flatMap(({ term }) => term)) : regulars,
   );
+  // Where the members have no parties, what looks like one is a visitor's employer.
+  const printsParties = 2 * [...regulars].filter(({ party }) => party !== null).length >= regulars.size;
+  const hasParty = ({ party }: Entry): boolean => printsParties && party !== null;
   const isMember = (candidate: Candidate): boolean => {
     const { term } = candidate;
     if (onlookers.has(candidate)) return false;
-    if (isOpen || term.some((entry) => regulars.has(entry) || voters.has(entry) || entry.party !== null)) return true;
+    if (isOpen || term.some((entry) => regulars.has(entry) || voters.has(entry) || hasParty(entry))) return true;
     // Someone who joins or leaves at an end of the archive has had no time to become a regular.
     const isAtEnd = term.some(({ meeting }) => [attendance[0]?.meeting, attendance.at(-1)?.meeting].includes(meeting));
-    const isUnbroken = meetingCount(term) >= Math.max(2, calendar.count(periodOf(term)));
-    return (isAtEnd && isUnbroken) || 2 * term.filter((entry) => among.has(entry)).length >= term.length;
+    const isSteady = meetingCount(term) >= Math.max(2, minPresence * calendar.count(periodOf(term)));
+    // Minutes note the absence of those who were expected.
+    const wasMissed = term.length >= rules.series && term.some(isAbsent);
+    return (isAtEnd && isSteady) || wasMissed || 2 * term.filter((entry) => among.has(entry)).length >= term.length;
   };
   const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
   return { terms: new Map(Array.from(terms, ([person, own]) => [person, own.map(({ term }) => term)])), unknown };
+}
+
+/** A name in a sentence of apologies gets a low confidence. It is no longer doubtful once the person is a known member. */
+export function confirmedEntries({ terms }: Roster, confident: ReadonlySet<Entry>): Set<Entry> {
+  const isKnown = (term: readonly Entry[]): boolean =>
+    meetingCount(term.filter((entry) => confident.has(entry))) >= rules.series;
+  return new Set([...terms.values()].flat().filter(isKnown).flat());
 }
 
 /** Leaves out the terms in which the person is mostly listed as staff or as a guest. */
@@ -85,10 +99,7 @@ function candidatesOf(person: Person, voters: ReadonlySet<Entry>, calendar: Cale
 function onlookersAmong(frequent: readonly Candidate[], voters: ReadonlySet<Entry>): Set<Candidate> {
   const votesIn = Map.groupBy(voters, ({ meeting }) => meeting);
   const isActive = (entry: Entry): boolean =>
-    voters.has(entry) ||
-    entry.party !== null ||
-    ['chair', 'vice-chair'].includes(entry.role ?? '') ||
-    ['absent', 'excused', 'substituted'].includes(entry.status ?? '');
+    voters.has(entry) || entry.party !== null || ['chair', 'vice-chair'].includes(entry.role ?? '') || isAbsent(entry);
   const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
   const silent = frequent.filter(
     ({ term }) => !term.some(isActive) && term.flatMap(({ meeting }) => votesIn.get(meeting) ?? []).length >= minVotes,

@@ -1,5 +1,6 @@
 // Writes the people of a body, and links attendance, votes, dissent and elections to them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { lowConfidence } from '../../../extractors/confidence/low-confidence.ts';
 import { maskedName } from '../../../schemas/redacted-text.ts';
 import { replaceRows } from '../../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
@@ -12,7 +13,7 @@ import type { Entry } from './drafts.ts';
 import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
 import { linkPeople } from './linking.ts';
 import { entriesOfMentions } from './mentions.ts';
-import { rosterOf } from './roster.ts';
+import { confirmedEntries, rosterOf } from './roster.ts';
 import { writeOffices, writeRoster } from './term-writing.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -40,7 +41,8 @@ const idDigits = 12;
 export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
   const rows = db
     .prepare(
-      `SELECT a.id, a.meeting, m.date, a.name, a.party, a.role, a.status, a.person, a.person_reason FROM attendance a
+      `SELECT a.id, a.meeting, m.date, a.name, a.party, a.role, a.status, a.confidence, a.person, a.person_reason, a.confirmed
+        FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
         ORDER BY m.date, m.id, a.position`,
     )
@@ -68,10 +70,14 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     db.prepare(`SELECT * FROM people p WHERE ${peopleOf(group)}`).all(keyOf(group)),
     people.map((person) => personRow(group, person, mentioned.get(person.id) ?? [], roster.terms.has(person))),
   );
-  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ? WHERE id = ?');
+  const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ?, confirmed = ? WHERE id = ?');
+  const confident = new Set<Entry>(attendance.filter((_, at) => Number(rows[at]?.confidence) >= lowConfidence));
+  const confirmed = confirmedEntries(roster, confident);
   for (const [at, entry] of attendance.entries()) {
     const { id = null, reason = null } = links.get(entry) ?? {};
-    if (rows[at]?.person !== id || rows[at]?.person_reason !== reason) update.run(id, reason, entry.id);
+    const [old, isConfirmed] = [rows[at], Number(confirmed.has(entry))];
+    if (old?.person !== id || old.person_reason !== reason || old.confirmed !== isConfirmed)
+      update.run(id, reason, isConfirmed, entry.id);
   }
   writeMentions(
     db,
