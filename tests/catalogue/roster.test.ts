@@ -68,6 +68,26 @@ describe('the roster', () => {
     ]);
   });
 
+  it.each([
+    ['every meeting names the voters', 1, 0],
+    ['they are seldom named', 8, 1],
+  ])('judges a regular who never votes where %s', async (_, interval, member) => {
+    const items = [
+      item(1, 'Oars', {
+        votes: [
+          vote(
+            1,
+            rest.map((name) => ballot(name, null, 'no')),
+          ),
+        ],
+      }),
+    ];
+    const records = Array.from({ length: 8 }, (_, at) => meeting(at, board, at % interval === 0 ? { items } : {}));
+    expect(rowsOf(await catalogueOf(...records), "SELECT member FROM people WHERE name = 'Dan Quill'")).toEqual([
+      { member },
+    ]);
+  });
+
   it('finds a voter whom the attendance misses, and doubts one who is no member', async () => {
     const ballots = [ballot('Quill', null, 'no'), ballot('Resolution', null, 'no')];
     const items = [item(1, 'Oars', { votes: [vote(1, ballots, { mover: 'Cllr Finch', seconder: 'Carried' })] })];

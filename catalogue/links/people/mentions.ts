@@ -37,6 +37,7 @@ const rankOf = ({ mention = 'mover' }: Entry): number => ['elected', 'voter', 'm
 const tests: readonly ((mention: NameForm, listed: NameForm) => boolean)[] = [
   (mention, listed) => mention.key === listed.key,
   (mention, listed) => standsFor(mention, listed) || (fullness(mention) === 2 && omitsPart(mention, listed)),
+  (mention, listed) => fullness(listed) > 0 && standsFor(listed, mention),
   (mention, listed) => standsFor(listed, mention) || (fullness(listed) === 2 && omitsPart(listed, mention)),
   (mention, listed) => mention.key.split(' ').sort().join() === listed.key.split(' ').sort().join(),
   (mention, listed) => isClipped(mention, listed) || isClipped(listed, mention) || isRespelled(mention, listed),
@@ -46,7 +47,7 @@ const tests: readonly ((mention: NameForm, listed: NameForm) => boolean)[] = [
 function attendeeOf({ name, party, mention }: Entry, attendees: readonly Entry[]): Entry | undefined {
   const form = nameForm(name);
   // Someone who is elected need not be present, so a likeness to an attendee's name says less.
-  const fitting = (mention === 'elected' ? tests.slice(0, 2) : tests)
+  const fitting = (mention === 'elected' ? tests.slice(0, 3) : tests)
     .values()
     .map((test) =>
       attendees.filter((attendee) => {

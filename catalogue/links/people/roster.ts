@@ -21,11 +21,8 @@ interface Candidate {
 /** Share of the meetings between a person's first and last that list a member. A frequent visitor has less. */
 const minPresence = 0.5;
 
-/** Named votes and motions in a person's meetings, after which it is telling that none is theirs. */
-const minVotes = 10;
-
-/** More silent regulars than this are back benchers rather than staff. */
-const maxOnlookers = 5;
+/** A regular is no member if a member would have voted or moved by now with this probability. */
+const tellingSilence = 0.99;
 
 const isAbsent = ({ status = '' }: Entry): boolean => ['absent', 'excused', 'substituted'].includes(status);
 
@@ -97,15 +94,16 @@ function candidatesOf(person: Person, voters: ReadonlySet<Entry>, calendar: Cale
 
 /** Where the minutes name voters and movers, a clerk or manager shows by never voting and never being listed as absent. */
 function onlookersAmong(frequent: readonly Candidate[], voters: ReadonlySet<Entry>): Set<Candidate> {
-  const votesIn = Map.groupBy(voters, ({ meeting }) => meeting);
   const isActive = (entry: Entry): boolean =>
     voters.has(entry) || entry.party !== null || ['chair', 'vice-chair'].includes(entry.role ?? '') || isAbsent(entry);
-  const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
-  const silent = frequent.filter(
-    ({ term }) => !term.some(isActive) && term.flatMap(({ meeting }) => votesIn.get(meeting) ?? []).length >= minVotes,
+  // In a large council, or where only opponents are named, the typical member is seldom named either.
+  const rates = frequent.map(
+    ({ term }) => meetingCount(term.filter((entry) => voters.has(entry))) / meetingCount(term),
   );
-  // In a large council, many members never move anything.
-  return new Set(voting.length >= silent.length && silent.length <= maxOnlookers ? silent : []);
+  const typical = rates.sort((one, other) => one - other)[(rates.length - 1) >> 1] ?? 0;
+  return new Set(
+    frequent.filter(({ term }) => !term.some(isActive) && 1 - (1 - typical) ** meetingCount(term) >= tellingSilence),
+  );
 }
 
 function isUnknown(person: Person, hasAttendance: boolean): boolean {

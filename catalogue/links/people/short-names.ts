@@ -58,7 +58,7 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
         else links.push({ entry, draft: only, reason: reasonFor(draft.form, entry, only) });
       }
     }
-    const own = new Set(ownEntries(unmatched, all.length, namesakes.length > 0, calendar));
+    const own = new Set(ownEntries(unmatched, namesakes, calendar));
     if (own.size > 0)
       result.people.push(
         draftOf(
@@ -164,19 +164,16 @@ function isWithin(entry: Entry, period: Period, slack: number): boolean {
 
 /**
  * Of the entries that fit nobody, those that are a person of their own: all in one term, and none in a list that prints
- * the name twice. Beside a fuller name, they must also recur, and be more than a few of the short name's `total` entries.
+ * the name twice. Beside a fuller name, they must also recur, and more often than a list repeats a member by mistake.
  */
-function ownEntries(
-  entries: readonly Entry[],
-  total: number,
-  hasNamesake: boolean,
-  calendar: Calendar,
-): readonly Entry[] {
+function ownEntries(entries: readonly Entry[], namesakes: readonly Draft[], calendar: Calendar): readonly Entry[] {
   const doubled = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(({ length }) => length > 1);
   if (doubled.length > rules.outvotedPart * meetingCount(entries)) return [];
   const terms = termsOf(entries, calendar);
   const [term = [], second] = terms.length > 1 ? terms.filter((one) => meetingCount(one) > 1) : terms;
   if (second !== undefined || (terms.length > 1 && term.length === 0)) return [];
   const own = [...term, ...entries.filter(({ date }) => date === null)];
-  return hasNamesake && meetingCount(own) < Math.max(rules.series, rules.outvotedPart * total) ? [] : own;
+  const met = namesakes.filter(({ meetings }) => own.some(({ meeting }) => meetings.has(meeting)));
+  const needed = Math.max(rules.series, ...met.map(({ meetings }) => rules.outvotedPart * meetings.size));
+  return namesakes.length > 0 && meetingCount(own) < needed ? [] : own;
 }

@@ -9,6 +9,7 @@ import {
   roster as rosterTable,
 } from '../../tables/terms.ts';
 import { byFrequency } from '../frequency.ts';
+import { rules } from '../rules.ts';
 import { textOrNull } from '../values.ts';
 import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
 import { type OfficeTerm, officeRoles, officeTerms, type Sighting } from './offices.ts';
@@ -42,7 +43,7 @@ export function writeOffices(db: DatabaseSync, group: Group): void {
   replaceRows(db, officeTable, old.all(keyOf(group)), rows);
 }
 
-/** A visitor who chairs another organization does not chair this body. */
+/** A visitor who chairs another organization does not chair this body, and an official who came once holds no office in it. */
 function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
   const rows = db.prepare(
     `SELECT e.person, m.id AS meeting, m.date AS date, e.office, NULL AS role, i.id AS item, e.id AS id
@@ -54,7 +55,8 @@ function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
       FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id JOIN people p ON p.id = a.person
       WHERE ${meetingsOf(group)} AND m.preferred AND +a.status NOT IN ('absent', 'excused', 'substituted')
         AND (a.role IN (SELECT value FROM json_each('${JSON.stringify(officeRoles)}')) OR a.title IS NOT NULL AND a.role <> 'guest')
-        AND NOT p.ambiguous AND (p.member OR a.role IN ('staff', 'secretary', 'keeper-of-minutes', 'teller'))
+        AND NOT p.ambiguous AND (p.member OR a.role IN ('staff', 'secretary', 'keeper-of-minutes', 'teller')
+          AND (p.first_date IS NOT p.last_date OR (SELECT count(*) FROM meetings m WHERE ${meetingsOf(group)}) <= ${rules.series}))
       ORDER BY date, id`,
   );
   return rows.all(keyOf(group)).map((row) => ({
