@@ -143,8 +143,9 @@ function chooser(
         (isVisitor(entry) || !facts.get(term)?.isVisitor) &&
         (entry.mention !== undefined || facts.get(term)?.isListed),
     );
-    const likely =
-      possible.some(isMember) && !isVisitor(entry) ? possible.filter((term) => !isOccasional(term)) : possible;
+    // A list that repeats a member's name does not mean a namesake who came once.
+    const hasMember = possible.some(isMember) || present.some(({ meetings }) => meetings.size > rules.series);
+    const likely = hasMember && !isVisitor(entry) ? possible.filter((term) => !isOccasional(term)) : possible;
     const nearest = [0, rules.termSlackDays]
       .map((slack) => likely.filter(({ period }) => period !== null && isWithin(entry, period, slack)))
       .find(({ length }) => length > 0);
