@@ -2,6 +2,7 @@ import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, describe, expect, it } from 'vitest';
 import { recordRows } from '../../catalogue/rows/record-rows.ts';
+import { linkTables } from '../../catalogue/tables/tables.ts';
 import { textOfCell } from '../../exports/csv/csv.ts';
 import { exportLimits } from '../../exports/limits.ts';
 import { exportedTables } from '../../exports/tabular/gathering.ts';
@@ -50,7 +51,7 @@ async function expectedRows(table: string): Promise<Record<string, unknown>[]> {
   return rows.flatMap(([, some]) => some.map((row: object) => ({ ...row })));
 }
 
-const own = exportedTables.filter(({ name }) => !['bodies', 'people', 'cases'].includes(name));
+const own = exportedTables.filter(({ name }) => !linkTables.some((table) => table.name === name));
 const without = (row: object, columns: readonly string[]) =>
   Object.fromEntries(Object.entries(row).filter(([name]) => !columns.includes(name)));
 

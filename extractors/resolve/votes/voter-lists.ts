@@ -77,6 +77,9 @@ function underLabel(label: Cue<BallotOption>, previous: VoterList | undefined, s
   const printed = sliceOf(layout.text, label);
   const [gap = '', figure, unit] = afterLabel.exec(layout.text.slice(label.end, label.end + labelReach)) ?? [];
   const before = { start: Math.max(setting.item.start, label.start - labelReach), end: label.start };
+  // In "Member  Aye  Nay  Abstain⏎Ek  X", the last head of a table does not label the name that begins the next row.
+  const followsCue = setting.cues.some(({ end }) => end === label.start - 1 && layout.text[end] !== '\n');
+  if (gap.includes('\n') && !gap.includes(':') && (followsCue || layout.text[label.start - 1] === '\t')) return [];
   const counted = countBefore(before, setting);
   const isMarked = /[:=–—([\t\n-]/u.test(gap);
   const isCapitalised = /^\p{Lu}/u.test(printed);
