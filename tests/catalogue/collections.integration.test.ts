@@ -12,10 +12,10 @@ const scorer = path.join(shared, 'eval', 'check-archive.py');
 describe.skipIf(!whereShared(collections, scorer))('whole archives (skipped where ../shared is absent)', () => {
   // Each floor is about three points under today's score.
   it.each([
-    ['alslevnord', 80],
-    ['arrowhead', 80],
-    ['nkc', 80],
-    ['taquari', 80],
+    ['alslevnord', 97],
+    ['arrowhead', 97],
+    ['nkc', 95],
+    ['taquari', 88],
   ])('%s scores at least %i', async (name, floor) => {
     const store = path.join(testFolder(), 'store');
     const files = path.join(collections, name, 'files');

@@ -105,7 +105,10 @@ describe('the example queries', () => {
   });
 });
 
-it.each(views.map(({ name }) => name).filter((name) => name !== 'documents_to_check'))('%s has rows', (name) => {
+/** The town's minutes are read without doubts. */
+const doubts = ['documents_to_check', 'unknown_voters'];
+
+it.each(views.map(({ name }) => name).filter((name) => !doubts.includes(name)))('%s has rows', (name) => {
   expect(rowsOf(catalogue, `SELECT * FROM ${name}`).length).toBeGreaterThan(0);
 });
 
