@@ -105,8 +105,12 @@ export async function assistDocument(id: string, assistance: Assistance): Promis
   for (const request of result.splitInVain) await forgetSplit(store, fileId, request);
   await appendOnce(store, meeting, result.input);
   await rebuilder.rebuild(id);
-  const outcome = outcomeOf(await currentRecord(store, id), result.failed);
-  if (wasBilled && !isEndpointFailure(outcome.failure)) assistance.useless?.count(outcome.status === 'applied');
+  const record = await currentRecord(store, id);
+  const outcome = outcomeOf(record, result.failed);
+  // A letter or a poster rightly gets an empty answer. Such files are graded worst, so they are sent first.
+  const isNoMinutes = outcome.status === 'rejected' && record.documentKind === 'other';
+  if (wasBilled && !isNoMinutes && !isEndpointFailure(outcome.failure))
+    assistance.useless?.count(outcome.status === 'applied');
   return outcome;
 }
 

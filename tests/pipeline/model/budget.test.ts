@@ -1,5 +1,5 @@
 // What a run may cost, measured by what a scripted endpoint would bill.
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { noMetadata } from '../../../extractors/sources/metadata/state.ts';
 import { appendInput } from '../../../pipeline/inputs/repository.ts';
 import { putArchiveMask } from '../../../pipeline/masks/repository.ts';
@@ -7,6 +7,7 @@ import { revertDocument } from '../../../pipeline/model/assist.ts';
 import { Budget } from '../../../pipeline/model/budget.ts';
 import { openClient } from '../../../pipeline/model/client.ts';
 import type { RequestSettings } from '../../../pipeline/model/settings.ts';
+import { UselessAnswers } from '../../../pipeline/model/useless-answers.ts';
 import { type Reading, readWithModel } from '../../../teaching/reading/run.ts';
 import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
 import { answerTo, archiveOf, minutes, settings } from './samples.ts';
@@ -117,6 +118,15 @@ describe('useless answers', () => {
     expect(yearsIn(received).size).toBe(3);
     await run();
     expect(yearsIn(received).size).toBe(4);
+  });
+
+  it('do not include an empty answer for a file that is no minutes', async () => {
+    const poster = ['!Summer fair', 'Come to the village green for cakes, games and music. Everybody is welcome.'];
+    const { run } = await against(() => good('#99 Previous minutes Duck pond Ada Finch'), [poster]);
+    const useless = new UselessAnswers();
+    const count = vi.spyOn(useless, 'count');
+    expect(await run({ useless })).toMatchObject({ documents: { rejected: 1 } });
+    expect(count).not.toHaveBeenCalled();
   });
 
   it('of a model that only thinks cost two requests a document', async () => {
