@@ -151,8 +151,17 @@ function withRoll(given: readonly Vote[], roll: Roll, context: VoteContext): rea
     within.filter((vote) => isCounted(read(vote, context).facts)).length > 1
   )
     return given;
+  if (parts.some((part) => isRemark(roll, part, context))) return given;
   const vote = parts.length > 0 ? joined(parts, roll, context) : newVote(roll, context);
   return vote ? [...votes.filter((each) => !parts.includes(each)), vote] : given;
+}
+
+/** "Ek was opposed because of the cost. The motion was lost, 3 to 4." reports the debate, and lists no side of the vote. */
+function isRemark({ lists, end }: Roll, vote: Vote, context: VoteContext): boolean {
+  const { printed } = read(vote, context);
+  const isTooFew = ({ option, voters }: VoterList): boolean =>
+    voters.length < (printed[countedAs(option) ?? 'absent'] ?? 0);
+  return end < hull(textOf(vote)).end && lists.every((list) => list.form === 'verb' && isTooFew(list));
 }
 
 /** "Amendment 1: adopted unanimously. Amendment 2: rejected, with the votes against of Ek." are two votes. */
