@@ -47,7 +47,7 @@
       ballots: Dahl no | Falk no
       results: pass
     - en: Holm moved to sell the ferry, seconded by Lund. Councillor Falk was opposed because the price was low. The motion was lost (2 for, 3 against).
-      ballots: '-'
+      ballots: "-"
       counts: 2 yes, 3 no
     - en: Holm moved to sell the ferry, seconded by Lund. Motion carried 3-2. Aldermen Falk and Dahl voted in the negative.
       ballots: Dahl no | Falk no
