@@ -46,7 +46,7 @@ const tests: readonly ((mention: NameForm, listed: NameForm) => boolean)[] = [
 
 function attendeeOf({ name, party, mention }: Entry, attendees: readonly Entry[]): Entry | undefined {
   const form = nameForm(name);
-  // Someone who is elected need not be present, so a likeness to an attendee's name says less.
+  // Someone who is elected need not be present, so a similar name among the attendees is weaker evidence.
   const fitting = (mention === 'elected' ? tests.slice(0, 3) : tests)
     .values()
     .map((test) =>
