@@ -6,6 +6,7 @@ import type { PreparedText } from '../outline/prepared-text.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import { type Bag, type BagName, bagOf } from './features/bags.ts';
 import { type DescribedParagraph, layoutFeatures } from './features/layout.ts';
+import { numberFeatures } from './features/numbers.ts';
 import { listMatches, type Marked } from './features/word-lists.ts';
 import { capitalShare, magnitude, tokenFeatures, wordFeatures, wordKey } from './features/words.ts';
 import { isSentence, paragraphsOf, type Sentence, sentencesOf, type Token } from './tokens.ts';
@@ -40,11 +41,8 @@ export function* windowsOf(segmented: PreparedText): Generator<Window> {
     const tokens = own.flatMap((sentence) => sentence.tokens);
     const words = tokens.map(({ start, end }) => wordKey(segmented.folded.slice(start, end).trim()));
     const print = tokenFeatures(tokens, words, segmented.layout.text);
-    mark(
-      print,
-      tokens,
-      own.flatMap((sentence) => listMatches(segmented, sentence)),
-    );
+    const matches = own.map((sentence) => listMatches(segmented, sentence));
+    mark(print, tokens, [...matches.flat(), ...numberFeatures(segmented.layout.text, own, matches)]);
     const capitals = `capitals=${capitalShare(tokens, segmented.layout.text)}`;
     const sentence = own.flatMap((each, i) => each.tokens.map(() => i));
     const layout = own.map((each) => [

@@ -20,7 +20,7 @@ ROLE_WEIGHTS = {
     "earlierDecision": 0.6,
     "amount": 0.3,
 }
-ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7, "kind": 1.0}
+ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7, "kind": 1.5}
 OTHER_ROLES, OTHER_ATTRIBUTES = 0.8, 0.25
 COVERAGE_WEIGHT = 0.2
 # Of the teachers' attributes against labelled ones.

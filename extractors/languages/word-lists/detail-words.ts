@@ -1,4 +1,4 @@
-// The schema of details.yaml: the details of a decision. They locate no decision, and the tagger does not see them.
+// The schema of details.yaml: the details of a decision. They locate no decision. The tagger sees those about money and elections.
 import * as z from 'zod';
 import { amountKind } from '../../../schemas/decision.ts';
 import { phrases } from './list-schemas.ts';
