@@ -50,13 +50,25 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const ruled = decision.candidate?.verdict?.annotation;
     const related = decision.candidate?.verdict?.related ?? [];
     if (ruled?.role !== 'decision' || related.some((each) => isAboutAnother(each, decision, context))) return decision;
-    const isWon = votesOn(decision, decisions[i + 1], context).some(({ result }) => result === 'pass');
+    const votes = votesOn(decision, decisions[i + 1], context);
+    const isWon = votes.some(({ result }) => result === 'pass');
     // "RESULT: POSTPONED [2 TO 1]" below a motion: the vote was on that result.
     const hasResult = ruled.rule === 'decision-label' && (ruled.outcomeWords?.start ?? 0) >= decision.end;
     // "1. Noted. 2. Postponed.": the later words are on another point.
     const isSettled = isMoved(decision, segmented)
       ? isWon && !hasResult
       : isWon || reportedOutcome(decision, segmented) === decision.outcome;
+    // "The proposal fell. The plan was then approved.": the rules' lost vote was on a rival.
+    const last = sentencesIn(segmented.layout.text, decision, segmented.lexicon).at(-1) ?? decision;
+    const isApprovedLater =
+      carried.has(decision.outcome) &&
+      (ruled.outcomeWords?.start ?? Infinity) < last.end &&
+      votes.every(({ end }) => end <= last.start) &&
+      (last.start > decision.start
+        ? approves([last], segmented) && !isMoved(last, segmented)
+        : carried.has(reportedOutcome(last, segmented)));
+    if (ruled.outcome === 'rejected' && isApprovedLater)
+      return { ...decision, rival: { start: ruled.start, end: Math.max(ruled.start, last.start) } };
     if (
       ruled.outcome === 'rejected' ||
       (!isSettled && (ruled.outcome === 'withdrawn' || ruled.outcome === 'postponed'))

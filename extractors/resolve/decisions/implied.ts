@@ -105,7 +105,9 @@ export function votedMotionCounts(decisions: readonly Decision[], context: Decis
   for (const [i, vote] of context.votes.entries()) {
     const paragraph = hull(spansIn(layout.blocks, vote));
     const since = Math.max(context.votes[i - 1]?.end ?? 0, itemAround(vote, context).start);
-    const own = { start: Math.min(vote.start, since), end: paragraph.end };
+    // With another vote in the paragraph, the text after this one belongs to the next motion.
+    const isLast = (context.votes[i + 1]?.start ?? Infinity) >= paragraph.end;
+    const own = { start: Math.min(vote.start, since), end: isLast ? paragraph.end : vote.end };
     const leadsIn = /[,:]/u.test(layout.text.charAt(paragraph.end - 1));
     // The result of a motion is joined to its label or amendment later.
     const isJoined = spansIn(decisions, itemAround(vote, context)).some(
@@ -113,7 +115,7 @@ export function votedMotionCounts(decisions: readonly Decision[], context: Decis
     );
     if (vote.result !== 'pass' || leadsIn || isJoined || found.some((each) => overlap(each, own) > 1)) continue;
     const [best] = spansIn(candidates, paragraph)
-      .filter(({ start }) => start >= own.start)
+      .filter(({ start }) => start >= own.start && start < own.end)
       .sort((a, b) => b.probability - a.probability);
     const isMain = best && !isOnAnother('', sliceOf(folded, paragraph), lexicon);
     if (isMain && !lacksSubject(sliceOf(folded, best), lexicon)) found.push(decisionAt(best, segmented));
