@@ -1,18 +1,16 @@
 // Fits the trees that rescore candidates, on what the teachers predict for documents that they did not train on.
-import fs from 'node:fs/promises';
-import path from 'node:path';
 import { minSimilarity } from '../evaluation/wording.ts';
 import { overlap, spanDice } from '../extractors/annotations/spans.ts';
 import type { Candidate } from '../extractors/tagger/decode/candidates.ts';
 import type { Tagging } from '../extractors/tagger/decode/choice.ts';
 import type { Labels } from '../extractors/tagger/labels.ts';
-import { described, rescoredRoles, rescoreRole } from '../extractors/tagger/rescore/rescore.ts';
-import { baseScore, type Forest, forest } from '../extractors/tagger/rescore/trees.ts';
+import { described, type RescoredRole, rescoredRoles, rescoreRole } from '../extractors/tagger/rescore/rescore.ts';
+import { baseScore, type Forest } from '../extractors/tagger/rescore/trees.ts';
+import { fitForests } from './forests.ts';
 import type { HeldOut } from './held-out.ts';
-import { runPython } from './python.ts';
 
 export interface Rescoring {
-  readonly forests: Readonly<Record<string, Forest>>;
+  readonly forests: Readonly<Partial<Record<RescoredRole, Forest>>>;
   /** Each is rescored by trees that did not see its fold. */
   readonly heldOut: readonly HeldOut[];
 }
@@ -22,8 +20,7 @@ const inventedWeight = 0.4;
 const fullyCounted = 30;
 
 export async function fitRescoring(tagged: readonly HeldOut[], python: string, run: string): Promise<Rescoring> {
-  const forests: Record<string, Forest> = {};
-  const [rowsFile, forestsFile] = [path.join(run, 'rows.json'), path.join(run, 'forests.json')];
+  const forests: Partial<Record<RescoredRole, Forest>> = {};
   let heldOut = tagged;
   for (const role of rescoredRoles) {
     const rows = heldOut.flatMap((each) => {
@@ -35,13 +32,10 @@ export async function fitRescoring(tagged: readonly HeldOut[], python: string, r
         return { fold, weight, features, base: baseScore(candidate.probability), target: credit(candidate, labels) };
       });
     });
-    await fs.writeFile(rowsFile, JSON.stringify(rows));
-    await runPython(python, 'forests.py', rowsFile, forestsFile);
-    const fitted = forest.array().parse(JSON.parse(await fs.readFile(forestsFile, 'utf8')));
-    const whole = forest.parse(fitted.at(-1));
+    const { whole, byFold } = await fitForests(rows, role, python, run);
     forests[role] = whole;
     heldOut = heldOut.map((each): HeldOut => {
-      const rescored = (tagging: Tagging) => rescoreRole(tagging, role, fitted[each.fold] ?? whole).candidates;
+      const rescored = (tagging: Tagging) => rescoreRole(tagging, role, byFold[each.fold] ?? whole).candidates;
       return {
         ...each,
         candidates: rescored(each),

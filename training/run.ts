@@ -9,16 +9,14 @@ import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { modelFolder } from '../pipeline/tagger/model-files.ts';
 import type { Network } from '../pipeline/tagger/network.ts';
-import { crossValidate } from './cross-validation.ts';
 import { allDocuments, folds, type TrainingDocument } from './data/corpus.ts';
 import { listOwnGold, type OwnGold } from './data/own-gold.ts';
 import { outputLayout, writeExample } from './examples.ts';
-import { tagHeldOut } from './held-out.ts';
+import { fitToTeachers } from './fitting.ts';
 import { type Fitted, installedFit, networkIn, writeFit } from './model-folder.ts';
 import { commandWithSources, runCommand, type Sources } from './options.ts';
 import { runPython } from './python.ts';
 import { forContinuing, recipeFor } from './recipe.ts';
-import { fitRescoring } from './rescoring.ts';
 import { prepareRun } from './run-folder.ts';
 
 interface Options extends Sources {
@@ -97,13 +95,11 @@ async function distil(run: string, documents: readonly TrainingDocument[], optio
       return networkIn(folder);
     }),
   );
-  const [plain] = await Promise.all([tagHeldOut(documents, teachers), trainNetwork(run, 'student', options)]);
-
-  const { forests, heldOut } = await fitRescoring(plain, options.python, run);
-  const { table, report, misses } = await crossValidate(plain, heldOut);
-  await fs.writeFile(path.join(run, 'misses.jsonl'), misses.map((miss) => `${JSON.stringify(miss)}\n`).join(''));
-  console.log(`\n${report}\n\nThe errors are listed in ${path.join(run, 'misses.jsonl')}.`);
-  return { forests, table };
+  const [fitted] = await Promise.all([
+    fitToTeachers(documents, teachers, options.python, run),
+    trainNetwork(run, 'student', options),
+  ]);
+  return fitted;
 }
 
 function atLeast(min: number): (text: string) => string {

@@ -3,6 +3,7 @@ recommendations: ['*indstilling*', som (indstillet|anbefalet), det indstillede, 
 motions: ['*forslag*', som foreslået]
 following: [følgende, nedenstående]
 preceding: [ovenstående, ovennævnte]
+demonstratives: [denne, dette, disse]
 moving: [foreslog, foreslår, foreslås, (stillede|stiller|fremsatte|fremsætter) … *forslag*, 'forslag [#] (om|:)',
   indstiller, indstillede, indstilles]
 substance: [at, om]
@@ -46,14 +47,10 @@ breakdown: [fordelt, fordeles, heraf, hvoraf, finansiere*, budgetlægges, dække
 rates: [
   (pr.|pr|per|/) (medlem|person|husstand|matrikel|parcel|lejemål|lejlighed|time|ton|m2|kvm|stk|barn|elev|deltager|andel|grund),
   '(pr.|pr|per|/) (*time|gang|dag|*dag|læs|favn|meter|indbygger|hl)', '(i|om) (timen|dagen)']
-per: [pr., pr, per]
-ranges: [til]
 former: [fra, i stedet for, over, under, mod]
 committees: ['*udvalg', '*udvalget', '*nævn', '*nævnet', '*kommission', '*kommissionen']
 superiors: [byrådet, kommunalbestyrelsen, borgerrepræsentationen, regionsrådet, sognerådet, amtsrådet, økonomiudvalget,
   generalforsamlingen]
-requests: [(fremlægges|fremlægge) for, forelægges, forelægge, søge, søger, søges, ansøge, ansøger, ansøges, anmode*,
-  (indstille*|anbefale*) (til|over for|overfor), anbefaler, anbefales, oversende*, videresende*, sendes til]
 cents: [øre]
 magnitudeLinks: []
 repetitions: []

@@ -4,6 +4,7 @@ recommendations: [recommendation*, as (recommended|proposed|outlined|set out|det
 motions: [motion, motions, proposal, proposition, resolution, the amendment]
 following: [following, below]
 preceding: [above, above-mentioned, aforementioned, foregoing]
+demonstratives: [this, these]
 moving: [moved, moves, motioned, '(made|makes|make|offered|put forward) [a|the] motion', motion (to|that|by|from|for),
   'motion [was] [duly] (made|offered)', 'motion:', proposed, proposes, 'proposal (to|that|:)', be it resolved]
 substance: [to, that, approving, authorizing, authorising, accepting, adopting, appointing, awarding]
@@ -72,14 +73,10 @@ breakdown: [of which, 'including [*] (check|cheque)', (funded|financed|met|paid|
 rates: [
   (per|a|an|each|/) (hour|hr|member|person|head|household|unit|lot|student|adult|child|mile|acre|foot|metre|gallon|litre|night|day|ton|load|share|ticket),
   each]
-per: [per]
-ranges: [to]
 former: [from, instead of, rather than, over, under, above, below, more than, less than, 'vat [of]', including, incl.,
   inc.]
 committees: ['*committee', subcommittee, working (group|party)]
 superiors: [council, cabinet, board, general meeting]
-requests: [ask, asks, asked, request, requests, requested, recommend, recommends, recommended, recommendation to,
-  (apply|submitted|forwarded|referred|put) to]
 cents: [cents, cent, pence]
 magnitudeLinks: []
 repetitions: [times, x]

@@ -17,10 +17,10 @@ const versions = {
   'lay out': '19',
   split: '8',
   segment: '20',
-  extract: '20',
-  tag: `16 ${checksums['network.onnx']}`,
+  extract: '21',
+  tag: `17 ${checksums['network.onnx']}`,
   annotate: '15',
-  assemble: '13',
+  assemble: '14',
   validate: '14',
   emit: '4',
 };

@@ -3,7 +3,7 @@ import { asItems, inFirstItem, reader } from './minutes-frames.ts';
 import { attachments, list } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 6, [
+testFacts(import.meta.filename, 5, [
   ...rows('da', reader('da', inFirstItem, attachments), [
     [
       '!Bilag\n\nBilag 1: Samlede høringssvar\n\nNotat (påført 07.04.2025)',

@@ -3,7 +3,7 @@ import { inFirstItem, reader } from './minutes-frames.ts';
 import { attachments } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 9, [
+testFacts(import.meta.filename, 10, [
   ...rows('da', reader('da', inFirstItem, attachments), [
     ['Beretningen vedlægges dette referat.', '1: Beretningen'],
     ['Formandsberetningen 2022 af Anna Holm, F25 er særskilt vedlagt', '1: Formandsberetningen 2022'],

@@ -20,7 +20,7 @@ function sentences(language: FrameName, title: string, table: [string, string][]
   ];
 }
 
-testFacts(import.meta.filename, 2, [
+testFacts(import.meta.filename, 1, [
   ...sentences('en', 'Apologies', [
     ['Oskar Lind and Nora Falk were unable to attend.', two],
     ['Cllr Oskar Lind had made an apology as he was away. Cllr Nora Falk apologised too.', two],

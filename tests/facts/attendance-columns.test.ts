@@ -3,7 +3,7 @@ import { asAttendance, reader } from './minutes-frames.ts';
 import { list, people, statuses } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 5, [
+testFacts(import.meta.filename, 3, [
   ...rows('en', reader('en', asAttendance, people), [
     [
       [

@@ -3,7 +3,7 @@ import { asAttendance, belowHeader, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 3, [
+testFacts(import.meta.filename, 2, [
   ...rows('en', reader('en', asAttendance, people), [
     [
       [

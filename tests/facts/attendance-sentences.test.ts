@@ -3,7 +3,7 @@ import { asAttendance, belowHeader, reader } from './minutes-frames.ts';
 import { list, people, statuses } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 4, [
+testFacts(import.meta.filename, 3, [
   ...rows('da club', reader('da club', belowHeader, people), [
     ['1. Valg af dirigent\nDirigent Anna Holm\n\n2. Havnen\n…', 'Anna Holm present chair'],
     [

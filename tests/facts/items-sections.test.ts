@@ -24,7 +24,7 @@ const inNorwegianCase: Template = (text) => {
 const inElection: Template = (text) => asItems(`!1. Val\n${text}\n\n!2. {topic}\n…`);
 const candidates = 'Anna Holm  Omval 1 år\nBo Ek  Nyval 2 år';
 
-testFacts(import.meta.filename, 3, [
+testFacts(import.meta.filename, 2, [
   ...rows('da', reader('da', inFirstItem, labelledSections), [
     [
       [

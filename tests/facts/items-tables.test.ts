@@ -3,7 +3,7 @@ import { asItems, inFirstItem, reader } from './minutes-frames.ts';
 import { decisionTexts } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 0, [
+testFacts(import.meta.filename, 1, [
   ...rows('en', reader('en', asItems, decisionTexts), [
     [
       [

@@ -16,7 +16,7 @@ const dated =
   (text) =>
     asHeader(`${text}\n\n${date}`);
 
-testFacts(import.meta.filename, 9, [
+testFacts(import.meta.filename, 12, [
   ...rows('en date', reader('en', asHeader, field('date')), [
     ['ACORNDB BOARD MEETING\n\nTuesday, 8 December 2015\n\nApproved by Board, January 7th, 2016', '2015-12-08'],
     ['MINUTES OF THE ANNUAL MEETING\n\n12 – 13 September 1995', '1995-09-12'],

@@ -119,7 +119,7 @@ const oldDecisions: [FrameName, string, string][] = [
 const inOldMinutes: Template = (text) => `${belowTitle('2.3.1893')}\n\n!3. Budget\n${text}`;
 const lastDecisions = ({ items }: MinutesRecord) => items.at(-1)?.decisions.map(({ text, outcome }) => [text, outcome]);
 
-testFacts(import.meta.filename, 0, [
+testFacts(import.meta.filename, 3, [
   ...shortYears.map(
     ([code, header, text, expected]): Case => [
       `${code}: ${header} / ${text}`,

@@ -20,11 +20,14 @@ ROLE_WEIGHTS = {
     "earlierDecision": 0.6,
     "amount": 0.3,
 }
-ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7, "kind": 1.5}
+# Sums are few, and the words that give their kind lie outside them. With a low weight the network hardly learns it.
+ATTRIBUTE_WEIGHTS = {"outcome": 2.5, "status": 1.2, "result": 1.0, "office": 0.7, "kind": 4.0}
 OTHER_ROLES, OTHER_ATTRIBUTES = 0.8, 0.25
 COVERAGE_WEIGHT = 0.2
 # Of the teachers' attributes against labelled ones.
 TAUGHT_WEIGHT = 0.7
+# The teachers are too unsure of these, so the student learns them from the labels alone.
+UNTAUGHT = {"kind"}
 
 
 def span_probabilities(scores: Tensor) -> tuple[Tensor, Tensor]:
@@ -66,7 +69,7 @@ def loss_of(scores: Tensor, coverage: Tensor, window: Window, outputs: Outputs) 
         errors = functional.cross_entropy(
             means[:, own], window.spans[:, 2 + i], ignore_index=-1, reduction="sum", label_smoothing=0.02
         )
-        if window.taught:
+        if window.taught and name not in UNTAUGHT:
             spans, values = window.taught[i]
             taught = functional.cross_entropy(span_means(totals[:, own], spans), values, reduction="sum")
             errors = errors + TAUGHT_WEIGHT * taught

@@ -4,14 +4,13 @@ import type { Amount, DecisionPart } from '../../../schemas/record.ts';
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { hull, itemSpan, sharedLength, united } from '../../annotations/spans.ts';
+import { moneyIn } from '../../parse/amounts/amounts.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { amountsIn } from './amount-kinds.ts';
 import { countedOnce, isListed, isPossible, isSure, type Sum, undecided } from './counted-once.ts';
 import { localCurrency, onlyCurrency } from './currency.ts';
-import { cite, type Place, passagesOf, wordsIn } from './place.ts';
+import { cite, type Place, passagesOf } from './place.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
 import { printedAt } from './typed.ts';
-import { type WordedSum, wordedSums } from './worded-sums.ts';
 import { detailWords, hasCue } from './words.ts';
 
 /** A decision, with what its source has read for it. */
@@ -20,17 +19,19 @@ export interface Reading {
   readonly operative: readonly DecisionPart[];
   /** The sums that a language model points at. */
   readonly marked: DecisionAnnotation['amounts'] | undefined;
+  /** A reviewer has marked it, so the tagger may have read its sums as those of a report. */
+  readonly isAdded: boolean;
 }
 
 /** Confidence 1 is kept for a kind that a person has given. */
 const maxConfidence = 0.99;
 const modelConfidence = 0.9;
-/** How far the tagger's agreement can raise the confidence of a kind that the words give. */
-const taggerShare = 0.2;
-/** The tagger's probability of expenditure below which it contradicts the words, and from which it confirms them. */
-const taggerBounds = { contradicts: 0.15, confirms: 0.6 } as const;
-/** In a decision of up to so many words, the word lists are right more often than a tagger that contradicts them. */
-const maxPlainWords = 60;
+/** The tagger's probability of expenditure from which a sum is doubtful, and from which it counts, by where it stands. */
+const limits = {
+  decision: { doubtful: 0.12, sure: 0.68 },
+  list: { doubtful: 0.2, sure: 0.65 },
+  report: { doubtful: 0.35, sure: 0.85 },
+} as const;
 
 /** Given the decisions of an item in printed order, returns the amounts of each. */
 export function amountsOf(decisions: readonly Reading[]): Amount[][] {
@@ -39,21 +40,16 @@ export function amountsOf(decisions: readonly Reading[]): Amount[][] {
     const [first] = neighbours;
     if (!first) continue;
     const { segment, barred } = first.place;
-    const worded = neighbours.map(({ place, operative }) => wordedSums(place, operative));
-    const claims = neighbours.map((each, i) => [
-      ...ownSpans(each),
-      ...(each.marked?.length ? each.marked : (worded[i] ?? [])),
-    ]);
+    const claims = neighbours.map((each) => [...ownSpans(each), ...(each.marked ?? [])]);
     // Only the item is searched, because another one may be closed to the public.
     const text = united([itemSpan(segment), ...neighbours.flatMap(ownSpans)]);
-    const marked = [...neighbours.flatMap((each) => each.marked ?? []), ...worded.flat()];
+    const marked = neighbours.flatMap((each) => each.marked ?? []);
     const candidates = [...new Set(neighbours.flatMap(({ place }) => place.candidates ?? []))];
     for (const sum of text.flatMap((span) => sumsIn(span, marked, { ...first.place, candidates }))) {
       const owners = neighbours.filter((_, i) => sharedLength([sum], claims[i] ?? []) > 0);
       const isOwn = owners.length > 0;
       const nearest = isOwn || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, neighbours);
-      for (const owner of nearest ? [nearest] : owners)
-        found.get(owner)?.push(withKind(sum, isOwn, owner, worded[neighbours.indexOf(owner)] ?? []));
+      for (const owner of nearest ? [nearest] : owners) found.get(owner)?.push(withKind(sum, isOwn, owner));
     }
   }
   return Array.from(found, ([reading, sums]) => withTypedText(amountsAmong(sums, reading), reading));
@@ -63,7 +59,7 @@ function amountsAmong(sums: readonly Sum[], reading: Reading): Amount[] {
   const { place } = reading;
   // Payments are approved, but no reader has found them.
   const isPaying = sums.length > 0 && !sums.some(isPossible) && approvesPayments(reading);
-  if (isPaying) for (const sum of sums) if (sum.kind === null && isListed(sum)) sum.spent = undecided;
+  if (isPaying) for (const sum of sums) if (isListed(sum)) sum.spent = undecided;
   const shown = new Set(sums.filter((sum) => sum.isOwn || isPossible(sum)));
   const kept = countedOnce(sums, place.segmented).filter((sum) => shown.has(sum) || isPossible(sum));
   statedSumPrevails(kept, place);
@@ -97,27 +93,23 @@ function ownerOf(sum: PrintedSum, decisions: readonly Reading[]): Reading | unde
   return announces || isPaid || endsParagraph ? before : next;
 }
 
-/**
- * A model's kind stands, and a sum that it leaves out is at most doubtful. Without a model, the words decide. The tagger
- * alone takes too many budgets for expenditure, so it only changes their confidence, or makes a sum doubtful.
- */
-function withKind(sum: PrintedSum, isOwn: boolean, { marked, place }: Reading, worded: readonly WordedSum[]): Sum {
-  const at = (each: Span): boolean => sharedLength([each], [sum]) > 0;
-  const [given, named] = [marked?.find(at), worded.find(at)];
-  const kind = given?.kind ?? named?.kind ?? null;
-  const found = { ...sum, kind, isOwn: isOwn && (sum.hasSign || Boolean(given ?? named)) };
-  if (given) return { ...found, spent: kind === 'expenditure' ? modelConfidence : 1 - modelConfidence };
-  // The words show where a list of payments ends.
-  const isBesideList = !isOwn && sum.list !== undefined && worded.some((each) => each.kind === 'expenditure');
-  const { tagged = 0 } = sum;
-  const isSuspected = tagged >= undecided && !isBesideList;
-  if (kind === null) return { ...found, spent: (named && !marked) || isSuspected ? undecided : 0 };
-  if (kind !== 'expenditure') return { ...found, spent: taggerShare * tagged };
-  const isLong = wordsIn(place, hull(place.passages)) > maxPlainWords;
-  const isContradicted =
-    isLong && sum.list === undefined && sum.tagged !== undefined && tagged < taggerBounds.contradicts;
-  const isDoubtful = marked || isContradicted || (named?.isContested && tagged < taggerBounds.confirms);
-  return { ...found, spent: isDoubtful ? undecided : sureKind + taggerShare * tagged };
+/** A model's kind stands, and a sum that it leaves out is at most doubtful. Without a model, the tagger decides. */
+function withKind(sum: PrintedSum, isInText: boolean, { marked, isAdded }: Reading): Sum {
+  const given = marked?.find((each) => sharedLength([each], [sum]) > 0)?.kind;
+  const isOwn = isInText && (sum.hasSign || Boolean(given ?? sum.tagged));
+  if (given)
+    return { ...sum, isOwn, kind: given, spent: given === 'expenditure' ? modelConfidence : 1 - modelConfidence };
+  if (!sum.tagged) return { ...sum, isOwn, kind: null, spent: isOwn && !marked ? undecided : 0 };
+  const { kind, expenditure } = sum.tagged;
+  const tagged = scaled(expenditure, limits[isOwn ? 'decision' : sum.list === undefined ? 'report' : 'list']);
+  const spent = isAdded && isOwn && kind === 'other' ? Math.max(tagged, undecided) : tagged;
+  return { ...sum, isOwn, kind, spent: marked ? Math.min(spent, undecided) : spent };
+}
+
+/** Moves the limits to those of a record, which are the same for all sums. */
+function scaled(probability: number, { doubtful, sure }: (typeof limits)[keyof typeof limits]): number {
+  if (probability < doubtful) return ((1 - sureKind) * probability) / doubtful;
+  return probability < sure ? undecided : sureKind + ((1 - sureKind) * (probability - sure)) / (1 - sure);
 }
 
 /** Beside a sum that the decision states, another in the report may be what was asked for, and one in the motion what was amended. */
@@ -142,30 +134,32 @@ function amountOf(sum: Sum, place: Place): Amount {
   };
 }
 
-/** Where a reviewer has typed the text, its sums replace the printed ones. */
+/**
+ * Where a reviewer has typed the text, its sums replace the printed ones. No reader has seen that text, so a new sum
+ * has a kind only if it corrects a printed one.
+ */
 function withTypedText(amounts: Amount[], { place, operative }: Reading): Amount[] {
   const { layout, lexicon } = place.segmented;
   return [place.decision, ...operative].reduce((all, { text, evidence }) => {
     const passages = passagesOf(layout, evidence);
     if (textKey(passages.map((span) => sliceOf(layout.text, span)).join(' ')) === textKey(text)) return all;
     const printed = all.filter((amount) => sharedLength(amount.evidence ?? [], passages) > 0);
-    const typed = amountsIn([{ text, offset: null }], place.item.title, lexicon).map(
-      ({ value, currency, verbatim, kind, isUnexplained }): Amount => {
-        const same = printed.find((amount) => amount.value === value);
-        const confidence = isUnexplained ? undecided : sureKind;
-        const cited = cite(place, printedAt(verbatim, place), 'amount');
-        return (
-          same ?? {
-            value,
-            currency: currency ?? localCurrency(place.segmented),
-            verbatim,
-            kind,
-            confidence,
-            evidence: cited,
-          }
-        );
-      },
-    );
+    const sums = moneyIn(text, lexicon);
+    const typed = sums.map(({ value, currency, verbatim }, i): Amount => {
+      const same = printed.find((amount) => amount.value === value);
+      if (same) return same;
+      const replaced = all.find((amount) => amount.value === value) ?? (sums.length === printed.length && printed[i]);
+      const { kind = 'other', confidence = undecided } = replaced || {};
+      const cited = cite(place, printedAt(verbatim, place), 'amount');
+      return {
+        value,
+        currency: currency ?? localCurrency(place.segmented),
+        verbatim,
+        kind,
+        confidence,
+        evidence: cited,
+      };
+    });
     const others = all.filter(
       (amount) => !printed.includes(amount) && !typed.some(({ value }) => value === amount.value),
     );

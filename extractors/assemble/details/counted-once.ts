@@ -34,6 +34,7 @@ const labelReach = 30;
 /** Given a decision's sums in printed order, lowers `spent` for those that others cover. Returns them without repeated mentions. */
 export function countedOnce(printed: readonly Sum[], segmented: Segmented): Sum[] {
   const sums = withoutMentions(printed);
+  sharesYieldToWhole(sums, segmented);
   const entries = withoutColumns(sums, segmented).filter((sum) => isListed(sum) || isPossible(sum));
   netYieldsToGross(entries.filter(isPossible), segmented);
   // A total usually follows its parts, but may also precede them.
@@ -89,6 +90,15 @@ function withoutColumns(sums: readonly Sum[], { layout }: Segmented): Sum[] {
     for (const sum of row) if (sum !== paid) sum.spent = 0;
     return paid;
   });
+}
+
+/** "the bills of £900, including cheque 12 for £40" */
+function sharesYieldToWhole(sums: readonly Sum[], { folded, lexicon }: Segmented): void {
+  for (const [i, whole] of sums.entries()) {
+    const next = sums[i + 1];
+    if (!isPossible(whole) || next?.line !== whole.line || next.value >= whole.value) continue;
+    if (hasCue(detailWords(lexicon).breakdown, folded, { start: whole.end, end: next.start })) next.spent = 0;
+  }
 }
 
 /** "800 € HT, soit 960 € TTC" */

@@ -74,7 +74,8 @@ function readingOf(place: Place, annotation: FactAnnotation | undefined): TypedR
   const moved = operativeOf(place, citesHistory ? undefined : markedOperative(annotation));
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const marked = annotation?.role === 'decision' ? originalOf(annotation).amounts : undefined;
-  return { place, typed, moved, operative, marked };
+  const isAdded = annotation !== undefined && originalOf(annotation).source === 'correction';
+  return { place, typed, moved, operative, marked, isAdded };
 }
 
 function detailed(reading: TypedReading, amounts: Amount[]): Decision {

@@ -12,6 +12,7 @@ import { cite, isCarried, type Place, sentencesOf, surroundings, wordsIn } from 
 import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';
 import { type Reference, referenceIn } from './reference.ts';
 import { earlierHandling, listIn, motionBefore, sectionOf } from './referred.ts';
+import { subjectLineOf } from './subject-line.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
@@ -32,6 +33,8 @@ export function operativeOf(place: Place, marked: readonly Span[] | undefined): 
   const item = itemSpan(place.segment);
   const own = marked?.filter(({ start, end }) => item.start <= start && start < end && end <= item.end) ?? [];
   const found = marked?.length === 0 ? [] : searched(place);
+  const subject = own.length + found.length === 0 && decides(place.decision.outcome) && subjectLineOf(place);
+  if (subject) return [partAt(subject, place)];
   // Where both have the same text, the search has also left out its lead-in and the points that were not agreed.
   if (own.length === 0 || found.some(({ evidence }) => sharedLength(evidence, own) > 0)) return found;
   const parts = own

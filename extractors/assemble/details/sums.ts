@@ -1,14 +1,22 @@
 // Finds the sums of money in an item, with their rows and with what the tagger takes them for.
-import { amountKind } from '../../../schemas/decision.ts';
+import { type AmountKind, amountKind } from '../../../schemas/decision.ts';
+import type { DetailCandidate } from '../../annotations/details.ts';
 import { byStart, overlap, spansIn } from '../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { parseSum, printedNumbers } from '../../parse/amounts/printed-numbers.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Place, paragraphsOf, wordsIn } from './place.ts';
 
+interface TaggedKind {
+  /** The likeliest. */
+  readonly kind: AmountKind;
+  /** The probability that it is expenditure. */
+  readonly expenditure: number;
+}
+
 export interface PrintedSum extends Money {
-  /** The tagger's probability that it is expenditure; undefined if it has not marked it. */
-  readonly tagged: number | undefined;
+  /** Undefined if the tagger has not marked it. */
+  readonly tagged: TaggedKind | undefined;
   readonly hasSign: boolean;
   /** Its paragraph or table row. */
   readonly line: Span;
@@ -22,16 +30,19 @@ const maxRowWords = 22;
 const maxSkipped = 2;
 /** The probability from which the tagger has marked a sum. */
 const minMarked = 0.2;
+/** The probability from which it makes a sum of a number without a currency. */
+const minBare = 0.5;
 
-/** In printed order. A number without a currency is a sum if it ends a row with its cents, or is in `marked`. */
+/** In printed order. A number without a currency is a sum if it ends a row with its cents, or a reader has marked it. */
 export function sumsIn(span: Span, marked: readonly Span[], place: Place): PrintedSum[] {
   const { layout, lexicon } = place.segmented;
   const tagged =
     place.candidates?.filter(({ role, probability }) => role === 'amount' && probability >= minMarked) ?? [];
+  const pointed = [...marked, ...tagged.filter(({ probability }) => probability >= minBare)];
   const money = shifted(moneyIn(sliceOf(layout.text, span), lexicon), span.start);
   const lines = paragraphsOf(place, span).map((line) => {
     const signed = spansIn(money, line).filter(({ end }) => end <= line.end);
-    const bare = bareSums(line, marked, place).filter((each) => spansIn(money, each).length === 0);
+    const bare = bareSums(line, pointed, place).filter((each) => spansIn(money, each).length === 0);
     return { line, signed, all: [...signed, ...bare].sort(byStart) };
   });
   const rows = lines.flatMap(({ line, all }, index) => (all.length > 0 && isRow(line, place) ? { line, index } : []));
@@ -44,12 +55,17 @@ export function sumsIn(span: Span, marked: readonly Span[], place: Place): Print
   }
   return lines.flatMap(({ line, signed, all }) =>
     all.map((sum) => {
-      const odds = tagged.find((each) => overlap(each, sum) > 0)?.values.kind;
+      const candidate = tagged.find((each) => overlap(each, sum) > 0);
       const hasSign = signed.includes(sum);
-      const expenditure = hasSign ? odds?.[amountKind.options.indexOf('expenditure')] : undefined;
-      return { ...sum, tagged: expenditure, hasSign, line, list: lists.get(line) };
+      return { ...sum, tagged: candidate && kindOf(candidate, hasSign), hasSign, line, list: lists.get(line) };
     }),
   );
+}
+
+/** A number without a currency may be no sum at all. */
+function kindOf({ probability, values: { kind: odds = [] } }: DetailCandidate, hasSign: boolean): TaggedKind {
+  const kind = amountKind.options[odds.indexOf(Math.max(...odds))] ?? 'other';
+  return { kind, expenditure: (odds[amountKind.options.indexOf('expenditure')] ?? 0) * (hasSign ? 1 : probability) };
 }
 
 function shifted<T extends Span>(spans: readonly T[], by: number): T[] {

@@ -12,6 +12,8 @@ export const detailWords = z.strictObject({
   following: phrases,
   /** Words that refer to a list printed before the decision. */
   preceding: phrases,
+  /** Words with which a decision points back at its matter: "this draft". */
+  demonstratives: phrases,
   /** Words of a sentence that puts a motion: "moved that". */
   moving: phrases,
   /** Words after which a sentence says what is moved or decided: "to", "that". */
@@ -23,11 +25,11 @@ export const detailWords = z.strictObject({
   /** Labels of the parts of a proposal that are not put to the meeting: its reasons, its authors. */
   reasons: phrases,
 
-  /** Words that give the nearest amount its kind. */
+  /** Words that suggest the kind of a sum near them. */
   amounts: z.record(amountKind, phrases).readonly(),
-  /** Words for bills that the body pays. Among them, a fee is expenditure. */
+  /** Words for bills that the body pays. */
   payments: phrases,
-  /** Words that move money between the body's own accounts. They overrule a nearer word for expenditure. */
+  /** Words that move money between the body's own accounts. */
   transfers: phrases,
   /** Words that cast doubt on all expenditure in their sentence: it is ended, borrowed, applied for or received. */
   unspent: phrases,
@@ -55,18 +57,12 @@ export const detailWords = z.strictObject({
   breakdown: phrases,
   /** Words directly after an amount that make it a rate: "per member". */
   rates: phrases,
-  /** The first words of those rates that may also precede their amount: "The cost [per] member is £5". */
-  per: phrases,
-  /** Plain words between the two ends of a range. */
-  ranges: phrases,
   /** Words directly before an amount that make it a former or a compared one: "from", "instead of". */
   former: phrases,
   /** Words in the name of a body that reports to another. */
   committees: phrases,
   /** Bodies that grant what a committee asks for. */
   superiors: phrases,
-  /** Words before one of `superiors` that ask it, or pass the matter to it. */
-  requests: phrases,
   /** Plain words for the hundredth of a currency. */
   cents: phrases,
   /** Plain words between a magnitude and its currency: "2 millions d'euros". */

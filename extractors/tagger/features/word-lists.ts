@@ -22,6 +22,10 @@ function named<Key extends string>(group: string, lists: Readonly<Record<NoInfer
 /** The start of the names of the lists that say what a sum of money is. */
 export const moneyGroup = 'money';
 
+const priceKeys = ['following', 'preceding', 'tax', 'rates', 'former', 'offers', 'contracts'] as const;
+/** The other lists that bear on a sum. */
+export const priceLists: ReadonlySet<string> = new Set(priceKeys.map((key) => `details.${key}`));
+
 function rowsOf(language: Language): Row[] {
   const { general, meeting, attendance, items, sections, decisions, votes, results, attachments, access } = language;
   const { details } = language;
@@ -51,9 +55,9 @@ function rowsOf(language: Language): Row[] {
     ...named('attachments', attachments, 'nouns', 'attached', 'bracketed', 'pointers'),
     ...named('access', access, 'ambiguous', 'itemMarkers', 'markers', 'closedParts', 'openParts', 'mentions'),
     ...named('access', access, 'closing', 'reopening', 'exceptions'),
-    ...named('details', details, 'recommendations', 'following', 'preceding', 'undecided', 'withholding'),
+    ...named('details', details, 'recommendations', 'undecided', 'withholding'),
     ...named('details', details, 'electing', 'nominating', 'notElected', 'defeated', 'offices'),
-    ...named('details', details, 'tax', 'rates', 'former', 'offers', 'contracts'),
+    ...named('details', details, ...priceKeys),
     ...named(moneyGroup, details.amounts, 'expenditure', 'income', 'fee', 'other'),
     ...named(moneyGroup, details, 'payments', 'transfers', 'unspent', 'budgets', 'accounts', 'cover'),
     ...named(moneyGroup, details, 'penalties', 'imposing', 'refusing', 'asked', 'totals', 'breakdown'),

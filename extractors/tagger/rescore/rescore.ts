@@ -1,7 +1,10 @@
-// Corrects the probabilities of candidates by the document as a whole: first the outline, then the decisions under it.
+// Corrects the probabilities of candidates by the document as a whole: the outline, the decisions under it, and their sums.
+import * as z from 'zod';
 import { type Features, logOdds } from '../../confidence/features.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
+import { attributes } from '../labels.ts';
+import { amountFeatures } from './amounts.ts';
 import { decisionFeatures } from './decisions.ts';
 import committed from './forests.json' with { type: 'json' };
 import { headingFeatures } from './outline.ts';
@@ -12,6 +15,10 @@ import { type Forest, forest, predict } from './trees.ts';
 export const rescoredRoles = ['heading', 'decision'] as const;
 export type RescoredRole = (typeof rescoredRoles)[number];
 
+/** Each has its own trees. What they leave of a sum's probability is that of `other`. */
+export const rescoredKinds = ['expenditure', 'income', 'fee'] as const;
+export type RescoredKind = (typeof rescoredKinds)[number];
+
 /** The share of the trees in a candidate's log-odds. They have seen few kinds of outline, so there they count half. */
 const treeShare: Readonly<Record<RescoredRole, number>> = { heading: 0.5, decision: 1 };
 
@@ -20,26 +27,42 @@ export interface Described {
   readonly features: Features;
 }
 
-let forests: Record<RescoredRole, Forest> | undefined;
+const installed = z.record(z.enum([...rescoredRoles, ...rescoredKinds]), forest);
+let forests: z.infer<typeof installed> | undefined;
 
 /** Takes the candidates of all windows of a meeting. */
 export function rescored(tagging: Tagging): readonly Candidate[] {
-  forests ??= { heading: forest.parse(committed.heading), decision: forest.parse(committed.decision) };
+  forests ??= installed.parse(committed);
   const trees = forests;
-  return rescoredRoles.reduce((before, role) => rescoreRole(before, role, trees[role]), tagging).candidates;
+  const roles = rescoredRoles.reduce((before, role) => rescoreRole(before, role, trees[role]), tagging);
+  return rescoreKinds(roles, trees).candidates;
 }
+
+function rescoreKinds(tagging: Tagging, trees: Readonly<Record<RescoredKind, Forest>>): Tagging {
+  const sums = described(tagging, 'amount').map(({ candidate, features }) => {
+    const own = rescoredKinds.map((kind) => logistic(predict(trees[kind], features[kind] ?? 0, features)));
+    const total = own.reduce((a, b) => a + b, 0);
+    const kind = attributes.kind.values.map((name) =>
+      name === 'other' ? Math.max(0, 1 - total) : (own[rescoredKinds.indexOf(name)] ?? 0) / Math.max(1, total),
+    );
+    return { ...candidate, values: { kind } };
+  });
+  return { ...tagging, candidates: [...tagging.candidates.filter(({ role }) => role !== 'amount'), ...sums] };
+}
+
+const logistic = (odds: number): number => 1 / (1 + Math.exp(-odds));
 
 export function rescoreRole(tagging: Tagging, role: RescoredRole, trees: Forest): Tagging {
   const share = treeShare[role];
   const own = described(tagging, role).map(({ candidate, features }) => {
     const odds = share * predict(trees, candidate.probability, features) + (1 - share) * logOdds(candidate.probability);
-    return { ...candidate, probability: 1 / (1 + Math.exp(-odds)) };
+    return { ...candidate, probability: logistic(odds) };
   });
   return { ...tagging, candidates: [...tagging.candidates.filter((each) => each.role !== role), ...own] };
 }
 
-export function described(tagging: Tagging, role: RescoredRole): Described[] {
+export function described(tagging: Tagging, role: RescoredRole | 'amount'): Described[] {
   const around = surroundingsOf(tagging);
-  const features = role === 'heading' ? headingFeatures(around) : decisionFeatures(around);
+  const features = { heading: headingFeatures, decision: decisionFeatures, amount: amountFeatures }[role](around);
   return around.of(role).map((candidate, i) => ({ candidate, features: features[i] ?? {} }));
 }

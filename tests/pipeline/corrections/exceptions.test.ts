@@ -34,7 +34,8 @@ describe('a dismissed warning', () => {
   const unknown = (quote: string) => add('decision', quote, { outcome: 'unknown' });
 
   it('stays dismissed when items shift and the text is read anew, but others of its kind do not', async () => {
-    const { original, correct, extract } = await openMeeting();
+    const { correct, extract } = await openMeeting();
+    const unreviewed = await extract(printing('Green light', 'Grcen 1ight'));
     const warned = await correct(unknown('Green light for the dredging'));
     await correct(dismiss(warned, 'OUTCOME_UNKNOWN'));
     await correct(unknown('the ducks have left it'), { op: 'merge', fact: 'i2' });
@@ -43,7 +44,7 @@ describe('a dismissed warning', () => {
       ['warning', undefined],
       ['info', true],
       // The tagger may be unsure of the last decision.
-      ...issuesOf(original, 'OUTCOME_UNKNOWN').map(() => ['warning', undefined]),
+      ...issuesOf(unreviewed, 'OUTCOME_UNKNOWN').map(() => ['warning', undefined]),
     ]);
     expect(JSON.stringify(publicView(record))).not.toContain('dismissed');
   });

@@ -35,6 +35,7 @@ it.each([
 it('leaves the punctuation of the sentence out of names and titles', async () => {
   const { correct } = await open(
     'It lay in the Old Forge, with the Pond Committee; see the joiner’s estimate, too.',
+    'Resolved that the bench be repaired.',
     'Village pond, which is full of weed.',
   );
   const { meeting, items } = await correct(
