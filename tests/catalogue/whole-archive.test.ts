@@ -38,6 +38,12 @@ describe('the organization of an archive', () => {
     expect(await bodiesOf(...months(0, 12, board), ...venue)).toEqual(['Elm Rowing Club | Board | 14']);
   });
 
+  it('outvotes a department that few of the later minutes print, also on the day of another document', async () => {
+    const department = [8, 9].map((month) => meeting(month, board, { name: `by ${month}`, organization: 'Dept B' }));
+    const later = months(10, 4, board, unnamed);
+    expect(await bodiesOf(...months(0, 9, board), ...department, ...later)).toEqual(['Elm Rowing Club | Board | 15']);
+  });
+
   it('stays apart from a sister company with the same board', async () => {
     const sister = [3, 7].map((month) =>
       meeting(month, board, { name: `at ${month}`, organization: 'Elm Sailing Club' }),

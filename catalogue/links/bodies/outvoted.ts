@@ -58,7 +58,8 @@ function isOutvoted(group: Group, by: Group): boolean {
   if (group.isSupplied || !isRare || by.size < rules.series) return false;
   // Sister companies have one board and related names, and meet in the same years, often on the same day.
   const dates = new Set(named.map(({ date }) => date));
-  if (by.named.some(({ date }) => date !== null && dates.has(date))) return false;
+  // Each prints its name in most of its minutes, unlike a department that is now and then taken for the organization.
+  if (2 * named.length >= group.size && by.named.some(({ date }) => date !== null && dates.has(date))) return false;
   const relation = compareOrganizations(named[0]?.organization ?? '', by.named[0]?.organization ?? '');
   if (relation !== 'related') return true;
   return by.named.length >= rules.series && (named.length === 1 || !overlapInTime(named, by.named));
