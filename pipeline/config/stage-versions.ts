@@ -19,7 +19,7 @@ const versions = {
   segment: '20',
   extract: '21',
   tag: `17 ${checksums['network.onnx']}`,
-  annotate: '15',
+  annotate: '16',
   assemble: '14',
   validate: '14',
   emit: '4',
