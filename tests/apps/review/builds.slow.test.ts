@@ -21,7 +21,7 @@ const { address, close } = await serve({
   store: path.join(folder, 'store'),
   site,
   keys: Object.values(keys).map(({ accessKey }) => accessKey),
-  configuration: { ...defaultConfiguration, tagger: false },
+  configuration: defaultConfiguration,
   redis: null,
   jobs: 1,
   host: '127.0.0.1',
