@@ -4,6 +4,7 @@ import { passagesOf } from '../../annotations/annotation.ts';
 import { byStart, hull, indexAfter, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { labelRole } from '../../outline/sections/labels.ts';
+import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
@@ -194,6 +195,11 @@ export function labelJoins(decisions: readonly Decision[], context: DecisionCont
       first.candidate?.verdict === second.candidate?.verdict;
     const continues = (second.candidate?.values.passage?.[1] ?? 0) > minFurther;
     if (!first.candidate || !(sharesLabel || continues)) return null;
+    // A lost amendment would give its outcome to the resolution after it.
+    const { folded, lexicon } = context.rules.segmented;
+    const isLostAmendment = first.outcome === 'rejected' && isOnAnother('', sliceOf(folded, first), lexicon);
+    if (isLostAmendment && second.outcome === 'adopted' && second.candidate?.verdict?.rule === 'decision-resolution')
+      return null;
     const whole = withPassage(first, second);
     const outcome = likelyOutcome(first.candidate, passagesOf(whole), context.rules.segmented);
     // The network may mark only the ends of a long text.

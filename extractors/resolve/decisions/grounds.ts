@@ -2,7 +2,7 @@
 
 import type { Outcome } from '../../../schemas/record.ts';
 import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
+import { hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
@@ -49,6 +49,8 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
   return decisions.map((decision, i) => {
     const ruled = decision.candidate?.verdict?.annotation;
     const related = decision.candidate?.verdict?.related ?? [];
+    const result = ruled ? undefined : resultBelow(decision, decisions[i + 1], context);
+    if (result) return withOutcome(decision, result);
     if (ruled?.role !== 'decision' || related.some((each) => isAboutAnother(each, decision, context))) return decision;
     const votes = votesOn(decision, decisions[i + 1], context);
     const isWon = votes.some(({ result }) => result === 'pass');
@@ -83,6 +85,19 @@ export function rulesFollowMotion(decisions: readonly Decision[], context: Decis
     const isGuess = dropped.has(decision.outcome) && !isLost && !outcomeIn(segmented, passagesOf(decision));
     return isUnsettled && (isGuess || carried.has(decision.outcome)) ? withOutcome(decision, 'unknown') : decision;
   });
+}
+
+/** "RESULT: TABLED" in the next line, where the rules have read only that and the network only the matter above it. */
+function resultBelow(decision: Decision, next: Decision | undefined, context: DecisionContext): Outcome | undefined {
+  const { layout } = context.rules.segmented;
+  const end = Math.min(next?.start ?? Infinity, itemAround(decision, context).end);
+  const [line] = /^\n[^\n]{1,80}/u.exec(layout.text.slice(decision.end, Math.min(end, decision.end + 81))) ?? [];
+  if (!line || !carried.has(decision.outcome)) return undefined;
+  const below = { start: decision.end, end: decision.end + line.length };
+  const candidates = context.candidates.filter((each) => each.role === 'decision' && overlap(each, below) > 0);
+  const { rule, annotation } = candidates.find(({ verdict }) => verdict)?.verdict ?? {};
+  const outcome = rule === 'decision-label' && annotation?.role === 'decision' ? annotation.outcome : undefined;
+  return outcome && outcome !== 'no-decision' && dropped.has(outcome) ? outcome : undefined;
 }
 
 /** It is moved or disputed, and no word says that it was agreed. Other text under a decision label needs no such word. */
