@@ -1,4 +1,4 @@
-// Detects a decision whose only sum follows a word for spending, with no word against it.
+// Detects a decision whose only sum has a word for spending, with no word against it.
 //
 //   Resolved to pay £900 for the repair of the jetty.        ~Resolved to pay £900 into the savings account.~
 //
@@ -10,6 +10,8 @@ const spending = ['expenditure', 'payments'].map((list) => `${moneyGroup}.${list
 const harmless: ReadonlySet<string> = new Set([...spending, `${moneyGroup}.totals`]);
 /** The closeness of a word that stands directly beside the sum. */
 const adjacent = 0.3;
+/** The closeness of the verb in "that £900 be spent". */
+const following = 0.2;
 /** The probability from which a sum lies in a decision. */
 const minInDecision = 0.5;
 
@@ -24,7 +26,7 @@ export function isPlainSpending(features: Features): boolean {
     (features.inDecision ?? 0) > minInDecision &&
     features.sumsInDecision === 1 &&
     features.hasSign === 1 &&
-    spending.some((list) => features[`nearest ${list}`]) &&
+    spending.some((list) => features[`nearest ${list}`] || (features[`after ${list}`] ?? 0) >= following) &&
     !isPart &&
     !Object.keys(features).some(isContrary)
   );
