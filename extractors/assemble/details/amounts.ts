@@ -49,6 +49,8 @@ export function amountsOf(decisions: readonly Reading[]): Amount[][] {
       const owners = neighbours.filter((_, i) => sharedLength([sum], claims[i] ?? []) > 0);
       const isOwn = owners.length > 0;
       const nearest = isOwn || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, neighbours);
+      // A refusal spends none of the sums in its report.
+      if (nearest?.place.decision.outcome === 'rejected') continue;
       for (const owner of nearest ? [nearest] : owners) found.get(owner)?.push(withKind(sum, isOwn, owner));
     }
   }

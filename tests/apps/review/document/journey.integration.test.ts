@@ -27,8 +27,13 @@ async function review(page: Page, items: readonly GoldItem[]): Promise<void> {
       await selectText(page, text);
       await correct(page, 'd');
       await press(page, 'e');
-      await page.getByLabel('Outcome').selectOption(outcome);
-      await correct(page, 'Enter');
+      const field = page.getByLabel('Outcome');
+      // A form without a change sends nothing.
+      if ((await field.inputValue()) === outcome) await press(page, 'Enter');
+      else {
+        await field.selectOption(outcome);
+        await correct(page, 'Enter');
+      }
     }
   }
   // A tally that is misread as a decision may show only once its item has a heading.
