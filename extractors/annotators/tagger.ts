@@ -28,8 +28,13 @@ function reportsMeeting(annotations: readonly Annotation[], segmented: Segmented
   const decisions = found.length;
   // An agenda names members and officers too, so there the names show no attendance.
   const isAttended = kind === 'other' && merge(annotations, 'attendee').some(({ status }) => status === 'present');
-  // An agenda words its items like decisions, as in "Adopt the budget.", but reports none as taken.
-  const isReported = kind === 'other' || found.some((each) => reportedOutcome(each, segmented));
+  // An agenda words its items like decisions, as in "Adopt the budget.", but reports none as taken, and has no prose around them.
+  const isInProse = ({ start }: Annotation): boolean =>
+    /[\p{L},] $/u.test(segmented.layout.text.slice(start - 2, start));
+  const isReported =
+    kind === 'other' ||
+    2 * found.filter(isInProse).length > decisions ||
+    found.some((each) => reportedOutcome(each, segmented));
   const decidesOften =
     isReported && decisions > 1 && decisions >= minDecidedShare * merge(annotations, 'heading').length;
   // A vote by itself may be a sheet of results.
