@@ -40,8 +40,9 @@ const closureContext: readonly string[] = [
 export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ language, calendar }) => {
   const access = Object.entries(language.access).filter(([name]) => !closureContext.includes(name));
   const unused = { historical: null, details: null, presence: null, privacy: null, web: null };
+  const general = { ...language.general, leadingWords: null };
   const printed = [
-    ...phrasesIn({ ...language, access: Object.fromEntries(access), ...unused }),
+    ...phrasesIn({ ...language, general, access: Object.fromEntries(access), ...unused }),
     ...calendar.months.keys(),
     ...Object.keys(language.general.numberWords),
   ];

@@ -1,5 +1,6 @@
 // The body rows of all pages → blocks in reading order: regions, their paragraphs, and sentences that cross a break.
 import type { PageModel } from '../../schemas/pages.ts';
+import { marginInitials, withInitials, withoutInitials } from './columns/margin-initials.ts';
 import { withMarginNotes } from './columns/margin-notes.ts';
 import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './columns/matter-columns.ts';
 import { isProse, lowMedian, rightEdgeOf } from './line-measures.ts';
@@ -60,7 +61,9 @@ function textEdges(parts: readonly BodyPart[]): number[] {
   });
 }
 
-export function blocksOf(parts: readonly BodyPart[], transcribed: boolean): Block[] {
+export function blocksOf(printed: readonly BodyPart[], transcribed: boolean): Block[] {
+  const initials = new Map(transcribed ? [] : printed.flatMap(({ rows }) => marginInitials(rows)));
+  const parts = printed.map((part) => ({ ...part, rows: withoutInitials(part.rows, initials) }));
   let tables = 0;
   const nextTable = () => tables++;
   const edges = textEdges(parts);
@@ -78,7 +81,7 @@ export function blocksOf(parts: readonly BodyPart[], transcribed: boolean): Bloc
     if (part.followsBreak && !columns[i]?.[0]?.opensMatter) joinOverBreak(blocks, own, edges[i] ?? 0, transcribed);
     blocks.push(...(part.notes ? withMarginNotes(own, part.notes) : own));
   });
-  return blocks;
+  return blocks.flatMap((block) => withInitials(block, initials));
 }
 
 function sideOf({ side }: BodyPart): BodyColumn[] {

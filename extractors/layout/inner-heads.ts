@@ -122,7 +122,9 @@ function titleBehindPart(run: readonly Word[]): Word | undefined {
 
 function partsOf(pages: readonly PageModel[], block: Block, starts: readonly Word[]): Block[] {
   if (starts.length === 0) return [block];
-  const heads = new Set(starts);
+  const [first, second] = block.lines[0]?.words ?? [];
+  // A number in plain type stays with its heading.
+  const heads = new Set(starts.filter((word) => !(first && word === second?.word && isNumber(first.word))));
   const parts: Line[][] = [[]];
   for (const line of block.lines) {
     const page = pages[line.page - 1];

@@ -9,6 +9,7 @@ import { endsSentence, isProse, usualPitch } from './line-measures.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { continuesHandwritten } from './transcriptions/transcriptions.ts';
+import { isUnfinished, wrapEdge } from './unfinished.ts';
 
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
@@ -16,11 +17,11 @@ export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][
   const wrapped = wrapDistances(lines);
   const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
-  for (const line of lines) {
+  for (const [i, line] of lines.entries()) {
+    const edge = opensEntry(line.text) ? rightEdge : Math.min(rightEdge, wrapEdge(lines, i - 1));
     const paragraph = numbered.has(line) ? undefined : paragraphs.at(-1);
     const goesOn =
-      paragraph &&
-      (continuesByTags(paragraph, line, rightEdge) ?? continues(paragraph, line, rightEdge, pitch, wrapped));
+      paragraph && (continuesByTags(paragraph, line, rightEdge) ?? continues(paragraph, line, edge, pitch, wrapped));
     if (goesOn) paragraph.push(line);
     else paragraphs.push([line]);
   }
@@ -61,6 +62,7 @@ function continuesByTags(paragraph: readonly Line[], line: Line, rightEdge: numb
   const above = paragraph.at(-1);
   const [before, after] = [above?.words.at(-1)?.word.paragraph, line.words[0]?.word.paragraph];
   if (!above || !before || !after) return null;
+  if (before !== after && completes(paragraph, line, rightEdge)) return null;
   const wraps = isFull(above, line, rightEdge) && !opensEntry(line.text);
   if (before === after) return wraps && Math.abs(above.size - line.size) <= t.sameSizePt ? true : null;
   return wraps && !endsSentence(above.text) && /^\p{Ll}/u.test(line.text) ? null : false;
@@ -80,6 +82,7 @@ function continues(
     const distance = line.baseline - above.baseline;
     const usual = pitch(line.size);
     if (distance < 0 || distance > t.spacedOutGap * usual) return false;
+    if (distance <= t.paragraphGap * usual && completes(paragraph, line, rightEdge)) return true;
     if (isOneWeight(above, line) && continuesHandwritten(paragraph, line)) return true;
     const isBelowHeading = above.bold && /^\p{Lu}\p{Ll}/u.test(line.text) && distance > t.labelGapEm * line.size;
     if (isBelowHeading && !/(?:[,-]| \p{Ll}{1,3})$/u.test(above.text.slice(-4))) return false;
@@ -97,6 +100,21 @@ function continues(
   )
     return false;
   return indentAgrees(paragraph, line);
+}
+
+/** The line has the word that the one above needs, even if that looks like the number of an item: `No.` / `25-1037.` */
+function completes(paragraph: readonly Line[], line: Line, rightEdge: number): boolean {
+  const [first, above] = [paragraph[0], paragraph.at(-1)];
+  if (!first || !above || !isUnfinished(above) || !isMostlyFull(above, rightEdge)) return false;
+  if (Math.abs(above.size - line.size) > 2 * t.sameSizePt || (line.bold && !isOneWeight(above, line))) return false;
+  if (!opensEntry(line.text)) return /^[\p{L}\d\p{Sc}§"“„«(]/u.test(line.text) && !hasBoldLabel(line);
+  const opensList = /^(?:[^\d\p{Lu}§]|[1AI][.)] \p{Lu}|\S\))/u.test(line.text);
+  const isOutdented = first !== above && line.box[0] < above.box[0] - t.indentPt;
+  return !opensList && !isOutdented && !alignsWithEntry(first, line);
+}
+
+function isMostlyFull({ box }: Line, rightEdge: number): boolean {
+  return box[2] >= t.fullLineShare * (rightEdge - box[0]);
 }
 
 /**
@@ -157,6 +175,7 @@ function isSetApart(line: Line, other: Line): boolean {
 function isSpacedOut(paragraph: readonly Line[], line: Line, rightEdge: number, wrapped: readonly number[]): boolean {
   const [before, above] = [paragraph.at(-2), paragraph.at(-1)];
   if (!above || above.bold || !isFull(above, line, rightEdge)) return false;
+  if (completes(paragraph, line, rightEdge)) return true;
   if (endsSentence(above.text) && !/\p{Ll} \p{Lu}\.$/u.test(above.text.slice(-4))) return false;
   if (/^\p{Ll}/u.test(line.text)) return true;
   const last = before && before.page === above.page ? above.baseline - before.baseline : 0;
@@ -212,7 +231,7 @@ const pageNumberEnd = 12;
 
 /** A line that breaks off early and yet goes on: it ends in a comma, or the next one begins in lower case. */
 function runsOn(line: Line, next: Line, rightEdge: number): boolean {
-  if (right(line.box) < line.box[0] + t.fullLineShare * (rightEdge - line.box[0])) return false;
+  if (!isMostlyFull(line, rightEdge)) return false;
   return (
     line.text.endsWith(',') || (/^\p{Ll}{2}/u.test(next.text) && !endsSentence(line.text) && !opensEntry(next.text))
   );
@@ -265,6 +284,7 @@ export function goesOnOverBreak(last: readonly Line[], next: readonly Line[], ri
   const line = next[0];
   if (!above || !line || (line.page === above.page && line.baseline > above.baseline)) return false;
   if (Math.abs(above.size - line.size) > t.sameSizePt || above.bold !== line.bold) return false;
+  if (completes(last, line, rightEdge)) return true;
   if (opensEntry(line.text) || isFilledUp(above.text) || opensFilled(line.text)) return false;
   if (/^\p{Ll}/u.test(line.text)) return isFull(above, line, rightEdge) || !endsSentence(above.text);
   return isFull(above, line, rightEdge) && !endsSentence(above.text) && !isSetApart(line, above);

@@ -46,6 +46,9 @@ export const layoutThresholds = {
   /** Lines this wide (em) that end so near to each other (points) are set to one edge; ragged ones seldom meet it. */
   justifiedEm: 18,
   sameEndPt: 1,
+  /** This many wrapped lines, at most this many lines away, show the right edge of the prose around a line. */
+  wrapSample: 2,
+  wrapReach: 10,
   /** Lines of one text follow each other at most so far apart (em). */
   linePitchEm: 1.6,
   /** Two columns may come this close (em) where the rows around them part at the same place, give or take so many points … */

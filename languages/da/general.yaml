@@ -6,6 +6,7 @@ abbreviations: [alb, andr, edv, ferd, frd, henr, johs, laur, ludv, nic, rasm, so
   gdr, murerm, fx, ff, hhv, hr, incl, inkl, ekskl, jf, jr, jnr, j.nr, kap, kl, kr, lign, lejl, m, m.fl, m.m, m.v, matr,
   max, maks, mht, mia, mio, min, nr, nuv, o, o.a, o.l, omk, p.g.a, pct, pga, pkt, pr, ref, s, sagsnr, sek, sml, st, stk,
   suppl, tlf, vedr, v, vs, årg, ad, alm, aug, dec, feb, jan, okt, sept, nov, apr, t.o.m, ift, iht]
+leadingWords: [nr., Nr., jf., kl., kr., ca., pkt., pr., vedr., bl.a., f.eks., inkl., ekskl., hr., d., af, samt]
 dateOrder: dmy
 extraMonths: {jan: 1, feb: 2, febr: 2, mai: 5, septbr: 9, october: 10, octbr: 10, oktbr: 10, novbr: 11, decbr: 12,
   mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, dec: 12}

@@ -14,6 +14,8 @@ abbreviations: ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10', '11', '12', '
   v.a, vgl, vorm, vors, vorl, z.b, z.t, z.zt, z.hd, zz, zzgl, ziff, aug, apr, mai, drs, drucks, gr-drucks, ds, flst,
   flst.-nr, flurst, flurnr, fl.-nr, flnr, fl, gmkg, gemkg, gde, kfm, techn, verw, ausg, einn, hsnr, hs.-nr, kap, tgb,
   tit, ugr, dipl.-ing, beig, rdnr, rn, wohng, teilw, bebpl]
+leadingWords: [Nr., Abs., Art., ca., gem., bzw., vgl., z.B., Fa., Herr, Herrn, der, des, dem, eine, einer, von, vom,
+  zum, zur, im, für]
 dateOrder: dmy
 extraMonths: {jänner: 1, jan: 1, jän: 1, feber: 2, feb: 2, septbr: 9, october: 10, octbr: 10, novbr: 11, decbr: 12,
   december: 12, febr: 2, mrz: 3, mär: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, dez: 12}

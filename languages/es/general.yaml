@@ -11,6 +11,7 @@ abbreviations: [mtro, mtra, admón, adm, arq, art, arts, avda, av, ayto, c, cap,
   octavo, noveno, décimo, undécimo, único, unico, primera, segunda, tercera, cuarta, quinta, ene, feb, mar, abr, jun,
   jul, ago, sept, oct, nov, dic, a.m, p.m, hrs, pol, parc, apdo, cto, ctra, urb, bº, avd, edif, fra, fras, pres, secr,
   sec, conc, ntra]
+leadingWords: [Sr., Sra., Dña., núm., nº, art., el, la, los, las, una, por]
 dateOrder: dmy
 extraMonths: {ene: 1, feb: 2, mar: 3, abr: 4, may: 5, jun: 6, jul: 7, ago: 8, sep: 9, sept: 9, set: 9, setiembre: 9,
   oct: 10, nov: 11, dic: 12}

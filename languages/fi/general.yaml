@@ -9,6 +9,7 @@ abbreviations: [alk, as, ao, em, ent, esim, et, henk, hlö, huom, ilm, ins, inv,
   ks, kpl, l, lk, ltk, m, max, milj, min, mm, mrd, muut, 'n', nk, 'no', nro, ns, os, oto, p, pj, po, pros, puh,
   puh.joht, puheenjoht, pvm, ref, s, siht, so, st, sv, t, tark, tms, tri, ts, ty, v, va, vara, vars, vast, vp, vpj, vrt,
   vs, vt, yht, ym, yms, yo, kh, kv, khall, kvalt, eur, snt, dipl, fil, kaup]
+leadingWords: [nro, klo, esim., ns., sekä, että]
 dateOrder: dmy
 extraMonths: {tammikuun: 1, helmikuun: 2, maaliskuun: 3, huhtikuun: 4, toukokuun: 5, kesäkuun: 6, heinäkuun: 7,
   elokuun: 8, syyskuun: 9, lokakuun: 10, marraskuun: 11, joulukuun: 12, tammik: 1, helmik: 2, maalisk: 3, huhtik: 4,

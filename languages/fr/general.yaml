@@ -9,6 +9,7 @@ abbreviations: [adj, al, apr, art, av, bd, boul, c.-à-d, c.à.d, cf, ch, chap, 
   mrs, nb, 'no', nos, nbre, obs, p, p.ex, p.j, pj, pl, pp, pr, prof, p.-v, p.v, r, réf, resp, rte, s, s.a, s.a.r.l,
   s.a.s, s.c.i, sq, ste, sté, suiv, suppl, t.t.c, h.t, tél, tel, vs, vol, janv, févr, fév, fevr, avr, juil, sept, oct,
   nov, déc, cad, sect, lieu-d, m², resid, rés, bat, bât, éts, ass, pdt, prés, secr, trés, vice-prés, ann]
+leadingWords: [M., MM., Mme, n°, art., le, la, les, du, des, une, au, aux, par]
 dateOrder: dmy
 extraMonths: {janv: 1, jan: 1, fevrier: 2, fevr: 2, fév: 2, fev: 2, avr: 4, juill: 7, juil: 7, aout: 8, sept: 9, sep: 9,
   oct: 10, nov: 11, decembre: 12, dec: 12, déc: 12}

@@ -11,6 +11,7 @@ abbreviations: [a.d.h.v, a.i, afd, al, art, b.v, bijv, bv, blz, ca, c.q, d.d, dd
   par, pl, plv, p.m, prof, q.q, r.k, resp, s.v.p, st, str, t.a.v, t.b.v, t.g.v, t.m, t.o.v, t.z.t, tel, v, v.d, v.h,
   vgl, vlg, voorz, vz, vs, wnd, zgn, jan, feb, febr, mrt, apr, jun, jul, aug, sept, okt, nov, dec, kad, perc, sect,
   gebr, adv, secr, penn, wijz, bijl, cie, alg, verg, ged, gedep, wd, weth, burg, hr, bestuursl]
+leadingWords: [nr., art., ca., dhr., mevr., mw., d.d., o.a., een, van]
 dateOrder: dmy
 extraMonths: {jan: 1, feb: 2, febr: 2, mrt: 3, mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10,
   oct: 10, nov: 11, dec: 12}

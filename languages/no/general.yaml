@@ -8,6 +8,7 @@ abbreviations: [chr, joh, th, vilh, fr, kristj, adm, alm, ang, ark, arkivsaksnr,
   jr, kap, kl, kr, lign, m, m.fl, m.m, m.v, maks, mht, mill, min, mrd, mtp, mv, nr, o, o.a, o.l, obs, osv, p.g.a, pga,
   pkt, pr, pst, ref, s, sak, saksnr, sek, sign, sms, st, stk, str, t.o.m, tlf, tom, vedl, vedr, v, vs, årg, jan, feb,
   mars, apr, aug, sept, sep, okt, nov, des]
+leadingWords: [nr., jf., jfr., kl., kr., ca., pkt., gnr., bnr., bl.a., f.eks., inkl., av, samt]
 dateOrder: dmy
 extraMonths: {jan: 1, feb: 2, febr: 2, marts: 3, septbr: 9, october: 10, oktbr: 10, novbr: 11, decbr: 12, december: 12,
   mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11, des: 12}

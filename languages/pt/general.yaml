@@ -11,6 +11,7 @@ abbreviations: [a.c, al, art, arts, av, avª, c, cap, cfr, cf, cód, d, dª, dep
   tel, telef, tlf, ten, v, v.exa, v.g, vol, vs, arq, arqt, jan, fev, mar, abr, mai, jun, jul, ago, set, out, nov, dez,
   estr, urb, lt, bl, apto, apt, qd, ver, vers, verª, vereª, proc.º, procº, req, freg, conc, mun, cont, matr, mat, insc, of, dec,
   desp]
+leadingWords: [Sr., Sra., Dra., nº, n.º, art., dos, uma, ao, pelo, pela, por, R$]
 dateOrder: dmy
 extraMonths: {jan: 1, fev: 2, mar: 3, marco: 3, abr: 4, mai: 5, jun: 6, jul: 7, ago: 8, set: 9, out: 10, nov: 11,
   dez: 12}

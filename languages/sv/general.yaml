@@ -10,6 +10,7 @@ abbreviations: [chr, joh, th, vilh, kristj, ang, avd, bif, bil, bl.a, ca, dir, d
   nästk, o, o.d, o.dyl, o.s.v, obs, osv, ordf, p, p.g.a, pga, prel, prof, prot, proc, ref, resp, s, s.k, sek, sekr,
   sign, sid, sms, st, stf, s.t.f, t, t.ex, t.f, t.h, t.o.m, t.v, tel, tf, tfn, tjg, tkr, tr, u.a, uppl, v, v.ordf, vd,
   vice ordf, vpl, å, åk, årg, öv, jan, feb, febr, mars, apr, aug, sept, sep, okt, nov, dec]
+leadingWords: [nr., kl., ca., enl., bl.a., t.ex., inkl., exkl., av, från, enligt, samt]
 dateOrder: ymd
 extraMonths: {jan: 1, feb: 2, febr: 2, mar: 3, apr: 4, jun: 6, jul: 7, aug: 8, sep: 9, sept: 9, okt: 10, nov: 11,
   dec: 12}

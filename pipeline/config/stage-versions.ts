@@ -14,7 +14,7 @@ const versions = {
   read: `10 pdfjs ${pdfjs.version}`,
   judge: '4',
   recognise: `6 ${engineVersion}`,
-  'lay out': '19',
+  'lay out': '20',
   split: '8',
   segment: '20',
   extract: '21',

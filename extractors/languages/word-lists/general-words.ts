@@ -8,6 +8,8 @@ export const generalWords = z.strictObject({
   functionWords: z.array(z.string().min(1)).readonly(),
   /** Abbreviations in lowercase, without their last full stop. They do not end a sentence. */
   abbreviations: words,
+  /** Words that another must follow, in their printed case: "the", "No.". They apply to the lines of every language. */
+  leadingWords: words,
   /** The order of a numeric date; null if several are common. `ymd` applies to 24-05-14, and is otherwise `dmy`. */
   dateOrder: z.enum(['dmy', 'mdy', 'ymd']).nullable(),
   /** Month names that `Intl` lacks, folded, with their number from 1 to 12. */

@@ -17,6 +17,17 @@ function blocksOf(lines: readonly string[]): string[] {
 }
 
 describe('headings in bold inside a paragraph', () => {
+  it('keep a number in plain type that stands before them', () => {
+    const [first] = blocksOf([
+      '1. *Letter *12/20: Sends the accounts of the year to all.',
+      'They were noted. *Letter *13/20: Asks for a second lamp by',
+      'the pier. *Letter *14/20: Asks for a ladder at the old quay',
+      'and a rope. *Letter *15/20: Asks for a bridge and for a new',
+      'road to it. *Motion *8/20: Asks for a bench. Rejected.',
+    ]);
+    expect(first).toBe('1. Letter 12/20: Sends the accounts of the year to all. They were noted.');
+  });
+
   it('begin a block each, also where they fill a line or stand behind the name of a part', () => {
     expect(
       blocksOf([
