@@ -2,7 +2,6 @@
 import { attachmentConstraints } from '../../extractors/resolve/attachments/attachments.ts';
 import { attendeeConstraints } from '../../extractors/resolve/attendees/attendees.ts';
 import { decisionConstraints } from '../../extractors/resolve/decisions/decisions.ts';
-import { finalConstraints } from '../../extractors/resolve/decisions/final.ts';
 import { headingConstraints } from '../../extractors/resolve/headings/headings.ts';
 import { voteConstraints } from '../../extractors/resolve/votes/votes.ts';
 
@@ -13,7 +12,6 @@ const tables = {
   heading: headingConstraints,
   vote: voteConstraints,
   decision: decisionConstraints,
-  final: finalConstraints,
   attachment: attachmentConstraints,
 } as unknown as Record<string, Record<string, AnyConstraint>>;
 

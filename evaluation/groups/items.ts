@@ -22,7 +22,7 @@ const brief = ({ number, title }: GoldItem | Item) => ({ number, title });
 const numbered = ({ number }: GoldItem | Item): boolean => number !== null;
 
 export function compareItems(into: Comparison, gold: GoldRecord & { items: GoldItem[] }, got: Compared): void {
-  const pairing = pairUp(gold.items, got.items, alike);
+  const pairing = pairItems(gold.items, got.items);
   countItems(into, gold.items, got.items, pairing);
   if (gold.items.some((item) => item.decisions)) {
     for (const under of underEach(
@@ -49,6 +49,10 @@ export function compareItems(into: Comparison, gold: GoldRecord & { items: GoldI
       compareAttachments(into, under);
     compareAttachments(into, { gold: gold.attachments ?? [], got: got.attachments });
   }
+}
+
+export function pairItems(gold: readonly GoldItem[], got: readonly Item[]): Pairing<GoldItem, Item> {
+  return pairUp(gold, got, alike);
 }
 
 function alike(gold: GoldItem, got: Item): number {

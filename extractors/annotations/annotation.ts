@@ -72,12 +72,20 @@ export interface HeadingAnnotation extends FactClaim {
   readonly textStart?: number | undefined;
   /** The text of an item that only wraps a decision printed before or after the other items. */
   readonly body?: Span | undefined;
+  /** It is an entry of a consent list, which the motion on that list decides. */
+  readonly isConsentEntry?: boolean;
+  /** All headings of its source before items were divided into their matters. What they close stays closed. */
+  readonly undivided?: readonly HeadingAnnotation[];
 }
 
 export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
   /** If a source omits it, `resolve` supplies it. */
   readonly outcome?: Outcome | undefined;
+  /** The name of the ground for that outcome, which `--explain` shows. */
+  readonly reason?: string | undefined;
+  /** For an entry of a consent list: the motion on that list, from which it has its outcome. */
+  readonly motion?: Span;
   /** The words that state this outcome, and the decision's number. By default, they are looked for in its text. */
   readonly outcomeWords?: Span | undefined;
   readonly number?: Span | undefined;

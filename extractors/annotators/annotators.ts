@@ -12,6 +12,7 @@ import { unwaived } from '../resolve/regions/admission.ts';
 import { regionsOf } from '../resolve/regions/regions.ts';
 import { missedFacts } from '../resolve/resolve.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
+import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
 import { withoutHandwriting } from './handwriting.ts';
@@ -48,7 +49,7 @@ export function annotateFound(
   const missed = found.tagged.length > 0 && { missed: missedFacts(tagging) };
   const regions = unwaived(regionsOf(tagging), waived);
   const details = found.tagged.length > 0 && { details: found.candidates.filter(isDetail) };
-  return { ...annotated, notes: { ...annotated.notes, ...missed, ...details, regions } };
+  return withConsentDecisions({ ...annotated, notes: { ...annotated.notes, ...missed, ...details, regions } });
 }
 
 /** `range` is null unless the meeting is part of a volume. */

@@ -30,8 +30,19 @@ export function withSource(
   return {
     ...lower,
     annotations: source === 'correction' ? all : [...all, ...strayHeadings(lower, all, source, earlier.withheld)],
-    notes: { ...lower.notes, ...notes, earlier },
+    notes: { ...lower.notes, ...notes, earlier: undividedAccess(lower, source, annotations) ?? earlier },
   };
+}
+
+/** Words that close an item may stand in only one of the matters into which it is divided, and close them all. */
+function undividedAccess(lower: Annotated, source: Source, annotations: readonly Annotation[]): SourceNotes['earlier'] {
+  const [undivided] = annotations.flatMap((each) =>
+    each.role === 'heading' && each.undivided ? [each.undivided] : [],
+  );
+  if (!undivided || source === 'correction') return undefined;
+  const others = annotations.filter(({ role }) => role !== 'heading');
+  const headings = undivided.map((each) => ({ ...each, source }));
+  return { ...accessIn(withSource(lower, source, [...others, ...headings])), below: source };
 }
 
 /** An edit names an earlier one by identity, so it has to name the completed copy, and takes that one's parts. */

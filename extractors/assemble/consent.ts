@@ -1,54 +1,95 @@
-// Determines which items a consent vote covers.
+// Determines which items a motion on several items covers.
 //
 //   Ek pulled item 4. Motion to approve items 3 through 5 except item 4. Carried.        covers 3 and 5
 
 import type { Item, Vote } from '../../schemas/record.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
-import { referencedItems } from '../parse/items/item-references.ts';
+import { namesConsentList } from '../parse/items/consent.ts';
+import { itemsByName, referencedItems } from '../parse/items/item-references.ts';
 import { voteMatchers } from '../parse/votes/matchers.ts';
 import { fold } from '../text/folding.ts';
 import { findPhrases, hasPhrase } from '../text/phrases/matcher.ts';
+
+/** The rule in the evidence of the decision that an entry has from the motion on its list. */
+export const consentEntryRule = 'consent-entry';
+
+export function isDecidedWithList({ decisions }: Pick<Item, 'decisions'>): boolean {
+  return decisions.some(({ evidence }) => evidence[0]?.rule === consentEntryRule);
+}
+
+/** What the words of a motion say about the items of a list. */
+interface Coverage {
+  /** The items that it names, apart from its exceptions. */
+  readonly named: readonly Item[];
+  /** Those that it excepts, and those that were pulled from the list. */
+  readonly excluded: readonly Item[];
+  /** It has an exception, but no item is known to be meant. */
+  readonly isUnclear: boolean;
+}
+
+/** `wording` is the folded motion, and `list` the item that it belongs to. */
+export function coverageOf(wording: string, list: Item, items: readonly Item[], lexicon: Lexicon): Coverage {
+  const { except, pulled, conditions } = resultMatchers(lexicon);
+  const children = items.filter(({ parent }) => parent === list.id);
+  const scope = [...new Set([...children, ...items.filter(({ parent }) => parent === list.parent), ...items])];
+  const numbered = (text: string): Item[] => referencedItems(text, scope, lexicon);
+  const meant = (text: string): Item[] => (numbered(text).length > 0 ? numbered(text) : itemsByName(text, children));
+  const cut = Math.min(wording.length, ...findPhrases(except, wording).map(({ start }) => start));
+  const removed = items.flatMap((item) =>
+    sentencesOf(item).flatMap((sentence) => {
+      if (!hasPhrase(pulled, sentence) || hasPhrase(except, sentence)) return [];
+      const clause = sentence
+        .split(/, (?=\p{L}{3})(?!\p{L}{3} \S{1,3}\b)/u)
+        .findLast((each) => numbered(each).length > 0);
+      if (item !== list && item.parent !== list.id) {
+        // Elsewhere, a bare letter or number may be that of another list.
+        const isOfList = namesConsentList(sentence, lexicon);
+        return isOfList ? meant(clause ?? sentence) : numbered(clause ?? '').filter(({ parent }) => parent === list.id);
+      }
+      if (clause || hasPhrase(conditions, sentence)) return numbered(clause ?? '');
+      return item === list || meant(sentence).length > 0 ? meant(sentence) : item;
+    }),
+  );
+  const excluded = [...removed, ...meant(wording.slice(cut))];
+  return { named: numbered(wording.slice(0, cut)), excluded, isUnclear: cut < wording.length && excluded.length === 0 };
+}
+
+function sentencesOf({ sections }: Item): string[] {
+  return sections.flatMap(({ text }) => fold(text).split(/[.;] (?!\d)|\n/u));
+}
 
 /** Sets `appliesTo` to the items that a vote names, or else to the sub-items, without those pulled or voted on separately. */
 export function withConsentVotes(items: readonly Item[], lexicon: Lexicon): Item[] {
   return items.map((item) => ({
     ...item,
-    votes: item.votes.map((vote) => ({ ...vote, appliesTo: coveredBy(vote, item, items, lexicon) })),
+    votes: item.votes.map((vote) => ({
+      ...vote,
+      appliesTo: coveredBy(vote, item, items, lexicon).map(({ id }) => id),
+    })),
   }));
 }
 
-function coveredBy(vote: Vote, item: Item, items: readonly Item[], lexicon: Lexicon): string[] {
+function coveredBy(vote: Vote, item: Item, items: readonly Item[], lexicon: Lexicon): readonly Item[] {
   const { consent } = voteMatchers(lexicon);
-  const { except, pulled } = resultMatchers(lexicon);
   const wording = fold(item.decisions.find(({ votes }) => votes.includes(vote.id))?.text ?? '');
-  const isBlock = vote.appliesTo.length > 0 || hasPhrase(consent, wording);
-  if (!isBlock && !hasPhrase(consent, fold(item.title))) return [];
   const children = items.filter(({ parent }) => parent === item.id);
-  const siblings = items.filter(({ parent }) => parent === item.parent);
-  const scope = [...new Set([...children, ...siblings, ...items])];
-  const referenced = (text: string): Item[] => referencedItems(text, scope, lexicon);
-  const cut = Math.min(wording.length, ...findPhrases(except, wording).map(({ start }) => start));
-  const sentences = [item, ...children]
-    .flatMap(({ sections }) => sections)
-    .flatMap(({ text }) => fold(text).split(/[.;] (?!\d)/u));
-  const removed = sentences
-    .filter((sentence) => hasPhrase(pulled, sentence) && !hasPhrase(except, sentence))
-    .flatMap((sentence) =>
-      referenced(sentence.split(/, (?=\p{L}{3})/u).findLast((clause) => referenced(clause).length > 0) ?? ''),
-    );
-  const excluded = [...removed, ...referenced(wording.slice(cut))];
-  const named = referenced(wording.slice(0, cut));
-  if (named.length === 1 && item.votes.indexOf(vote) > 0) return named.map(({ id }) => id);
+  const isBlock = vote.appliesTo.length > 0 || hasPhrase(consent, wording);
+  if (!isBlock && !hasPhrase(consent, fold(item.title)) && !children.some(isDecidedWithList)) return [];
+  const { named, excluded } = coverageOf(wording, item, items, lexicon);
+  if (named.length === 1 && item.votes.indexOf(vote) > 0) return named;
   const kept = named.filter((other) => !excluded.includes(other));
-  const block =
-    children.length > 0 ? children : sentences.filter((sentence) => hasPhrase(consent, sentence)).flatMap(referenced);
-  const covered = kept.length > 0 ? kept : isBlock || item.votes.length === 1 ? [...new Set(block)] : [];
-  return covered
-    .filter((other) => other !== item && !excluded.includes(other) && !isSeparate(other))
-    .map(({ id }) => id);
+  const listed = (sentence: string): Item[] =>
+    hasPhrase(consent, sentence) ? referencedItems(sentence, items, lexicon) : [];
+  const block = children.length > 0 ? children : [...new Set(sentencesOf(item).flatMap(listed))];
+  const covered = (kept.length > 0 ? kept : isBlock || item.votes.length === 1 ? block : []).filter(
+    (other) => other !== item && !excluded.includes(other) && !isSeparate(other),
+  );
+  // Among entries with a decision, an item without one is a group heading or lists nothing.
+  return covered.some(isDecidedWithList) ? covered.filter(({ decisions }) => decisions.length > 0) : covered;
 }
 
-function isSeparate({ votes, decisions }: Item): boolean {
-  return votes.length > 0 || decisions.some(({ outcome }) => ['rejected', 'postponed', 'withdrawn'].includes(outcome));
+function isSeparate(item: Item): boolean {
+  const isDropped = item.decisions.some(({ outcome }) => ['rejected', 'postponed', 'withdrawn'].includes(outcome));
+  return item.votes.length > 0 || (isDropped && !isDecidedWithList(item));
 }

@@ -26,6 +26,7 @@ export function describeAttributes({ annotation, candidate, constraints }: Entry
   const typed = annotation && annotation.role !== 'closed' ? typedIn(annotation) : [];
   for (const [name, value] of typed)
     described.set(name, quote(typeof value === 'string' ? value : String(JSON.stringify(value))));
+  if (candidate) described.set('network', candidate.network.toFixed(2));
   if (constraints) described.set('decided by', constraints.join(', '));
   return [...described].map(([name, value]) => `${name} ${value}`);
 }
@@ -42,7 +43,7 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
       return { number: quoted(annotation.number), level: annotation.level };
     case 'decision': {
       const passages = annotation.passages?.length ?? 1;
-      return { outcome: annotation.outcome, passages: passages > 1 ? passages : null };
+      return { outcome: annotation.outcome, reason: annotation.reason, passages: passages > 1 ? passages : null };
     }
     case 'vote': {
       const { result, parts = {} } = { ...annotation, ...annotation.settled };

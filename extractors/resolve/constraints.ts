@@ -28,13 +28,14 @@ export interface Resolved<A extends FactAnnotation> {
 
 /**
  * A later constraint overrules an earlier one. `--explain` shows their keys, and stored profiles waive them by key.
- * A waived key that no longer exists is ignored.
+ * A waived key that no longer exists is ignored. `finish` completes the readings that remain, while they have their candidates.
  */
 export function constrained<A extends FactAnnotation, Context>(
   proposed: readonly Reading<A>[],
   constraints: Constraints<A, Context>,
   context: Context,
   waived: readonly string[] = [],
+  finish?: Constraint<A, Context>,
 ): Resolved<A> {
   const dropped: Annotation[] = [];
   let readings = proposed;
@@ -51,5 +52,8 @@ export function constrained<A extends FactAnnotation, Context>(
       .filter((each) => !each.isDropped)
       .map((each) => (before.has(each) ? each : { ...each, constraints: [...(each.constraints ?? []), name] }));
   }
-  return { facts: readings.map(({ candidate: _, ...fact }) => fact as unknown as A), dropped };
+  return {
+    facts: (finish?.(readings, context) ?? readings).map(({ candidate: _, ...fact }) => fact as unknown as A),
+    dropped,
+  };
 }

@@ -41,3 +41,4 @@ offAgenda: ['sag[er] udenfor dagsorden*', sag uden for dagsorden*, tillægsdagso
 caseLabels: [sagsnr., sagsnr, sagsnummer, sagsid., sagsid, sag nr., sagnr., sag, j.nr., j. nr., journalnr., journal nr.,
   journalnummer, acadre sagsnr., esdh sagsnr.]
 referenceLabels: [dok.nr., dok. nr., dok., dokumentnr., brevid, kle, kle-emne, emneplan, ref.]
+sponsorLabels: [ansøger, forslagsstiller*, sagsbehandler, stillet af]

@@ -35,6 +35,7 @@ operativeOpenings: [at, ja, ok, (vi|*en|*et) (*ker|*ter|*der|*ber|*per|*ger|*ler
 itemWords: [punkt, punkterne, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 through: [til og med, til]
 except: [undtagen, undtaget, med undtagelse af, bortset fra, på nær, dog ikke]
+consentLists: [en bloc, (sager|punkter) uden (debat|drøftelse), samlet (godkendelse|afstemning)]
 pulled: [særskilt, taget ud, udgik]
 disagreement: [delte meninger, meningerne, uenig*]
 addressed: [

@@ -75,3 +75,4 @@ caseLabels: [drucksache, drucksachen-nr., drucksachennummer, drucks. nr., drucks
   mitteilungsvorlage, registratur, zahl, gz., vorl.nr., dokument-nr., gz, drucksache nr.]
 referenceLabels: [beschluss nr., beschluss-nr., beschlussnummer, beschluss, dokument, flurstück, flst., archiv-nr.,
   bezug, ref.]
+sponsorLabels: [antragsteller*, einreicher*, berichterstatt*, bauherr*]

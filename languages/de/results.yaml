@@ -31,6 +31,7 @@ operativeOpenings: [dass, ja, ok]
 itemWords: [top, tops, punkt, punkte*, tagesordnungspunkt*, traktand*]
 through: [bis]
 except: [außer, ausser, mit ausnahme, ausgenommen]
+consentLists: [en bloc, blockabstimmung, sammelabstimmung, konsensliste]
 pulled: [gesondert, getrennt, abgesetzt, herausgenommen]
 disagreement: [uneinig*, keine einigung]
 addressed: [(dem|der) (*rat|*ausschuss|*vertretung|*versammlung|kreistag) wird empfohlen,

@@ -39,7 +39,7 @@ outcomes:
   - postponed: [shelved, put on hold, parked, left (over|until), put off,
       '(considered|discussed|decided|voted on|dealt with) at (an|a) (extraordinary|special|separate) [general|members] meeting',
       postpone, postponed, postponing, deferred, defer, deferring, tabled, table the, to table, laid on the table,
-      (lay|lie|lies) … on the table, held over, carried over to,
+      (lay|lie|lies) … on the table, held over, held (on docket|in committee), carried over to,
       'continu* (the|this) (item|matter|hearing|application|case|public hearing|discussion) [to|until]',
       continued (to|until), 'be continued for (#|one|two|three|four) (day*|week*|month*)', continuing the (item|matter),
       (adjourned|adjourn) to (the next|a future|a later|item),
@@ -50,7 +50,7 @@ outcomes:
       brought forward for the meeting in, await* the (decision|outcome), under advisement, carry over,
       carry (this|the) (item|matter|application|discussion|report) (over|forward) to,
       (item|matter|report|motion|application|decision|discussion) (was|be|is|were) carried (forward|over)]
-  - referred: [referred to, refer (the|this|it|to|back), report back, reports back, remitted to, considered again,
+  - referred: [referred to, referredto, refer (the|this|it|to|back), report back, reports back, remitted to, considered again,
       '(bring|brings|brought) [this|it|the] [matter|item|issue] back', to bring (this|the) … back,
       requested a (fuller|full|further|detailed|revised), refer … to the,
       come back to (the|this) (board|council|committee|commission), be referred]
@@ -75,6 +75,7 @@ outcomes:
       acknowledged, took note, take note, comment]
   - adopted: [resolved that, be it resolved, support, supports, should, will, was signed, vote of, by unanimous,
       is asked to, are asked to]
+  - referred: [referred]
   - no-decision: ['no action [was] [taken]', no motion made, no motion was made, no decision, no reportable action,
       discussion only, for information only, not voted]
 formal: [(committee|council|board|members) refused (the|to|permission),
@@ -162,7 +163,7 @@ soft: ['<body> [, |all|also|then|and|both] [unanimously|generally|therefore|repr
 bare: ['voted [unanimously] [:|,] [to|that]', (removed|withdrawn|deleted|pulled) from the agenda, granted, denied,
   approved, adopted, accepted, acknowledged, deferred, postponed, continued, withdrawn, dismissed, rejected, noted,
   agreed, ratified, received and filed, finally passed, tabled, carried, received, to be rescheduled, no motion made,
-  no motion was made, referred to, recommended, refused, no objection, no objections, remitted to]
+  no motion was made, referred to, referred, recommended, refused, no objection, no objections, remitted to]
 openings: ['(agreed|decided|voted) [unanimously|also|further|therefore] (that|to)', '(agreed|decided|voted) \(']
 fragments: ['(report*|update*|accounts|statement*|presentation) (was|were) [duly|also|then] received [with thanks]',
   approved, adopted, accepted, granted, denied, carried unanimously, withdrawn, finally passed,

@@ -4,6 +4,8 @@ recommendations: [recommendation*, as (recommended|proposed|outlined|set out|det
 motions: [motion, motions, proposal, proposition, resolution, the amendment]
 following: [following, below]
 preceding: [above, above-mentioned, aforementioned, foregoing]
+bareMotions: ['that (this|the) [*] [*] [*] be (approved|adopted|passed|accepted|denied) [as *](.|,)',
+  'to (approve|adopt|pass|accept|deny) [as *](.|,)', 'to (approve|adopt|deny) (item *|the item|this item)(.|,)']
 demonstratives: [this, these]
 moving: [moved, moves, motioned, '(made|makes|make|offered|put forward) [a|the] motion', motion (to|that|by|from|for),
   'motion [was] [duly] (made|offered)', 'motion:', proposed, proposes, 'proposal (to|that|:)', be it resolved]

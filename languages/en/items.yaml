@@ -49,3 +49,5 @@ caseLabels: [file, file no., file number, case no., case number, case, applicati
   planning application, license, permit no., reference, ref, ref., bill no., council file, docket, docket no.,
   file reference, file ref., file ref]
 referenceLabels: [resolution no., ordinance no., document, doc., report no., ref.]
+sponsorLabels: ['sponsor*', co-sponsor*, 'applicant[s]', agent, 'presenter[s]', department, contact, staff contact, indexes,
+  (presented|submitted|prepared|introduced|sponsored|requested) by, 'ward[s]', 'district[s]']

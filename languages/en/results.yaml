@@ -55,7 +55,15 @@ operativeOpenings: [that, to,
 itemWords: ['(item|items) [no.|nos.|number|numbers]']
 through: [through, thru, to]
 except: [except*, excluding, other than, apart from, save for, but not, minus, less]
-pulled: [pull*, removed, separate*, withdrawn]
+consentLists: ['consent (agenda|calendar|docket|items|business|resolutions|matters|list)', (on|by) consent,
+  (omnibus|routine) (agenda|vote|calendar|items), en bloc]
+# Legistar prints "referredto" without a space.
+resultLines: [this matter was, '[re-](referred to|referredto)', (continued|postponed|deferred|tabled|held) (to|until|in committee|on docket),
+  'this [*] [*] [*] was (approved|adopted|passed|denied|referred|re-referred|continued|postponed|tabled|withdrawn)',
+  '(approved|adopted|passed) (on|by|under|as part of) [the] consent']
+arranging: ['to (remove|pull|move|add|place|strike) … (from|to|on) [the] consent', to amend the consent,
+  'to (approve|adopt|accept|set) the agenda [,] (with|as|after)']
+pulled: [pull*, removed, (remove|removing|removal of) item*, separate*, withdrawn]
 wordings: [
   (failed|fails) to (address|take|consider|recogni*|provide|explain|mention|include|comply|reflect|deal|show|account),
   (fell|falls) (within|outside|under|into),
@@ -78,7 +86,7 @@ procedural: [call (the|for the) question, previous question, '(close|end|limit|e
   '(open|close|reopen) the [public] hearing', divide the question,
   to (recess|adjourn|amend the motion|amend the main motion)]
 effects:
-  - postponed: [to (postpone|defer)]
+  - postponed: [to (postpone|defer|table)]
   - rejected: [to (reject|deny|refuse|decline|turn down)]
   - recommended: [to recommend]
   - referred: [to refer]

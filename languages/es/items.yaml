@@ -80,3 +80,4 @@ offAgenda: [fuera del orden del día, no (incluido|incluida|incluidos) en el ord
 caseLabels: [expediente, expediente nº, expediente n.º, expte., expte, expte. nº, exp., exp. nº, número de expediente,
   nº de expediente, n.º expediente, referencia, ref., asunto nº, procedimiento]
 referenceLabels: [documento nº, registro, registro de entrada, resolución nº, decreto nº, nº registro]
+sponsorLabels: [solicitante, ponente, proponente]

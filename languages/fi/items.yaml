@@ -62,3 +62,4 @@ offAgenda: [lisäpykälä, lisäpykälät, lisäasia, lisälista, esityslistan u
   kiireellinen asia, kiireellisenä käsiteltävä*, lisäesityslista]
 caseLabels: [dno, dnro, diaarinro, diaarinumero, diaari nro, asianumero, asianro, asiatunnus, asian numero]
 referenceLabels: [viite, tehtäväluokka, kiinteistötunnus, asiakirja nro, liite nro, kaavatunnus, tilaaja]
+sponsorLabels: [hakija, esittelijä, valmistelija*, lisätiedot]

@@ -77,3 +77,4 @@ offAgenda: [hors ordre du jour, "(ajouté|ajoutée|ajout|rajouté|inscrit) [d'un
 caseLabels: [dossier n°, dossier no, n° de dossier, numéro de dossier, affaire n°, dossier, réf., réf, référence,
   nos réf., n° ordre, n° d'ordre, sommaire décisionnel]
 referenceLabels: [document n°, pièce n°, nomenclature, n° actes, article, code matière]
+sponsorLabels: [demandeur, rapporteur*, pétitionnaire]

@@ -24,6 +24,7 @@ operativeOpenings: [que, de, d'*, '*er', '*e (le|la|les|de|à|que|un|une)', oui,
 itemWords: ['(point|points|délibérations) [n°]']
 through: [à]
 except: [sauf, à l'exception, hormis, excepté]
+consentLists: [vote (groupé|bloqué|unique), en bloc, points sans débat]
 pulled: [séparé*, retiré*]
 disagreement: [partagés, aucun accord]
 addressed: [(commission|comité) recommande (au conseil|à l'assemblée)]

@@ -66,3 +66,4 @@ caseLabels: [zaaknummer, zaaknr., zaaknr, zaak, dossiernummer, dossiernr., dossi
   registratienummer, reg.nr., voorstelnr., voorstelnummer, voorstel nr., raadsvoorstel nr., referentie, ref.,
   documentnummer, zaak-id, besluitnummer, verseonnummer, corsanummer, dossier nr.]
 referenceLabels: [document, documentnr., bijlage nr., stuknummer, stuk nr., ref.]
+sponsorLabels: [aanvrager, indiener*, portefeuillehouder]

@@ -61,3 +61,4 @@ caseLabels: [arkivsaksnr., arkivsaksnr, arkivsaksnummer, arkivsak, arkivsakid, a
   journalpost, journalpostid, jp.id, jpid, vår ref, vår ref., ephorte saksnr, utv.saksnr, utvalgssaksnr, ref.]
 referenceLabels: [arkiv, arkivkode, klassering, klassifikasjon, løpenr., løpenr, l.nr., dok.nr., dokumentnr., dok.,
   gnr./bnr., gnr/bnr, gnr. bnr., gbnr, eiendom, planid, plan-id, tittel, ref.]
+sponsorLabels: [søker, forslagsstiller*, saksbehandler, saksordfører]

@@ -28,6 +28,7 @@ operativeOpenings: [at, å, ja, ok, (vi|*en|*et) (*ker|*ter|*der|*ber|*per|*ger|
 itemWords: [sak, sakene, punkt, punktene, pkt.]
 through: [til og med, til]
 except: [unntatt, med unntak av, bortsett fra]
+consentLists: [en bloc, saker uten debatt, samlet (behandling|votering)]
 pulled: [særskilt, tatt ut, trukket]
 disagreement: [delte meninger, meningene, uenig*]
 addressed: [

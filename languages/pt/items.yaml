@@ -71,3 +71,4 @@ caseLabels: [processo, processo n.º, processo nº, proc., proc. n.º, proc. nº
   edoc, mgd, nipg, expediente n.º, req. n.º, requerimento n.º, processo de obras n.º]
 referenceLabels: [proposta n.º, proposta nº, informação n.º, informação nº, documento n.º, doc. n.º, ofício n.º,
   deliberação n.º]
+sponsorLabels: [requerente, autor*, relator*, proponente]

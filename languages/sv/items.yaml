@@ -65,3 +65,4 @@ caseLabels: [dnr, dnr., diarienummer, diarienr, diarienr., diarie nr, ärendenum
   beteckning, ref, referens, diariebeteckning, d.nr, målnr]
 referenceLabels: [handling, handling nr, dokumentnr, dokument nr, dok.nr, dokumentid, fastighet, fastighetsbeteckning,
   bilaga nr, kod, diarieplan, klassificering, ref.]
+sponsorLabels: [sökande, förslagsställare, handläggare, föredragande]

@@ -1,7 +1,7 @@
 // Keeps the entries of a consent agenda apart from each other and from the motion that passes them.
 import type { FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
 import { overlap, sameSpan } from '../../annotations/spans.ts';
-import { fromModel } from './source.ts';
+import { entryDecision } from '../consent.ts';
 
 export interface AnsweredFacts {
   readonly heading: HeadingAnnotation | null;
@@ -24,9 +24,7 @@ export function withConsentEntries(items: readonly AnsweredFacts[]): FactAnnotat
     const own = entries.flatMap(({ heading, facts }) =>
       facts.flatMap((fact): FactAnnotation[] => {
         if (!heading || !isShared(fact)) return [under(heading, fact)];
-        if (fact.role !== 'decision') return [];
-        const { outcome, amounts } = fact;
-        return [under(heading, { ...fromModel(heading), role: 'decision', outcome, ...(amounts && { amounts }) })];
+        return fact.role === 'decision' ? [under(heading, entryDecision(heading, fact))] : [];
       }),
     );
     const sums = own.flatMap((fact) => (fact.role === 'decision' && fact.amounts) || []);

@@ -19,7 +19,7 @@ export interface Reading {
   readonly operative: readonly DecisionPart[];
   /** The sums that a language model points at. */
   readonly marked: DecisionAnnotation['amounts'] | undefined;
-  /** A reviewer has marked it, so the tagger may have read its sums as those of a report. */
+  /** A reviewer has marked it, or it is a consent entry, so the tagger may have read its sums as those of a report. */
   readonly isAdded: boolean;
 }
 

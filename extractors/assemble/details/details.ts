@@ -6,6 +6,7 @@ import type { DetailCandidate } from '../../annotations/details.ts';
 import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { itemWithout } from '../../outline/sections/sections.ts';
 import type { Span } from '../../text/span.ts';
+import { isDecidedWithList } from '../consent.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
 import { amountsOf, type Reading } from './amounts.ts';
 import { dissentOf } from './dissent.ts';
@@ -29,7 +30,9 @@ export function withDetails(
   return voted.map((item, i) => {
     const readings = item.decisions.flatMap((decision) => {
       const printedIn = segmented.items[itemIndexAt(segmented, firstOffset(decision.evidence))];
-      const segment = printedIn?.parent === item.id ? printedIn : segmented.items[i];
+      // The sums and the recommendation of a consent entry are its own, although the motion on the list follows them.
+      const isEntry = items.some((each) => each.id === printedIn?.id && isDecidedWithList(each));
+      const segment = printedIn?.parent === item.id && !isEntry ? printedIn : segmented.items[i];
       if (!segment) return [];
       const passages = passagesOf(segmented.layout, decision.evidence);
       // A decision that a higher source has put into a region overrules the map.
@@ -74,7 +77,8 @@ function readingOf(place: Place, annotation: FactAnnotation | undefined): TypedR
   const moved = operativeOf(place, citesHistory ? undefined : markedOperative(annotation));
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const marked = annotation?.role === 'decision' ? originalOf(annotation).amounts : undefined;
-  const isAdded = annotation !== undefined && originalOf(annotation).source === 'correction';
+  const isAdded =
+    annotation?.role === 'decision' && (originalOf(annotation).source === 'correction' || 'motion' in annotation);
   return { place, typed, moved, operative, marked, isAdded };
 }
 

@@ -8,11 +8,11 @@ import { byStart, hull, itemSpan, sharedLength } from '../../annotations/spans.t
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { isNoMatter, matterOf } from './matter.ts';
 import { cite, isCarried, type Place, sentencesOf, surroundings, wordsIn } from './place.ts';
 import { namedPoints, pointsOf, splitIntoPoints } from './points.ts';
 import { type Reference, referenceIn } from './reference.ts';
 import { earlierHandling, listIn, motionBefore, sectionOf } from './referred.ts';
-import { subjectLineOf } from './subject-line.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Share of a recommendation's words that a decision repeats if it states the substance itself. */
@@ -31,9 +31,12 @@ export function operativeOf(place: Place, marked: readonly Span[] | undefined): 
   if (undecided.has(place.decision.outcome)) return [];
   // Another item may be closed to the public.
   const item = itemSpan(place.segment);
-  const own = marked?.filter(({ start, end }) => item.start <= start && start < end && end <= item.end) ?? [];
+  const own =
+    marked?.filter(
+      ({ start, end }) => item.start <= start && start < end && end <= item.end && !isNoMatter({ start, end }, place),
+    ) ?? [];
   const found = marked?.length === 0 ? [] : searched(place);
-  const subject = own.length + found.length === 0 && decides(place.decision.outcome) && subjectLineOf(place);
+  const subject = own.length + found.length === 0 && decides(place.decision.outcome) && matterOf(place);
   if (subject) return [partAt(subject, place)];
   // Where both have the same text, the search has also left out its lead-in and the points that were not agreed.
   if (own.length === 0 || found.some(({ evidence }) => sharedLength(evidence, own) > 0)) return found;
@@ -54,7 +57,9 @@ function searched(place: Place): DecisionPart[] {
   const reference = decides(decision.outcome) ? referenceIn(passages, place) : null;
   if (reference === null || (reference === 'bare' && decision.outcome === 'rejected' && sectionOf('bare', place)))
     return [];
-  const parts = referredTo(reference, place).filter(({ evidence }) => sharedLength(evidence, passages) === 0);
+  const parts = referredTo(reference, place).filter(
+    ({ evidence }) => sharedLength(evidence, passages) === 0 && !isNoMatter(hull(evidence), place),
+  );
   return isRestated(parts, place) ? [] : parts;
 }
 

@@ -15,6 +15,7 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   motions: listMatcher(details.motions),
   following: listMatcher(details.following),
   demonstratives: listMatcher(details.demonstratives),
+  bareMotions: listMatcher(details.bareMotions ?? []),
   moving: listMatcher(details.moving),
   substance: listMatcher(details.substance),
   points: listMatcher(details.points),

@@ -14,6 +14,8 @@ export const detailWords = z.strictObject({
   preceding: phrases,
   /** Words with which a decision points back at its matter: "this draft". */
   demonstratives: phrases,
+  /** Motions that do not name their matter: "to approve item C". */
+  bareMotions: phrases.exactOptional(),
   /** Words of a sentence that puts a motion: "moved that". */
   moving: phrases,
   /** Words after which a sentence says what is moved or decided: "to", "that". */

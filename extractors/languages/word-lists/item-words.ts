@@ -35,4 +35,6 @@ export const itemWords = z.strictObject({
   caseLabels: phrases,
   /** Labels before other numbers (documents, journal plan). */
   referenceLabels: phrases,
+  /** Labels before the person or office that brings a matter, which is never its title. */
+  sponsorLabels: phrases,
 });

@@ -42,6 +42,12 @@ export const resultWords = z.strictObject({
   through: phrases,
   /** Words before the items that a vote does not cover. */
   except: phrases,
+  /** Names of a list of matters that one motion decides. */
+  consentLists: phrases,
+  /** How an agenda system opens the line that gives a matter's result, if that is more than a bare "Approved". */
+  resultLines: phrases.exactOptional(),
+  /** Motions that put items on a consent list or take them off it, and decide none of them. */
+  arranging: phrases.exactOptional(),
   /** Words for taking an item out of a consent block. */
   pulled: phrases,
   /** Motions on how the meeting proceeds, whose result is not that of the item. */

@@ -141,6 +141,13 @@ function isItemHeading({ line, row, below }: EdgeLine, kin: readonly EdgeLine[])
   return isProminent && new Set(kin.map((other) => other.row.at(-1)?.text)).size === kin.length;
 }
 
+/** `310412   Sale of the ferry`: each page opens with another matter. A stamped serial number counts with the pages. */
+function isFileNumber({ line, row, below }: EdgeLine, kin: readonly EdgeLine[]): boolean {
+  if (!below || row[0] !== line || !/^(?:\p{Lu}{1,5}[- ]?)?(?:\d{5,7}|\d{2,4}-\d{3,5})$/u.test(line.text)) return false;
+  const offsets = new Set(kin.map((other) => Number(other.line.text.replaceAll(/\D/gu, '')) - other.page));
+  return offsets.size > 1 && new Set(kin.map((other) => other.line.text)).size === kin.length;
+}
+
 /**
  * A label such as "Decision" happens to be the first line of some pages. It stands as often in the midst of others, or
  * there in the same type and place, or always directly above its own text. A longer heading is repeated on purpose.
@@ -182,7 +189,7 @@ function markRepeated(
       (other) => Math.abs(other.at - line.at) < t.furnitureDrift || Math.abs(other.margin - line.margin) < t.indentPt,
     );
     const pagesOfKin = new Set(kin.map((other) => other.page));
-    if (isItemHeading(line, kin) || dittoAlone.test(line.line.text)) continue;
+    if (isItemHeading(line, kin) || isFileNumber(line, kin) || dittoAlone.test(line.line.text)) continue;
     const sequence = pageNumber(line.line.text) !== null;
     if (pagesOfKin.size < (sequence ? 2 : needed) && !(pagesOfKin.size >= 3 && !sequence)) continue;
     if (!sequence && isLabel(line, kin, body.get(line.line.text)?.slice(0, 2 * t.furnitureReach) ?? [], pageCount))

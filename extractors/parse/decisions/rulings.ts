@@ -30,6 +30,7 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   operative: listMatcher(results.operative),
   operativeOpenings: listMatcher(results.operativeOpenings),
   except: listMatcher(results.except),
+  arranging: listMatcher(results.arranging ?? []),
   pulled: listMatcher(results.pulled),
 }));
 

@@ -3,13 +3,14 @@
 //   items 3 through 5 and 7        punkt 2-4        items A, B and D
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { fold } from '../../text/folding.ts';
 import { phrasePattern } from '../../text/phrases/syntax.ts';
 
 interface Numbered {
   readonly number: string | null;
 }
 
-const number = String.raw`(?:\d{1,4}(?:[./]\d{1,3})?(?:\.?[a-z])?|[a-z])(?![\p{L}\d])`;
+const number = String.raw`(?:(?:[a-z]{1,2}[.-]?)?\d{1,4}(?:[./]\d{1,3})?(?:[.(-]?[a-z])?|[a-z])(?![\p{L}\d])`;
 
 const patternsOf = perLexicon(({ language: { general, results } }: Lexicon) => {
   const any = (phrases: readonly string[]): string => phrases.map(phrasePattern).join('|');
@@ -20,7 +21,7 @@ const patternsOf = perLexicon(({ language: { general, results } }: Lexicon) => {
       'gu',
     ),
     next: new RegExp(
-      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word})?\(?(${number})\)?`,
+      String.raw`\s?(?:(-|${any(results.through)})|,?\s?(?:${any(general.and)})|,)\s?(?:${word}|#)?\(?(${number})\)?`,
       'uy',
     ),
   };
@@ -45,8 +46,18 @@ export function referencedItems<T extends Numbered>(folded: string, items: reado
 
 /** "4b" is the item with that number, or else sub-item "b". */
 function indexOf(printed: string, items: readonly Numbered[]): number {
-  const key = (text: string): string => text.toLowerCase().replace(/\.(?=[a-z])/u, '');
+  const key = (text: string): string => text.toLowerCase().replace(/[.(-](?=[a-z])|(?<=[a-z])[.-]/u, '');
   const find = (text: string): number => items.findIndex((item) => item.number !== null && key(item.number) === text);
   const whole = find(key(printed));
-  return whole >= 0 ? whole : find(key(printed).replace(/^\d{1,4}(?=[a-z])/u, ''));
+  return whole >= 0 ? whole : find(key(printed).replace(/^\d{1,4}(?=[a-z])|^[a-z]{1,2}(?=\d)|^\d{1,4}\./u, ''));
+}
+
+/** "the paving contract for Mill Lane": the items with two words that no other title has, or with all of their words. */
+export function itemsByName<T extends { readonly title: string }>(folded: string, items: readonly T[]): T[] {
+  const wordsOf = (text: string): Set<string> => new Set(text.match(/\p{L}{4,40}|\d[\d-]{4,12}/gu));
+  const [said, titles] = [wordsOf(folded), items.map(({ title }) => wordsOf(fold(title)))];
+  return items.filter((_, i) => {
+    const shared = [...said].filter((word) => titles.every((title, k) => title.has(word) === (k === i)));
+    return shared.length > 1 || shared.some((word) => /\d/u.test(word) || titles[i]?.isSubsetOf(said));
+  });
 }

@@ -38,9 +38,24 @@ export interface Setting extends Scope {
   /** Where the next decision or item starts, and the votes up to there. */
   readonly end: number;
   readonly votes: readonly VoteAnnotation[];
+  /** Those of them that are near it, and on its own motion. */
+  readonly ownVotes: readonly VoteAnnotation[];
+  /** The other decisions of its item. */
+  readonly siblings: readonly DecisionAnnotation[];
+  /** The outcome of the decision before it, in any item. */
+  readonly outcomeAbove?: Outcome | undefined;
+  readonly isAdapted: boolean;
 }
 
+/** Until it is settled, its outcome is only what a reader proposes. */
 export type Decision = Reading<DecisionAnnotation>;
+
+/** An outcome, with what else its ground shows about the decision. Null if the ground does not apply. */
+export type Finding = (Partial<DecisionAnnotation> & { readonly outcome: Outcome | undefined }) | null;
+export type Ground = (decision: Decision, setting: Setting) => Finding;
+
+export const isWon = ({ result }: VoteAnnotation): boolean => result === 'pass';
+export const isLost = ({ result }: VoteAnnotation): boolean => result === 'fail';
 
 /** The item in which a span starts, with its heading. */
 export function itemAround(
@@ -53,7 +68,11 @@ export function itemAround(
 }
 
 /** The votes in a decision, and those that follow it in its item before the next decision. */
-export function votesOn(decision: Span, next: Span | undefined, context: DecisionContext): VoteAnnotation[] {
+export function votesOn(
+  decision: Span,
+  next: Span | undefined,
+  context: Omit<DecisionContext, 'candidates'>,
+): VoteAnnotation[] {
   const end = Math.min(decision.end + maxLinkDistance, next?.start ?? Infinity, itemAround(decision, context).end);
   return spansIn(context.votes, { start: decision.start, end }).filter(
     (vote) => !isAboutAnother(vote, decision, context),
@@ -61,7 +80,11 @@ export function votesOn(decision: Span, next: Span | undefined, context: Decisio
 }
 
 /** Whether a result is that of an amendment or a procedural motion, and the decision is on neither. */
-export function isAboutAnother(result: Span, decision: Span, { rules: { segmented } }: Outlined): boolean {
+export function isAboutAnother(
+  result: Span,
+  decision: Span,
+  { rules: { segmented } }: { readonly rules: Pick<Scope, 'segmented'> },
+): boolean {
   const { folded, lexicon } = segmented;
   return isOnAnother(sliceOf(folded, decision), sliceOf(folded, result), lexicon);
 }

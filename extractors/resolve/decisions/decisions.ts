@@ -4,7 +4,7 @@ import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { historyConvention } from '../regions/admission.ts';
-import { adoptionHasGrounds, amendmentAmends, formulaIsNoApproval } from './adoptions.ts';
+import { adoptionHasGrounds } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
   clausesJoin,
@@ -18,16 +18,7 @@ import {
   sentenceIsWhole,
 } from './extents.ts';
 import {
-  adviceIsNotOutcome,
-  dittoRepeats,
-  lostDelayIsNoDelay,
-  outcomeAgreesWithVote,
-  outcomeFollowsEffect,
-  rareOutcomeHasGrounds,
-  rulesFollowMotion,
-  tieIsNoRejection,
-} from './grounds.ts';
-import {
+  itemHasVerdict,
   labelHasDecision,
   lostMotionCounts,
   movedTitleIsDecided,
@@ -37,8 +28,10 @@ import {
 } from './implied.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
-import { motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
+import { failedUndoingChangesNothing } from './reconsideration.ts';
+import { lostDelayIsNoDelay, motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
+import { allSettled } from './settle.ts';
 import {
   amendmentIsPartOfMotion,
   openTextIsNotDecided,
@@ -47,7 +40,7 @@ import {
   speechIsNotDecided,
 } from './undecided.ts';
 
-const onText = {
+export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContext> = {
   // Which text decides
   lostMotionCounts,
   recommendationIsNotDecided,
@@ -57,6 +50,7 @@ const onText = {
   adoptionHasGrounds,
   amendmentIsPartOfMotion,
   labelHasDecision,
+  itemHasVerdict,
   ownResolutionCounts,
   votedMotionCounts,
   voteImpliesDecision,
@@ -70,42 +64,29 @@ const onText = {
   labelJoins,
   resultHasSubject,
   rowHasVerdict,
-};
-
-const onOutcome = {
-  rulesFollowMotion,
-  rareOutcomeHasGrounds,
-  adviceIsNotOutcome,
-  outcomeFollowsEffect,
-  outcomeAgreesWithVote,
-  tieIsNoRejection,
   lostDelayIsNoDelay,
-  formulaIsNoApproval,
   resultIsStatedOnce,
   motionIsDecidedOnce,
   tallyIsNoDecision,
-  amendmentAmends,
-  dittoRepeats,
   sentenceIsWhole,
   onlyWinningOptionIsAdopted,
+  failedUndoingChangesNothing,
 };
 
-export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContext> = { ...onText, ...onOutcome };
+/** These keep closed text out of a decision, or keep a lost motion from passing. */
+const binding = ['endsWithItem', 'lostMotionCounts', 'onlyWinningOptionIsAdopted', 'failedUndoingChangesNothing'];
 
-/** The constraints that a profile may waive. The others keep closed text out of a decision, or guard its outcome. */
+/** The constraints that a profile may waive. */
 export const decisionConventions: readonly string[] = [
   historyConvention,
-  ...Object.keys(onText),
-  'resultIsStatedOnce',
-  'motionIsDecidedOnce',
-  'tallyIsNoDecision',
-].filter((name) => name !== 'endsWithItem' && name !== 'lostMotionCounts');
+  ...Object.keys(decisionConstraints).filter((name) => !binding.includes(name)),
+];
 
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   // Even if it is waived, `labelJoins` joins the passages that the profile itself marks as one decision.
   const waived = decisionConventions.filter((name) => name !== 'labelJoins' && given.waived?.includes(name));
-  const { facts, dropped } = constrained(proposed, decisionConstraints, context, waived);
+  const { facts, dropped } = constrained(proposed, decisionConstraints, context, waived, allSettled);
   return { facts: withOperative(facts, context.headings, context), dropped };
 }

@@ -14,7 +14,16 @@ import { isLowercaseAt } from '../../text/characters.ts';
 import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, isFormal, isMoved, itemAround } from './context.ts';
+import {
+  type Decision,
+  type DecisionContext,
+  isAboutAnother,
+  isFormal,
+  isLost,
+  isMoved,
+  itemAround,
+  votesOn,
+} from './context.ts';
 import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
@@ -145,8 +154,11 @@ export function resultIsStatedOnce(decisions: readonly Decision[], context: Deci
       hasLapsed && spansIn(context.votes, motion).length === 0 && !isAboutAnother(result, motion, context);
     if (isPending && isResultOf(motion, result, context.rules.segmented))
       return { ...withPassage(motion, result), outcome: result.outcome, outcomeWords: hull([result]) };
-    if (motion.outcome !== result.outcome || isFormal(result) || words.length > maxResultLength) return null;
     const verdict = motion.candidate?.verdict;
+    const agrees =
+      [motion.outcome, verdict?.outcome].includes(result.outcome) ||
+      (result.outcome === 'rejected' && votesOn(motion, result, context).some(isLost));
+    if (!agrees || isFormal(result) || words.length > maxResultLength) return null;
     const isSameMotion = verdict?.rule === 'decision-motion' && verdict === result.candidate?.verdict;
     const refersBack =
       isSameMotion || lacksSubject(words, lexicon) || hasPhrase(proposed, words) || rulingIn(words, lexicon);

@@ -1,74 +1,39 @@
-// Settles the outcome of each decision, whatever its source. Afterwards only a person's typed value changes one.
+// Gives an outcome to the decisions that do not come from the tagger: those of the rules, a profile or a reviewer.
 
-import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
+import { type Annotation, passagesOf } from '../../annotations/annotation.ts';
 import { merge, ruleAnnotations } from '../../annotations/merge.ts';
 import { byStart, spanDice } from '../../annotations/spans.ts';
 import { hasExtent, paired } from '../../assemble/completion.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type Constraints, constrained } from '../constraints.ts';
-import { adoptionIsNotNegated } from './adoptions.ts';
-import type { Setting } from './context.ts';
-import {
-  electionHasPerson,
-  electionHasWinner,
-  inactionDecidesNothing,
-  unsecondedIsNotAdopted,
-} from './contradictions.ts';
-import { outcomeFollowsMotions } from './item-outcome.ts';
+import { constrained } from '../constraints.ts';
 import { failedUndoingChangesNothing } from './reconsideration.ts';
-import { settingFinder } from './setting.ts';
+import { allSettled } from './settle.ts';
 
 /** Span similarity from which a lower source's outcome serves for a text that states none. */
 const sameOutcome = 0.5;
 
-/** These constraints read only the text and the votes, so they suit any source. One that returns null drops the decision. */
-const constraints: Record<string, (decision: DecisionAnnotation, setting: Setting) => DecisionAnnotation | null> = {
-  adoptionIsNotNegated,
-  outcomeFollowsMotions,
-  failedUndoingChangesNothing,
-  unsecondedIsNotAdopted,
-  inactionDecidesNothing,
-  electionHasWinner,
-  electionHasPerson,
-};
-
-/** Checks the standing decisions among `found`: those of the rules, the tagger or a profile. */
+/** Takes the standing decisions among `found`. A profile may have changed the votes or the wording of a settled one. */
 export function withFinalOutcomes(
   input: Annotated,
   found: readonly Annotation[] = input.annotations,
   waived: readonly string[] = [],
 ): Annotated {
   const { annotations } = input;
+  const all = merge(annotations, 'decision').sort(byStart);
+  const open = new Set<Annotation>(
+    all.filter((each) => (!each.reason || each.source === 'profile') && found.includes(each)),
+  );
+  if (open.size === 0) return input;
   const [headings, votes] = [merge(annotations, 'heading').sort(byStart), merge(annotations, 'vote').sort(byStart)];
-  const decisions = merge(annotations, 'decision').sort(byStart);
-  const settingAt = settingFinder(decisions, { rules: input, headings, votes, waived });
-  const open = new Set(found);
-  const settled = new Map<Annotation, Annotation[]>();
-  for (const [i, decision] of decisions.entries()) {
-    if (!open.has(decision)) continue;
-    const setting = settingAt(decision, i);
-    const { previous, end } = setting;
-    const { facts, dropped } = constrained([decision], finalConstraints, setting);
-    // The lost vote of a dropped motion must not pass to the decision before it.
-    const [kept] = previous && dropped.length > 0 && open.has(previous) ? (settled.get(previous) ?? [previous]) : [];
-    if (previous && kept?.role === 'decision')
-      settled.set(previous, [{ ...kept, rival: { start: kept.rival?.start ?? decision.start, end } }]);
-    if (facts[0]?.constraints !== decision.constraints || dropped.length > 0)
-      settled.set(decision, [...facts, ...dropped]);
-  }
-  return settled.size === 0
-    ? input
-    : { ...input, annotations: annotations.flatMap((each) => settled.get(each) ?? each) };
+  const context = { rules: input, headings, votes, waived };
+  const { facts, dropped } = constrained(all, { failedUndoingChangesNothing }, context);
+  const finalAt = Map.groupBy<number, Annotation>([...allSettled(facts, context), ...dropped], ({ start }) => start);
+  return {
+    ...input,
+    annotations: annotations.flatMap((each) => (open.has(each) ? (finalAt.get(each.start)?.shift() ?? []) : each)),
+  };
 }
-
-export const finalConstraints: Constraints<DecisionAnnotation, Setting> = Object.fromEntries(
-  Object.entries(constraints).map(([name, constraint]) => [
-    name,
-    (decisions: readonly DecisionAnnotation[], setting: Setting) =>
-      decisions.flatMap((each) => constraint(each, setting) ?? []),
-  ]),
-);
 
 /** A decision that is only marked keeps the outcome that a lower source gave its text, or takes the one that it states. */
 export function withOutcomes(

@@ -4,8 +4,10 @@ import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts
 import { byStart, hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, sourced } from '../../tagger/decode/choice.ts';
@@ -18,6 +20,8 @@ import { decisionAt } from './outcomes.ts';
 const minTouched = 0.2;
 /** From this probability of some decision there, a paragraph with a vote has one. */
 const surelyTouched = 0.55;
+/** The confidence of a decision that only the structure shows. */
+const structural = 0.6;
 /** From this confidence, a won vote implies a likely decision even if no parser can read it. */
 const sureVote = 0.7;
 /** Characters of a motion that may follow the part of it that is read as a heading. */
@@ -49,6 +53,34 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
     );
   const own = labelled.filter((each) => each.verdict?.rule === 'decision-label' && isPlausible(each));
   return withLikeliest(decisions, own, own, context);
+}
+
+/** An item without a decision has one in a last line such as "referred to the Finance Committee", or in "Valg af dirigent: Alma". */
+export function itemHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const { layout, lexicon } = segmented;
+  const added = context.headings.flatMap((heading): Decision[] => {
+    const item = itemAround(heading, context);
+    const isOpen = spansIn(decisions, item).length === 0;
+    const own = { role: 'decision', source: 'tagger', confidence: structural } as const;
+    const text = { start: heading.start, end: Math.min(item.end, layout.bodyEnd) };
+    const elected = isOpen && electedByTitle(heading, text, segmented);
+    if (elected) return [{ ...elected, ...own, outcome: 'elected' }];
+    const lines = spansIn(layout.blocks, text).flatMap((block) =>
+      block.start > heading.end ? hull([block]) : sentencesIn(layout.text, block, lexicon).slice(1).slice(-1),
+    );
+    const results = lines.filter(
+      (each) => each.end <= Math.min(text.end, segmented.tail.start) && isResultLine(each, segmented),
+    );
+    const voted = results.filter(
+      ({ end }) => spansIn(context.votes, { start: end, end: end + 2 })[0]?.start === end + 1,
+    );
+    const chosen = voted.length > 1 ? voted : results.slice(isOpen ? -1 : results.length);
+    return chosen
+      .filter((line) => spansIn(decisions, line).length === 0)
+      .map((line) => ({ ...line, ...own, outcome: outcomeIn(segmented, [line])?.outcome ?? 'unknown' }));
+  });
+  return [...decisions, ...added];
 }
 
 /** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */

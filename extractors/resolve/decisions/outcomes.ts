@@ -14,7 +14,10 @@ import { type Decision, reportedOutcome } from './context.ts';
 
 export const carried: ReadonlySet<string | undefined> = new Set(['adopted', 'adopted-amended', 'elected']);
 export const dropped: ReadonlySet<string | undefined> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
+export const passing: ReadonlySet<string | undefined> = new Set([...carried, 'recommended']);
 
+/** The probability from which the network may give an outcome that no known word states. */
+export const minUnstated = 0.8;
 /** Multiplies the odds of the outcome that the word lists find in the text, and again if the rules conclude it. */
 const statedOdds = 6;
 /** A less likely outcome is unknown. */
@@ -25,10 +28,6 @@ const maxDropped = 0.3;
 const minLead = 1.25;
 /** Characters after a verb in which the clause that it governs starts. */
 const clauseReach = 20;
-
-export function withOutcome(decision: Decision, outcome: Outcome | undefined): Decision {
-  return outcome && outcome !== decision.outcome ? { ...decision, outcome, outcomeWords: undefined } : decision;
-}
 
 /** The network's probability that a candidate has one of these outcomes. */
 export function probabilityOf(outcomes: ReadonlySet<string | undefined>, candidate: Candidate | undefined): number {

@@ -5,11 +5,31 @@ import { hull, spansIn } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { isFailedUndoing } from '../../parse/decisions/main-motions.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isMoved, reportedOutcome, type Setting } from './context.ts';
-import { carried, withOutcome } from './outcomes.ts';
+import { type Decision, type DecisionContext, isMoved, reportedOutcome, type Setting } from './context.ts';
+import { carried } from './outcomes.ts';
+import { settingFinder } from './setting.ts';
+import { settled } from './settle.ts';
 
 /** "The sale was approved. A motion to reconsider failed.": the attempt leaves only its lost vote. */
-export function failedUndoingChangesNothing(decision: Decision, setting: Setting): Decision | null {
+export function failedUndoingChangesNothing(
+  decisions: readonly Decision[],
+  context: Omit<DecisionContext, 'candidates'>,
+): Decision[] {
+  const settingAt = settingFinder(decisions, context);
+  const kept: Decision[] = [];
+  for (const [i, decision] of decisions.entries()) {
+    const setting = settingAt(decision, i);
+    const own = withoutAttempt(decision, setting);
+    // The lost vote of a dropped motion must not pass to the decision before it.
+    const previous = own ? undefined : kept.pop();
+    if (previous)
+      kept.push({ ...previous, rival: { start: previous.rival?.start ?? decision.start, end: setting.end } });
+    if (own) kept.push(own);
+  }
+  return kept;
+}
+
+function withoutAttempt(decision: Decision, setting: Setting): Decision | null {
   const { segmented, previous, titles, votes, end } = setting;
   const { layout, folded, lexicon } = segmented;
   const undoes = (span: Span): boolean => isFailedUndoing(sliceOf(folded, span), 'rejected', lexicon);
@@ -17,7 +37,7 @@ export function failedUndoingChangesNothing(decision: Decision, setting: Setting
   if (!undoes(around) || titles.some(undoes)) return decision;
   const attempt = sentencesOf(setting, [around]).find(undoes);
   if (!attempt) return decision;
-  const isLost = isFailedUndoing(sliceOf(folded, attempt), decision.outcome ?? 'unknown', lexicon);
+  const isLost = isFailedUndoing(sliceOf(folded, attempt), settled(decision, setting).outcome ?? 'unknown', lexicon);
   if (attempt.start <= decision.start) {
     // After a reconsideration that was carried, a defeat is that of the main motion.
     const between = sentencesOf(setting, [{ start: attempt.start, end: decision.start }]);
@@ -40,5 +60,5 @@ export function failedUndoingChangesNothing(decision: Decision, setting: Setting
   const passages = passagesOf(decision).flatMap(({ start, end }) =>
     start < cut ? { start, end: Math.min(end, cut) } : [],
   );
-  return { ...withOutcome(decision, outcome), ...hull(passages), passages, rival };
+  return { ...decision, outcome, outcomeWords: undefined, ...hull(passages), passages, rival };
 }

@@ -3,6 +3,7 @@ import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { restates } from '../../parse/decisions/restatement.ts';
 import { statementsIn } from '../../parse/statements/text-statements.ts';
@@ -18,8 +19,8 @@ import {
   reportedOutcome,
   votesOn,
 } from './context.ts';
-import { isUnseconded } from './contradictions.ts';
 import { joined, withPassage } from './extents.ts';
+import { isUnseconded } from './lapses.ts';
 import { carried } from './outcomes.ts';
 
 /** Characters of discussion between a motion and its restatement. */
@@ -105,5 +106,17 @@ export function tallyIsNoDecision(decisions: readonly Decision[], context: Decis
     const { ballots, result } = factsIn([decision], { segmented, context: reading.context });
     const hasOwnVote = Boolean(vote.result) && votesOn(previous, decision, context).some((each) => each !== vote);
     return result !== null || (vote.ballots ?? ballots).length === 0 || hasOwnVote;
+  });
+}
+
+/** "Ek moved to defer it. … The motion to defer was lost.": the motion alone postpones nothing. */
+export function lostDelayIsNoDelay(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  return decisions.filter((each, i) => {
+    const next = decisions[i + 1];
+    if (each.outcome !== 'postponed' || next?.outcome !== 'rejected') return true;
+    const isWon = reportedOutcome(each, segmented) || votesOn(each, next, context).some((v) => v.result === 'pass');
+    const isLost = next.start < itemAround(each, context).end && hasGrounds('postponed', [next], segmented);
+    return isWon || !isLost || !isMoved(each, segmented);
   });
 }

@@ -1,8 +1,8 @@
 // Collects what surrounds each decision: its item's titles, its votes and the decision before it.
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
-import { indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { type DecisionContext, itemAround, type Setting } from './context.ts';
+import { indexAfter, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { type DecisionContext, isLost, itemAround, type Setting, votesOn } from './context.ts';
 
 /** A profile that waives this keeps a lost amendment as the decision, if the main motion passes only after a debate. */
 const mainMotionConvention = 'mainMotionCounts';
@@ -10,8 +10,9 @@ const mainMotionConvention = 'mainMotionCounts';
 /** Returns a function that takes one of `decisions` with its index. All lists must be in printed order. */
 export function settingFinder(
   decisions: readonly DecisionAnnotation[],
-  { rules, headings, votes, waived = [] }: Pick<DecisionContext, 'rules' | 'headings' | 'votes' | 'waived'>,
+  context: Omit<DecisionContext, 'candidates'>,
 ): (decision: DecisionAnnotation, i: number) => Setting {
+  const { rules, headings, votes, waived = [], isAdapted = false } = context;
   const { annotations, segmented, reading } = rules;
   const ruledAt = overlapIndex(ruleAnnotations(annotations, 'decision'));
   return (decision, i) => {
@@ -33,6 +34,11 @@ export function settingFinder(
       votesBefore: spansIn(votes, { start: previous?.end ?? item.start, end: decision.start }),
       seeksMainMotion: (decisions[i + 1]?.start ?? Infinity) >= item.end && !waived.includes(mainMotionConvention),
       votes: spansIn(votes, { start: decision.start, end }),
+      ownVotes: votesOn(decision, decisions[i + 1], context).filter(
+        (vote) => !(isLost(vote) && decision.rival && overlap(vote, decision.rival) > 0),
+      ),
+      siblings: spansIn(decisions, item).filter((each) => each !== decision),
+      isAdapted: isAdapted || decision.source === 'profile',
     };
   };
 }

@@ -6,6 +6,7 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { listsNothing } from '../../parse/items/consent.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
 import { type Unit, unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
@@ -73,6 +74,8 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
     if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
+    if (decision.outcome === 'elected' && listsNothing(sliceOf(folded, hull(spansIn(layout.blocks, unit))), lexicon))
+      return false;
     // "No apologies were received."
     if (decision.outcome === 'noted' && !unit.folded.includes(',') && openingOf(nothing(lexicon), unit.folded))
       return false;

@@ -3,8 +3,10 @@
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
+import { consentEntriesAreItems } from './consent.ts';
 import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
+import { seriesIsWhole, sureHeadingStands } from './matters.ts';
 import { levelFollowsNumber, missingNumber } from './numbers.ts';
 import { decisionHasHeading, type Outline, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem, endIsNoItem, leadInIsNoItem } from './repeats.ts';
@@ -19,6 +21,7 @@ import {
 } from './titles.ts';
 
 export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
+  sureHeadingStands,
   sequenceIsWhole,
   decisionHasHeading,
   titleKeepsItsFont,
@@ -41,12 +44,29 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   agendaIsNoItem,
   levelFollowsNumber,
   oneMatter,
+  seriesIsWhole,
+  consentEntriesAreItems,
 };
+
+/** These divide an item into its matters. */
+const dividing = ['sureHeadingStands', 'seriesIsWhole', 'consentEntriesAreItems'];
 
 /** A profile may waive any constraint on headings. */
 export const headingConventions: readonly string[] = Object.keys(headingConstraints);
 
 export function resolveHeadings(tagging: Tagging): Resolved<HeadingAnnotation> {
+  const { facts, dropped } = headingsWithout([], tagging);
+  if (![...facts, ...dropped].some(({ constraints }) => constraints?.some((name) => dividing.includes(name))))
+    return { facts, dropped };
+  const undivided = undividedHeadings(tagging);
+  return { facts: facts.map((heading) => ({ ...heading, undivided })), dropped };
+}
+
+export function undividedHeadings(tagging: Tagging): readonly HeadingAnnotation[] {
+  return headingsWithout(dividing, tagging).facts;
+}
+
+function headingsWithout(names: readonly string[], tagging: Tagging): Resolved<HeadingAnnotation> {
   const outline = outlineOf(tagging);
-  return constrained(proposedHeadings(outline), headingConstraints, outline, tagging.waived);
+  return constrained(proposedHeadings(outline), headingConstraints, outline, [...(tagging.waived ?? []), ...names]);
 }

@@ -12,7 +12,7 @@ import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { resolveFields } from '../fields.ts';
-import { resolveHeadings } from '../headings/headings.ts';
+import { undividedHeadings } from '../headings/headings.ts';
 
 export interface Survey extends Tagging {
   readonly outline: Segmented;
@@ -25,7 +25,7 @@ export interface Survey extends Tagging {
 export function surveyOf(tagging: Tagging): Survey {
   const { rules, candidates } = tagging;
   const meeting = meetingOf(tagging);
-  const headings = withoutHistoryHeads(resolveHeadings(tagging).facts, rules.segmented, meeting);
+  const headings = withoutHistoryHeads(undividedHeadings(tagging), rules.segmented, meeting);
   const annotations = completed(headings, rules.annotations, rules.segmented);
   const outline = candidates.length === 0 ? rules.segmented : outlineOf({ ...rules, annotations }).segmented;
   return { ...tagging, outline, meeting, decisions: accepted(tagging, 'decision'), votes: accepted(tagging, 'vote') };

@@ -133,7 +133,7 @@
 
         !3. Public comment
         There was none.
-      items: "1 Call to order: - | 2 Consent Calendar: adopted | 2.1 Minutes: - | 2.2 Bills: - | 3 Public comment: -"
+      items: "1 Call to order: - | 2 Consent Calendar: adopted | 2.1 Minutes: adopted | 2.2 Bills: adopted | 3 Public comment: -"
 - topic: A motion on the bills below the last sub-item
   cases:
     - minutes: |-

@@ -1,21 +1,20 @@
-// Decides the outcome of a decision from the motions and votes of its item, in their printed order.
+// Detects a main motion that passed although another motion, such as an amendment, was lost.
 //
-//   Ek moved to sell the boat. Lost 2-5.                                        rejected
 //   Ek moved to sell the boat. An amendment was lost. The motion was carried.   adopted
 
-import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
+import { passagesOf } from '../../annotations/annotation.ts';
 import { hull, sharedLength } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { detailWords, hasCue } from '../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isDefeat, rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isListed, isMoved, reportedOutcome, type Setting } from './context.ts';
-import { approves, carried, withOutcome } from './outcomes.ts';
+import { type Decision, type Finding, isLost, isMoved, isWon, reportedOutcome, type Setting } from './context.ts';
+import { approves, carried, passing } from './outcomes.ts';
+import { laterResult, lostVote } from './results.ts';
 
 /** The main motion passed after another one, such as an amendment, was defeated. */
 interface Survival {
@@ -27,73 +26,24 @@ interface Survival {
   readonly isAmended: boolean;
 }
 
-const passing: ReadonlySet<string | undefined> = new Set([...carried, 'recommended']);
-
-const isWon = ({ result }: VoteAnnotation): boolean => result === 'pass';
-const isLost = ({ result }: VoteAnnotation): boolean => result === 'fail';
-
-/** A lost vote rejects the decision, unless that vote was on another motion and the main motion passed. */
-export function outcomeFollowsMotions(decision: Decision, setting: Setting): Decision {
-  // The rules and the tagger have already applied their own votes. A profile's decision may now have other ones.
-  const voted = decision.source === 'profile' ? withLastVote(decision, setting) : decision;
+export function mainMotionPassed(decision: Decision, setting: Setting): Finding {
+  const voted = { ...decision, ...(lostVote(decision, setting) ?? laterResult(decision, setting)) };
   const survival = survivalOf(voted, setting);
-  if (!survival) return voted;
+  if (!survival) return null;
   const { rival, result, isAmended } = survival;
-  if (voted.outcome === 'adopted-amended' ? isAmended : passing.has(voted.outcome)) return { ...voted, rival };
+  if (voted.outcome === 'adopted-amended' ? isAmended : passing.has(voted.outcome))
+    return { outcome: voted.outcome, rival };
   const stated = result && outcomeIn(setting.segmented, [result]);
   const passages = [...passagesOf(voted), ...(result && result.end > voted.end ? [result] : [])].map((each) =>
     hull([each]),
   );
   return {
-    ...voted,
     ...hull(passages),
     passages,
     rival,
     outcome: stated?.outcome ?? 'adopted',
     outcomeWords: stated?.span,
   };
-}
-
-/** Applies the last vote on the decision's own motion. The tagger needs this early, to join a motion with its result. */
-export function withLastVote(decision: Decision, setting: Setting): Decision {
-  const { segmented, lead, votesBefore } = setting;
-  const { folded, lexicon } = segmented;
-  const votes = setting.votes.filter((vote) => !isOnAnother(sliceOf(folded, decision), sliceOf(folded, vote), lexicon));
-  const near = votes.filter(({ start }) => start < decision.end + maxLinkDistance);
-  const last = near.at(-1);
-  const isOpen = decision.outcome === 'unknown';
-  const followsAmendment = (vote: VoteAnnotation | undefined): boolean =>
-    vote !== undefined &&
-    isWon(vote) &&
-    hasCue(detailWords(lexicon).amendments, folded, { start: lead.start, end: vote.start });
-
-  if (last && near.every(isLost)) {
-    const isDecidedLater =
-      followsAmendment(votes.at(-1)) ||
-      (last.end < decision.end && passing.has(reportedOutcome({ start: last.end, end: decision.end }, segmented)));
-    // A profile finds decisions and votes separately, so the vote overrules more of its outcomes.
-    const yields =
-      decision.source === 'profile'
-        ? decision.outcome !== 'withdrawn'
-        : (isOpen || carried.has(decision.outcome)) && (!setting.isConfirmed || last.settled?.result === 'fail');
-    return yields && !isDecidedLater ? withOutcome(decision, 'rejected') : decision;
-  }
-
-  // The network and the rules may take the defeat of an amendment for that of the main motion.
-  const isMistaken =
-    decision.outcome === 'rejected' &&
-    !isListed(decision) &&
-    !hasGrounds('rejected', [...passagesOf(decision), ...near], segmented);
-  if (last)
-    return (isOpen || isMistaken) && near.every(isWon) && followsAmendment(last)
-      ? withOutcome(decision, 'adopted')
-      : decision;
-
-  // "The amendment fell. The proposal was carried 4-3. Decision: The rate stays."
-  const above = votesBefore.at(-1);
-  if (!isMistaken || !above || !isWon(above) || !votesBefore.some(isLost)) return decision;
-  const outcome = outcomeIn(segmented, passagesOf(decision))?.outcome ?? 'adopted';
-  return { ...withOutcome(decision, outcome), rival: { start: lead.start, end: above.start } };
 }
 
 /** Finds the last defeat in or after the decision, and then the sentence or vote that passes the main motion. */

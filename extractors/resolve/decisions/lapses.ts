@@ -1,7 +1,6 @@
-// Constraints on an outcome that the text or the vote contradicts.
+// The grounds for the outcome of a motion that lapsed: it had no seconder, came to no vote, or elected nobody.
 
 import { passagesOf } from '../../annotations/annotation.ts';
-import { choosesThing } from '../../assemble/details/choices.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
 import { hasCue } from '../../assemble/details/words.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
@@ -11,9 +10,9 @@ import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, isListed, isMoved, reportedOutcome, type Setting } from './context.ts';
+import { type Decision, type Finding, isListed, isMoved, reportedOutcome, type Setting } from './context.ts';
 import { isLostElection } from './lost-election.ts';
-import { carried, withOutcome } from './outcomes.ts';
+import { carried } from './outcomes.ts';
 
 const inconclusive: ReadonlySet<string | undefined> = new Set(['noted', 'no-decision', undefined]);
 
@@ -22,21 +21,24 @@ export function isUnseconded(sentence: Span, { folded, lexicon }: Setting['segme
 }
 
 /** "Ek moved to sell the boat. The motion died for lack of a second.", unless the sentence is about a later motion. */
-export function unsecondedIsNotAdopted(decision: Decision, setting: Setting): Decision {
+export function noSeconder(decision: Decision, setting: Setting): Finding {
   const { segmented, votes } = setting;
   const { folded, lexicon } = segmented;
-  if (!(carried.has(decision.outcome) || decision.outcome === 'unknown') || isListed(decision)) return decision;
+  if (
+    !(carried.has(decision.outcome) || decision.outcome === 'unknown' || decision.reason === 'mainVerb') ||
+    isListed(decision)
+  )
+    return null;
   const { motions, moving, seconderAfter, seconderBefore } = voteMatchers(lexicon);
   const end = Math.min(setting.end, decision.end + maxLinkDistance);
   const sentences = sentencesOf(setting, [{ start: decision.start, end }]);
   const lapse = sentences.find((each) => isUnseconded(each, segmented));
-  if (!lapse) return decision;
+  if (!lapse) return null;
   // The vote on another motion may follow, so only an earlier one counts if the motion lapses at once.
   const isAtOnce = sentences.findLast(({ start }) => start < lapse.start) === sentences[0];
   const next = sentences.find(({ start }) => start > lapse.start);
   const isRevived = next !== undefined && hasCue(seconderBefore, folded, next) && !isMoved(next, segmented);
-  if (votes.some(({ result, end }) => result === 'pass' && (!isAtOnce || isRevived || end <= lapse.start)))
-    return decision;
+  if (votes.some(({ result, end }) => result === 'pass' && (!isAtOnce || isRevived || end <= lapse.start))) return null;
   const [first = lapse, ...others] = sentences.filter(({ start }) => start <= lapse.start);
   const isSettled = (each: Span): boolean =>
     each !== lapse && (carried.has(reportedOutcome(each, segmented)) || hasCue(seconderAfter, folded, each));
@@ -46,16 +48,16 @@ export function unsecondedIsNotAdopted(decision: Decision, setting: Setting): De
       (hasCue(moving, folded, each) || hasCue(motions, folded, each)) &&
       (each !== lapse || isMoved(each, segmented)));
   const own = sentences.filter(({ start }) => start < Math.max(decision.end, lapse.end));
-  if (own.some(isSettled) || others.some(isAnother)) return decision;
-  return { ...decision, outcome: 'rejected', outcomeWords: lapse };
+  if (own.some(isSettled) || others.some(isAnother)) return null;
+  return { outcome: 'rejected', outcomeWords: lapse };
 }
 
 /** "No minutes to approve.", "Ek moved to sell. It never came to a vote.", unless another clause decides. */
-export function inactionDecidesNothing(decision: Decision, setting: Setting): Decision {
+export function noAction(decision: Decision, setting: Setting): Finding {
   const { segmented, votes } = setting;
   const { folded, lexicon } = segmented;
   const isOpen = carried.has(decision.outcome) || decision.outcome === 'rejected' || decision.outcome === 'unknown';
-  if (!isOpen || isListed(decision) || votes.some(({ result }) => result)) return decision;
+  if (!isOpen || isListed(decision) || votes.some(({ result }) => result)) return null;
   const isMotion = isMoved(decision, segmented) || hasCue(voteMatchers(lexicon).motions, folded, decision);
   const after = { start: decision.end, end: Math.min(setting.end, decision.end + maxLinkDistance) };
   const sentences = sentencesOf(setting, [...passagesOf(decision), ...(isMotion ? [after] : [])]);
@@ -72,19 +74,11 @@ export function inactionDecidesNothing(decision: Decision, setting: Setting): De
     return settles({ start, end }) || (orders && isOperative(segmented, [{ start, end }]));
   };
   const outcomeWords = denials.find(Boolean);
-  return !outcomeWords || sentences.some(decides) ? decision : { ...decision, outcome: 'no-decision', outcomeWords };
+  return !outcomeWords || sentences.some(decides) ? null : { outcome: 'no-decision', outcomeWords };
 }
 
 /** "Bo Holm was not elected." */
-export function electionHasWinner(decision: Decision, setting: Setting): Decision {
+export function lostElection(decision: Decision, setting: Setting): Finding {
   const isWon = decision.outcome === 'elected' || decision.outcome === 'adopted';
-  return isWon && isLostElection(passagesOf(decision), setting) ? withOutcome(decision, 'rejected') : decision;
-}
-
-/** "The committee chose the site on Mill Lane." */
-export function electionHasPerson(decision: Decision, setting: Setting): Decision {
-  if (decision.outcome !== 'elected' || isListed(decision)) return decision;
-  return choosesThing({ ...setting, passages: passagesOf(decision) }, setting)
-    ? withOutcome(decision, 'adopted')
-    : decision;
+  return isWon && isLostElection(passagesOf(decision), setting) ? { outcome: 'rejected' } : null;
 }

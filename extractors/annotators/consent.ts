@@ -1,0 +1,64 @@
+// Gives each entry of a consent list the outcome of the motion on that list, wherever the motion is printed.
+import type { Item } from '../../schemas/record.ts';
+import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
+import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
+import { assemble } from '../assemble/assemble.ts';
+import { consentEntryRule } from '../assemble/consent.ts';
+import type { Annotated, Draft } from '../assemble/draft.ts';
+import { sentencesIn } from '../text/sentences.ts';
+import type { Span } from '../text/span.ts';
+import { consentMotionsIn } from './consent-motions.ts';
+
+/** The decision of an entry has the entry's own words, and the outcome of the motion. An amended list amends no entry. */
+export function entryDecision({ start, end }: Span, motion: DecisionAnnotation): DecisionAnnotation {
+  const { source, confidence, amounts } = motion;
+  const outcome = motion.outcome === 'adopted-amended' ? 'adopted' : motion.outcome;
+  return {
+    start,
+    end,
+    source,
+    confidence,
+    role: 'decision',
+    outcome,
+    motion: hull([motion]),
+    ...(amounts && { amounts }),
+  };
+}
+
+export function withConsentDecisions(input: Annotated): Annotated {
+  const draft = assemble(input);
+  const { origins, segmented } = draft;
+  const moved = new Map<Annotation | undefined, number>();
+  const decided = new Map<Item, DecisionAnnotation>();
+  for (const { decision, item, home, covered } of consentMotionsIn(draft)) {
+    const motion = origins.get(decision.id);
+    if (home !== item)
+      for (const id of [decision.id, ...decision.votes])
+        moved.set(origins.get(id), offsetIn(segmented, home.order - 1));
+    decided.delete(home);
+    if (motion?.role !== 'decision' || motion.outcome === 'unknown' || motion.outcome === 'no-decision') continue;
+    for (const entry of covered) decided.set(entry, motion);
+  }
+  const added = [...decided].flatMap(([entry, motion]) =>
+    entry.decisions.every(({ id }) => moved.has(origins.get(id))) ? decisionOf(entry, motion, draft) : [],
+  );
+  if (added.length + moved.size === 0) return input;
+  const placed = input.annotations.map((each) => (moved.has(each) ? { ...each, under: moved.get(each) } : each));
+  return { ...input, annotations: [...placed, ...added] };
+}
+
+/** Its text is the title with the rest of its sentence, and its operative text is what is recommended below it. */
+function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draft): DecisionAnnotation[] {
+  const { layout, lexicon, items } = segmented;
+  const segment = items[entry.order - 1];
+  if (!segment) return [];
+  const { title, body, sections } = segment;
+  const limit = motion.start > title.start ? Math.min(body.end, motion.start) : body.end;
+  const paragraphEnd = (span: Span): number => Math.min(limit, spansIn(layout.blocks, span).at(-1)?.end ?? span.end);
+  const rest = sentencesIn(layout.text, { start: body.start, end: Math.max(body.start, paragraphEnd(title)) }, lexicon);
+  const operative = sections
+    .filter(({ role, body: { start } }) => role === 'recommendation' && start < limit)
+    .map(({ body: { start } }) => ({ start, end: paragraphEnd({ start, end: start + 1 }) }));
+  const words = hull([title, ...rest.slice(0, 1)]);
+  return [{ ...entryDecision(words, motion), operative, rule: consentEntryRule, reason: 'consentMotion' }];
+}

@@ -1,0 +1,104 @@
+// Finds the words that name the matter of a decision which does not say it itself, and has no recommendation or motion.
+//
+//   Street names 2031               31/0412                                C. Renewal of the lease of the pier.
+//   This draft was approved.        Rear extension at 4 Mill Lane.         Ek moved to approve item C.
+//                                   No objection
+import { factSpan, hull, sharedLength } from '../../annotations/spans.ts';
+import { listParts } from '../../languages/names/names.ts';
+import { isWorded } from '../../outline/headings/heading.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { isResultLine } from '../../parse/decisions/result-lines.ts';
+import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { namesSponsor } from '../../parse/items/sponsors.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
+import { detailWords, hasCue } from './words.ts';
+
+/** Words of a decision that has no room for its matter. */
+const maxBareWords = 3;
+/** Words of a decision that only points at its matter. */
+const maxPointingWords = 14;
+/** Words of a line that names a matter. */
+const lineWords = { min: 2, max: 30 } as const;
+/** Words from which a title states a proposal, and not only a topic. Fewer will do if it ends like a sentence. */
+const proposalWords = { sentence: 5, other: 10 } as const;
+
+export function matterOf(place: Place): Span | undefined {
+  const { segment, segmented, passages } = place;
+  const [first] = sentencesOf(place, passages);
+  if (!first) return undefined;
+  const { folded, lexicon } = segmented;
+  const { demonstratives, bareMotions } = detailWords(lexicon);
+  const isBare =
+    isResultLine(first, segmented) ||
+    lacksSubject(sliceOf(folded, hull(passages)), lexicon) ||
+    hasCue(bareMotions, folded, first);
+  const isShort = hasCue(demonstratives, folded, first)
+    ? wordsIn(place, first) <= maxPointingWords
+    : wordsIn(place, hull(passages)) <= maxBareWords;
+  if (!isBare && !isShort) return undefined;
+  if (!isWorded(sliceOf(folded, segment.title))) return descriptionOf(place) ?? lineAbove(place);
+  return (isBare ? proposalInTitle(place) : undefined) ?? lineAbove(place);
+}
+
+/** A sponsor, a list of names, an attachment or a vote is never what was decided. */
+export function isNoMatter(span: Span, place: Place): boolean {
+  const { item, segmented } = place;
+  const { text } = segmented.layout;
+  const line = { start: text.lastIndexOf('\n', span.start) + 1, end: span.end };
+  const ballots = item.votes.filter(({ mover, motion }) => !mover && !motion);
+  const others = [...item.attachments, ...ballots].flatMap(({ evidence }) => evidence);
+  if (namesSponsor(line, segmented) || 2 * sharedLength([span], others) > span.end - span.start) return true;
+  const isList = place.decision.outcome !== 'elected' && /^[^\d:]{1,60},[^\d:]{1,300}$/u.test(sliceOf(text, span));
+  return isList && listParts(text, span, segmented.lexicon).every(({ kind }) => kind === 'person' || kind === 'title');
+}
+
+function proposalInTitle(place: Place): Span | undefined {
+  const { segment, item, segmented } = place;
+  const { title, sections } = segment;
+  const least = segmented.layout.text[title.end - 1] === '.' ? proposalWords.sentence : proposalWords.other;
+  const hasRival =
+    sections.some(({ role }) => role === 'recommendation' || role === 'proposal') ||
+    hasCue(detailWords(segmented.lexicon).amendments, segmented.folded, surroundings(place).before);
+  const isOwn = item.id === segment.id && item.decisions.at(-1)?.id === place.decision.id;
+  return isOwn && !hasRival && wordsIn(place, title) >= least && sharedLength([title], place.passages) === 0
+    ? title
+    : undefined;
+}
+
+/** Below a heading that is only a file number: the proposal, or else the first sentence unless it reports what happened. */
+function descriptionOf(place: Place): Span | undefined {
+  const { segment, segmented, item } = place;
+  const { folded, lexicon } = segmented;
+  const proposal = segment.sections.find(({ role }) => role === 'proposal')?.body;
+  const end = Math.min(...item.decisions.map((each) => factSpan(each).start));
+  const paragraphs = paragraphsOf(place, { start: (proposal ?? segment.body).start, end });
+  const [sentence] = sentencesOf(place, paragraphs.filter((each) => !isNoMatter(each, place)).slice(0, 1));
+  const tells = [resultMatchers(lexicon).past, decisionMatchers(lexicon).reported, detailWords(lexicon).moving];
+  if (!sentence || wordsIn(place, sentence) < lineWords.min) return undefined;
+  const opensWithPerson = listParts(segmented.layout.text, sentence, lexicon).some(
+    (part) => part.kind === 'person' && part.person.titles.length > 0,
+  );
+  return !proposal && (opensWithPerson || tells.some((each) => hasCue(each, folded, sentence))) ? undefined : sentence;
+}
+
+/** The line, or the start of the table row, directly before the decision, if that is no sentence or label. */
+function lineAbove(place: Place): Span | undefined {
+  const { segment, item, segmented, passages } = place;
+  const { text } = segmented.layout;
+  const line = paragraphsOf(place, surroundings(place).before).at(-1);
+  if (!line || !/^[\t\n]$/u.test(text.slice(line.end, hull(passages).start))) return undefined;
+  const words = wordsIn(place, line);
+  const fields = segment.sections.flatMap(({ role, heading, body }) =>
+    role === 'attachments' ? body : (heading ?? []),
+  );
+  const isName =
+    words >= lineWords.min &&
+    words <= lineWords.max &&
+    !/^\p{Ll}|[.:;,!?]$/u.test(sliceOf(text, line)) &&
+    (line.start === segment.body.start || text[line.start - 1] === '\n');
+  return isName && sharedLength([line], [...fields, ...item.votes.map(factSpan)]) === 0 && !isNoMatter(line, place)
+    ? line
+    : undefined;
+}
