@@ -62,7 +62,7 @@ export const membersIn = memoised((segmented: Segmented): Member[] => {
       };
     }
     // "Item 4 was pulled." only refers to an item.
-    const isMention = entry?.mark.word && /^[\p{Ll},&]/u.test(words.slice(entry.mark.end));
+    const isMention = entry?.mark.word && /^\s?[\p{Ll},&]/u.test(words.slice(entry.mark.end));
     if (opensRow && entry && !isMention && (entry.list.length > 1 || entry.mark.close || entry.mark.value.length > 1)) {
       const textStart = start + entry.mark.end;
       return { ...plain, opening: 'number', series: entry.list, number: numberOf(entry), textStart };
