@@ -18,7 +18,9 @@ export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][
   const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
   for (const [i, line] of lines.entries()) {
-    const edge = opensEntry(line.text) ? rightEdge : Math.min(rightEdge, wrapEdge(lines, i - 1));
+    // The entries of a list in lowercase look like narrow prose.
+    const mayBeEntry = opensEntry(line.text) || /^\p{Ll}{2}/u.test(line.text);
+    const edge = mayBeEntry ? rightEdge : Math.min(rightEdge, wrapEdge(lines, i - 1));
     const paragraph = numbered.has(line) ? undefined : paragraphs.at(-1);
     const goesOn =
       paragraph && (continuesByTags(paragraph, line, rightEdge) ?? continues(paragraph, line, edge, pitch, wrapped));
