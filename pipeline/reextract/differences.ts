@@ -52,10 +52,10 @@ export function differencesBetween(before: MinutesRecord, after: MinutesRecord):
   return [
     ...altered('document', null, 'document', old.document, now.document),
     ...altered('meeting', null, 'meeting', old.meeting, now.meeting),
-    ...list('attendance', null, ['name'], old.attendance, now.attendance),
-    ...list('change', null, ['verbatim'], old.changes, now.changes),
+    ...listDifferences('attendance', null, ['name'], old.attendance, now.attendance),
+    ...listDifferences('change', null, ['verbatim'], old.changes, now.changes),
     ...itemDifferences(old, now),
-    ...list('attachment', null, ['name', 'reference'], old.attachments, now.attachments),
+    ...listDifferences('attachment', null, ['name', 'reference'], old.attachments, now.attachments),
   ];
 }
 
@@ -76,18 +76,18 @@ function itemDifferences(old: Facts, now: Facts): Difference[] {
 
 function withinItem(item: string, before: ItemFacts, after: ItemFacts): Difference[] {
   return [
-    ...list('section', item, ['role', 'heading'], before.sections, after.sections),
-    ...list('decision', item, ['text'], before.decisions, after.decisions),
-    ...list('vote', item, ['motion', 'counts'], before.votes, after.votes),
-    ...list('attachment', item, ['name', 'reference'], before.attachments, after.attachments),
-    ...list('history', item, ['text'], before.history, after.history),
-    ...list('referral', item, ['text'], before.referrals, after.referrals),
-    ...list('action', item, ['text'], before.actions, after.actions),
+    ...listDifferences('section', item, ['role', 'heading'], before.sections, after.sections),
+    ...listDifferences('decision', item, ['text'], before.decisions, after.decisions),
+    ...listDifferences('vote', item, ['motion', 'counts'], before.votes, after.votes),
+    ...listDifferences('attachment', item, ['name', 'reference'], before.attachments, after.attachments),
+    ...listDifferences('history', item, ['text'], before.history, after.history),
+    ...listDifferences('referral', item, ['text'], before.referrals, after.referrals),
+    ...listDifferences('action', item, ['text'], before.actions, after.actions),
   ];
 }
 
 /** Pairs list entries by all key fields, then by the first key field, then by position. */
-function list(
+export function listDifferences(
   kind: FactKind,
   item: string | null,
   fields: readonly [string, ...string[]],

@@ -22,7 +22,7 @@ export function differencesText({ document, differences, outcome }: Reextracted)
   if (outcome.fault !== null) return `${head}  ${pc.red(outcome.fault.code)} ${oneLine(outcome.fault.message)}`;
   if (differences === null) return `${head}  ${pc.green('new record')}`;
   if (differences.length === 0) return '';
-  const lines = differences.slice(0, mostLines).map((difference) => `  ${lineOf(difference)}`);
+  const lines = differences.slice(0, mostLines).map((difference) => `  ${differenceLine(difference)}`);
   const more = differences.length - mostLines;
   const rest = more > 0 ? [pc.dim(`  … and ${counted(more, 'more difference')}; --json shows all`)] : [];
   return [`${head}  ${changesText(counts(differences))}`, ...lines, ...rest].join('\n');
@@ -42,9 +42,12 @@ function counts(differences: readonly Difference[]): Record<Difference['change']
   return { added: count('added'), removed: count('removed'), altered: count('altered') };
 }
 
-function lineOf({ change, kind, item, what, field, before, after }: Difference): string {
+export function differenceLine(
+  { change, kind, item, what, field, before, after }: Difference,
+  maxName: number = mostOfName,
+): string {
   const place = item === null || kind === 'item' ? '' : `${pc.dim(oneLine(item, mostOfName))} › `;
-  const name = what === kind ? kind : `${kind} “${oneLine(what, mostOfName)}”`;
+  const name = what === kind ? kind : `${kind} “${oneLine(what, maxName)}”`;
   if (change !== 'altered') return `${signs[change]} ${place}${name}`;
   const [old, now] = fromFirstDifference(before, after);
   return `${signs.altered} ${place}${name} ${field}: ${shown(old)} → ${shown(now)}`;
