@@ -1,4 +1,6 @@
 // Measures the size and time of rebuilt pages for the documents of a store: npx node bench/public-pdfs.ts STORE
+
+import { localBoundary } from '../catalogue/protection/local.ts';
 import { openPublicPdfs } from '../pipeline/public/pdf/public-pdf.ts';
 import { readPublicView } from '../pipeline/public/view.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
@@ -13,7 +15,7 @@ function pageKilobytes(bytes: Uint8Array): number[] {
   return parts.map(({ length }) => (length + rest / parts.length) / 1000);
 }
 
-const store = await openStore(process.argv[2] ?? 'minutes-store', { create: false });
+const store = await localBoundary(await openStore(process.argv[2] ?? 'minutes-store', { create: false }))();
 const pdfs = await openPublicPdfs(store);
 const measured: { kind: string; kilobytes: number; seconds: number }[] = [];
 for await (const ref of currentRecords(store)) {

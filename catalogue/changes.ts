@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
+import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
@@ -33,8 +34,8 @@ export interface Sources {
   readonly edits: readonly LinkEdit[];
 }
 
-export async function sourcesOf(store: Store, only?: readonly string[]): Promise<Sources> {
-  return { inventory: await inventoryOf(store, only), edits: await readEdits(store) };
+export async function sourcesOf(store: Store, only?: readonly string[], checked?: Checked): Promise<Sources> {
+  return { inventory: await inventoryOf(store, only, checked), edits: await readEdits(store) };
 }
 
 const digestOf = (edits: readonly LinkEdit[]): string => hash('sha256', JSON.stringify(edits));
@@ -63,7 +64,7 @@ export function isEmpty({ added, changed, removed, editsChanged }: Changes): boo
 }
 
 interface WriteOptions {
-  readonly public?: boolean;
+  readonly public?: Checked | undefined;
   beforeLinks(): void;
   readonly onProgress?: (done: number, total: number) => void;
 }
@@ -73,7 +74,7 @@ export async function writeChanges(
   db: DatabaseSync,
   store: Store,
   changes: Changes,
-  { beforeLinks, onProgress, public: isPublic = false }: WriteOptions,
+  { beforeLinks, onProgress, public: checked }: WriteOptions,
 ): Promise<void> {
   const index = openSearchIndex(db);
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
@@ -87,9 +88,10 @@ export async function writeChanges(
   }
   const write = documentWriter(db, index);
   const incoming = [...changes.added, ...changes.changed];
+  const publicStore = checked && { ...store, checked };
   let done = 0;
   for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, (one) =>
-    rowsOf(store, one, isPublic),
+    rowsOf(store, one, publicStore),
   )) {
     write(inputs, rows);
     done += 1;

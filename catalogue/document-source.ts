@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { errorTable } from '../pipeline/errors.ts';
+import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { readFailure, readRecord, readText } from '../pipeline/store/records/repository.ts';
 import { orCorruption } from '../pipeline/system-errors.ts';
@@ -19,7 +20,8 @@ export interface SourcedRows extends DocumentRows {
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`. */
-export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): Promise<SourcedRows> {
+export async function rowsOf(store: Store, inputs: Inputs, publicStore?: ProtectedStore): Promise<SourcedRows> {
+  const isPublic = publicStore !== undefined;
   const failure = isPublic ? null : await readFailure(store, inputs.failure);
   const failures = failure === null ? [] : [failureRow(failure, inputs.failure?.version ?? '')];
   if (inputs.record === null)
@@ -29,7 +31,7 @@ export async function rowsOf(store: Store, inputs: Inputs, isPublic: boolean): P
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
   const { version } = inputs.record;
   const { record, passages } = isPublic
-    ? await publicParts(store, loaded.record, version)
+    ? await publicParts(publicStore, loaded.record, version)
     : allParts(loaded.record, await textOf(store, loaded.record, version));
   if (record === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
   // The hash of the full record would let a reader confirm guesses at masked text.
@@ -63,7 +65,7 @@ export function allParts(stored: MinutesRecord, text: string | null): Parts {
 }
 
 /** The public view is imported on demand, because it loads the word lists of all languages. */
-async function publicParts(store: Store, record: MinutesRecord, version: string): Promise<Parts> {
+async function publicParts(store: ProtectedStore, record: MinutesRecord, version: string): Promise<Parts> {
   const { readPublicView } = await import('../pipeline/public/view.ts');
   const { publicTextOutsideItems } = await import('../pipeline/public/outside-items.ts');
   const view = await readPublicView(store, record, version);

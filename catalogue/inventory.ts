@@ -1,31 +1,38 @@
 // Lists the current record or failure of each document, with a fingerprint for detecting changes.
 
+import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { type DocumentState, documentState, listDocuments } from '../pipeline/store/records/repository.ts';
 
 export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure' | 'damage'> {
   /** In bytes; 0 if the original is missing. */
   readonly originalSize: number;
-  /** Changes when any of the other fields changes. */
+  /** Changes when any of the other fields changes. It contains `unsettled` if the record lags behind its history. */
   readonly fingerprint: string;
 }
 
-/** All documents of a store by id, or only those in the same files as the given ones. */
-export async function inventoryOf(store: Store, only?: readonly string[]): Promise<ReadonlyMap<string, Inputs>> {
+/** All documents of a store by id, or only those in the same files as the given ones. `checked` is for the public catalogue. */
+export async function inventoryOf(
+  store: Store,
+  only?: readonly string[],
+  checked?: Checked,
+): Promise<ReadonlyMap<string, Inputs>> {
   const inventory = new Map<string, Inputs>();
-  for await (const { id, record, failure, originalSize: size, damage, unapplied } of only
+  for await (const { id, record, failure, originalSize: size, damage, unapplied, history } of only
     ? documentsInFiles(store, only)
     : listDocuments(store)) {
     const originalSize = size ?? 0;
     const attempt = failure === null ? '' : `${failure.attemptsBefore} ${failure.size}`;
-    const history = damage.length > 0 || unapplied > 0 ? [damage.length, unapplied] : [];
+    const hasLostRecord = record === null && history.checksums.size > 0;
+    const isUnsettled = damage.length > 0 || unapplied > 0 || hasLostRecord;
     const fingerprint = JSON.stringify([
       originalSize,
       record?.version,
       record?.size,
       failure?.version,
       attempt,
-      ...history,
+      ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
+      ...(checked ? [checked[id]?.version, checked[id]?.hold] : []),
     ]);
     inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });
   }

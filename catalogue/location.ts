@@ -8,6 +8,7 @@ import { MinutebookError } from '../pipeline/errors.ts';
 import { keys } from '../pipeline/store/objects/keys.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { errnoOf, isReadOnly } from '../pipeline/system-errors.ts';
+import { temporaryPrefix } from '../pipeline/temporary-folders.ts';
 
 /** Not a valid store key, so it cannot collide with an object. */
 const fileName = 'catalogue.sqlite';
@@ -28,6 +29,22 @@ export function catalogueFileOf(store: Store, named: string | null, { update } =
     return cached;
   } catch {
     throw nameNeeded(store, inStore === null ? 'is not a folder' : 'is read-only');
+  }
+}
+
+const temporaryFiles = new Map<string, string>();
+
+/** Falls back to a temporary folder if neither the store nor the cache folder can hold the file, as in a container. */
+export function catalogueFileOrTemporary(store: Store, named: string | null): string {
+  try {
+    return catalogueFileOf(store, named);
+  } catch {
+    const known = temporaryFiles.get(store.place);
+    if (known !== undefined) return known;
+    const folder = fs.mkdtempSync(temporaryPrefix('minutebook-catalogue-'));
+    process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+    temporaryFiles.set(store.place, path.join(folder, fileName));
+    return path.join(folder, fileName);
   }
 }
 

@@ -2,8 +2,8 @@
 import { open, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import pRetry from 'p-retry';
-import { isRunning } from '../pipeline/store/objects/processes.ts';
 import { storeFault } from '../pipeline/system-errors.ts';
+import { isRunning } from '../pipeline/temporary-folders.ts';
 
 /**
  * `make` writes a temporary file in the same folder, which is then flushed and renamed to `file`. Temporary files of

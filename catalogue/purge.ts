@@ -8,16 +8,17 @@ import { catalogueFault } from './faults.ts';
 import { statusOfFile } from './file-status.ts';
 import { isDefaultCatalogue, publicCatalogueFile } from './location.ts';
 import { removeLeftovers } from './new-file.ts';
+import { nothingChecked } from './protection/boundary.ts';
 import { compactCatalogue, updateCatalogue } from './update.ts';
 
 /** Covers the public catalogue too. A catalogue that does not exist is not built. */
-export async function purgeCatalogue(store: Store, fullCatalogue: string): Promise<void> {
+export async function purgeCatalogue(store: Store, fullCatalogue: string, removed: readonly string[]): Promise<void> {
   for (const file of [fullCatalogue, publicCatalogueFile(fullCatalogue)]) {
     try {
       await removeLeftovers(file);
       const status = await statusOfFile(file);
       if (status !== 'catalogue' && !(status === 'unknown' && isDefaultCatalogue(store, file))) continue;
-      const options = { store, file, public: file !== fullCatalogue };
+      const options = { store, file, ...(file !== fullCatalogue && { public: nothingChecked, only: removed }) };
       await updateCatalogue(options);
       await compactCatalogue(file).catch((error: unknown) => {
         if (!isCorruption(catalogueFault(error, file))) throw error;

@@ -3,6 +3,7 @@ import { rm } from 'node:fs/promises';
 import type { DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
 import { MinutebookError } from '../pipeline/errors.ts';
+import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { isCorruption } from '../pipeline/system-errors.ts';
 import { type Changes, changesFor, isEmpty, type Sources, sourcesOf, writeChanges } from './changes.ts';
@@ -19,8 +20,8 @@ export interface UpdateOptions {
   readonly file: string;
   /** Rebuild it even if it is up to date. */
   readonly rebuild?: boolean;
-  /** Index the public view of each record. Use a separate file: see `publicCatalogueFile`. */
-  readonly public?: boolean;
+  /** Index the public view of these records. Use a separate file: see `publicCatalogueFile`. */
+  readonly public?: Checked | undefined;
   /** Check only the files of these documents, instead of listing the store. A build ignores it. */
   readonly only?: readonly string[] | undefined;
   /** Called as documents are read. */
@@ -69,7 +70,7 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
   if (status === 'foreign' || (status === 'unknown' && !isDefaultCatalogue(store, file)))
     throw new MinutebookError('bad_args', `${file} exists and is not a catalogue. Choose another file.`);
   try {
-    const sources = await sourcesOf(store, options.only);
+    const sources = await sourcesOf(store, options.only, options.public);
     if (status === 'catalogue' && options.rebuild !== true) {
       const update = await updateInPlace(options, sources).catch((error: unknown) => {
         if (error instanceof MinutebookError || !isCorruption(catalogueFault(error, file))) throw error;
@@ -79,7 +80,7 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
     }
     // SQLite would apply the journal of the damaged file to the new one.
     if (status === 'unknown') await rm(`${file}-journal`, { force: true });
-    return await build(options, options.only ? await sourcesOf(store) : sources);
+    return await build(options, options.only ? await sourcesOf(store, undefined, options.public) : sources);
   } catch (error) {
     throw catalogueFault(error, file);
   }
@@ -89,7 +90,7 @@ async function runUpdate(options: UpdateOptions): Promise<Update> {
 async function updateInPlace(options: UpdateOptions, sources: Sources): Promise<Update | null> {
   const db = openForWriting(options.file);
   try {
-    if (versionOf(db) !== catalogueVersion(options.public)) return null;
+    if (versionOf(db) !== catalogueVersion(options.public !== undefined)) return null;
     const changes = changesFor(db, sources, options.only);
     if (isEmpty(changes)) return described(options, changes, false);
     return await inTransaction(db, async () => {
@@ -118,7 +119,7 @@ async function build(options: UpdateOptions, sources: Sources): Promise<Update> 
 async function buildIn(db: DatabaseSync, options: UpdateOptions, sources: Sources): Promise<Update> {
   db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF');
   const update = await inTransaction(db, async () => {
-    defineTables(db, options.public);
+    defineTables(db, options.public !== undefined);
     setMerging(db, mergingInBuild);
     const changes = changesFor(db, sources);
     await writeChanges(db, options.store, changes, { ...options, beforeLinks: () => addIndices(db) });

@@ -2,7 +2,7 @@
 
 import { readEdits } from '../catalogue/links/edits/repository.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
-import { requireAppliedMasks } from '../pipeline/store/edits/archive-masks.ts';
+import type { Protect } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
 import { openChangeFeed } from './changes/feed.ts';
@@ -14,6 +14,8 @@ import type { ExportSummary } from './summary.ts';
 
 export interface ExportOrder {
   readonly store: Store;
+  /** Called for an export of the public view. */
+  readonly protect: Protect;
   readonly format: ExportFormat;
   readonly selection: Selection;
   readonly settings: ExportSettings;
@@ -35,16 +37,16 @@ export type { ExportSummary };
 export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const { store, format, selection, signal } = order;
   checkSelection(format, selection);
-  if (selection.onlyPublic) await requireAppliedMasks(store);
+  const publicStore = selection.onlyPublic ? await order.protect() : undefined;
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
-  const cursor = await openChangeFeed(store, order.onStaleFeed).head();
+  const cursor = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
   const folder = await openOutFolder(order.out);
   try {
-    const writer = await format.open(folder, { ...order.settings, onlyPublic: selection.onlyPublic }, store, signal);
+    const writer = await format.open(folder, { ...order.settings, publicStore }, store, signal);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];
-    for await (const step of documentsOf(store, selection)) {
+    for await (const step of documentsOf(store, { ...selection, publicStore })) {
       signal.throwIfAborted();
       await take(writer, step, counts);
       await withheld.add(step.withheld ?? []);

@@ -1,6 +1,7 @@
 // What a format of export is: records in, files of one folder out.
 
 import type { LinkEdit } from '../catalogue/links/edits/repository.ts';
+import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
@@ -48,8 +49,8 @@ export interface ExportSettings {
   readonly timeZone?: string | undefined;
   /** Leaves out the fields that an OpenSearch index of an earlier release rejects. */
   readonly olderIndex?: boolean;
-  /** Whether the records are public views. `exportStore` sets it. */
-  readonly onlyPublic?: boolean;
+  /** `exportStore` sets it if the records are public views. */
+  readonly publicStore?: ProtectedStore | undefined;
   /** Receives a message for each document that cannot be written as asked. */
   readonly onProblem?: (message: string) => void;
   /** Labels and values for the `bag-info.txt` of a bag. */

@@ -13,6 +13,7 @@ import { isS3Address } from '../pipeline/store/objects/s3/address.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { checkModelFiles } from '../pipeline/tagger/model-files.ts';
 import type { Replacement } from '../schemas/replacement.ts';
+import type { ReturnedFile } from '../schemas/returned-file.ts';
 import type { RunPlan } from './run.ts';
 
 interface ImportRequest extends Pick<RunPlan, 'configuration' | 'offer'> {
@@ -33,6 +34,8 @@ export async function planImport(request: ImportRequest): Promise<RunPlan & { re
   const { sources, skipped } = await listSources(paths, isS3Address(address) ? null : store.place, options);
   const replacements: Replacement[] = [];
   const onReplacement = (replacement: Replacement): void => void replacements.push(replacement);
+  const returned: ReturnedFile[] = [];
+  const onReturn = (file: ReturnedFile): void => void returned.push(file);
   return {
     command: 'import',
     store: address,
@@ -42,8 +45,9 @@ export async function planImport(request: ImportRequest): Promise<RunPlan & { re
     skipped,
     aid,
     replacements,
+    returned,
     total: sources.length,
-    entries: (intake) => eachNewContent(sources, intake, { aid, skipped, onReplacement }),
+    entries: (intake) => eachNewContent(sources, intake, { aid, skipped, onReplacement, onReturn }),
     // Files that were imported before are included, so that repeating the import resumes the model's work.
     assist:
       readWithModel &&

@@ -11,6 +11,7 @@ import { profileUsage } from '../pipeline/profiles/usage.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
 import type { Outcome } from '../pipeline/workers/outcome.ts';
 import type { Replacement } from '../schemas/replacement.ts';
+import type { ReturnedFile } from '../schemas/returned-file.ts';
 
 interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome'> {
   /** Called when no more outcomes will come, before the language model starts. */
@@ -24,6 +25,7 @@ export interface RunPlan extends Omit<RunOptions, keyof Controls> {
   readonly aid?: FindingAid | undefined;
   /** Filled by `entries` while the run goes on. */
   readonly replacements?: readonly Replacement[];
+  readonly returned?: readonly ReturnedFile[];
   /** Runs the language model after the last document. */
   readonly assist?: ((outcomes: readonly Outcome[], signal: AbortSignal) => Promise<AssistReport>) | undefined;
 }
@@ -37,6 +39,7 @@ export interface RunReport extends Report {
   /** The folders whose images became separate documents after all. */
   readonly notJoined?: readonly string[];
   readonly replacements?: readonly Replacement[];
+  readonly returned?: readonly ReturnedFile[];
 }
 
 export interface CompletedRun extends RunResult {
@@ -50,7 +53,7 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
     assist && plan.store !== null
       ? await currentOutcomes(await openStore(plan.store, { create: false }), result.outcomes)
       : result.outcomes;
-  const { sources = [], skipped, aid, replacements = [] } = plan;
+  const { sources = [], skipped, aid, replacements = [], returned = [] } = plan;
   const separated = new Set(outcomes.flatMap(({ source }) => source.folder?.path ?? []));
   const { joined, notJoined } = Object.groupBy(joinedFolders(sources), ({ path }) =>
     separated.has(path) ? 'notJoined' : 'joined',
@@ -65,6 +68,7 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
     ...(joined && { joined }),
     ...(notJoined && { notJoined: notJoined.map(({ path }) => path) }),
     ...(replacements.length > 0 && { replacements }),
+    ...(returned.length > 0 && { returned }),
   };
   return { ...result, outcomes, report };
 }

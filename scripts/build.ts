@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { packageRoot } from '../pipeline/config/installation.ts';
-import { isRunning } from '../pipeline/store/objects/processes.ts';
+import { isRunning } from '../pipeline/temporary-folders.ts';
 import { isCurrent, sourceHash, stampName } from './build-stamp.ts';
 
 /** `compile` fills the folder that it is given. */

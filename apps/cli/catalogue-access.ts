@@ -11,9 +11,8 @@ import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
 import { type Update, updateCatalogue } from '../../catalogue/update.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
-import { protectBeforeOutput } from './masks/inheritance.ts';
+import { boundaryOf } from './masks/inheritance.ts';
 import { storeOption } from './options.ts';
 import { settingsOf } from './settings.ts';
 import { counted, notice, printable } from './terminal.ts';
@@ -44,11 +43,6 @@ export const catalogueOption = (): Option =>
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {
   const file = options.update ? null : await existing(options);
-  if (options.public && !file) {
-    const store = await openStore(options.store, { create: false });
-    await requireAppliedMasks(store);
-    await protectBeforeOutput(store, { catalogue: options.catalogue });
-  }
   return file ?? (await update(options, self, false)).file;
 }
 
@@ -105,12 +99,13 @@ export async function update(
   const store = await openStore(address, { create: false });
   const { quiet } = settingsOf(self);
   const file = catalogueFileOf(store, catalogue ?? null);
+  const publicStore = isPublic ? await boundaryOf(store, catalogue)() : undefined;
   const started = performance.now();
   const progress = startBar(quiet);
   const updated = await updateCatalogue({
     store,
     file: isPublic ? publicCatalogueFile(file) : file,
-    public: isPublic,
+    public: publicStore?.checked,
     rebuild,
     onProgress: progress.show,
   }).finally(progress.end);

@@ -13,7 +13,7 @@ import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
 import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
-import { showReplacements } from './intake/replacements.ts';
+import { showReplacements, showReturned } from './intake/replacements.ts';
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { engineTip } from './ocr-options.ts';
 import { startProgress } from './progress.ts';
@@ -79,6 +79,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   if (checked !== null && !settings.json) await showCheckUp(checked, end, interruption.signal);
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
+  showReturned(end.report.returned);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
 }

@@ -116,6 +116,8 @@ export interface ImportReport {
   }[];
   /** The paths of folders whose images became separate documents after all. */
   readonly notJoined?: readonly string[];
+  /** Files that had been removed. Each is withheld from the public until you undo its `correction`. */
+  readonly returned?: readonly { readonly name: string; readonly id: string; readonly correction: number }[];
   /** New documents that replace earlier ones, which stay in the archive until they are removed. */
   readonly replacements?: readonly {
     readonly name: string;

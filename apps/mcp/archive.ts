@@ -1,15 +1,14 @@
 // Gives the MCP tools one catalogue, public or full, and brings it up to date before every read.
 
 import type { DatabaseSync } from 'node:sqlite';
-import type { IndexerProgress } from '../../catalogue/live/child.ts';
-import { forkIndexer } from '../../catalogue/live/indexer.ts';
+import { openRefresher } from '../../catalogue/live/indexer.ts';
 import { readSnapshot } from '../../catalogue/live/snapshot.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
+import { localBoundary } from '../../catalogue/protection/local.ts';
 import type { Answer } from '../../catalogue/query/child.ts';
 import { ask } from '../../catalogue/query/query.ts';
-import { protectStore } from '../../operations/protection/local.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
+import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 
@@ -41,32 +40,21 @@ export async function openArchive({ store: address, catalogue, all, timeout }: A
   const isPublic = !all;
   const fullFile = catalogueFileOf(store, catalogue ?? null);
   const file = isPublic ? publicCatalogueFile(fullFile) : fullFile;
-  let indexer = forkIndexer();
-  let progress: IndexerProgress = null;
-  let isClosed = false;
+  const indexer = openRefresher(address);
+  const protect = localBoundary(store, { catalogue: fullFile, update });
 
-  const settled = new Set<string>();
-
-  async function update(catalogue: { file: string; isPublic: boolean }): Promise<void> {
-    if (!indexer.isAlive() && !isClosed) indexer = forkIndexer();
+  async function update(file: string, checked?: Checked): Promise<void> {
     const { promise: tooLong, reject } = Promise.withResolvers<never>();
     using _timer = setInterval(() => {
+      const { progress } = indexer;
       const count = progress && `${progress.done} of ${progress.total} documents`;
       if (count) reject(new MinutebookError('conflict', `The catalogue is being updated (${count}). Try again soon.`));
     }, updateWait);
-    const onEvent = (event: IndexerProgress): void => {
-      progress = event;
-    };
-    await Promise.race([indexer.call('refresh', { address, ...catalogue }, { onEvent }), tooLong]);
+    await Promise.race([indexer.refresh({ file, public: checked }), tooLong]);
   }
 
   async function read(use: (db: DatabaseSync) => void): Promise<void> {
-    if (isPublic) {
-      await requireAppliedMasks(store);
-      await update({ file: fullFile, isPublic: false });
-      await protectStore(store, { catalogue: fullFile, isUpdated: true, settled });
-    }
-    await update({ file, isPublic });
+    await update(file, isPublic ? (await protect()).checked : undefined);
     const found = await readSnapshot(file, isPublic, (db) => {
       if (db.prepare('SELECT 1 FROM documents LIMIT 1').get()) return use(db);
       throw new MinutebookError('bad_args', `The store ${store.place} has no documents. ${advice}`);
@@ -81,9 +69,6 @@ export async function openArchive({ store: address, catalogue, all, timeout }: A
       await read(() => undefined);
       yield* ask({ file, sql, signal, seconds: timeout, documentedOnly: isPublic });
     },
-    close() {
-      isClosed = true;
-      void indexer.kill();
-    },
+    close: () => void indexer.close(),
   };
 }

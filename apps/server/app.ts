@@ -14,6 +14,7 @@ import type { ChangeFeed } from '../../exports/changes/feed.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import type { ImportBucket } from '../../pipeline/intake/import-bucket.ts';
 import type { Intake } from '../../pipeline/intake/intake.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
@@ -47,8 +48,8 @@ export interface ServerContext {
   readonly catalogue: LiveCatalogue;
   /** Also reports the change to the catalogue. */
   readonly rebuilder: Rebuilder;
-  /** Passes masks and closures on to the other versions of their meetings. */
-  readonly protect?: () => Promise<void>;
+  /** The only source of text for the public and for a model. */
+  readonly protect: Protect;
   readonly model?: ModelSettings | undefined;
   readonly modelChoice?: ModelChoice | undefined;
   /** The app of one user on this machine, who may connect a model. */

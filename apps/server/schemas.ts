@@ -5,6 +5,7 @@ import { queueNames } from '../../pipeline/queue/jobs.ts';
 import { summary } from '../../pipeline/store/records/summary.ts';
 import { errorCode, failure } from '../../schemas/failure.ts';
 import { replacement } from '../../schemas/replacement.ts';
+import { returnedFile } from '../../schemas/returned-file.ts';
 import { problem } from './problems.ts';
 
 /** No file system allows longer names. */
@@ -58,6 +59,7 @@ export const uploadResponse = z.strictObject({
     .optional()
     .describe('other files in ZIP files'),
   metadata: metadataReport.optional(),
+  returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z
     .array(replacement)
     .optional()
@@ -96,6 +98,7 @@ export const batchStatus = z.strictObject({
   left: z.int().nonnegative().describe('documents with no record or failure yet'),
   refused: z.int().nonnegative().describe('rejected files, such as non-PDFs'),
   closed: z.boolean().describe('false while documents are still being added'),
+  returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z.array(replacement).optional().describe('documents that replace others in the store'),
 });
 

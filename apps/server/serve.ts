@@ -11,13 +11,13 @@ import { openIntake } from '../../pipeline/intake/intake.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { errnoOf } from '../../pipeline/system-errors.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
+import { clearTemporaryFolders } from '../../pipeline/temporary-folders.ts';
 import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App } from './app.ts';
 import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
-import { protector } from './publishing/protection.ts';
 import { buildServer } from './server.ts';
 
 export interface ServeOptions {
@@ -66,6 +66,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   if (Object.keys(needsModel).length > 0 && !options.model && redis === null)
     throw new MinutebookError('bad_args', 'Name the model with --model NAME.');
   checkModelFiles();
+  await clearTemporaryFolders();
   const store = await openStore(options.store, { create: true });
   const bucket = await importBucketOf(options, store.place, limits);
   const queue = redis ?? { address: options.store, jobs: options.jobs, graceSeconds: limits.graceSeconds };
@@ -73,17 +74,18 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   const { version } = intake.build;
   const closing = new AbortController();
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
-  const catalogue = openLiveCatalogue(store, options.store, options.catalogue ?? null);
+  const workers = openRebuilder({ store, address: options.store, jobs: options.jobs });
+  const catalogue = openLiveCatalogue({ store, rebuilder: workers }, options.store, options.catalogue ?? null);
   const unsubscribe = intake.subscribe((event) =>
     catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }),
   );
-  const rebuilder = reportingTo(catalogue, openRebuilder({ store, address: options.store, jobs: options.jobs }));
+  const rebuilder = reportingTo(catalogue, workers);
   const context = {
     intake,
     store,
     catalogue,
     rebuilder,
-    protect: protector({ store, rebuilder, catalogue }),
+    protect: catalogue.protect,
     configuration: options.configuration,
     keys: options.keys,
     model: options.model,

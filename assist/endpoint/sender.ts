@@ -1,6 +1,7 @@
-// The one way by which a document reaches a model. Before each HTTP request it checks the budget, the rate and the masks.
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readHistory } from '../../pipeline/store/records/history.ts';
 import type { Send, SentDocument } from '../reading/assist.ts';
 import { countRestrictions } from '../reading/disclosure.ts';
 import { type Tokens, testRequest } from '../reading/request.ts';
@@ -13,6 +14,7 @@ import type { RequestSettings } from './settings.ts';
 
 export interface Route {
   readonly store: Store;
+  readonly protect: Protect;
   readonly settings: RequestSettings;
   readonly signal: AbortSignal;
   readonly budget: Budget;
@@ -87,13 +89,21 @@ export function sendTest(route: Route): Promise<Reply<unknown> | null> {
   return send(testRequest(route.settings), { id: '', fileId: '', restrictions: 0 });
 }
 
-/** False if the document was masked or closed after its request was made. Rejects while a mask is being applied. */
-async function mayDisclose({ store, settings, onBlocked }: Route, document: SentDocument): Promise<boolean> {
+/** False if the document was masked or closed after its request was made. Rejects if its masks cannot be checked. */
+async function mayDisclose({ store, protect, settings, onBlocked }: Route, document: SentDocument): Promise<boolean> {
   if (settings.sendConfidential) return true;
-  await requireAppliedMasks(store).catch((error: unknown) => {
+  const { id, fileId } = document;
+  const { checked } = await protect(id).catch((error: unknown) => {
     onBlocked?.(error);
     throw error;
   });
+  // The image of a page may show any meeting of its file.
+  const meetings = document.isImage ? (await readHistory(store, fileId)).meetingIds : [];
+  if (!checked[id] || [id, ...meetings].some((each) => checked[each]?.hold))
+    throw new MinutebookError(
+      'conflict',
+      'It was not sent, because it or another version of the meeting is damaged, pending or removed. Run `minutebook verify` and `minutebook retry`.',
+    );
   return (await countRestrictions(store, document.fileId)) === document.restrictions;
 }
 

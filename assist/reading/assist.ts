@@ -31,6 +31,7 @@ export interface SentDocument {
   readonly fileId: string;
   /** The result of `countRestrictions` before the document was read. */
   readonly restrictions: number;
+  readonly isImage?: true;
 }
 
 /** Gets the reply to a request that has no stored one. Null leaves the document waiting. */

@@ -1,5 +1,6 @@
 // Runs the language model from a command or a library call, with workers and a connection of its own.
 import { availableParallelism } from 'node:os';
+import { localBoundary } from '../../catalogue/protection/local.ts';
 import { openRebuilder } from '../../pipeline/workers/rebuild.ts';
 import { openClient } from '../endpoint/client.ts';
 import type { ModelPlan } from '../endpoint/settings.ts';
@@ -13,6 +14,7 @@ export type LocalRun = Pick<
   'store' | 'jobs' | 'signal' | 'onActivity' | 'onStep' | 'onQuota' | 'byDefault' | 'triesAll'
 > & {
   readonly address: string;
+  readonly catalogue?: string | undefined;
 };
 
 export async function readLocally(scope: Scope, plan: ModelPlan, run: LocalRun): Promise<AssistReport> {
@@ -20,7 +22,8 @@ export async function readLocally(scope: Scope, plan: ModelPlan, run: LocalRun):
   const client = endpoint ? await openClient(endpoint) : undefined;
   const file = requestFile === undefined ? null : await openRequestFile(requestFile, run.store, settings);
   const rebuilder = openRebuilder({ ...run, jobs: Math.min(run.jobs, availableParallelism()) });
-  const report = await readWithModel(scope, { ...run, rebuilder, settings, choice, client, write: file?.send })
+  const protect = localBoundary(run.store, run);
+  const report = await readWithModel(scope, { ...run, protect, rebuilder, settings, choice, client, write: file?.send })
     .finally(rebuilder.close)
     .finally(file?.close);
   return file ? { ...report, requestFiles: file.paths } : report;

@@ -2,7 +2,6 @@
 
 import { type ModelTeaching, openModelTeaching } from '../../learning/store/from-model.ts';
 import { rebuildAll } from '../../learning/store/rebuild.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
@@ -71,7 +70,7 @@ export async function readWithModel(scope: Scope, given: Reading): Promise<Assis
     signal: AbortSignal.any([signal, blocked.signal]),
     send: openSender({ ...given, budget, useless, onBlocked: (error) => blocked.abort(error) }),
   };
-  if (!settings.sendConfidential) await requireAppliedMasks(store);
+  if (!settings.sendConfidential) await given.protect();
   try {
     if (given.only) await readOne(given.only, run, report);
     else {

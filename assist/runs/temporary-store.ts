@@ -1,13 +1,12 @@
 // Lets the model read files for a run without a store: they are imported into a temporary one first.
 import { mkdtemp, rm } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type RunOptions, runDocuments } from '../../pipeline/intake/local/run.ts';
 import { currentProfiles } from '../../pipeline/profiles/repository.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
 
 export interface TemporaryStore extends AsyncDisposable {
   readonly store: Store;
@@ -22,7 +21,7 @@ export type TemporaryImport = Omit<RunOptions, 'command' | 'store'> & {
 };
 
 export async function importTemporarily(run: TemporaryImport): Promise<TemporaryStore> {
-  const address = await mkdtemp(path.join(os.tmpdir(), 'minutebook-model-'));
+  const address = await mkdtemp(temporaryPrefix('minutebook-model-'));
   const remove = (): Promise<void> => rm(address, { recursive: true, force: true, maxRetries: 5 });
   try {
     const own = await openStore(address, { create: true });

@@ -168,7 +168,7 @@ async function replyTo(
   if (stored) return stored;
   const earlier = await storedPageReply(store, { fileId: id, hash: request.defaultHash ?? request.hash });
   if (earlier && 'answer' in earlier) return earlier;
-  const reply = await send(request, { id, fileId: id, restrictions });
+  const reply = await send(request, { id, fileId: id, restrictions, isImage: true });
   if (reply === null) return null;
   if ((await store.stat(keys.original(id))) === null)
     throw new MinutebookError('bad_args', `Document ${id} was removed while the model read it.`);

@@ -4,14 +4,13 @@ import { serve } from '../../pipeline/processes/child.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
-import { updateCatalogue } from '../update.ts';
+import { type UpdateOptions, updateCatalogue } from '../update.ts';
 import { followRunLogs, scanStore } from './detection.ts';
 
 export interface IndexerSettings {
   /** The store's address. */
   readonly address: string;
   readonly file: string;
-  readonly isPublic: boolean;
 }
 
 /** Of the running update, in documents; null if there is none or it is small. */
@@ -44,14 +43,17 @@ const methods = {
     await updater.update(null, context);
     started.resolve(updater);
   },
-  /** One complete update, for a parent that can wait for it before each read. It needs no `start`. */
-  async refresh({ address, file, isPublic }: IndexerSettings, { emit }: Context): Promise<void> {
+  /** One update, for a parent that can wait for it before each read. It needs no `start`. */
+  async refresh(
+    { address, ...options }: IndexerSettings & Pick<UpdateOptions, 'public' | 'only'>,
+    { emit }: Context,
+  ): Promise<void> {
     const store = await openStore(address, { create: false });
-    await updateCatalogue({ store, file, public: isPublic, onProgress: (done, total) => emit({ done, total }) });
+    await updateCatalogue({ ...options, store, onProgress: (done, total) => emit({ done, total }) });
     emit(null);
   },
-  /** Indexes these documents, and the other meetings of their files. */
-  update: async (ids: readonly string[], context: Context) => (await started.promise).update(ids, context),
+  /** Indexes these documents, and the other meetings of their files. Null stands for all documents. */
+  update: async (ids: readonly string[] | null, context: Context) => (await started.promise).update(ids, context),
   /** Looks for changes made by other processes, unless that was done recently. */
   async poll(_: null, context: Context): Promise<void> {
     const { update, detectors } = await started.promise;
@@ -63,7 +65,7 @@ export type IndexerMethods = typeof methods;
 
 serve(methods);
 
-async function openUpdater({ address, file, isPublic }: IndexerSettings): Promise<Updater> {
+async function openUpdater({ address, file }: IndexerSettings): Promise<Updater> {
   const store = await openStore(address, { create: false });
   const pauses = store.filePath(keys.run('any')) === null ? minPauses.s3 : minPauses.folder;
   const updates = new PQueue({ concurrency: 1 });
@@ -75,7 +77,7 @@ async function openUpdater({ address, file, isPublic }: IndexerSettings): Promis
     const onProgress = (done: number, total: number): void => {
       if (done % progressStep === 0) emit({ done, total });
     };
-    await updateCatalogue({ store, file, public: isPublic, only, onProgress });
+    await updateCatalogue({ store, file, only, onProgress });
     emit(null);
   };
   return {
@@ -87,7 +89,7 @@ async function openUpdater({ address, file, isPublic }: IndexerSettings): Promis
     },
     detectors: [
       throttled(await followRunLogs(store), pauses.logs),
-      throttled(() => scanStore(store, file, isPublic), pauses.scan),
+      throttled(() => scanStore(store, file), pauses.scan),
     ],
   };
 }

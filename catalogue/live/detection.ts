@@ -6,9 +6,9 @@ import { changesFor, sourcesOf } from '../changes.ts';
 import { readSnapshot } from './snapshot.ts';
 
 /** Finds every change, at the cost of listing the whole store. Null if the catalogue has to be built or relinked. */
-export async function scanStore(store: Store, file: string, isPublic: boolean): Promise<string[] | null> {
+export async function scanStore(store: Store, file: string): Promise<string[] | null> {
   const sources = await sourcesOf(store);
-  const found = await readSnapshot(file, isPublic, (db) => ({
+  const found = await readSnapshot(file, false, (db) => ({
     ...changesFor(db, sources),
     damaged: new Set(
       db

@@ -3,6 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
+import type { UpdateOptions } from '../update.ts';
 import type { IndexerMethods, IndexerProgress, IndexerSettings } from './child.ts';
 
 export interface Indexer {
@@ -10,18 +11,46 @@ export interface Indexer {
   /** Why and when the process ended. */
   failure: { readonly error: Error; readonly time: number } | null;
   /** `isAwaited` makes `caughtUp` wait for this update. Every update also applies the edits of bodies and people. */
-  update(id: string | null, isAwaited: boolean): void;
+  update(ids: readonly string[] | null, isAwaited: boolean): void;
   poll(): void;
   /** True once the initial update and the awaited ones are committed; false after a timeout or a failure. */
   caughtUp(milliseconds: number): Promise<boolean>;
   close(): Promise<unknown>;
 }
 
-export function forkIndexer(): Child<IndexerMethods> {
+function forkIndexer(): Child<IndexerMethods> {
   return forkChild<IndexerMethods>(programPath('indexer'), {
     stderr: 'ignore',
     exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
+}
+
+/** An indexer that updates a catalogue only when it is asked to. */
+interface Refresher {
+  progress: IndexerProgress;
+  refresh(options: Pick<UpdateOptions, 'file' | 'public' | 'only'>): Promise<void>;
+  close(): Promise<unknown>;
+}
+
+export function openRefresher(address: string): Refresher {
+  let child: Child<IndexerMethods> | undefined;
+  let isClosed = false;
+  const onEvent = (progress: IndexerProgress): void => {
+    refresher.progress = progress;
+  };
+  const refresher: Refresher = {
+    progress: null,
+    async refresh(options) {
+      if (isClosed) throw new MinutebookError('store_unavailable', 'The program is shutting down.');
+      if (!child?.isAlive()) child = forkIndexer();
+      await child.call('refresh', { address, ...options }, { onEvent }).finally(() => onEvent(null));
+    },
+    async close() {
+      isClosed = true;
+      await child?.kill();
+    },
+  };
+  return refresher;
 }
 
 export function startIndexer(settings: IndexerSettings): Indexer {
@@ -40,8 +69,8 @@ export function startIndexer(settings: IndexerSettings): Indexer {
   const indexer: Indexer = {
     progress: null,
     failure: null,
-    update(id, isAwaited) {
-      const committed = child.call('update', id === null ? [] : [id], { onEvent }).catch(fail);
+    update(ids, isAwaited) {
+      const committed = child.call('update', ids, { onEvent }).catch(fail);
       if (isAwaited) awaited = committed;
     },
     poll: () => void child.call('poll', null, { onEvent }).catch(fail),

@@ -1,12 +1,18 @@
 // Reads a catalogue that another process may be writing, without blocking the event loop on its lock.
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import pRetry from 'p-retry';
 import { openForReading, versionOf } from '../database.ts';
 import { catalogueFault, isBusy } from '../faults.ts';
 import { limits } from '../limits.ts';
 import { catalogueVersion } from '../version.ts';
+
+/** Changes whenever the file does. */
+export function revisionOf(file: string): string | null {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats ? `${stats.mtimeMs}-${stats.size}` : null;
+}
 
 /** Runs `use` in one transaction. Null if the file is missing or has another version. */
 export async function readSnapshot<Result>(

@@ -2,7 +2,7 @@
 
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import type { StoredView } from '../../pipeline/public/view.ts';
+import type { WithheldParts } from '../../pipeline/public/view.ts';
 import type { Supplied } from '../../schemas/edits/supplied.ts';
 import type { Failure } from '../../schemas/failure.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -41,7 +41,7 @@ export interface BaggedFile {
 /** The values of each column. Every row has the same columns. */
 export type Row = Readonly<Record<string, readonly (string | null | undefined)[]>>;
 
-export function describeMeeting(record: MinutesRecord, view: StoredView): BaggedMeeting {
+export function describeMeeting(record: MinutesRecord, view: WithheldParts): BaggedMeeting {
   const { id, language, file, meeting, items, review, issues } = record;
   const found = {
     'closed business':
@@ -59,7 +59,7 @@ export function describeMeeting(record: MinutesRecord, view: StoredView): Bagged
     pages: file.part ? `pages ${file.part.firstPage}-${file.part.lastPage}` : null,
     items: items.length,
     transcription: transcriptionNote(record),
-    isWithheld: view.record === null,
+    isWithheld: view.withheld[0]?.type === 'document',
     restrictions: Object.entries(found).flatMap(([name, isFound]) => (isFound ? [name] : [])),
     hasUnreadPages: issues.some(
       ({ code, severity }) => code === 'PAGE_FAILED' || (code === 'PAGE_WITHOUT_TEXT' && severity !== 'info'),

@@ -3,7 +3,7 @@ import { slug } from '../../catalogue/links/names.ts';
 import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
-import { readPublicView } from '../../pipeline/public/view.ts';
+import { readWithheldParts } from '../../pipeline/public/view.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import { checkBytes } from '../../pipeline/store/objects/checked-pieces.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
@@ -54,7 +54,7 @@ export function fileWriter(store: Store, bag: Bag): (file: DocumentState) => Pro
     if (profile) await copyOnce(keys.profile(profile), `data/metadata/profiles/${profile}.json`, profile);
     const options = optionsOf(state.record.version);
     await copyOnce(keys.options(options), `data/metadata/options/${options}.json`);
-    const view = await readPublicView(store, record, state.record.version, { text: Buffer.from(text).toString() });
+    const view = await readWithheldParts(store, record, state.record.version);
     return describeMeeting(record, view);
   }
 

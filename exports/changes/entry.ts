@@ -19,11 +19,13 @@ export const journalEntry = z.strictObject({
   changed: z.array(z.strictObject({ item: itemId, sha256 })),
   /** Items that were there before and are not any more. */
   removed: z.array(itemId),
+  /** The record is withheld from the public for a reason that is not in it, such as a pending mask. */
+  held: z.literal(true).optional(),
 });
 export type JournalEntry = z.infer<typeof journalEntry>;
 
 /** What readers of the feed get: an entry with its place. */
-export interface Change extends Omit<JournalEntry, 'op'> {
+export interface Change extends Omit<JournalEntry, 'op' | 'held'> {
   /** Ask for changes since this one, and what comes after it follows. */
   readonly cursor: string;
   readonly op: 'upsert' | 'delete';

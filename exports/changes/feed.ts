@@ -1,6 +1,7 @@
 // The change feed: lists the changes after a cursor, so that an external index can follow the store.
 
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { isReadOnly } from '../../pipeline/system-errors.ts';
 import { exportLimits } from '../limits.ts';
@@ -23,11 +24,14 @@ export interface ChangeFeed {
    * order, and keeps the cursor with what was taken in, has exactly the documents of the store; taking some in twice does
    * no harm. Rejects with `bad_args` for a cursor that is none of this store.
    */
-  since(cursor: string | null, limit?: number): Promise<ChangePage>;
+  since(cursor: string | null, limit?: number, publicStore?: ProtectedStore): Promise<ChangePage>;
   /** All changes since a cursor, page after page. */
   eachSince(cursor: string | null): AsyncIterable<Change>;
-  /** The cursor behind all that the store holds now. */
-  head(): Promise<string>;
+  /**
+   * The cursor behind all that the store holds now. Public output passes `publicStore` here or to `since`, so that a
+   * document also counts as changed when it is held or released.
+   */
+  head(publicStore?: ProtectedStore): Promise<string>;
 }
 
 /**
@@ -42,19 +46,19 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
   const known = nothingKnown();
   let updating: Promise<void> = Promise.resolve();
   /** One update after the other; a failed one is told to whoever asked for it, and tried again by the next. */
-  const update = (): Promise<void> => {
-    const again = (): Promise<void> => updateJournal(store, known).catch(tolerateReadOnly);
+  const update = (publicStore?: ProtectedStore): Promise<void> => {
+    const again = (): Promise<void> => updateJournal(store, known, publicStore).catch(tolerateReadOnly);
     updating = updating.then(again, again);
     return updating;
   };
-  const since = async (cursor: string | null, limit?: number): Promise<ChangePage> => {
+  const since = async (cursor: string | null, limit?: number, publicStore?: ProtectedStore): Promise<ChangePage> => {
     const name = await feedName(store);
     const most = Math.min(Math.max(1, limit ?? exportLimits.changesPerPage), exportLimits.mostChangesPerPage);
     const after = numberOf(cursor, name);
     const page = await pageAfter(store, name, after, most);
-    if (page.more) return page;
+    if (page.more && !publicStore) return page;
     // Only who has read the journal to its end needs to know what happened since it was written.
-    await update();
+    await update(publicStore);
     if (after > known.last) throw foreign(cursor);
     return pageAfter(store, name, after, most);
   };
@@ -66,8 +70,8 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
         if (!page.more) return;
       }
     },
-    async head() {
-      await update();
+    async head(publicStore) {
+      await update(publicStore);
       const name = await feedName(store).catch(tolerateReadOnly);
       return name === undefined ? '0' : cursorOf(name, known.last);
     },
@@ -78,7 +82,7 @@ async function pageAfter(store: Store, name: string, after: number, most: number
   const changes: Change[] = [];
   let last = after;
   for await (const { number, entry } of entriesAfter(store, after)) {
-    const { op, ...rest } = entry;
+    const { op, held: _, ...rest } = entry;
     // One more than was asked for tells that there is more.
     if (op !== 'kept' && changes.length === most) return { changes, cursor: cursorOf(name, last), more: true };
     if (op !== 'kept') changes.push({ cursor: cursorOf(name, number), op, ...rest });

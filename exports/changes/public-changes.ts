@@ -1,25 +1,22 @@
 // Restricts a page of the change feed to the public view.
 import { hash } from 'node:crypto';
-import { readPublicView } from '../../pipeline/public/view.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, readRecord } from '../../pipeline/store/records/repository.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { readCurrentView } from '../../pipeline/public/view.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import { itemLine } from '../ndjson/item-line.ts';
 import type { Change } from './entry.ts';
 import type { ChangePage } from './feed.ts';
 
 /** Whatever is withheld now appears as removed. Hashes cover the public view, so they cannot confirm a guessed number. */
-export async function publicChanges(store: Store, page: ChangePage): Promise<ChangePage> {
+export async function publicChanges(store: ProtectedStore, page: ChangePage): Promise<ChangePage> {
   const changes: Change[] = [];
   for (const change of page.changes) changes.push(change.op === 'delete' ? change : await publicChange(store, change));
   return { ...page, changes };
 }
 
-async function publicChange(store: Store, change: Change): Promise<Change> {
-  const { record: current } = await documentState(store, change.document);
-  const loaded = await orCorruption(readRecord(store, current));
-  const isReadable = current !== null && loaded !== null && !(loaded instanceof Error);
-  const record = isReadable ? (await readPublicView(store, loaded.record, current.version)).record : null;
+async function publicChange(store: ProtectedStore, change: Change): Promise<Change> {
+  const view = await orCorruption(readCurrentView(store, change.document));
+  const record = view instanceof Error ? null : (view?.record ?? null);
   const open = new Set(record?.items.map(({ id }) => id));
   const all = Array.from({ length: change.items }, (_, index) => `i${index + 1}`);
   const removed = [...all.filter((id) => !open.has(id)), ...change.removed];

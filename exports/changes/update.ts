@@ -1,8 +1,16 @@
-// Appends a journal entry for every document whose current record is new, changed or gone.
+// Appends a journal entry for every document whose current record is new, changed, gone, held or released.
 
+import { historyFault } from '../../pipeline/public/history.ts';
 import { needsReextraction } from '../../pipeline/public/outdated.ts';
+import { holdOn, type ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords, type RecordRef, readRecord, storedRecord } from '../../pipeline/store/records/repository.ts';
+import {
+  type DocumentState,
+  listDocuments,
+  type RecordRef,
+  readRecord,
+  storedRecord,
+} from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -15,7 +23,7 @@ import { appendEntries, entriesAfter } from './journal.ts';
 export interface Known {
   last: number;
   /** Version, hash and number of items: all that is needed to tell a change. */
-  readonly documents: Map<string, Pick<JournalEntry, 'version' | 'sha256' | 'items'>>;
+  readonly documents: Map<string, Pick<JournalEntry, 'version' | 'sha256' | 'items' | 'held'>>;
 }
 
 export const nothingKnown = (): Known => ({ last: 0, documents: new Map() });
@@ -25,22 +33,22 @@ export const nothingKnown = (): Known => ({ last: 0, documents: new Map() });
  * of them may be killed: an object of the journal is whole or not there, and who comes second begins again from what the
  * first one wrote.
  */
-export async function updateJournal(store: Store, known: Known): Promise<void> {
+export async function updateJournal(store: Store, known: Known, publicStore?: ProtectedStore): Promise<void> {
   do await catchUp(store, known);
-  while (!(await writeChanges(store, known)));
+  while (!(await writeChanges(store, known, publicStore)));
 }
 
 async function catchUp(store: Store, known: Known): Promise<void> {
   for await (const { number, entry } of entriesAfter(store, known.last)) {
     known.last = number;
-    const { version, sha256, items } = entry;
+    const { version, sha256, items, held } = entry;
     if (entry.op === 'delete') known.documents.delete(entry.document);
-    else known.documents.set(entry.document, { version, sha256, items });
+    else known.documents.set(entry.document, { version, sha256, items, held });
   }
 }
 
 /** Writes all changes; false as soon as another writer was first. */
-async function writeChanges(store: Store, known: Known): Promise<boolean> {
+async function writeChanges(store: Store, known: Known, publicStore?: ProtectedStore): Promise<boolean> {
   let batch: JournalEntry[] = [];
   const write = async (): Promise<boolean> => {
     const entries = batch;
@@ -50,7 +58,7 @@ async function writeChanges(store: Store, known: Known): Promise<boolean> {
     note(known, entries);
     return true;
   };
-  for await (const entry of changesIn(store, known)) {
+  for await (const entry of changesIn(store, known, publicStore)) {
     batch.push(entry);
     if (batch.length >= exportLimits.changesPerObject && !(await write())) return false;
   }
@@ -59,32 +67,44 @@ async function writeChanges(store: Store, known: Known): Promise<boolean> {
 
 function note(known: Known, entries: readonly JournalEntry[]): void {
   known.last += entries.length;
-  for (const { op, document, version, sha256, items } of entries)
+  for (const { op, document, version, sha256, items, held } of entries)
     if (op === 'delete') known.documents.delete(document);
-    else known.documents.set(document, { version, sha256, items });
+    else known.documents.set(document, { version, sha256, items, held });
 }
 
-async function* changesIn(store: Store, known: Known): AsyncIterable<JournalEntry> {
+async function* changesIn(store: Store, known: Known, publicStore?: ProtectedStore): AsyncIterable<JournalEntry> {
   const gone = new Set(known.documents.keys());
-  for await (const current of currentRecords(store)) {
-    gone.delete(current.id);
-    const entry = await changeOf(store, current, known);
+  for await (const state of listDocuments(store)) {
+    const { id, record } = state;
+    if (record === null) continue;
+    gone.delete(id);
+    const held = publicStore ? await isHeld(publicStore, state, record) : !!known.documents.get(id)?.held;
+    const entry = await changeOf(store, record, known, held);
     if (entry !== null) yield entry;
   }
   for (const document of gone) yield tombstone(document, known.documents.get(document)?.items ?? 0);
 }
 
+async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentState, ref: RecordRef): Promise<boolean> {
+  if (damage.length > 0 || holdOn(store, ref.id, ref.version)) return true;
+  const loaded = unapplied > 0 ? await readRecord(store, ref) : null;
+  return loaded !== null && (await historyFault(store, loaded.record, ref.version)) !== null;
+}
+
 /** Records never change once they are there, so one of the version that is known need not be read. */
-async function changeOf(store: Store, ref: RecordRef, known: Known): Promise<JournalEntry | null> {
+async function changeOf(store: Store, ref: RecordRef, known: Known, held: boolean): Promise<JournalEntry | null> {
   const { id, version } = ref;
   const before = known.documents.get(id);
-  if (before?.version === version) return null;
+  const hasSameHold = held === !!before?.held;
+  if (before?.version === version && hasSameHold) return null;
+  if (before?.version === version && held)
+    return { op: 'upsert', document: id, ...before, changed: [], removed: [], held };
   const loaded = await readRecord(store, ref);
   // Deleted between listing and reading: the next update sees that it is gone.
   if (loaded === null) return null;
   const { record } = loaded;
   const sha256 = loaded.contentHash();
-  const same = before?.sha256 === sha256;
+  const same = before?.sha256 === sha256 && hasSameHold;
   const { changed, removed } = same ? { changed: [], removed: [] } : await itemChanges(store, record, before);
   return {
     op: same ? 'kept' : 'upsert',
@@ -94,19 +114,20 @@ async function changeOf(store: Store, ref: RecordRef, known: Known): Promise<Jou
     items: record.items.length,
     changed,
     removed,
+    ...(held && { held }),
   };
 }
 
 type ItemChanges = Pick<JournalEntry, 'changed' | 'removed'>;
 
-/** If the previous record is missing, damaged or was withheld as outdated, every item counts as changed. */
+/** If the previous record is missing, damaged or was held or outdated, every item counts as changed. */
 async function itemChanges(
   store: Store,
   record: MinutesRecord,
-  before: Pick<JournalEntry, 'version' | 'items'> | undefined,
+  before: Pick<JournalEntry, 'version' | 'items' | 'held'> | undefined,
 ): Promise<ItemChanges> {
   const { version = null, items = 0 } = before ?? {};
-  const old = version === null ? null : await orCorruption(storedRecord(store, record.id, version));
+  const old = version === null || before?.held ? null : await orCorruption(storedRecord(store, record.id, version));
   // An earlier release may have published more of the old record than its public view shows now.
   const isUnknown = old === null || old instanceof Error || contradictoryVotes(old).length > 0;
   const hashes = isUnknown || (await needsReextraction(store, old)) ? null : itemHashes(old);

@@ -44,7 +44,7 @@ export const workbook: ExportFormat = {
   summary: 'one Excel workbook of decisions, votes, ballots, amounts and totals',
   publicByDefault: false,
   refuses: { since: 'A workbook cannot show what was removed. Leave out --since, or choose CSV.' },
-  async open(folder, { office: language = 'en', onlyPublic, onProblem }) {
+  async open(folder, { office: language = 'en', publicStore, onProblem }) {
     const maxRows = exportLimits.workbookRows;
     const tooLarge = `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`;
     const gathering = openGathering(await folder.filePath('gathering.sqlite'));
@@ -58,7 +58,7 @@ export const workbook: ExportFormat = {
         rowCount += rows.flat().length;
         if (rowCount > maxRows) throw new MinutebookError('bad_args', tooLarge);
         gathering.add(shown);
-        const isReviewed = onlyPublic ? null : record.review?.status === 'reviewed';
+        const isReviewed = publicStore ? null : record.review?.status === 'reviewed';
         entries.set(record.id, {
           file: record.file.name,
           isReviewed,
@@ -74,7 +74,7 @@ export const workbook: ExportFormat = {
         const hasWithheld = entries.values().some(({ withheldItems }) => withheldItems > 0);
         const trailing = [
           ...trailingColumns,
-          ...(onlyPublic ? [] : [reviewedColumn]),
+          ...(publicStore ? [] : [reviewedColumn]),
           ...(hasWithheld ? [withheldColumn] : []),
           ...(entries.values().some(({ models }) => models) ? [transcribedColumn] : []),
         ];

@@ -7,8 +7,8 @@ import path from 'node:path';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { ensureFolder, isSystemFile } from '../../pipeline/local-paths.ts';
 import { statUnlinked } from '../../pipeline/store/objects/links.ts';
-import { isRunning } from '../../pipeline/store/objects/processes.ts';
 import { errnoOf, outputFault } from '../../pipeline/system-errors.ts';
+import { isRunning } from '../../pipeline/temporary-folders.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
 
 /** Stands in every folder that an export wrote: only such a folder is ever replaced. */

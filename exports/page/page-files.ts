@@ -10,6 +10,7 @@ import type { Skew } from '../../pipeline/public/pdf-writer/invisible-text.ts';
 import { encodedImage, type Redactions } from '../../pipeline/public/pdf-writer/messages.ts';
 import { skewOf } from '../../pipeline/public/pdf-writer/skew.ts';
 import { openPdfWriter } from '../../pipeline/public/pdf-writer/writer.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { PageModel } from '../../schemas/pages.ts';
 import type { ExportSettings, ExportWriter, Shown } from '../format.ts';
@@ -29,14 +30,15 @@ export async function openPageFiles(
   signal: AbortSignal,
 ): Promise<ExportWriter> {
   const writer = await openPdfWriter(store, { signal });
-  const pagesOf = settings.onlyPublic ? publicPages : wholePages;
+  const { publicStore } = settings;
+  const pagesOf = publicStore ? publicPages.bind(null, publicStore) : wholePages.bind(null, store);
   async function write(shown: Shown, path: string): Promise<null> {
     const { id, language } = shown.record;
     const [own, label] = [`${id.slice(0, exportLimits.shardDigits)}/${id}`, omissionLabel(language)];
     try {
-      for await (const { model, regions, redactions } of pagesOf(store, shown, (one) => skewOf(writer, path, one))) {
+      for await (const { model, regions, redactions } of pagesOf(shown, (one) => skewOf(writer, path, one))) {
         const { number, width, height, rotation } = model;
-        const page = { number, width, height, rotation, dpi: settings.onlyPublic ? 0 : scanDpi(model) };
+        const page = { number, width, height, rotation, dpi: publicStore ? 0 : scanDpi(model) };
         const stem = String(number).padStart(4, '0');
         const image = await writer.send({ kind: 'render', path, page, redactions, label, asJpeg: true }, encodedImage);
         await writeFile(await folder.filePath(`${own}/${stem}.jpg`), image.data, 'base64');
@@ -73,7 +75,7 @@ async function* wholePages(store: Store, { record }: Shown, measure: Measure): P
 }
 
 /** The images and the text of the public PDF. */
-async function* publicPages(store: Store, shown: Shown, measure: Measure): Pages {
+async function* publicPages(store: ProtectedStore, shown: Shown, measure: Measure): Pages {
   const { meeting } = await readPublicMeeting(store, await fullRecord(store, shown), shown.version);
   const { layout, masked } = meeting;
   for await (const { page, redactions, text } of pagePlans(meeting, measure)) {

@@ -16,17 +16,18 @@ export async function openPdfFiles(
   store: Store,
   signal: AbortSignal,
 ): Promise<ExportWriter> {
-  const [publicPdfs, writer] = [await openPublicPdfs(store, { signal }), await openPdfWriter(store, { signal })];
+  const publicPdfs = settings.publicStore && (await openPublicPdfs(settings.publicStore, { signal }));
+  const writer = await openPdfWriter(store, { signal });
   const readableName = settings.office && pdfNamer(settings.office);
   return listingProblems(folder, settings, {
     name: 'PDF',
-    close: async () => void (await Promise.all([publicPdfs.close(), writer.close()])),
+    close: async () => void (await Promise.all([publicPdfs?.close(), writer.close()])),
     async write(shown) {
       const { record, version } = shown;
       const file = await folder.filePath(
         readableName?.(record) ?? `${record.id.slice(0, exportLimits.shardDigits)}/${record.id}.pdf`,
       );
-      if (settings.onlyPublic) {
+      if (publicPdfs) {
         await publicPdfs.write(await fullRecord(store, shown), version, file);
         return null;
       }

@@ -1,5 +1,4 @@
-// Brings a search index up to date with a store. See docs/exports.md#search-engines.
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { batchesOf } from './batches.ts';
@@ -23,8 +22,8 @@ export interface PushOrder {
   readonly onlyCleared?: boolean;
   /** Deletes the index first. */
   readonly reset?: boolean;
-  /** Called before each push of the public view, to pass masks and closures on to other versions. */
-  readonly protect?: () => Promise<void>;
+  /** Called before each push of the public view. */
+  readonly protect: Protect;
   readonly batchBytes?: number;
   readonly signal?: AbortSignal;
   readonly startProgress?: (changes: number) => Progress;
@@ -48,15 +47,16 @@ export interface PushSummary extends Delivered {
 /** Can be killed at any point: the next push repeats what was not confirmed, which is harmless. */
 export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const { store, feed, index, onlyPublic, onlyCleared = false, batchBytes = pushLimits.batchBytes } = order;
-  if (onlyPublic) await requireAppliedMasks(store);
-  if (onlyPublic) await order.protect?.();
-  const head = await feed.head();
+  const publicStore = onlyPublic ? await order.protect() : undefined;
+  const head = await feed.head(publicStore);
   if (order.reset) await index.drop();
   const state = await resumeState(index, head, { onlyPublic, onlyCleared });
   const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
+  // A record that was made meanwhile is withheld. Noting that makes the next push send it.
+  if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const progress = order.startProgress?.(changes.length);
   let [uncleared, outdated, damaged] = [0, 0, 0];
-  const updates = observed(updatesOf(store, changes, { onlyPublic, onlyCleared }), order.signal, (update) => {
+  const updates = observed(updatesOf(store, changes, { publicStore, onlyCleared }), order.signal, (update) => {
     if (update.uncleared) uncleared += 1;
     if (update.outdated) outdated += 1;
     if (update.damaged) damaged += 1;

@@ -21,7 +21,7 @@ const pushState = z.object({
 export type PushState = z.infer<typeof pushState>;
 
 /** What an index may show. */
-export interface Audience {
+interface Audience {
   readonly onlyPublic: boolean;
   readonly onlyCleared: boolean;
 }

@@ -1,6 +1,7 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
 import { Readable } from 'node:stream';
-import { readPublicView } from '../../pipeline/public/view.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import { readCurrentView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/store/records/repository.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -8,10 +9,15 @@ import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { type SearchDocument, searchDocument, searchId } from '../search/item-document.ts';
 import { pushLimits } from './limits.ts';
-import type { Audience } from './state.ts';
 
 /** Without item hashes, which would take most of the memory. */
 export type PendingChange = Omit<Change, 'changed'>;
+
+interface Audience {
+  /** Set for the public view. */
+  readonly publicStore: ProtectedStore | undefined;
+  readonly onlyCleared: boolean;
+}
 
 export interface Update {
   readonly cursor: string;
@@ -54,27 +60,23 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
 async function visible(
   store: Store,
   change: PendingChange,
-  { onlyPublic, onlyCleared }: Audience,
+  { publicStore, onlyCleared }: Audience,
 ): Promise<{ record: MinutesRecord | null; uncleared?: boolean; outdated?: true; damaged?: true }> {
-  const found = await recordOf(store, change);
-  if (found === null || !onlyPublic) return { record: found?.record ?? null };
+  if (!publicStore) return { record: await recordOf(store, change) };
   const clearance = onlyCleared ? 'required' : undefined;
-  const { record, outdated, uncleared, withheld } = await readPublicView(store, found.record, found.version, {
-    clearance,
-  });
+  const view = change.version === null ? null : await readCurrentView(publicStore, change.document, { clearance });
+  if (view === null) return { record: null };
+  const { record, outdated, uncleared, withheld } = view;
   if (withheld[0]?.damaged) return { record, damaged: true };
   return outdated ? { record, outdated } : { record, uncleared };
 }
 
-async function recordOf(
-  store: Store,
-  { document, version, sha256 }: PendingChange,
-): Promise<{ record: MinutesRecord; version: string } | null> {
+async function recordOf(store: Store, { document, version, sha256 }: PendingChange): Promise<MinutesRecord | null> {
   if (version === null) return null;
   const named = await readVersion(store, document, version);
-  if (named !== null) return { record: named.record, version };
+  if (named !== null) return named.record;
   // The feed does not report a new version with the same content, and the old one may have been deleted since.
   const { record: current } = await documentState(store, document);
   const loaded = await readRecord(store, current);
-  return current && loaded?.contentHash() === sha256 ? { record: loaded.record, version: current.version } : null;
+  return loaded?.contentHash() === sha256 ? loaded.record : null;
 }

@@ -1,6 +1,7 @@
 // Selects the documents of an export, one at a time.
 
 import { hash } from 'node:crypto';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
 import type { Withheld } from '../../pipeline/public/withheld.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -20,6 +21,9 @@ export interface Selection {
   readonly since: string | null;
 }
 
+/** `publicStore` takes the place of `onlyPublic`. */
+type CheckedSelection = Omit<Selection, 'onlyPublic'> & { readonly publicStore: ProtectedStore | undefined };
+
 export interface Step {
   readonly shown?: Shown | null;
   readonly gone?: Gone | null;
@@ -31,7 +35,7 @@ export interface Step {
 }
 
 /** One step for each document: shown, gone, or passed over by the filter. In the order of ids. */
-export async function* documentsOf(store: Store, selection: Selection): AsyncIterable<Step> {
+export async function* documentsOf(store: Store, selection: CheckedSelection): AsyncIterable<Step> {
   if (selection.since !== null) yield* changedDocuments(store, selection, selection.since);
   else
     for await (const ref of currentRecords(store)) {
@@ -39,7 +43,7 @@ export async function* documentsOf(store: Store, selection: Selection): AsyncIte
       const found = await readRecord(store, ref);
       if (found === null || !matches(selection.filter, found.record)) yield { passed: id };
       else {
-        const { record, sha256, ...rest } = await visible(store, found, version, selection);
+        const { record, sha256, ...rest } = await visible(found, version, selection);
         const withheldItems = found.record.items.length - (record?.items.length ?? 0);
         yield { shown: record && { sha256, record, version, changed: null, withheldItems }, ...rest };
       }
@@ -62,17 +66,19 @@ interface Altered {
   readonly removed: ReadonlySet<string>;
 }
 
-async function* changedDocuments(store: Store, selection: Selection, since: string): AsyncIterable<Step> {
+async function* changedDocuments(store: Store, selection: CheckedSelection, since: string): AsyncIterable<Step> {
   const altered = await changesByDocument(store, since);
-  for (const [document, { version, changed, removed }] of [...altered].sort(([one], [other]) =>
+  for (const [document, { version: named, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
   )) {
+    // The feed does not report a new version with the same content, but only that one has been checked.
+    const version = named && (selection.publicStore?.checked[document]?.version ?? named);
     const found = version === null ? null : await readVersion(store, document, version);
     if (version === null || found === null || !matches(selection.filter, found.record)) {
       yield { gone: { document, items: [...changed.union(removed)], whole: true } };
       continue;
     }
-    const { record, sha256, ...rest } = await visible(store, found, version, selection);
+    const { record, sha256, ...rest } = await visible(found, version, selection);
     const left = new Set(record?.items.map(({ id }) => id));
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
@@ -105,13 +111,12 @@ function later(before: Altered | undefined, { version, changed, removed }: Chang
 }
 
 async function visible(
-  store: Store,
   { record, sha256 }: LoadedRecord,
   version: string,
-  { onlyPublic, onlyCleared }: Selection,
+  { publicStore, onlyCleared }: CheckedSelection,
 ): Promise<PublicView & { readonly sha256: string; readonly uncleared?: boolean }> {
-  if (!onlyPublic) return { record, sha256, withheld: [] };
-  const view = await readPublicView(store, record, version, { clearance: onlyCleared ? 'required' : undefined });
+  if (!publicStore) return { record, sha256, withheld: [] };
+  const view = await readPublicView(publicStore, record, version, { clearance: onlyCleared ? 'required' : undefined });
   const { record: shown, withheld, uncleared } = view;
   return { record: shown, withheld, uncleared, sha256: hash('sha256', JSON.stringify(shown)) };
 }

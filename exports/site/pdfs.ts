@@ -8,7 +8,7 @@ import {
   type PublicPdfs,
   publicPdfVersion,
 } from '../../pipeline/public/pdf/public-pdf.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readVersion } from '../../pipeline/store/records/repository.ts';
 import type { Meeting } from './documents/archive.ts';
 import { type Run, type StoredFile, visitReextracted } from './documents/sources.ts';
@@ -49,7 +49,7 @@ export async function addPdfs(
     else missing.push(meeting);
   }
   const advance = run.startStep('pdf', missing.length);
-  const build = async (store: Store, some: readonly Meeting[]): Promise<void> => {
+  const build = async (store: ProtectedStore, some: readonly Meeting[]): Promise<void> => {
     if (some.length === 0) return;
     const builder = await openPublicPdfs(store, { jobs: run.jobs, signal: run.signal });
     try {
@@ -85,7 +85,11 @@ export async function addPdfs(
 export const dropWaitingPdfs = (db: DatabaseSync): void => db.exec('DELETE FROM site_pdfs');
 
 /** Returns an error of the document. A transient one, such as a full disk, is thrown and ends the run. */
-async function buildOne(store: Store, builder: PublicPdfs, { id, version }: Meeting): Promise<PublicPdf | Error> {
+async function buildOne(
+  store: ProtectedStore,
+  builder: PublicPdfs,
+  { id, version }: Meeting,
+): Promise<PublicPdf | Error> {
   try {
     const loaded = await readVersion(store, id, version);
     return loaded === null ? new Error('Its record was just deleted.') : await builder.build(loaded.record, version);

@@ -7,7 +7,6 @@ import { parseFilter } from '../../catalogue/filter.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { outputFault } from '../../pipeline/system-errors.ts';
 import { readArchive } from './documents/archive.ts';
 import { openCache } from './documents/cache.ts';
@@ -41,7 +40,6 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
 }
 
 async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
-  await requireAppliedMasks(run.store);
   const criteria = { filter: parseFilter({ ...options, to: options.until }), unreviewed: options.unreviewed === true };
   const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
   const ownerLinks = parseOwnerLinks(options);

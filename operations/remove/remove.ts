@@ -5,10 +5,13 @@ import { openChangeFeed } from '../../exports/changes/feed.ts';
 import { deleteSiteCaches } from '../../exports/site/documents/cache.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { removeProfile } from '../../pipeline/profiles/repository.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import { noteEdit } from '../../pipeline/store/edits/recent.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
+import { handOver } from './hand-over.ts';
 import type { RemovalPlan } from './plan.ts';
 
 export interface RemovalOptions {
@@ -20,7 +23,12 @@ export interface RemovalOptions {
 }
 
 /** Each plan is stored until its last step is done, and every step can be repeated. */
-export async function removeFiles(store: Store, plans: readonly RemovalPlan[], options: RemovalOptions): Promise<void> {
+export async function removeFiles(
+  store: Store,
+  plans: readonly RemovalPlan[],
+  options: RemovalOptions,
+  protect: Protect,
+): Promise<void> {
   const volume = plans.find(({ documents }) => documents.length > 1);
   if (volume && !options.wholeFile)
     throw new MinutebookError(
@@ -28,13 +36,18 @@ export async function removeFiles(store: Store, plans: readonly RemovalPlan[], o
       `The file ${volume.file.slice(0, 12)} holds ${volume.documents.length} meetings, which can only be removed together. ` +
         'Confirm that with --whole-file (wholeFile in the API).',
     );
+  await handOver(store, plans, protect);
   const feed = openChangeFeed(store);
   // A document gets a tombstone only if the journal knows it. A damaged record must not prevent a removal.
   await orCorruption(feed.head());
   for (const plan of plans) await eraseFromStore(store, plan, options);
   await orCorruption(feed.head());
   for (const file of catalogueFiles(store, options)) {
-    await purgeCatalogue(store, file);
+    await purgeCatalogue(
+      store,
+      file,
+      plans.flatMap(({ documents }) => documents),
+    );
     deleteSiteCaches(file);
   }
   for (const { file } of plans) await store.delete(keys.pendingRemoval(file));
@@ -44,6 +57,7 @@ async function eraseFromStore(store: Store, plan: RemovalPlan, { keepProfiles }:
   await store.putIfAbsent(keys.pendingRemoval(plan.file), Buffer.from(`${JSON.stringify(plan)}\n`));
   for (const id of plan.documents) await store.putIfAbsent(keys.removed(id), new Uint8Array());
   await deleteFile(store, plan.file);
+  await noteEdit(store, plan.file);
   for (const profile of keepProfiles ? [] : plan.profiles) {
     await removeProfile(store, profile);
     await store.delete(keys.profile(profile.hash));

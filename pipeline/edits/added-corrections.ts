@@ -9,3 +9,11 @@ export function addedCorrection(at: NewInput['at'], content: Pick<Correction, 'c
 
 /** Withholds a meeting until a person undoes it. `quote` is what to look for, or empty if that is unknown. */
 export const unplacedMask = (quote: string): Change => ({ op: 'mask', quote, lines: [], unplaced: true });
+
+const returnKey = 'removed';
+
+/** Withholds a file that was removed and is imported again, because its masks and closures were erased with it. */
+export const returnHold = (): NewInput =>
+  addedCorrection(null, { changes: [unplacedMask('')], inherited: { key: returnKey } });
+
+export const isReturnHold = ({ inherited }: Pick<Correction, 'inherited'>): boolean => inherited?.key === returnKey;

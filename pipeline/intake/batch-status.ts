@@ -2,6 +2,7 @@
 
 import type { Failure } from '../../schemas/failure.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import { MinutebookError } from '../errors.ts';
 import { listProfiles } from '../profiles/repository.ts';
 import { type ProfileUsage, profileUsage } from '../profiles/usage.ts';
@@ -27,6 +28,8 @@ export interface BatchStatus {
   readonly closed: boolean;
   /** Only if documents of the batch replace others that are still in the store. */
   readonly replacements?: Replacement[];
+  /** Only if files of the batch were withheld because they had been removed. */
+  readonly returned?: ReturnedFile[];
 }
 
 /** Up to this many documents are looked up one by one. For more, listing the store takes fewer requests. */
@@ -34,7 +37,7 @@ const maxLookups = 50;
 
 /** Progress towards the version that the batch was submitted with. Throws `bad_args` if there is no such batch. */
 export async function statusOfBatch(store: Store, batch: string): Promise<BatchStatus> {
-  const { ids, version, refused, closed, replacements } = await membersOf(store, batch);
+  const { ids, version, refused, closed, replacements, returned } = await membersOf(store, batch);
   const own: Failure[] = [];
   let done = 0;
   for await (const { records, failures, record, failure, pending } of statesOf(store, ids)) {
@@ -54,6 +57,7 @@ export async function statusOfBatch(store: Store, batch: string): Promise<BatchS
     refused,
     closed,
     ...(replacements.length > 0 && { replacements }),
+    ...(returned.length > 0 && { returned }),
   };
 }
 
@@ -79,11 +83,13 @@ interface Members extends Pick<BatchStatus, 'refused' | 'closed'> {
   readonly ids: ReadonlySet<string>;
   readonly version: string;
   readonly replacements: Replacement[];
+  readonly returned: ReturnedFile[];
 }
 
 async function membersOf(store: Store, batch: string): Promise<Members> {
   const ids = new Set<string>();
   const replacements = new Map<string, Replacement>();
+  const returned: ReturnedFile[] = [];
   let refused = 0;
   let version: string | null = null;
   let closed = false;
@@ -95,8 +101,9 @@ async function membersOf(store: Store, batch: string): Promise<Members> {
       const { id, name, earlier } = event;
       replacements.set(id, { name, id, replaces: [...(replacements.get(id)?.replaces ?? []), earlier] });
     }
+    if (event.event === 'returned') returned.push({ name: event.name, id: event.id, correction: event.correction });
     if (event.event === 'ended') closed = true;
   }
   if (version === null) throw new MinutebookError('bad_args', `There is no batch ${batch} in ${store.place}.`);
-  return { ids, version, refused, closed, replacements: [...replacements.values()] };
+  return { ids, version, refused, closed, returned, replacements: [...replacements.values()] };
 }

@@ -37,7 +37,7 @@ export interface Receipt {
   readonly batch: string;
 }
 
-interface AcceptOptions extends Pick<RegisterOptions, 'aid' | 'inOrder' | 'onReplacement'> {
+interface AcceptOptions extends Pick<RegisterOptions, 'aid' | 'inOrder' | 'onReplacement' | 'onReturn'> {
   readonly priority: Priority;
   /** From `openBatch`. Defaults to the intake's own run. */
   readonly batch?: string;

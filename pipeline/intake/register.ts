@@ -1,6 +1,7 @@
 // The steps that every file takes into a store, whether it comes from `import`, `enqueue`, an upload or a bucket.
 
 import type { Replacement } from '../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Build } from '../config/build.ts';
 import type { FindingAid } from '../edits/metadata/finding-aid.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
@@ -17,6 +18,7 @@ import { type Requested, requestImport } from '../store/records/requests.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
+import { holdIfRemoved } from './returned.ts';
 
 export interface IntakeContext {
   readonly store: Store;
@@ -66,6 +68,8 @@ export interface RegisterOptions {
   readonly durable?: boolean;
   /** Called if the file replaces stored documents. */
   readonly onReplacement?: ((replacement: Replacement) => void) | undefined;
+  /** Called if the file is withheld because it was removed before. */
+  readonly onReturn?: ((file: ReturnedFile) => void) | undefined;
 }
 
 export interface Registration {
@@ -82,11 +86,19 @@ export async function register(
   file: InputFile,
   { original, transcription, styleSheets, replaces = [] }: OpenSource,
   { store, build, log, offer }: IntakeContext,
-  { aid, inOrder = (storeMetadata) => storeMetadata(), duplicateOf, durable = false, onReplacement }: RegisterOptions,
+  {
+    aid,
+    inOrder = (storeMetadata) => storeMetadata(),
+    duplicateOf,
+    durable = false,
+    onReplacement,
+    onReturn,
+  }: RegisterOptions,
 ): Promise<Registration> {
   const { sha256: id, name, size, relative } = original;
   // Metadata goes first, so that no record is made without a supplied restriction.
   const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
+  const correction = await holdIfRemoved(store, id);
   const hasNewStyles = await supplyStyleSheets(store, id, styleSheets);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewStyles;
   const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
@@ -94,6 +106,10 @@ export async function register(
   log?.write({ event: 'taken', id, name, size, ...paths });
   for (const earlier of replaces) log?.write({ event: 'replaced', id, name, earlier });
   if (replaces.length > 0) onReplacement?.({ name, id, replaces: [...replaces] });
+  if (correction !== null && duplicateOf === undefined) {
+    log?.write({ event: 'returned', id, name, correction });
+    onReturn?.({ name, id, correction });
+  }
   if (durable) await log?.flush();
   // New inputs need a request of their own, because the task of the first copy may have read its inputs already.
   if (duplicateOf !== undefined && !hasNewMetadata && !hasNewText) return { requested: null, wasStored };

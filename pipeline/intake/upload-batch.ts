@@ -1,5 +1,6 @@
 // Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
 import type { Replacement } from '../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { FindingAid, MetadataOptions } from '../edits/metadata/finding-aid.ts';
 import { openFindingAid } from '../edits/metadata/open.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
@@ -43,6 +44,7 @@ export class UploadBatch {
   readonly files: UploadedFile[] = [];
   readonly skipped: Skipped[] = [];
   readonly replacements: Replacement[] = [];
+  readonly returned: ReturnedFile[] = [];
   aid: FindingAid | undefined;
   readonly #id: string;
   readonly #context: UploadContext;
@@ -91,11 +93,12 @@ export class UploadBatch {
     const priority = files.length > limits.filesPerUpload ? 'bulk' : 'interactive';
     for (const file of skipped) this.skipped.push(file);
     this.aid?.match(files);
+    const onReturn = (returned: ReturnedFile): void => void this.returned.push(returned);
     const onReplacement = (replacement: Replacement): void => void this.replacements.push(replacement);
     for (const file of files) {
       const { path, relative } = file;
       const receipt = await intake
-        .accept(file, { priority, batch: this.#id, aid: this.aid, onReplacement })
+        .accept(file, { priority, batch: this.#id, aid: this.aid, onReplacement, onReturn })
         .catch(asValue);
       if (receipt instanceof NotJoined && 'singles' in file && file.singles) {
         await this.#accept(file.singles, []);

@@ -2,13 +2,13 @@
 
 import { createHash } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { type FileKind, headBytes, kindOf } from '../formats/file-kind.ts';
 import { notPdfError } from '../formats/formats.ts';
 import type { Original } from '../store/originals/original.ts';
 import { storeFault } from '../system-errors.ts';
+import { temporaryPrefix } from '../temporary-folders.ts';
 
 /** Any content passes as `markup`; it is checked when it is parsed. */
 type UploadKind = FileKind | 'markup';
@@ -39,7 +39,7 @@ export async function saveUpload(
     if (head.includes('%PDF')) return 'pdf';
     throw notPdfError(head.toString('latin1'));
   };
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-upload-'));
+  const folder = await mkdtemp(temporaryPrefix('minutebook-upload-'));
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'upload.pdf');

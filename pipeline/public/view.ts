@@ -11,13 +11,14 @@ import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
 import type { Store } from '../store/objects/store.ts';
-import { readText } from '../store/records/repository.ts';
+import { documentState, readRecord, readText } from '../store/records/repository.ts';
 import { orCorruption } from '../system-errors.ts';
 import { isCleared } from './clearance.ts';
 import { allowedFields } from './fields.ts';
 import { historyFault } from './history.ts';
 import { withMasks } from './masked-facts.ts';
 import { needsReextraction } from './outdated.ts';
+import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
 import { withoutSourceNames } from './source-names.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
@@ -54,19 +55,51 @@ interface ViewOptions {
 type IsClosed = (evidence: Evidence) => boolean;
 
 /** What the public gets of a stored record. Use it for every public output. */
-export async function readPublicView(
+export function readPublicView(
+  store: ProtectedStore,
+  record: MinutesRecord,
+  version: string,
+  options: ViewOptions = {},
+): Promise<StoredView> {
+  return readView(store, record, version, options, holdOn(store, record.id, version));
+}
+
+/** The same for the current record of a document. Null if it has none. */
+export async function readCurrentView(
+  store: ProtectedStore,
+  id: string,
+  options?: ViewOptions,
+): Promise<StoredView | null> {
+  const { record: ref } = await documentState(store, id);
+  const hold = ref && holdOn(store, id, ref.version);
+  if (hold) return heldView(id, hold);
+  const loaded = await readRecord(store, ref);
+  return ref && loaded && readPublicView(store, loaded.record, ref.version, options);
+}
+
+function heldView(id: string, hold: Hold): StoredView {
+  const part: Withheld = { document: id, type: 'document', id, page: null, reason: 'possibly-closed', [hold]: true };
+  return { record: null, withheld: [part], fullText: () => null, outdated: hold === 'outdated', uncleared: false };
+}
+
+export type WithheldParts = Omit<StoredView, 'record'>;
+
+/** Tells the archivist what a record withholds as it is stored. It gives no view that could be published. */
+export async function readWithheldParts(store: Store, record: MinutesRecord, version: string): Promise<WithheldParts> {
+  const { record: _, ...parts } = await readView(store, record, version, {}, null);
+  return parts;
+}
+
+async function readView(
   store: Store,
   record: MinutesRecord,
   version: string,
-  { clearance, text: given }: ViewOptions = {},
+  { clearance, text: given }: ViewOptions,
+  hold: Hold | null,
 ): Promise<StoredView> {
-  const { id } = record;
   const fault =
-    (await historyFault(store, record, version)) ?? ((await needsReextraction(store, record)) && 'outdated');
-  if (fault) {
-    const part: Withheld = { document: id, type: 'document', id, page: null, reason: 'possibly-closed', [fault]: true };
-    return { record: null, withheld: [part], fullText: () => null, outdated: fault === 'outdated', uncleared: false };
-  }
+    (await historyFault(store, record, version)) ?? hold ?? ((await needsReextraction(store, record)) && 'outdated');
+  if (fault) return heldView(record.id, fault);
   const bytes = given === undefined && (await orCorruption(readText(store, record, version)));
   const text = given ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null);
   const { record: shown, withheld } = publicView(record, text);

@@ -1,8 +1,6 @@
 // A temporary store in which documents are re-extracted without changing their current records.
 
 import { mkdtemp, rm } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
 import { withSeenWords } from '../edits/earlier-clearances.ts';
 import { MinutebookError } from '../errors.ts';
 import { lastRevision, readRevision } from '../profiles/repository.ts';
@@ -14,6 +12,7 @@ import { inputKey } from '../store/records/damage.ts';
 import { appendPin, parseHistory, readHistory } from '../store/records/history.ts';
 import { deleteFile } from '../store/records/removal.ts';
 import { isReadOnly } from '../system-errors.ts';
+import { temporaryPrefix } from '../temporary-folders.ts';
 
 /** The caller must close it. */
 export interface Preview {
@@ -31,7 +30,7 @@ export interface Preview {
 const cacheFolders = ['pages', 'ocr'] as const;
 
 export async function openPreview(store: Store): Promise<Preview> {
-  const place = await mkdtemp(path.join(os.tmpdir(), 'minutebook-reextract-'));
+  const place = await mkdtemp(temporaryPrefix('minutebook-reextract-'));
   const preview = await openFolderStore(place, { create: true });
   const close = (): Promise<void> => rm(place, { recursive: true, force: true });
   try {

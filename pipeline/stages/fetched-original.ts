@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline as pipe } from 'node:stream/promises';
@@ -11,6 +10,7 @@ import { keys } from '../store/objects/keys.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { Original } from '../store/originals/original.ts';
 import { errnoOf, storeFault } from '../system-errors.ts';
+import { temporaryPrefix } from '../temporary-folders.ts';
 import type { Context } from './stage.ts';
 
 export interface Fetching {
@@ -29,7 +29,7 @@ export interface Fetching {
 export async function openFetching(original: Original, context: Omit<Context, 'note'>): Promise<Fetching> {
   const kept = context.store.filePath(keys.original(original.sha256));
   if (kept !== null) return { original: { ...original, path: kept }, context, release: async () => undefined };
-  const folder = path.join(os.tmpdir(), `minutebook-original-${randomUUID()}`);
+  const folder = temporaryPrefix('minutebook-original-') + randomUUID();
   const file = path.join(folder, 'original.pdf');
   let fetched: Promise<void> | null = null;
   const demand = (): Promise<void> => {

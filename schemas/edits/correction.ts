@@ -197,6 +197,7 @@ const correctionEntry = z.strictObject({
   time: z.string().describe('ISO 8601'),
   state: z.enum(['applied', 'undone', 'unanchored']),
   inherited: z.literal(true).optional().describe('from another version of the meeting, or another spelling of a name'),
+  returned: z.literal(true).optional().describe('it withholds a file that was removed and imported again'),
   batch: z.string().optional().describe('the id of the batch, if it was made from a list of look-alikes'),
   changes: z.array(
     z.strictObject({

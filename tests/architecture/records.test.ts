@@ -24,6 +24,7 @@ describe('outside pipeline/store/records', () => {
   it('only the known readers of originals, caches, logs, inputs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
       'apps/cli/corrections/reports.ts',
+      'apps/cli/masks/inheritance.ts',
       'apps/server/model/remembered.ts',
       'apps/server/publishing/settings.ts',
       'apps/server/routes/documents.ts',
@@ -34,7 +35,6 @@ describe('outside pipeline/store/records', () => {
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'learning/store/trials.ts',
-      'operations/protection/local.ts',
       'operations/remove/plan.ts',
       'pipeline/edits/stored-options.ts',
       'pipeline/formats/revised-pdf.ts',
@@ -46,6 +46,7 @@ describe('outside pipeline/store/records', () => {
       'pipeline/review/repair-history.ts',
       'pipeline/stages/fetched-original.ts',
       'pipeline/store/edits/archive-masks.ts',
+      'pipeline/store/edits/recent.ts',
       'pipeline/store/edits/repository.ts',
       'pipeline/store/objects/cache.ts',
       'pipeline/store/originals/original.ts',

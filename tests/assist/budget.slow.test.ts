@@ -9,6 +9,7 @@ import { UselessAnswers } from '../../assist/runs/useless-answers.ts';
 import { noMetadata } from '../../extractors/annotators/metadata/state.ts';
 import { putArchiveMask } from '../../pipeline/store/edits/archive-masks.ts';
 import { appendInput } from '../../pipeline/store/edits/repository.ts';
+import { withBoundary } from '../protected.ts';
 import { completion, type Scripted, startScriptedModel } from '../servers/model.ts';
 import { answerTo, archiveOf, minutes, settings } from './samples.ts';
 
@@ -33,7 +34,7 @@ async function against(script: Script, documents = meetings(1), timeoutSeconds =
   const { store, rebuilder } = archive;
   const run = (more: Partial<Reading> = {}, change: Partial<RequestSettings> = {}) =>
     readWithModel(null, {
-      ...{ store, rebuilder, client, signal, jobs: 1, choice: {}, byDefault: 'all' },
+      ...{ ...withBoundary(store), rebuilder, client, signal, jobs: 1, choice: {}, byDefault: 'all' },
       settings: { ...settings, ...change },
       ...more,
     });

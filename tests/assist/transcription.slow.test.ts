@@ -31,6 +31,7 @@ import { processTask } from '../../pipeline/workers/parts.ts';
 import { minutebook } from '../apps/command.ts';
 import { linesAt, rendered, wholePage, withImage } from '../pipeline/ocr/pictured.ts';
 import { sampleContext } from '../pipeline/samples.ts';
+import { withBoundary } from '../protected.ts';
 import { completion, type Scripted, startScriptedModel } from '../servers/model.ts';
 import { answerTo, decisionsOf, settings } from './samples.ts';
 
@@ -179,7 +180,7 @@ it('stops within a book after three pages whose answers are useless', async () =
   const replies = [completion('', { finish_reason: 'length' })];
   const { transcribe, store, client } = await archiveOf({ bytes: await book.save(), replies });
   const [useless, { signal }] = [new UselessAnswers(), new AbortController()];
-  const send = openSender({ store, settings, client, signal, useless, budget: new Budget() });
+  const send = openSender({ ...withBoundary(store), settings, client, signal, useless, budget: new Budget() });
   expect((await transcribe({ send, useless })).pages).toMatchObject({ refused: 3, waiting: 1 });
 });
 

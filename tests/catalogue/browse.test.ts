@@ -131,7 +131,7 @@ describe('live updates', () => {
     const added = inventedRecord({ name: 'added', date: '2025-01-06' });
     await keep(store, added);
     for (const key of [keys.original(sameDay.id), keys.record(sameDay.id, inventedVersion)]) await store.delete(key);
-    expect(await scanStore(store, file, false)).toEqual([added.id, sameDay.id]);
+    expect(await scanStore(store, file)).toEqual([added.id, sameDay.id]);
     expect(await updateCatalogue({ store, file, only: [added.id] })).toMatchObject({ added: 1, removed: 0 });
     expect(await updateCatalogue({ store, file, only: [sameDay.id] })).toMatchObject({ added: 0, removed: 1 });
     const updated = dumped(file);

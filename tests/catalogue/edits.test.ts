@@ -164,6 +164,6 @@ it('keeps no word or name of a removed document in the catalogue or the edits', 
   await archive.remove('zyxfile');
   expect(await archive.list('person')).toEqual(['Anna Holm: a']);
   expect(dumped(archive.file).join() + JSON.stringify(await readEdits(archive.store))).not.toMatch(/zyx/i);
-  await purgeCatalogue(archive.store, archive.file);
+  await purgeCatalogue(archive.store, archive.file, []);
   expect(/zyx/i.test(readFileSync(archive.file, 'latin1'))).toBe(false);
 });

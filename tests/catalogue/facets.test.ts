@@ -6,6 +6,7 @@ import { similarItems } from '../../catalogue/facets/similar.ts';
 import { findItem } from '../../catalogue/lookup.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { searchDocument } from '../../exports/search/item-document.ts';
+import { assumeProtected } from '../protected.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder } from './archive.ts';
 import { inventedRecord, item, person, section, storeOf } from './invented.ts';
 
@@ -80,7 +81,8 @@ describe('facets', () => {
     const closed = record.items
       .slice(3)
       .map((one) => ({ ...one, evidence: [], sections: one.sections.map((part) => ({ ...part, evidence: [] })) }));
-    await updateCatalogue({ store: await storeOf({ ...record, items: [...open, ...closed] }), file, public: true });
+    const store = await assumeProtected(await storeOf({ ...record, items: [...open, ...closed] }));
+    await updateCatalogue({ store, file, public: store.checked });
     expect(similar(file)).toEqual(['Approval of paving']);
     expect(dumped(file).join()).not.toMatch(/quill|lawsuit/i);
   });

@@ -10,6 +10,7 @@ import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
+import { assumeProtected } from '../protected.ts';
 import { catalogueOf, dumped, reading, testFolder } from './archive.ts';
 import { decision, inventedRecord, inventedVersion, item, keep, on, section, sha256, storeOf } from './invented.ts';
 
@@ -28,7 +29,8 @@ async function imported(...pages: (readonly string[])[]) {
 }
 
 async function built(store: Store, isPublic: boolean): Promise<string> {
-  return (await updateCatalogue({ store, file: path.join(testFolder(), 'catalogue.sqlite'), public: isPublic })).file;
+  const checked = isPublic ? (await assumeProtected(store)).checked : undefined;
+  return (await updateCatalogue({ store, file: path.join(testFolder(), 'catalogue.sqlite'), public: checked })).file;
 }
 
 const minutes = (opening: readonly string[], third = '3. Ny hjemmeside'): string[] =>

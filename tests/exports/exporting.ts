@@ -8,6 +8,7 @@ import { exportFormats } from '../../exports/formats.ts';
 import type { Selection } from '../../exports/selection/documents.ts';
 import { everything } from '../../exports/selection/filter.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { withBoundary } from '../protected.ts';
 
 export const selection: Selection = { filter: everything, onlyPublic: false, since: null };
 
@@ -46,7 +47,7 @@ export async function exported(store: Store, format: string, more: Partial<Selec
   if (chosen === undefined) throw new Error(`There is no format ${format}.`);
   const problems: string[] = [];
   const summary = await exportStore({
-    store,
+    ...withBoundary(store),
     format: chosen,
     selection: { ...selection, ...more },
     settings: {

@@ -14,6 +14,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { reading, updated } from '../catalogue/archive.ts';
 import { board, meeting, months } from '../catalogue/club.ts';
 import { ballot, item as clubItem, storeOf as clubStore, vote } from '../catalogue/invented.ts';
+import { withBoundary } from '../protected.ts';
 import { emptyFolder, removeFolders, selection } from './exporting.ts';
 import { decision, idOf, inventedRecord, item, storeOf } from './invented.ts';
 
@@ -22,7 +23,7 @@ afterAll(removeFolders);
 async function workbookOf(records: MinutesRecord[] | Store, onlyPublic = false) {
   const out = path.join(emptyFolder(), 'out');
   await exportStore({
-    store: Array.isArray(records) ? await storeOf(records) : records,
+    ...withBoundary(Array.isArray(records) ? await storeOf(records) : records),
     format: workbook,
     selection: { ...selection, onlyPublic },
     settings: { baseUrl: '', office: 'da' },
@@ -90,7 +91,15 @@ it('writes a workbook to a file, and replaces only its own', async () => {
   const out = path.join(folder, 'minutes.xlsx');
   const store = await storeOf([inventedRecord('one')]);
   const { signal } = new AbortController();
-  const order = { store, format: workbook, selection, settings: { baseUrl: '' }, out, signal, onDocument() {} };
+  const order = {
+    ...withBoundary(store),
+    format: workbook,
+    selection,
+    settings: { baseUrl: '' },
+    out,
+    signal,
+    onDocument() {},
+  };
   expect(await isWorkbookFile(order)).toBe(true);
   await exportWorkbookFile(order);
   await exportWorkbookFile(order);

@@ -4,6 +4,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { exportStore } from '../../exports/export.ts';
 import type { ExportFormat } from '../../exports/format.ts';
 import { openOutFolder } from '../../exports/output/out-folder.ts';
+import { withBoundary } from '../protected.ts';
 import { emptyFolder, exported, removeFolders, selection } from './exporting.ts';
 import { inventedRecord, storeOf } from './invented.ts';
 
@@ -66,7 +67,7 @@ describe('the folder of an export', () => {
     const place = path.join(emptyFolder(), 'out');
     await write(place, 'before');
     const store = await storeOf([inventedRecord('a')]);
-    const run = exportStore({ ...order, store, out: place, format: failing(error), signal: never });
+    const run = exportStore({ ...order, ...withBoundary(store), out: place, format: failing(error), signal: never });
     await expect(run).rejects.toMatchObject({ code });
     expect(fs.readFileSync(path.join(place, 'a', 'b.txt'), 'utf8')).toBe('before');
     expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
@@ -76,7 +77,13 @@ describe('the folder of an export', () => {
     const place = path.join(emptyFolder(), 'out');
     await write(place, 'before');
     const store = await storeOf([inventedRecord('a')]);
-    const run = exportStore({ ...order, store, out: place, format: failing(new Error()), signal: AbortSignal.abort() });
+    const run = exportStore({
+      ...order,
+      ...withBoundary(store),
+      out: place,
+      format: failing(new Error()),
+      signal: AbortSignal.abort(),
+    });
     await expect(run).rejects.toMatchObject({ name: 'AbortError' });
     expect(fs.readdirSync(path.dirname(place))).toEqual(['out']);
   });

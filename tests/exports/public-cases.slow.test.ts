@@ -11,6 +11,7 @@ import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { granted, testContext } from '../apps/server/context.ts';
 import { reading, testFolder } from '../catalogue/archive.ts';
+import { assumeProtected, withBoundary } from '../protected.ts';
 import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { idOf, storeOf } from './invented.ts';
 
@@ -67,14 +68,18 @@ describe.each([
     const hidden = ['secret*', 'Fiktivsen', '0201900002', '0301*'];
     await updateCatalogue({ store, file });
     expect(hidden.filter((query) => found(query).total > 0)).toEqual(hidden);
-    await updateCatalogue({ store, file, public: true });
+    await updateCatalogue({ store, file, public: (await assumeProtected(store)).checked });
     expect(hidden.filter((query) => found(query).total > 0)).toEqual([]);
     expect(JSON.stringify(found('ansøger -0201900002').hits)).toContain('█');
   });
 
   it('is all that a public server key can read', async () => {
     const [store, visitor, clerk] = [await newStore(), await granted('public'), await granted('public', 'read')];
-    const parts = { ...testContext([...visitor.known, ...clerk.known]), store, feed: openChangeFeed(store) };
+    const parts = {
+      ...testContext([...visitor.known, ...clerk.known]),
+      ...withBoundary(store),
+      feed: openChangeFeed(store),
+    };
     const app = await buildServer({ context: parts, board: null, logLevel: 'silent' });
     onTestFinished(() => app.close());
     const get = (url: string, { key } = visitor) => app.inject({ url, headers: { authorization: `Bearer ${key}` } });

@@ -3,6 +3,7 @@ import { errorReply, type Reply } from '../../assist/endpoint/reply.ts';
 import { runJobs } from '../../assist/runs/job-runner.ts';
 import { addJob, countJobs, isMarked, listJobs, newGroup } from '../../assist/runs/jobs.ts';
 import { answerTo, archiveOf, minutes, settings } from '../assist/samples.ts';
+import { withBoundary } from '../protected.ts';
 
 /** A worker on a volume of several meetings. */
 async function work(
@@ -15,7 +16,7 @@ async function work(
   await addJob(store, id, group);
   const [stop, sent, passes] = [new AbortController(), [] as string[], vi.fn()];
   const running = runJobs({
-    ...{ store, rebuilder, settings, jobs: 1, signal: stop.signal, byDefault: 'all', retryPause: 0 },
+    ...{ ...withBoundary(store), rebuilder, settings, jobs: 1, signal: stop.signal, byDefault: 'all', retryPause: 0 },
     async client({ body, text }, _signal, meter) {
       const post = async () => ({ reply: replyTo(text, sent.push(text) - 1) });
       return (await (meter?.(body, post) ?? post())).reply;

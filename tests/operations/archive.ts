@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { openForReading } from '../../catalogue/database.ts';
+import { openBoundary } from '../../catalogue/protection/boundary.ts';
+import type { Inheritance } from '../../catalogue/protection/inherit.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
-import { inheritProtection } from '../../operations/protection/inherit.ts';
 import { readPublicView } from '../../pipeline/public/view.ts';
 import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { documentState, listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
 import type { Edit } from '../../schemas/edits/correction.ts';
@@ -45,8 +45,22 @@ export async function openArchive(from?: string) {
   const rebuild = async (id: string) =>
     void (await importFile(store, files.get((await documentState(store, id)).fileId)));
   const archive = { store, rebuilder: { rebuild } };
+  const catalogue = `${place}.sqlite`;
+  const inherited: Inheritance[] = [];
+  const protect = openBoundary(
+    archive,
+    {
+      update: () => updateCatalogue({ store, file: catalogue }),
+      async read(use) {
+        using db = openForReading(catalogue);
+        return use(db);
+      },
+    },
+    (each) => inherited.push(each),
+  );
   return {
     ...archive,
+    protect,
     place,
     async add(...meetings: string[][]) {
       const file = fileOf('minutes.pdf', meetings);
@@ -56,17 +70,16 @@ export async function openArchive(from?: string) {
     },
     correct: (id: string, ...edits: Edit[]) => saveCorrection(archive, id, { author: 'Ann', edits }),
     async inherit() {
-      const file = `${place}.sqlite`;
-      await updateCatalogue({ store, file });
-      using db = openForReading(file);
-      return await inheritProtection(archive, async (use) => use(db));
+      inherited.length = 0;
+      await protect();
+      return [...inherited];
     },
     /** The public view of the documents whose id starts with `prefix`, as JSON. */
     async published(prefix = '') {
-      await requireAppliedMasks(store);
+      const publicStore = await protect();
       const views = await Array.fromAsync(listDocuments(store, prefix), async ({ record: ref }) => {
         const loaded = await readRecord(store, ref);
-        return ref && loaded && readPublicView(store, loaded.record, ref.version);
+        return ref && loaded && readPublicView(publicStore, loaded.record, ref.version);
       });
       return JSON.stringify(views);
     },

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { localBoundary } from '../../catalogue/protection/local.ts';
 import { catalogueCopies } from '../../catalogue/purge.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { planRemoval } from '../../operations/remove/plan.ts';
@@ -125,7 +126,7 @@ it('removes a document among stray files, rebuilds the damaged catalogue and nam
     if (process.platform !== 'win32' && dir !== place) fs.writeFileSync(path.join(dir, 'Icon\r'), '');
   }
   const plan = await planRemoval(store, id);
-  await removeFiles(store, plan ? [plan] : [], {});
+  await removeFiles(store, plan ? [plan] : [], {}, localBoundary(store));
   const left = fs.readdirSync(place, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const withText = left.filter(({ parentPath, name }) =>
     fs.readFileSync(path.join(parentPath, name)).includes('hedge'),

@@ -5,6 +5,7 @@ import { publicView, readPublicView } from '../../pipeline/public/view.ts';
 import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
 import { section } from '../catalogue/invented.ts';
 import { decided, meeting, review } from '../exports/site/publishing.ts';
+import { assumeProtected } from '../protected.ts';
 
 it('hides a number in an item if only the text outside the items labels it as an identity number', () => {
   const sentence = 'Ansøger 99887766 får støtte.';
@@ -16,8 +17,11 @@ it('hides a number in an item if only the text outside the items labels it as an
 
 it('gives a document without a clearance no view if one is required, and never serialises the full text', async () => {
   const record = meeting('Broen', { more: { review: review({ clearance: 'lapsed' }) } });
-  const read = (clearance: 'required' | 'assumed') =>
-    readPublicView(openMemoryStore(), record, '', { clearance, text: 'Et fortroligt bilag' });
+  const read = async (clearance: 'required' | 'assumed') =>
+    readPublicView(await assumeProtected(openMemoryStore(), { [record.id]: { version: '' } }), record, '', {
+      clearance,
+      text: 'Et fortroligt bilag',
+    });
   expect(await read('required')).toMatchObject({ record: null, withheld: [], uncleared: true });
   const preview = await read('assumed');
   expect(preview).toMatchObject({ record: { id: record.id }, uncleared: true });

@@ -1,12 +1,11 @@
 // `--dry-run` of the commands that leave the model's work to a server or to workers.
 import { existsSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
 import { type ModelOptions, planOf } from '../../../assist/endpoint/settings.ts';
 import { enqueue } from '../../../pipeline/intake/enqueue.ts';
 import { type IntakeOptions, openIntake } from '../../../pipeline/intake/intake.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
+import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import { type Interruption, listenForInterruption } from '../interruption.ts';
 import type { Settings } from '../settings.ts';
 import { notice, oneLine, printJson } from '../terminal.ts';
@@ -36,7 +35,7 @@ type Files = Pick<IntakeOptions, 'configuration' | 'offer'> &
 export async function estimateFiles(files: Files, options: ModelOptions, settings: Settings): Promise<void> {
   const interruption = listenForInterruption('Stopping.');
   const { signal } = interruption;
-  await using folder = await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-model-'));
+  await using folder = await mkdtempDisposable(temporaryPrefix('minutebook-model-'));
   const store = await openStore(folder.path, { create: true });
   const queue = { address: folder.path, jobs: settings.jobs, graceSeconds: 0 };
   const intake = await openIntake({ ...files, store, queue, command: 'enqueue' });

@@ -13,7 +13,6 @@ import { openModelTeaching } from '../../../learning/store/from-model.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
 import { startCounting } from '../counting.ts';
-import { protectAfterChange } from '../masks/inheritance.ts';
 import type { Settings } from '../settings.ts';
 import { notice, printable } from '../terminal.ts';
 import { costText, estimateText } from './report.ts';
@@ -45,7 +44,6 @@ function withProgress({ settings, ...context }: RunContext, { price }: ModelChoi
 /** With a price, the estimate is shown before anything is sent. */
 export async function runModel(scope: Scope, plan: ModelPlan, context: RunContext): Promise<AssistReport> {
   const { quiet, json } = context.settings;
-  await protectAfterChange(context.store);
   if (plan.endpoint && plan.choice.price && !quiet && !json) {
     const choice = { ...plan.choice, maxCost: undefined, maxTokens: undefined };
     const estimate = await readLocally(scope, { ...plan, choice, endpoint: null }, withProgress(context));

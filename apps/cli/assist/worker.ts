@@ -5,6 +5,8 @@ import { openCoordination } from '../../../assist/endpoint/coordination.ts';
 import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
 import { runJobs } from '../../../assist/runs/job-runner.ts';
 import { moveLegacyJobs } from '../../../assist/runs/legacy-queue.ts';
+import { openRefresher } from '../../../catalogue/live/indexer.ts';
+import { localBoundary } from '../../../catalogue/protection/local.ts';
 import { demandRedis } from '../../../pipeline/config/services.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
@@ -32,8 +34,10 @@ export async function startModelWork(
   const { signal } = closing;
   const rebuilder = openRebuilder({ store, address });
   const legacyQueue = moveLegacyJobs(redis, store, onError);
+  const refresher = openRefresher(address);
   const running = runJobs({
     store,
+    protect: localBoundary(store, { update: (file) => refresher.refresh({ file }) }),
     rebuilder,
     client,
     settings: model.request,
@@ -49,7 +53,7 @@ export async function startModelWork(
   return {
     async close() {
       closing.abort();
-      await Promise.all([legacyQueue[Symbol.asyncDispose](), running]);
+      await Promise.all([legacyQueue[Symbol.asyncDispose](), refresher.close(), running]);
       await rebuilder.close();
       coordination.close();
     },

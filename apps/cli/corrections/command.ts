@@ -8,7 +8,7 @@ import { correctOnce } from '../../../pipeline/review/corrections/local.ts';
 import { findCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { addExamples } from '../examples.ts';
 import { doubtsHint } from '../masks/doubts.ts';
-import { protectAfterChange } from '../masks/inheritance.ts';
+import { reportInheritance } from '../masks/inheritance.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
@@ -231,7 +231,7 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   });
   if (request.edits.some(({ op }) => op === 'clear' || op === 'review') && isCleared(record))
     await warnOfUndecided(store, { ...state, record });
-  if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await protectAfterChange(store);
+  if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await reportInheritance(store);
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
   const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);

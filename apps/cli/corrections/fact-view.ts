@@ -18,7 +18,9 @@ export function valuesText({ title, text, name, value, ballots: _ballots, ...res
   return [quoted(title ?? text ?? name ?? value), ...pairs].join(' ').trim();
 }
 
-export function correctionText({ number, time, author, state, inherited, batch, changes }: CorrectionEntry): string {
+export function correctionText(entry: CorrectionEntry): string {
+  const { number, time, author, state, inherited, returned, batch, changes } = entry;
+  const cause = returned ? '(the file was removed and imported again)' : '(a lost correction may have hidden text)';
   const lines = changes.map(
     ({ op, role, secondary, line, picture, code, page, quote, everywhere, unplaced, values, number: undone }) =>
       [
@@ -28,8 +30,7 @@ export function correctionText({ number, time, author, state, inherited, batch, 
         code,
         quoted(quote),
         everywhere && 'everywhere',
-        unplaced &&
-          (quote ? '(hidden in another version, and not found here)' : '(a lost correction may have hidden text)'),
+        unplaced && (quote ? '(hidden in another version, and not found here)' : cause),
         page && `(p. ${page})`,
         values && `→ ${valuesText(values) || 'none'}`,
       ]

@@ -15,7 +15,7 @@ import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';
 import { decide, doubtsHint, listDoubts } from './doubts.ts';
-import { protectAfterChange } from './inheritance.ts';
+import { reportInheritance } from './inheritance.ts';
 
 export function addMasks(program: Command): void {
   const command = program
@@ -99,7 +99,7 @@ async function update(
   const updates = await Array.fromAsync(names, (name) => change({ store, rebuilder }, name, author)).finally(
     rebuilder.close,
   );
-  if (change === addArchiveMask) await protectAfterChange(store);
+  if (change === addArchiveMask) await reportInheritance(store);
   const failed = updates.flatMap((each) => each.failed);
   if (settingsOf(command).json) printJson(updates);
   else if (failed.length === 0)

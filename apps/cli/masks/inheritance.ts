@@ -1,20 +1,32 @@
 // Passes masks and closures on to other versions and spellings, and tells the user what that has hidden.
+
+import { Readable } from 'node:stream';
 import pc from 'picocolors';
-import type { Inheritance } from '../../../operations/protection/inherit.ts';
-import { type ProtectOptions, protectIfHidden, protectStore } from '../../../operations/protection/local.ts';
+import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { Protect } from '../../../pipeline/public/protected-store.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { inputNumber } from '../../../pipeline/store/records/history.ts';
+import { allHistoryObjects } from '../../../pipeline/store/records/history-listing.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 
-export async function protectBeforeOutput(store: Store, options?: ProtectOptions): Promise<void> {
-  for (const inheritance of await protectStore(store, options)) tell(inheritance);
+/** The boundary of a command. It is loaded at its first use, because an import seldom needs it. */
+export function boundaryOf(store: Store, catalogue?: string): Protect {
+  let protect: Protect | undefined;
+  return async (id) => {
+    const { localBoundary } = await import('../../../catalogue/protection/local.ts');
+    protect ??= localBoundary(store, { catalogue, onInherited: tell });
+    return protect(id);
+  };
 }
 
-/** The command itself has succeeded, and the next public output tries again. */
-export async function protectAfterChange(store: Store): Promise<void> {
+/** Inherits early, so that the user learns of it from the command that caused it. No output depends on this. */
+export async function reportInheritance(store: Store): Promise<void> {
+  const hides = async ({ key }: { key: string }): Promise<boolean> =>
+    inputNumber(key) > 0 && /"op":"(?:mask|close)"/.test(Buffer.from((await store.get(key)) ?? []).toString());
   try {
-    for (const inheritance of await protectIfHidden(store)) tell(inheritance);
+    if (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) await boundaryOf(store)();
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
     notice(

@@ -29,7 +29,8 @@ export async function importPaths(
     options,
     configuration,
     offer: await resolveOffer(options),
-    readWithModel: model && ((scope) => runModel(scope, model, { address, jobs, signal })),
+    readWithModel:
+      model && ((scope) => runModel(scope, model, { address, catalogue: archive.catalogue, jobs, signal })),
   });
   let [imported, done] = [plan.sources, 0];
   const onOutcome = (outcome: Outcome): void => {
@@ -55,6 +56,7 @@ export async function importPaths(
     ...(notJoined && { notJoined }),
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
+    ...(report.returned && { returned: report.returned }),
   };
 }
 

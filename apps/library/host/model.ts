@@ -24,5 +24,10 @@ export async function runModel(scope: Scope, plan: ModelPlan, run: Run): Promise
 
 export async function assist(input: unknown, { signal }: CallContext): Promise<ModelReport> {
   const { archive, options } = parseInput(inputs.assist, input);
-  return runModel(null, modelPlan(options), { address: archive.store, jobs: options.jobs, signal });
+  return runModel(null, modelPlan(options), {
+    address: archive.store,
+    catalogue: archive.catalogue,
+    jobs: options.jobs,
+    signal,
+  });
 }

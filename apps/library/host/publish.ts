@@ -2,8 +2,8 @@
 
 import os from 'node:os';
 import * as z from 'zod';
+import { localBoundary } from '../../../catalogue/protection/local.ts';
 import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
-import { protectStore } from '../../../operations/protection/local.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { inputs, parseInput } from './inputs.ts';
 import { storeOf } from './read.ts';
@@ -34,7 +34,7 @@ const publishInput = inputs.open.extend({
 export async function publish(input: unknown, { signal }: CallContext): Promise<PublishReport> {
   const { archive, out, options } = parseInput(publishInput, input);
   const { publishSite } = await import('../../../exports/site/publish.ts');
-  const run = { store: await storeOf(archive), address: archive.store, jobs: os.availableParallelism(), signal };
-  await protectStore(run.store, { catalogue: archive.catalogue });
+  const store = await localBoundary(await storeOf(archive), archive)();
+  const run = { store, address: archive.store, jobs: os.availableParallelism(), signal };
   return publishSite({ ...run, startStep: () => () => undefined }, out, options);
 }

@@ -4,14 +4,13 @@ import PQueue from 'p-queue';
 import { openForReading } from '../../../catalogue/database.ts';
 import { catalogueFault } from '../../../catalogue/faults.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
+import { localBoundary } from '../../../catalogue/protection/local.ts';
 import { ask } from '../../../catalogue/query/query.ts';
 import { search } from '../../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { type ChangeFeed, openChangeFeed } from '../../../exports/changes/feed.ts';
-import { protectStore } from '../../../operations/protection/local.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
-import { requireAppliedMasks } from '../../../pipeline/store/edits/archive-masks.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { findDocument, readRecord } from '../../../pipeline/store/records/repository.ts';
@@ -94,10 +93,9 @@ function uniqueColumns(columns: readonly string[]): readonly string[] {
 
 async function updatedCatalogue(archive: ArchiveInput, isPublic = false): Promise<string> {
   const store = await storeOf(archive);
-  if (isPublic) await requireAppliedMasks(store);
-  if (isPublic) await protectStore(store, { catalogue: archive.catalogue });
+  const publicStore = isPublic ? await localBoundary(store, archive)() : undefined;
   const full = catalogueFileOf(store, archive.catalogue ?? null);
   const file = isPublic ? publicCatalogueFile(full) : full;
-  await updateCatalogue({ store, file, public: isPublic });
+  await updateCatalogue({ store, file, public: publicStore?.checked });
   return file;
 }

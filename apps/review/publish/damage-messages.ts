@@ -8,6 +8,7 @@ export const damageMessages = {
     remains:
       'This could not be repaired here. Tell your sync program to keep the whole archive on this computer, or restore the missing file from a backup.',
     repair: 'Repair',
+    returned: 'This file was removed and imported again. Open this document and check it.',
     lost: 'A correction that may have hidden text is lost. Open this document and check it.',
   },
   da: {
@@ -18,6 +19,7 @@ export const damageMessages = {
     remains:
       'Det kunne ikke repareres her. Bed dit synkroniseringsprogram om at beholde hele arkivet på denne computer, eller gendan den manglende fil fra en sikkerhedskopi.',
     repair: 'Reparér',
+    returned: 'Filen er blevet fjernet og importeret igen. Åbn dokumentet, og kontrollér det.',
     lost: 'En rettelse, som kan have skjult tekst, er gået tabt. Åbn dokumentet, og kontrollér det.',
   },
 };

@@ -130,13 +130,14 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
 }
 
 function Details({
-  row: { items, withheld, masks, undecided, garbledPages, newText, supersededBy, error, damaged, unplaced },
+  row: { items, withheld, masks, undecided, garbledPages, newText, supersededBy, error, damaged, unplaced, returned },
 }: {
   readonly row: Row;
 }): ReactNode {
   const t = useMessages(messages);
   if (error) return <p className="notice danger">{error}</p>;
   if (damaged) return <Damage>{t.damage.history}</Damage>;
+  if (returned) return <p className="publish-withheld">{t.damage.returned}</p>;
   if (unplaced)
     return (
       <p className="publish-withheld">

@@ -1,18 +1,16 @@
 // Gives routes access to the full and the public catalogue. Each is kept up to date from its first use.
 
-import { mkdtempSync, statSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
-import os from 'node:os';
-import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
-import { readSnapshot } from '../../../catalogue/live/snapshot.ts';
-import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
-import { requireAppliedMasks } from '../../../pipeline/store/edits/archive-masks.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { readSnapshot, revisionOf } from '../../../catalogue/live/snapshot.ts';
+import { catalogueFileOrTemporary, publicCatalogueFile } from '../../../catalogue/location.ts';
+import { openBoundary } from '../../../catalogue/protection/boundary.ts';
+import type { Protect } from '../../../pipeline/public/protected-store.ts';
+import type { Archive } from '../../../pipeline/review/corrections/save.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import { HttpError } from '../http-errors.ts';
+import { openPublicCatalogue } from './public-catalogue.ts';
 
 export const catalogueStatus = z.strictObject({
   revision: z.string().nullable().describe('changes whenever the catalogue does; null until it is built'),
@@ -32,6 +30,9 @@ export interface LiveCatalogue {
    * Reads wait for it unless `background` is set.
    */
   changed(id: string | null, options?: { readonly background: boolean }): void;
+  readonly protect: Protect;
+  /** Lists the whole store first, to include what other processes have just imported. */
+  readonly protectAll: Protect;
   /** The path of the full catalogue. */
   file(): string;
   close(): Promise<void>;
@@ -43,97 +44,94 @@ const waits = {
   change: 1_000,
   /** For a catalogue that cannot be served as it is. Proxies close silent connections after 30 s or more. */
   build: 25_000,
+  /** For a listing of the whole store, which another attempt would only start again. */
+  listing: 600_000,
   /** Before a failed indexer is started again. */
   restart: 10_000,
-  /** Between polls for the public catalogue, which must not go stale while nobody reads it. */
+  /** Between polls once there has been a public request, so that the next one finds the catalogue up to date. */
   publicPoll: 2_000,
 } as const;
 
 /** `named` is the file given with --catalogue. */
-export function openLiveCatalogue(store: Store, address: string, named: string | null): LiveCatalogue {
-  const location = catalogueLocation(store, named);
-  const indexers = new Map<boolean, Indexer>();
+export function openLiveCatalogue(archive: Archive, address: string, named: string | null): LiveCatalogue {
+  let location: string | undefined;
+  let indexer: Indexer | undefined;
+  let timer: NodeJS.Timeout | undefined;
   let changedAt = 0;
   let hasBackgroundChanges = false;
   let isClosed = false;
-  const timer = setInterval(() => indexers.get(true)?.poll(), waits.publicPoll).unref();
-  const indexerOf = (isPublic: boolean): Indexer => {
+  const fileOf = (isPublic: boolean): string => {
+    location ??= catalogueFileOrTemporary(archive.store, named);
+    return isPublic ? publicCatalogueFile(location) : location;
+  };
+  const runningIndexer = (): Indexer => {
     if (isClosed) throw new HttpError('full', 'The server is shutting down.', 1);
-    let indexer = indexers.get(isPublic);
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
-      indexer = startIndexer({ address, file: location.file(isPublic), isPublic });
-      indexers.set(isPublic, indexer);
+      indexer = startIndexer({ address, file: fileOf(false) });
       changedAt = Date.now();
     } else indexer.poll();
     return indexer;
   };
-  return {
-    async read(isPublic, run) {
-      if (isPublic) await requireAppliedMasks(store);
-      const indexer = indexerOf(isPublic);
-      const file = location.file(isPublic);
-      const use = (db: DatabaseSync) => run(db, revisionOf(file));
+  const notReady = (): Error =>
+    indexer?.failure?.error ?? new HttpError('indexing', 'The catalogue is being built.', 5);
+  async function update(ids: readonly string[] | null, wait: number = waits.build): Promise<void> {
+    // A new indexer starts with all documents.
+    if (hasBackgroundChanges || ids?.length !== 0) indexer?.update(ids, true);
+    hasBackgroundChanges = false;
+    if (!(await runningIndexer().caughtUp(wait))) throw notReady();
+  }
+  const read: LiveCatalogue['read'] = async (isPublic, run) => {
+    const file = fileOf(isPublic);
+    const snapshot = () => readSnapshot(file, isPublic, (db) => run(db, revisionOf(file)));
+    if (isPublic) {
       // An outdated public catalogue may hold text that has been closed since, so it is never served.
-      if (!isPublic) await indexer.caughtUp(Math.max(0, changedAt + waits.change - Date.now()));
-      const stored = isPublic ? null : await orCorruption(readSnapshot(file, isPublic, use));
+      const { promise: tooLong, reject } = Promise.withResolvers<never>();
+      using _timeout = setTimeout(() => reject(notReady()), waits.build);
+      timer ??= setInterval(() => indexer?.poll(), waits.publicPoll).unref();
+      await Promise.race([publicCatalogue.update(file), tooLong]);
+    } else {
+      const running = runningIndexer();
+      await running.caughtUp(Math.max(0, changedAt + waits.change - Date.now()));
+      const stored = await orCorruption(snapshot());
+      if (stored !== null && !(stored instanceof Error)) return stored.result;
       // The indexer rebuilds a damaged catalogue.
-      let found = stored instanceof Error ? null : stored;
-      if (found === null && (await indexer.caughtUp(waits.build))) found = await readSnapshot(file, isPublic, use);
-      if (found !== null) return found.result;
-      throw indexer.failure?.error ?? new HttpError('indexing', 'The catalogue is being built.', 5);
-    },
-    async caughtUp() {
-      const indexer = indexerOf(false);
-      if (hasBackgroundChanges) indexer.update(null, true);
-      hasBackgroundChanges = false;
-      if (!(await indexer.caughtUp(waits.build)))
-        throw indexer.failure?.error ?? new HttpError('indexing', 'The catalogue is being built.', 5);
-    },
+      if (!(await running.caughtUp(waits.build))) throw notReady();
+    }
+    const found = await snapshot();
+    if (found === null) throw notReady();
+    return found.result;
+  };
+  const protect = openBoundary(archive, {
+    update,
+    read: (use) => read(false, use),
+    revision: () => revisionOf(fileOf(false)),
+  });
+  const publicCatalogue = openPublicCatalogue(address, protect);
+  return {
+    read,
+    protect,
+    protectAll: () => update(null, waits.listing).then(() => protect()),
+    caughtUp: () => update([]),
     async status(isPublic) {
-      const { progress, failure } = indexerOf(isPublic);
-      return { revision: revisionOf(location.file(isPublic)), progress, error: failure?.error.message ?? null };
+      const { progress, failure } = runningIndexer();
+      if (isPublic) publicCatalogue.update(fileOf(true)).catch(() => undefined);
+      const own = isPublic ? publicCatalogue.status() : null;
+      return {
+        revision: revisionOf(fileOf(isPublic)),
+        progress: progress ?? own?.progress ?? null,
+        error: failure?.error.message ?? own?.error ?? null,
+      };
     },
-    file: () => location.file(false),
+    file: () => fileOf(false),
     changed(id, options) {
       if (options?.background) hasBackgroundChanges = true;
       else changedAt = Date.now();
-      for (const indexer of indexers.values()) indexer.update(id, !options?.background);
+      indexer?.update(id === null ? [] : [id], !options?.background);
     },
     async close() {
       isClosed = true;
       clearInterval(timer);
-      await Promise.all(indexers.values().map((indexer) => indexer.close()));
-      await location.close();
-    },
-  };
-}
-
-function revisionOf(file: string): string | null {
-  const stats = statSync(file, { throwIfNoEntry: false });
-  return stats ? `${stats.mtimeMs}-${stats.size}` : null;
-}
-
-interface Location {
-  file(isPublic: boolean): string;
-  close(): Promise<void>;
-}
-
-/** Falls back to a temporary folder if neither the store nor the cache folder can hold the file, as in a container. */
-function catalogueLocation(store: Store, named: string | null): Location {
-  let file: string | undefined;
-  let temporary: string | undefined;
-  return {
-    file(isPublic) {
-      try {
-        file ??= catalogueFileOf(store, named);
-      } catch {
-        temporary = mkdtempSync(path.join(os.tmpdir(), 'minutebook-catalogue-'));
-        file = path.join(temporary, 'catalogue.sqlite');
-      }
-      return isPublic ? publicCatalogueFile(file) : file;
-    },
-    async close() {
-      if (temporary !== undefined) await rm(temporary, { recursive: true, force: true });
+      await Promise.all([indexer?.close(), publicCatalogue.close()]);
     },
   };
 }

@@ -15,7 +15,7 @@ import { outgoingText } from './schemas.ts';
 import { ModelService } from './service.ts';
 
 export function addAssistRoutes(app: App, context: ServerContext): void {
-  const { store, rebuilder, closing } = context;
+  const { store, protect, rebuilder, closing } = context;
   const service = new ModelService(context, app.log);
   app.addHook('onReady', () => service.start());
   app.addHook('onClose', () => service.close());
@@ -56,7 +56,8 @@ export function addAssistRoutes(app: App, context: ServerContext): void {
         return null;
       };
       const settings = service.requireModel().request;
-      const send = openSender({ store, settings, signal: closing, budget: new Budget(), write });
+      if (!settings.sendConfidential) await protect(id);
+      const send = openSender({ store, protect, settings, signal: closing, budget: new Budget(), write });
       await assistDocument(id, { store, rebuilder: null, settings, send });
       return { texts };
     },

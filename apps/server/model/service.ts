@@ -75,13 +75,13 @@ export class ModelService {
 
   /** What every run on this server shares. */
   reading(signal: AbortSignal): Omit<Reading, 'choice'> & { readonly client: ModelClient } {
-    const { store, rebuilder } = this.context;
+    const { store, protect, rebuilder } = this.context;
     const { request: settings, endpoint } = this.requireModel();
     this.#client ??= openClient(endpoint);
     const opened = this.#client;
     const client: ModelClient = async (...call) => (await opened)(...call);
     const { openTeaching } = this.#learner;
-    return { store, rebuilder, settings, client, signal, jobs: concurrency, openTeaching, guard: this.guard };
+    return { store, protect, rebuilder, settings, client, signal, jobs: concurrency, openTeaching, guard: this.guard };
   }
 
   /** Follows the operator's choice, also for the uploads that an earlier server left unfinished. */

@@ -87,6 +87,7 @@ async function failureOfTest(model: ModelSettings, { context, budget }: ModelSer
   const limited = new AbortController();
   const reply = await sendTest({
     store: context.store,
+    protect: context.protect,
     settings: model.request,
     budget,
     client: await openClient(model.endpoint),

@@ -2,12 +2,13 @@
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
+import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
 import { programPath } from '../../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { forkChild } from '../../../pipeline/processes/parent.ts';
 import { currentRecords } from '../../../pipeline/store/records/repository.ts';
+import { temporaryPrefix } from '../../../pipeline/temporary-folders.ts';
 import type { ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import type { PublisherMethods } from './child.ts';
@@ -48,12 +49,14 @@ export class Builds {
   /** Throws `conflict` while a build of the same kind is running. */
   async start(request: BuildRequest): Promise<BuildStatus> {
     const { kind } = request;
-    const { store, publishing, closing } = this.context;
+    const { store, publishing, closing, catalogue } = this.context;
+    const isPublic = kind === 'site' || !request.all;
+    const { checked } = isPublic ? await catalogue.protectAll() : { checked: nothingChecked };
     const records = await this.recordKeys();
     if (closing.aborted) throw new HttpError('full', 'The server is shutting down.', 1);
     if (this.builds.get(kind)?.status.state === 'running')
       throw new MinutebookError('conflict', `Another ${kind} is being built. Wait until it has ended.`);
-    this.temporary ??= mkdtempSync(path.join(os.tmpdir(), 'minutebook-builds-'));
+    this.temporary ??= mkdtempSync(temporaryPrefix('minutebook-builds-'));
     const { temporary } = this;
     const out = (kind === 'site' && publishing?.site) || path.join(temporary, kind);
     const stopped = new Error('The build was stopped.');
@@ -68,7 +71,7 @@ export class Builds {
     };
     const build: Build = { status, out, records, paths: new Set(), stop: () => child.close(gracePeriod) };
     const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
-    const order = { request, address: store.place, jobs: publishing?.jobs ?? 1, out, temporary };
+    const order = { request, checked, address: store.place, jobs: publishing?.jobs ?? 1, out, temporary };
     child
       .call('build', order, { onEvent: (progress) => update({ progress }) })
       .then(({ paths, ...report }) => {

@@ -13,12 +13,14 @@ import { publishSite } from '../../../exports/site/publish.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { serve } from '../../../pipeline/processes/child.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
+import type { Checked } from '../../../pipeline/public/protected-store.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
 import type { SiteSettings } from './settings.ts';
 
 interface Order {
   readonly request: BuildRequest;
+  readonly checked: Checked;
   readonly address: string;
   readonly jobs: number;
   /** The server chooses both folders. No request can. */
@@ -59,7 +61,16 @@ async function buildExport(
   const problems: string[] = [];
   const settings = { baseUrl: unknownAddress, office, onProblem: (message: string) => void problems.push(message) };
   const onDocument = startStep('read', await countDocuments(store, selection));
-  const { documents, uncleared } = await exportStore({ store, format, selection, settings, out, signal, onDocument });
+  const { documents, uncleared } = await exportStore({
+    store,
+    protect: async () => store,
+    format,
+    selection,
+    settings,
+    out,
+    signal,
+    onDocument,
+  });
   const paths = fs
     .readdirSync(out, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -77,7 +88,8 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   };
   // The cache of a temporary site goes when the site does.
   const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
-  const run = { store: await openStore(address, { create: false }), address, jobs, catalogue, signal, startStep };
+  const store = { ...(await openStore(address, { create: false })), checked: order.checked };
+  const run = { store, address, jobs, catalogue, signal, startStep };
   return request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, out);
 }
 export type PublisherMethods = { build: typeof build };

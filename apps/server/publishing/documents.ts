@@ -13,7 +13,7 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import { openPublicPdfs } from '../../../pipeline/public/pdf/public-pdf.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
-import { readPublicView } from '../../../pipeline/public/view.ts';
+import { readWithheldParts } from '../../../pipeline/public/view.ts';
 import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -44,7 +44,8 @@ const details = z.object({
   garbledPages: z.array(z.int()).optional().describe('pages with words whose letters are not known'),
   newText: z.string().optional().describe('set if a clearance has lapsed: the start of what it does not cover'),
   error: z.string().optional().describe('why the record could not be read'),
-  damaged: z.literal(true).optional().describe('its history is damaged; see POST /v1/repairs'),
+  damaged: z.literal(true).optional().describe('its history or another version is damaged; see POST /v1/repairs'),
+  returned: z.literal(true).optional().describe('it was removed and imported again, and awaits release'),
   unplaced: z
     .array(z.string())
     .optional()
@@ -64,6 +65,8 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
     '/v1/publication',
     { config, schema: { summary, querystring: documentsQuery, response: { 200: publicationPage, ...errorResponses } } },
     async ({ query }) => {
+      // The archivist must be able to see this list whatever is wrong with the archive.
+      const checked = (await context.protect().catch(() => null))?.checked;
       const page = await catalogue.read(false, (db) => ({
         ...listDocumentPage(db, query),
         counts: countPublication(db),
@@ -71,6 +74,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
       const documents = await Array.fromAsync(page.documents, async (row) => ({
         ...row,
         ...(await publicationDetails(store, row.id).catch(unreadable)),
+        ...(checked?.[row.id]?.hold === 'damaged' && { damaged: true as const }),
       }));
       const masks = await orCorruption(readArchiveMasks(store));
       return { ...page, documents, ...(masks instanceof Error && { damagedMasks: masks.message }) };
@@ -92,8 +96,9 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
       const signal = AbortSignal.any([closing, left.signal]);
       const { bytes } = await previews.add(async () => {
         signal.throwIfAborted();
+        const publicStore = await context.protect(id);
         const { state, document } = await readCorrections(store, id);
-        const pdfs = await openPublicPdfs(store, { signal });
+        const pdfs = await openPublicPdfs(publicStore, { signal });
         return pdfs.build(state.record, document.record?.version ?? '').finally(pdfs.close);
       });
       return reply.type('application/pdf').send(bytes);
@@ -109,7 +114,7 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
   } = await readCorrections(store, id);
   const { review, closures = [], items } = record;
   const version = document.record?.version ?? '';
-  const { withheld } = await readPublicView(store, record, version);
+  const { withheld } = await readWithheldParts(store, record, version);
   const hasLapsed = review?.clearance === 'lapsed';
   const text = hasLapsed || closures.length > 0 ? Buffer.from(await readText(store, record, version)).toString() : '';
   const quote = (places: readonly Evidence[] = []): string =>
@@ -147,6 +152,7 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
   return {
     revision,
     ...(unplaced.length > 0 && { unplaced }),
+    ...(corrections.some(({ returned, state }) => returned && state !== 'undone') && { returned: true }),
     withheld: parts,
     masks: review?.masks?.length ?? 0,
     ...(undecided.length > 0 && { undecided }),

@@ -5,7 +5,7 @@ import { isPublicRequest } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 import { changePage, changesQuery } from '../schemas.ts';
 
-export function addChangeRoute(app: App, { feed, store }: ServerContext): void {
+export function addChangeRoute(app: App, { feed, protect }: ServerContext): void {
   app.get(
     '/v1/changes',
     {
@@ -18,8 +18,9 @@ export function addChangeRoute(app: App, { feed, store }: ServerContext): void {
       },
     },
     async (request, reply) => {
-      const page = await feed.since(request.query.since ?? null, request.query.limit);
-      return reply.code(200).send(isPublicRequest(request) ? await publicChanges(store, page) : page);
+      const store = isPublicRequest(request) ? await protect() : undefined;
+      const page = await feed.since(request.query.since ?? null, request.query.limit, store);
+      return reply.code(200).send(store ? await publicChanges(store, page) : page);
     },
   );
 }

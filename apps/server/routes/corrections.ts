@@ -109,8 +109,10 @@ export function addCorrections(app: App, context: ServerContext): void {
       },
     },
     async ({ params }) => {
+      await requireRecord(context, params.id);
+      const store = await context.protect(params.id);
       const { state, document } = await meetingOf(context, params.id);
-      const { record, withheld } = await readPublicView(context.store, state.record, document.record?.version ?? '');
+      const { record, withheld } = await readPublicView(store, state.record, document.record?.version ?? '');
       return { record, withheld: [...withheld] };
     },
   );

@@ -5,8 +5,7 @@ import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { revisedPdf } from '../../../pipeline/formats/revised-pdf.ts';
-import { readPublicView } from '../../../pipeline/public/view.ts';
-import { requireAppliedMasks } from '../../../pipeline/store/edits/archive-masks.ts';
+import { readCurrentView } from '../../../pipeline/public/view.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { nameInResult } from '../../../pipeline/store/records/backlog.ts';
 import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/store/records/repository.ts';
@@ -27,9 +26,12 @@ export function addDocuments(app: App, context: ServerContext): void {
     type: 'application/json',
     schema: minutesRecord,
     body: async (loaded) => loaded.json(),
-    async publicBody(loaded, version) {
-      const { record } = await readPublicView(context.store, loaded.record, version);
-      if (record === null) throw noDocument();
+    async publicBody(id) {
+      let view = await readCurrentView(await context.protect(), id);
+      // Another process may just have made this record.
+      if (view?.outdated) view = await readCurrentView(await context.protect(id), id);
+      const record = view?.record;
+      if (!record) throw noDocument();
       return Buffer.from(JSON.stringify(record));
     },
   });
@@ -70,7 +72,7 @@ interface ResultRoute {
   readonly schema: z.ZodType;
   body(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
   /** Without it, the route is closed to public keys. */
-  publicBody?(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
+  publicBody?(id: string): Promise<Uint8Array>;
 }
 
 /** Serves from the current record, whichever version produced it. */
@@ -80,6 +82,12 @@ function addResult(
   { url, summary, type, schema, body, publicBody }: ResultRoute,
 ): void {
   const response = { 200: content(type, schema, summary), ...errorResponses };
+  const fullBody = async (id: string): Promise<Uint8Array> => {
+    const { record } = await documentState(context.store, id);
+    const loaded = await readRecord(context.store, record);
+    if (record === null || loaded === null) throw await reasonWithout(context, id);
+    return body(loaded, record.version);
+  };
   app.get(
     url,
     {
@@ -88,13 +96,7 @@ function addResult(
     },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const isPublic = publicBody !== undefined && isPublicRequest(request);
-      if (isPublic) await requireAppliedMasks(context.store);
-      const { record } = await documentState(context.store, id);
-      const loaded = await readRecord(context.store, record);
-      // A failure message may name the file.
-      if (record === null || loaded === null) throw isPublic ? noDocument() : await reasonWithout(context, id);
-      const bytes = await (isPublic ? publicBody : body)(loaded, record.version);
+      const bytes = await (publicBody && isPublicRequest(request) ? publicBody : fullBody)(id);
       return reply.type(`${type}; charset=utf-8`).send(Buffer.from(bytes));
     },
   );

@@ -40,7 +40,7 @@ export function addRemoval(app: App, { store, catalogue }: ServerContext, builds
       if (plan === null) throw new HttpError('not_found', 'There is no such document.');
       const dryRun = query.dryRun === 'true';
       const options = { wholeFile: query.wholeFile === 'true', keepProfiles: query.keepProfiles === 'true' };
-      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() });
+      if (!dryRun) await removeFiles(store, [plan], { ...options, catalogue: catalogue.file() }, catalogue.protectAll);
       if (!dryRun) await builds.discard();
       const copies = await catalogueCopies(store, catalogue.file());
       return reply.code(200).send({ ...plan, dryRun, ...(copies.length > 0 && { catalogueCopies: copies }) });

@@ -74,7 +74,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   };
   const upload = new UploadBatch(batch, { ...context, listing, onFile });
   await readParts(request, upload, context.limits).finally(() => upload.close());
-  const { files, skipped, aid, replacements } = upload;
+  const { files, skipped, aid, replacements, returned } = upload;
   const duplicates = files.flatMap(({ duplicate }, index) => (duplicate ? [index] : []));
   return {
     batch,
@@ -82,6 +82,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
     // A key that may only upload must not learn what the store holds.
     ...(duplicates.length > 0 && !isPublicRequest(request) && { duplicates }),
     ...(replacements.length > 0 && !isPublicRequest(request) && { replacements }),
+    ...(returned.length > 0 && { returned }),
     ...(skipped.length > 0 && { skipped }),
     ...(aid && { metadata: aid.report() }),
   };

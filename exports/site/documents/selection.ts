@@ -2,9 +2,9 @@
 import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
+import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readPublicView, type StoredView } from '../../../pipeline/public/view.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -44,10 +44,10 @@ export type Verdict = ReportedDocument &
 
 /** `damage` describes what is wrong with the history of the document, if that is known. */
 export async function judge(
-  store: Store,
+  store: ProtectedStore,
   ref: RecordRef,
   { filter, unreviewed }: Criteria,
-  damage = 'Its history is damaged.',
+  damage = 'Its history is damaged, or so is a document that may be another version of it.',
 ): Promise<Verdict> {
   const { id, version } = ref;
   const loaded = await orCorruption(readRecord(store, ref));

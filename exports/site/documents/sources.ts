@@ -1,13 +1,14 @@
 // Lists the files of a store, and extracts those again whose records cannot be trusted to hide what they must.
 
 import PQueue from 'p-queue';
+import { protectCopy } from '../../../catalogue/protection/boundary.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { optionsOfVersion } from '../../../pipeline/edits/stored-options.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { reextract } from '../../../pipeline/reextract/reextract.ts';
 import { damageError } from '../../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
 import {
   documentState,
   listDocuments,
@@ -17,7 +18,7 @@ import {
 import { baseVersion, isOutdated, optionsOf } from '../../../pipeline/store/records/versions.ts';
 
 export interface Run {
-  readonly store: Store;
+  readonly store: ProtectedStore;
   /** What the store was opened with. */
   readonly address: string;
   readonly jobs: number;
@@ -69,7 +70,7 @@ export async function listFiles({ store, signal }: Run): Promise<Map<string, Sto
 
 /** The new records of a file in a temporary store, or why there are none. */
 export type Reextraction =
-  | { readonly store: Store; readonly records: readonly RecordRef[] }
+  | { readonly store: ProtectedStore; readonly records: readonly RecordRef[] }
   | { readonly error: string };
 
 /** Extracts each file with the options of its import, and calls `visit` for one at a time. No stored record changes. */
@@ -101,7 +102,8 @@ export async function visitReextracted(
           const state = await documentState(store, file.id);
           if (state.record === null) return visit(file, { error: fault?.message ?? 'It could not be read.' });
           const meetings = await meetingsOf(store, state, baseVersion(state.record.version));
-          return visit(file, { store, records: meetings.flatMap(({ record }) => record ?? []) });
+          const records = meetings.flatMap(({ record }) => record ?? []);
+          return visit(file, { store: protectCopy(run.store, file.records, store, records), records });
         };
         await visits.add(visitFile).catch((error: unknown) => failed.abort(error));
       },

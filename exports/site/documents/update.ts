@@ -9,7 +9,7 @@ import { relink } from '../../../catalogue/links/relinking.ts';
 import { signatureWriter } from '../../../catalogue/links/signature.ts';
 import { hasRepeatedIds, recordRows } from '../../../catalogue/rows/record-rows.ts';
 import { recordTables } from '../../../catalogue/tables/tables.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { holdOn, type ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { documentDescriber } from '../../../pipeline/store/records/backlog.ts';
 import { documentState, type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
@@ -26,7 +26,12 @@ export async function updateCache(
   criteria: Criteria,
 ): Promise<void> {
   const fingerprintOf = ({ records, revision, isOutdated, damage }: StoredFile): string =>
-    keyOf(criteria, damage ?? revision, isOutdated && currentVersion, ...records.map(({ key, size }) => [key, size]));
+    keyOf(
+      criteria,
+      damage ?? revision,
+      isOutdated && currentVersion,
+      ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
+    );
   const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();
   const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
   const incoming = [...files.values()].filter((file) => known.get(file.id) !== fingerprintOf(file));
@@ -71,7 +76,7 @@ async function judgeFiles(
   const describe = documentDescriber(store);
   const outdated: StoredFile[] = [];
   const judgeAll = (
-    source: Store,
+    source: ProtectedStore,
     { records, damage }: { records: readonly RecordRef[]; damage?: string },
   ): Promise<Verdict[]> => Array.fromAsync(records, (ref) => judge(source, ref, criteria, damage));
   for (const file of files) {

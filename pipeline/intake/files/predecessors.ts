@@ -7,6 +7,7 @@ import { isClosedDocument } from '../../../extractors/privacy/closures/closed-te
 import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
+import { isReturnHold } from '../../edits/added-corrections.ts';
 import { restrictionOf } from '../../edits/metadata/combination.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readArchiveMasks } from '../../store/edits/archive-masks.ts';
@@ -39,7 +40,9 @@ export async function predecessorsOf(store: Store, { count, hashes, places }: Pa
   const everywhere = new Set((await readArchiveMasks(store)).map(({ quote }) => textKey(quote)));
   return Array.fromAsync(matches.values(), async (match): Promise<Predecessor> => {
     const inputs = await readInputs(store, match.id);
-    const changes = correctionLog(inputs).flatMap((entry) => (entry.undone ? [] : entry.changes));
+    const changes = correctionLog(inputs).flatMap((entry) =>
+      entry.undone || isReturnHold(entry) ? [] : entry.changes,
+    );
     const restriction = restrictionOf(suppliedBy(metadataIn(inputs)));
     const isMasked = changes.some((change) => change.op === 'mask' && !everywhere.has(textKey(change.quote)));
     // The wording that closes an item is found again in another text from that path, and in all of the same pages.

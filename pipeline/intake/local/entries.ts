@@ -41,7 +41,8 @@ export async function* eachNewContent(
     aid,
     skipped = [],
     onReplacement,
-  }: Pick<RegisterOptions, 'aid' | 'onReplacement'> & { readonly skipped?: readonly Skipped[] } = {},
+    onReturn,
+  }: Pick<RegisterOptions, 'aid' | 'onReplacement' | 'onReturn'> & { readonly skipped?: readonly Skipped[] } = {},
 ): AsyncIterable<Entry> {
   for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
     intake.log?.write({ event: 'refused', path, code: 'bad_args', message: 'It is unreadable or a broken link.' });
@@ -54,6 +55,7 @@ export async function* eachNewContent(
     const { requested, profile } = await register(source, opened, intake, {
       aid,
       onReplacement,
+      onReturn,
       duplicateOf: earlier?.path,
     });
     if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };

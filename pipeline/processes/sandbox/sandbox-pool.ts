@@ -1,11 +1,10 @@
 // Runs calls in a pool of sandboxed processes, with one retry in a new process after a crash, timeout or memory kill.
 
 import { mkdtempSync, rmSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import pRetry from 'p-retry';
 import { MinutebookError } from '../../errors.ts';
 import { realPath } from '../../local-paths.ts';
+import { temporaryPrefix } from '../../temporary-folders.ts';
 import { openProcessPool } from '../pool.ts';
 import { describeSandbox } from './sandbox.ts';
 import { type SandboxCall, type SupervisedProgram, startSupervised } from './supervisor.ts';
@@ -39,7 +38,7 @@ export async function openSandboxPool({
   let folder: string | null = null;
   const ownFolder = (): string => {
     // Node grants write access by name, and a process sees its working folder with links resolved: macOS links /var.
-    folder ??= realPath(mkdtempSync(path.join(os.tmpdir(), folderPrefix)));
+    folder ??= realPath(mkdtempSync(temporaryPrefix(folderPrefix)));
     return folder;
   };
   const pool = openProcessPool(

@@ -9,12 +9,12 @@ import { optionsOfVersion } from '../../edits/stored-options.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../meeting-pages.ts';
 import type { Bounds } from '../../pdf/matrix.ts';
-import type { Store } from '../../store/objects/store.ts';
 import { bookmarksOf, subjectOf, titleOf } from '../pdf-writer/bookmarks.ts';
 import { addPageImage } from '../pdf-writer/image-object.ts';
 import { encodedImage } from '../pdf-writer/messages.ts';
 import { skewOf } from '../pdf-writer/skew.ts';
 import { openPdfWriter, type PdfWriterOptions } from '../pdf-writer/writer.ts';
+import type { ProtectedStore } from '../protected-store.ts';
 import { restrictionsOf } from '../restrictions.ts';
 import { textLayerOf } from '../text-layer.ts';
 import { readPublicView } from '../view.ts';
@@ -39,7 +39,7 @@ export interface PublicPdfs {
   close(): Promise<void>;
 }
 
-export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {}): Promise<PublicPdfs> {
+export async function openPublicPdfs(store: ProtectedStore, options: PdfWriterOptions = {}): Promise<PublicPdfs> {
   const writer = await openPdfWriter(store, options);
   async function rebuild<Value>(
     record: MinutesRecord,
@@ -82,7 +82,7 @@ export async function openPublicPdfs(store: Store, options: PdfWriterOptions = {
 }
 
 export async function readPublicMeeting(
-  store: Store,
+  store: ProtectedStore,
   record: MinutesRecord,
   version: string,
 ): Promise<{ meeting: PublicMeeting; shown: MinutesRecord }> {

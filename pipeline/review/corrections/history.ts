@@ -10,6 +10,7 @@ import {
   type CorrectionEntry,
 } from '../../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, Position } from '../../../schemas/edits/input.ts';
+import { isReturnHold } from '../../edits/added-corrections.ts';
 import { inputsIn } from '../../edits/plan.ts';
 
 type Summary = CorrectionEntry['changes'][number];
@@ -30,7 +31,7 @@ export function correctionHistory(
         author,
         time,
         state: undone ? 'undone' : state,
-        ...(inherited && { inherited: true }),
+        ...(inherited && (isReturnHold({ inherited }) ? { returned: true } : { inherited: true })),
         ...(batch && { batch: batch.id }),
         changes: shown.map(summaryOf),
       };

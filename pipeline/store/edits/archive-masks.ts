@@ -107,12 +107,14 @@ export async function deleteArchiveMask(store: Store, { id }: ArchiveMask): Prom
   for (const extension of ['applied', 'json']) await store.delete(`masks/${id}.${extension}`);
 }
 
-/** Call before writing public output. Throws `conflict` while a record may lack a mask. */
-export async function requireAppliedMasks(store: Store): Promise<void> {
-  const unfinished = (await readArchiveMasks(store)).find(({ applied }) => !applied);
+/** Throws `conflict` while a record may lack a mask. */
+export async function requireAppliedMasks(store: Store): Promise<ArchiveMask[]> {
+  const masks = await readArchiveMasks(store);
+  const unfinished = masks.find(({ applied }) => !applied);
   if (unfinished)
     throw new MinutebookError(
       'conflict',
       `The archive mask ${unfinished.id} has not reached every document. Run \`minutebook masks apply\` first.`,
     );
+  return masks;
 }

@@ -7,7 +7,9 @@ import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { type Damage, damagedInputs, damageTexts, expectedInputs, inputKey } from '../records/damage.ts';
 import { historyObjects } from '../records/history-listing.ts';
+import { hasRecord } from '../records/repository.ts';
 import { checkCorrection } from './correction-format.ts';
+import { noteEdit } from './recent.ts';
 
 /** Says why a document is withheld, and what to do. */
 export function damageError(fileId: string, { key, kind }: Damage): MinutebookError {
@@ -49,7 +51,9 @@ export async function appendInput(
     if (input === null) return null;
     const number = (inputs.at(-1)?.number ?? 0) + 1;
     const bytes = Buffer.from(`${JSON.stringify(documentInput.parse(input))}\n`);
-    if ((await store.putIfAbsent(inputKey(fileId, number), bytes)) === 'written') return { number, ...input };
+    if ((await store.putIfAbsent(inputKey(fileId, number), bytes)) === 'present') continue;
+    if (input.kind !== 'model' && (await hasRecord(store, fileId))) await noteEdit(store, fileId);
+    return { number, ...input };
   }
 }
 

@@ -2,10 +2,9 @@
 
 import { randomUUID } from 'node:crypto';
 import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import { errnoOf, isReadOnly, storeFault } from '../../system-errors.ts';
-import { isRunning } from './processes.ts';
+import { host, isRunning } from '../../temporary-folders.ts';
 import type { Body } from './store.ts';
 
 /** Not a name that `keys.ts` allows, so no object can ever lie in it. */
@@ -53,11 +52,6 @@ async function writeBody(handle: FileHandle, body: Body): Promise<void> {
   else if (typeof body === 'function') await handle.writeFile(await body());
   else for await (const piece of body) await handle.writeFile(piece);
   await handle.sync();
-}
-
-/** The name of this machine without dots, which part the fields of a temporary name. */
-function host(): string {
-  return os.hostname().replaceAll(/[^A-Za-z0-9-]/g, '-');
 }
 
 async function sweep(folder: string): Promise<void> {

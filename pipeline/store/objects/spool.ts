@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { mkdtemp, open, rm } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
+import { temporaryPrefix } from '../../temporary-folders.ts';
 
 /** A body that can be sent as often as it takes. */
 export interface Spooled {
@@ -39,7 +39,7 @@ export function inHand(pieces: readonly Uint8Array[]): Spooled {
 }
 
 async function inFile(begun: readonly Uint8Array[], rest: AsyncIterable<Uint8Array>): Promise<Spooled> {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-spool-'));
+  const folder = await mkdtemp(temporaryPrefix('minutebook-spool-'));
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'body');

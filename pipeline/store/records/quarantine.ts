@@ -1,6 +1,6 @@
 // Moves damaged objects to `quarantine/`, which frees their keys without discarding their bytes.
 import { randomBytes } from 'node:crypto';
-import { isCorruption } from '../../system-errors.ts';
+import { isCorruption, orCorruption } from '../../system-errors.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import type { RecordRef } from './current.ts';
@@ -17,6 +17,14 @@ export async function quarantine(store: Store, key: string): Promise<void> {
 export async function quarantineRecord(store: Store, { id, version, key }: RecordRef): Promise<void> {
   await quarantine(store, keys.text(id, version));
   await quarantine(store, key);
+}
+
+/** The longest text that is left of a document, also in quarantine. Nothing confirms that it is intact. */
+export async function survivingText(store: Store, id: string): Promise<string> {
+  const listings = ['', 'quarantine/'].map((folder) => Array.fromAsync(store.list(`${folder}text/${id}/`)));
+  const [longest] = (await Promise.all(listings)).flat().sort((a, b) => b.size - a.size);
+  const bytes = longest && (await orCorruption(store.get(longest.key)));
+  return bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : '';
 }
 
 /** Stores report a checksum mismatch after the last chunk. An object that yields nothing is left where it is. */

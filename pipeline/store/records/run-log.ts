@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { errorCode } from '../../../schemas/failure.ts';
+import { returnedFile } from '../../../schemas/returned-file.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { summary } from './summary.ts';
@@ -68,6 +69,8 @@ const replaced = z.strictObject({
   earlier: id,
 });
 
+const returned = returnedFile.extend({ event: z.literal('returned'), time });
+
 const ended = z.strictObject({
   event: z.literal('ended'),
   time,
@@ -75,7 +78,7 @@ const ended = z.strictObject({
   seconds: z.number(),
 });
 
-export const runEvent = z.discriminatedUnion('event', [started, taken, done, refused, replaced, ended]);
+export const runEvent = z.discriminatedUnion('event', [started, taken, done, refused, replaced, returned, ended]);
 export type RunEvent = z.infer<typeof runEvent>;
 
 type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'time'> : never;

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { buildServer } from '../../../apps/server/server.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, settings } from '../../assist/samples.ts';
+import { withBoundary } from '../../protected.ts';
 import { completion, startScriptedModel } from '../../servers/model.ts';
 import { granted, testContext } from './context.ts';
 
@@ -9,7 +10,7 @@ async function siteWith(url?: string) {
   const [reviewer, reader] = [await granted('review'), await granted('read', 'write')];
   const model = url ? { request: settings, endpoint: { url, timeoutSeconds: 50 } } : undefined;
   const app = await buildServer({
-    context: { ...testContext([...reviewer.known, ...reader.known]), store, rebuilder, model },
+    context: { ...testContext([...reviewer.known, ...reader.known]), ...withBoundary(store), rebuilder, model },
     board: null,
     logLevel: 'silent',
   });

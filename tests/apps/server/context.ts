@@ -7,6 +7,7 @@ import { defaultConfiguration } from '../../../pipeline/config/configuration.ts'
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { withBoundary } from '../../protected.ts';
 
 const away = async (): Promise<never> => {
   throw new MinutebookError('queue_unavailable', 'There is no queue in this test.');
@@ -19,13 +20,15 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
   const batches = { openBatch: away, closeBatch: away };
   return {
     intake: { build, queue, ...batches, accept: away, status: away, subscribe: () => () => {}, close: async () => {} },
-    store,
+    ...withBoundary(store),
     configuration: defaultConfiguration,
     keys,
     rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
     catalogue: {
       read: away,
       caughtUp: away,
+      protect: away,
+      protectAll: away,
       status: away,
       changed: () => undefined,
       file: () => '',

@@ -6,6 +6,7 @@ import { bagit } from '../../../exports/bagit/bagit.ts';
 import { exportStore } from '../../../exports/export.ts';
 import { everything } from '../../../exports/selection/filter.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { withBoundary } from '../../protected.ts';
 
 /** Gets a step such as `renameSync /tmp/out`. */
 type Hook = (step: string) => void;
@@ -27,7 +28,7 @@ export async function exportWithHook(store: Store, out: string, hook: Hook = () 
   syncBuiltinESMExports();
   try {
     await exportStore({
-      store,
+      ...withBoundary(store),
       out,
       format: bagit,
       selection: { filter: everything, onlyPublic: false, since: null },

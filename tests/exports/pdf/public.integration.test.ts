@@ -10,6 +10,7 @@ import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import { meetingsIn } from '../../pipeline/volumes/samples.ts';
+import { assumeProtected } from '../../protected.ts';
 import { pdfaViolations } from '../../servers/verapdf.ts';
 import { type Exported, exported, removeFolders } from '../exporting.ts';
 import {
@@ -165,7 +166,7 @@ describe('a public PDF', () => {
   });
 
   it('has the same bytes when built again from a store without files, and names its pages', async () => {
-    const pdfs = await openPublicPdfs({ ...store, filePath: () => null });
+    const pdfs = await openPublicPdfs({ ...(await assumeProtected(store)), filePath: () => null });
     onTestFinished(pdfs.close);
     const { ref, ...record } = meeting('volume.pdf', 1);
     const { bytes, pages } = await pdfs.build(record, ref.version);
@@ -174,7 +175,7 @@ describe('a public PDF', () => {
   });
 
   it('is refused if the record was made from another text', async () => {
-    const pdfs = await openPublicPdfs(store);
+    const pdfs = await openPublicPdfs(await assumeProtected(store));
     onTestFinished(pdfs.close);
     const { ref, ...record } = meeting('long.pdf');
     const outdated = { ...record, extraction: { ...record.extraction, textSha256: '0'.repeat(64) } };

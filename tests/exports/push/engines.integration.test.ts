@@ -11,6 +11,7 @@ import { openStore } from '../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { end, fillFolder, start } from '../../apps/command.ts';
 import { sha256 } from '../../pipeline/samples.ts';
+import { withBoundary } from '../../protected.ts';
 import { until } from '../../servers/cluster.ts';
 import { type MockRequest, startMock } from '../../servers/mock.ts';
 import { byId, callEngine, indexContent, postExport, searchEnvironment, startEngine } from '../../servers/search.ts';
@@ -47,7 +48,7 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
       withBackoff({ retries: 3, minTimeout: 1 }, () => undefined),
     );
   const order = async (store: Store, index: string, at = url) => ({
-    store,
+    ...withBoundary(store),
     feed: openChangeFeed(store),
     index: await open(index, at),
     onlyPublic: true,

@@ -9,6 +9,7 @@ import type { SearchIndex } from '../../../exports/push/search-index.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { markApplied, putArchiveMask } from '../../../pipeline/store/edits/archive-masks.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { withBoundary } from '../../protected.ts';
 import { startMock } from '../../servers/mock.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
 
@@ -43,7 +44,11 @@ async function setUp(...records: ReturnType<typeof recordOf>[]) {
     },
   };
   const store = await storeOf(records);
-  return { engine, store, order: { store, index, feed: openChangeFeed(store), onlyPublic: true, batchBytes: 1 } };
+  return {
+    engine,
+    store,
+    order: { ...withBoundary(store), index, feed: openChangeFeed(store), onlyPublic: true, batchBytes: 1 },
+  };
 }
 
 describe('push', () => {

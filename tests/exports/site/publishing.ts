@@ -11,6 +11,7 @@ import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Item, MinutesRecord, Review } from '../../../schemas/record.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { decision, inventedRecord, item, person, type Said, section } from '../../catalogue/invented.ts';
+import { assumeProtected } from '../../protected.ts';
 import { emptyFolder } from '../exporting.ts';
 
 export const review = (more: Partial<Review> = {}): Review => ({
@@ -54,7 +55,7 @@ export async function storeWith(...records: readonly MinutesRecord[]): Promise<S
   return store;
 }
 
-export function publish(
+export async function publish(
   store: Store,
   out: string,
   options: SiteOptions = {},
@@ -67,7 +68,7 @@ export function publish(
     signal: new AbortController().signal,
     startStep: () => () => undefined,
   };
-  return publishSite({ ...run, ...more }, out, { pdf: false, ...options });
+  return publishSite({ ...run, ...more, store: await assumeProtected(store) }, out, { pdf: false, ...options });
 }
 
 /** The files of a first run in a new folder. */

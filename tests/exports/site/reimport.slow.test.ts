@@ -15,6 +15,7 @@ import { appendInput } from '../../../pipeline/store/edits/repository.ts';
 import { documentState, listDocuments, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { openRunLog } from '../../../pipeline/store/records/run-log.ts';
 import type { Edit } from '../../../schemas/edits/correction.ts';
+import { assumeProtected } from '../../protected.ts';
 import { emptyFolder, everyWord, exported, publicFormats } from '../exporting.ts';
 import { openImporter } from './importer.ts';
 import { everyText, publish, storeWith } from './publishing.ts';
@@ -91,8 +92,8 @@ async function openArchive(name = 'book') {
       return found.length > 0;
     },
     async shown() {
-      const views = await Array.fromAsync(await meetings(), ({ record, version }) =>
-        readPublicView(store, record, version),
+      const views = await Array.fromAsync(await meetings(), async ({ record, version }) =>
+        readPublicView(await assumeProtected(store), record, version),
       );
       return names.filter((one) => JSON.stringify(views).includes(one));
     },

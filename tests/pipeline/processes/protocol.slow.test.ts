@@ -12,7 +12,7 @@ import { describeSandbox } from '../../../pipeline/processes/sandbox/sandbox.ts'
 import { openSandboxPool } from '../../../pipeline/processes/sandbox/sandbox-pool.ts';
 import type { SandboxCall } from '../../../pipeline/processes/sandbox/supervisor.ts';
 import { startSandboxed } from '../../../pipeline/processes/sandbox/transport.ts';
-import { isRunning } from '../../../pipeline/store/objects/processes.ts';
+import { isRunning } from '../../../pipeline/temporary-folders.ts';
 import type { TestMethods } from './programs/child.ts';
 
 const sandbox = await describeSandbox();

@@ -14,6 +14,7 @@ import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { Edit } from '../../../schemas/edits/correction.ts';
 import { minutebook } from '../../apps/command.ts';
 import { emptyFolder, everyWord, exported, publicFormats, removeFolders } from '../../exports/exporting.ts';
+import { assumeProtected } from '../../protected.ts';
 import { byModel, importedStore, importInto } from './stored-book.ts';
 
 const withClosed = meetingPage(12).map((text) => text.replace('2. Village pond', '2. Village pond (confidential)'));
@@ -54,7 +55,9 @@ const mask = (quote: string) => save({ op: 'mask', selection: { quote } });
 const painted = 'Resolved that the bench be painted green at a cost of £50.';
 async function publicText(id = first) {
   const { state, document } = await readCorrections(store, id);
-  return JSON.stringify((await readPublicView(store, state.record, document.record?.version ?? '')).record);
+  return JSON.stringify(
+    (await readPublicView(await assumeProtected(store), state.record, document.record?.version ?? '')).record,
+  );
 }
 
 afterEach(async () => {

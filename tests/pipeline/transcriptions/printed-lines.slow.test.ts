@@ -9,6 +9,7 @@ import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { Edit } from '../../../schemas/edits/correction.ts';
 import { removeFolders } from '../../exports/exporting.ts';
+import { assumeProtected } from '../../protected.ts';
 import { importedStore } from './stored-book.ts';
 
 const store = await importedStore({ 'minutes.pdf': misreadPdf() }, '--jobs', '1');
@@ -22,7 +23,11 @@ const readPicture = () => save({ op: 'read-picture', page: 1 });
 /** The whole text, and the text and image of the public PDF. */
 async function shown() {
   const { state, document } = await readCorrections(store, id);
-  const { meeting } = await readPublicMeeting(store, state.record, document.record?.version ?? '');
+  const { meeting } = await readPublicMeeting(
+    await assumeProtected(store),
+    state.record,
+    document.record?.version ?? '',
+  );
   const [plan] = await Array.fromAsync(pagePlans(meeting, async () => () => [1, 0, 0, 1, 0, 0]));
   const published = plan?.lines.flatMap(({ words }) => words.map(({ text }) => text)).join(' ');
   return { text: meeting.layout.text, published, isTypeset: plan?.redactions.scan?.hides === 'all' };

@@ -9,12 +9,13 @@ import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Edit } from '../../../schemas/edits/correction.ts';
 import { archiveOf, minutes } from '../../assist/samples.ts';
+import { assumeProtected } from '../../protected.ts';
 import { fileOf, importFile, keysIn, meetingsIn } from './samples.ts';
 
 const published = async (store: Store) =>
   Array.fromAsync(
     await meetingsIn(store),
-    async ({ ref, ...record }) => (await readPublicView(store, record, ref.version)).record,
+    async ({ ref, ...record }) => (await readPublicView(await assumeProtected(store), record, ref.version)).record,
   );
 
 it.each<[Edit, number]>([

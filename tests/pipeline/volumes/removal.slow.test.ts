@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect, it } from 'vitest';
+import { localBoundary } from '../../../catalogue/protection/local.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
 import { planRemoval } from '../../../operations/remove/plan.ts';
@@ -13,6 +14,7 @@ import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { quarantine } from '../../../pipeline/store/records/quarantine.ts';
 import { openRunLog, runEvents } from '../../../pipeline/store/records/run-log.ts';
+import { assumeProtected } from '../../protected.ts';
 import { clubProfile, trustProfile } from '../profiles/samples.ts';
 import { importFile, keysIn, killedAfter, meetingsIn, runFile, single, volume } from './samples.ts';
 
@@ -29,7 +31,11 @@ for (const file of [volume, single]) {
 await log.close();
 await quarantine(base, (await keysIn(base)).find((key) => key.startsWith(`pages/${volume.id}`)) ?? '');
 await updateCatalogue({ store: base, file: path.join(base.place, 'catalogue.sqlite') });
-await updateCatalogue({ store: base, file: path.join(base.place, 'catalogue.public.sqlite'), public: true });
+await updateCatalogue({
+  store: base,
+  file: path.join(base.place, 'catalogue.public.sqlite'),
+  public: (await assumeProtected(base)).checked,
+});
 const ids = (await meetingsIn(base)).map(({ id }) => id).filter((id) => id !== single.id);
 
 function copyOfBase() {
@@ -41,7 +47,7 @@ function copyOfBase() {
 /** By the id of the last meeting. */
 async function remove(store: Store, options: object = { wholeFile: true }) {
   const plan = await planRemoval(store, ids.at(-1)?.slice(0, 12) ?? '');
-  await removeFiles(store, plan ? [plan] : [], options);
+  await removeFiles(store, plan ? [plan] : [], options, localBoundary(store));
 }
 
 /** Without their first letters, which a search index may share with a neighbouring word. */

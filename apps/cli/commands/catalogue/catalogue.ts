@@ -1,15 +1,16 @@
 // `minutebook catalogue`: the SQLite file of a store, made or brought up to date.
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { rowCounts } from '../../../../catalogue/counts.ts';
 import { openForReading } from '../../../../catalogue/database.ts';
 import { publicCatalogueFile } from '../../../../catalogue/location.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
 import { catalogueOption, type TimedUpdate, update } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
-import { counted, print, printable, printJson } from '../../terminal.ts';
+import { counted, notice, print, printable, printJson } from '../../terminal.ts';
 
 interface CommandOptions {
   readonly store: string;
@@ -32,7 +33,11 @@ export function addCatalogue(program: Command): void {
     .action(async (options: CommandOptions, self: Command) => {
       const updated = await update(options, self, options.rebuild ?? false);
       if (existsSync(publicCatalogueFile(updated.file)))
-        await update({ ...options, public: true }, self, options.rebuild ?? false);
+        await update({ ...options, public: true }, self, options.rebuild ?? false).catch((error: unknown) => {
+          if (!(error instanceof MinutebookError)) throw error;
+          rmSync(publicCatalogueFile(updated.file), { force: true });
+          notice(`The public catalogue was deleted, because it cannot be updated. ${printable(error.message)}`);
+        });
       const db = openForReading(updated.file);
       const rows = rowCounts(db);
       db.close();

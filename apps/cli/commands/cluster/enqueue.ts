@@ -17,13 +17,14 @@ import type { ProfileUsage } from '../../../../pipeline/profiles/usage.ts';
 import type { Priority } from '../../../../pipeline/queue/jobs.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import type { Replacement } from '../../../../schemas/replacement.ts';
+import type { ReturnedFile } from '../../../../schemas/returned-file.ts';
 import { type GroupStatus, groupStatus, jobsText } from '../../assist/jobs.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { checkReportFile, type FileRow, reportOption, writeReport } from '../../intake/file-report.ts';
 import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
 import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
-import { showReplacements } from '../../intake/replacements.ts';
+import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { type Interruption, listenForInterruption } from '../../interruption.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
@@ -104,6 +105,7 @@ interface Tally {
   metadata?: MetadataReport | undefined;
   modelJobs?: GroupStatus;
   replacements?: Replacement[];
+  returned?: ReturnedFile[];
 }
 
 async function enqueuePaths(paths: string[], options: EnqueueOptions, command: Command): Promise<void> {
@@ -211,6 +213,10 @@ async function enqueueAll(
     onResult,
     onSkipped,
     onListed,
+    onReturn(file) {
+      tally.returned ??= [];
+      tally.returned.push(file);
+    },
     onReplacement(replacement) {
       tally.replacements ??= [];
       tally.replacements.push(replacement);
@@ -219,6 +225,7 @@ async function enqueueAll(
   tally.metadata = aid?.report();
   showWarnings(tally.metadata);
   showReplacements(tally.replacements);
+  showReturned(tally.returned);
   for (const line of skipWarnings(tally.skipped)) notice(line);
   return tally;
 }

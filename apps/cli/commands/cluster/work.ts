@@ -8,6 +8,7 @@ import { demandRedis } from '../../../../pipeline/config/services.ts';
 import { type QueueName, queueNames } from '../../../../pipeline/queue/jobs.ts';
 import { queueLimits } from '../../../../pipeline/queue/limits.ts';
 import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
+import { clearTemporaryFolders } from '../../../../pipeline/temporary-folders.ts';
 import { addModelOptions, rateOption } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
@@ -60,6 +61,7 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
   const jobs: number = command.optsWithGlobals().jobs ?? describeMachine().suggestedJobs;
   const model = wantsModel(options) ? requireModel(options) : undefined;
   const stop = untilStopped();
+  await clearTemporaryFolders();
   const workshop = await openWorkerNode({
     ...options,
     redis: await demandRedis(),

@@ -17,7 +17,7 @@ import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { protectBeforeOutput } from '../../masks/inheritance.ts';
+import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { warnOfStaleFeed } from '../../stale-feed.ts';
@@ -120,7 +120,6 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
   if (olderIndex && !settings.quiet && !settings.json)
     notice('Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.');
-  if (selection.onlyPublic) await protectBeforeOutput(store);
   keepHeapSmall();
   const interruption = listenForInterruption('Stopping. An earlier export stays as it is.');
   const { signal } = interruption;
@@ -140,6 +139,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
     };
     const order = {
       store,
+      protect: boundaryOf(store),
       format,
       selection,
       ...target,

@@ -16,7 +16,7 @@ import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { type Counting, startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { protectBeforeOutput } from '../../masks/inheritance.ts';
+import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
@@ -88,7 +88,7 @@ async function publish(
   const settings = settingsOf(command);
   const store = await openStore(address, { create: false });
   if (options.unreviewed) notice(`${pc.yellow('warning')} ${unreviewedRisk}`);
-  await protectBeforeOutput(store);
+  const publicStore = await boundaryOf(store)();
   keepHeapSmall();
   const { signal, exitCode } = listenForInterruption('Stopping. The site stays as it was.');
   let counting: Counting | undefined;
@@ -99,7 +99,7 @@ async function publish(
     return counting.add;
   };
   try {
-    const run = { store, address, jobs: settings.jobs, signal, startStep };
+    const run = { store: publicStore, address, jobs: settings.jobs, signal, startStep };
     const report = await publishSite(run, out, options).finally(() => counting?.end());
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,

@@ -14,7 +14,7 @@ import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
-import { protectBeforeOutput } from '../../masks/inheritance.ts';
+import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print } from '../../terminal.ts';
@@ -91,14 +91,13 @@ async function push(options: PushOptions, command: Command): Promise<void> {
     notice(settings.json ? JSON.stringify({ kind: 'retry', message }) : `${oneLine(message)} Retrying.`);
   const onPush = (summary: PushSummary): void => report(summary, settings);
   const policy = { ...pushLimits.retry, signal, ...(options.follow && { retries: Number.POSITIVE_INFINITY }) };
-  const settled = new Set<string>();
   const order: PushOrder = {
     store,
     feed: openChangeFeed(store),
     index: openIndex(address, withBackoff(policy, onRetry)),
     onlyPublic: !options.all,
     onlyCleared: options.cleared === true,
-    protect: () => protectBeforeOutput(store, { settled }),
+    protect: boundaryOf(store),
     reset: options.reset ?? false,
     signal,
     startProgress: (changes) => startCounting(changes, settings, signal),

@@ -15,7 +15,8 @@ export function outdatedText({ outdated, damaged }: { outdated?: number; damaged
   return [
     outdated &&
       `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook reextract --apply\`.`,
-    damaged && `Left out ${counted(damaged, 'document')} with a damaged history. Run \`minutebook verify\`.`,
+    damaged &&
+      `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
   ]
     .filter(Boolean)
     .join(' ');

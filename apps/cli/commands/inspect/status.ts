@@ -13,7 +13,7 @@ import type { Store } from '../../../../pipeline/store/objects/store.ts';
 import { type StoreStatus, statusOf } from '../../../../pipeline/store/records/status.ts';
 import { allJobs, jobsText } from '../../assist/jobs.ts';
 import { addExamples } from '../../examples.ts';
-import { showReplacements } from '../../intake/replacements.ts';
+import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
@@ -75,6 +75,7 @@ async function showBatch(store: Store, batch: string, json: boolean): Promise<vo
   if (json) printJson(status);
   else print(batchText(status));
   if (!json) showReplacements(status.replacements);
+  if (!json) showReturned(status.returned);
 }
 
 function statusText(place: string, status: StoreStatus, modelJobs: JobCounts): string {

@@ -10,7 +10,7 @@ import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { reportOption } from '../../intake/file-report.ts';
 import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
-import { protectAfterChange } from '../../masks/inheritance.ts';
+import { reportInheritance } from '../../masks/inheritance.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
@@ -106,5 +106,5 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   if (Number(process.exitCode) >= signalExitCodes || isS3Address(address)) return;
   // The run has reported it already if the store cannot be opened.
   const store = await openStore(address, { create: false }).catch(() => null);
-  if (store !== null) await protectAfterChange(store);
+  if (store !== null) await reportInheritance(store);
 }

@@ -12,7 +12,7 @@ import type { Store } from '../../../../pipeline/store/objects/store.ts';
 import { catalogueOption } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { cataloguedVersions, warnOfVersion } from '../../intake/other-versions.ts';
-import { protectAfterChange } from '../../masks/inheritance.ts';
+import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
@@ -60,8 +60,8 @@ async function remove(ids: string[], options: RemoveOptions, command: Command): 
   for (const version of await cataloguedVersions(store, fileIds, options.catalogue)) warnOfVersion(version, 'removed');
   const asks = !dryRun && !yes && plans.length > 0 && process.stdin.isTTY;
   if (asks && !(await confirm(listing))) throw new MinutebookError('bad_args', 'Cancelled. Nothing was removed.');
-  if (!dryRun && plans.length > 0) await protectAfterChange(store);
-  if (!dryRun) await removeFiles(store, plans, { ...options, wholeFile: options.wholeFile || asks });
+  const protect = boundaryOf(store, options.catalogue);
+  if (!dryRun) await removeFiles(store, plans, { ...options, wholeFile: options.wholeFile || asks }, protect);
   const copies = await catalogueCopies(store, options.catalogue);
   for (const name of copies)
     notice(

@@ -15,6 +15,7 @@ export const messages = defineMessages({
     clear: 'Hide finished',
     retry: 'Retry',
     duplicate: 'This file is already in the archive, as',
+    returned: 'This file was removed earlier. It is withheld from the public until you have opened and checked it. ',
     replaces: 'This is a new version. What it replaces stays in the archive until you remove it:',
     earlier: (n: number) => `earlier document ${n}`,
     stages: {
@@ -42,6 +43,7 @@ export const messages = defineMessages({
     clear: 'Skjul færdige',
     retry: 'Prøv igen',
     duplicate: 'Filen ligger allerede i arkivet som',
+    returned: 'Filen har tidligere været fjernet. Den holdes tilbage, indtil du har åbnet og kontrolleret den. ',
     replaces: 'Dette er en ny udgave. Det, den erstatter, bliver i arkivet, indtil du fjerner det:',
     earlier: (n) => `tidligere dokument ${n}`,
     stages: {

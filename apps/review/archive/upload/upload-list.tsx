@@ -25,7 +25,8 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
 
 const maxRows = 6;
 
-const needsAction = ({ stage, replaces }: Upload): boolean => stage === 'failed' || replaces !== undefined;
+const needsAction = ({ stage, replaces, wasRemoved = false }: Upload): boolean =>
+  wasRemoved || stage === 'failed' || replaces !== undefined;
 
 export function UploadList(): ReactNode {
   const t = useMessages(messages);
@@ -79,6 +80,7 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
             {t.duplicate} <Link href={links.document(document)}>{storedName}</Link>
           </>
         )}
+        {upload.wasRemoved && t.returned}
         {replaces && t.replaces}
         {replaces?.map((id, index) => (
           <Fragment key={id}>

@@ -30,6 +30,7 @@ export interface Upload {
   readonly storedName?: string;
   /** The ids of the stored documents that it replaces. */
   readonly replaces?: readonly string[] | undefined;
+  readonly wasRemoved?: boolean | undefined;
   readonly problem?: ProblemDetails;
   readonly retry?: () => void;
 }
@@ -99,6 +100,7 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
             document: verdict.id,
             isDuplicate: result.duplicates?.includes(index) ?? false,
             replaces: result.replacements?.find(({ id }) => id === verdict.id)?.replaces,
+            wasRemoved: result.returned?.some(({ id }) => id === verdict.id),
           }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
   );

@@ -14,6 +14,7 @@ export const publishingMessages = defineMessages({
       'The document is withheld from the public, because the text of a mask is no longer found. Mask the text again, then remove the old mask.',
     unplaced:
       'Withheld from the public. Another version of this meeting hides the following, which was not found here:',
+    returned: 'Withheld from the public, because this file was removed earlier, together with its masks and closures.',
     lostCorrection: 'Withheld from the public, because a correction that may have hidden text is lost.',
     unplacedHint: 'Read the document. If it has something that must not be public, mask or close that first.',
     checked: 'I have checked it',
@@ -52,6 +53,7 @@ export const publishingMessages = defineMessages({
     lostHint:
       'Dokumentet er ikke offentligt, fordi teksten til en maskering ikke længere findes. Maskér teksten igen, og fjern så den gamle maskering.',
     unplaced: 'Holdes tilbage. En anden version af dette møde skjuler følgende, som ikke blev fundet her:',
+    returned: 'Holdes tilbage, fordi filen tidligere er blevet fjernet sammen med sine maskeringer og lukninger.',
     lostCorrection: 'Holdes tilbage, fordi en rettelse, som kan have skjult tekst, er gået tabt.',
     unplacedHint: 'Læs dokumentet. Hvis noget i det ikke må være offentligt, så maskér eller luk det først.',
     checked: 'Jeg har kontrolleret det',

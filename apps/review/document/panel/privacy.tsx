@@ -54,10 +54,11 @@ export function LostMasks(): ReactNode {
   return (
     <>
       {lost.length > unplaced.length && <p className="notice danger">{t.lostHint}</p>}
-      {unplaced.map(({ number, changes: [first] }) => (
+      {unplaced.map(({ number, returned, changes: [first] }) => (
         <div key={number} className="notice danger privacy">
           <p>
-            {first?.quote ? t.unplaced : t.lostCorrection} {first?.quote && <q>{first.quote}</q>}
+            {first?.quote ? t.unplaced : t[returned ? 'returned' : 'lostCorrection']}{' '}
+            {first?.quote && <q>{first.quote}</q>}
           </p>
           <p>{t.unplacedHint}</p>
           {canReview && (

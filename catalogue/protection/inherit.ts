@@ -1,10 +1,11 @@
 // Gives each meeting the masks and closures of its other versions, and masks the other spellings of a masked name.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
-import type { ReadCatalogue } from '../../catalogue/database.ts';
+
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import { addedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
 import type { LaidOutRecord } from '../../pipeline/edits/targets.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import type { CheckedDocument, Hold } from '../../pipeline/public/protected-store.ts';
 import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
 import { maskChange } from '../../pipeline/review/corrections/publication.ts';
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
@@ -12,12 +13,16 @@ import { readCorrections, withLayout } from '../../pipeline/review/corrections/s
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { documentState } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
+import type { ReadCatalogue } from '../database.ts';
+import { textOrNull } from '../links/values.ts';
 import { inheritedClosures } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
-import { keyOf, type Meeting, type Protection, readProtected } from './meeting.ts';
+import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { inheritedSpelling, type NameMask, type Spelling, spellingsIn } from './spellings.ts';
+import { possibleVersions } from './unreadable.ts';
 
 export interface Inheritance {
   readonly id: string;
@@ -40,36 +45,68 @@ const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main F
   pairs AS (SELECT a.id, b.id AS source, 1 AS is_version FROM days a JOIN days b USING (main) WHERE a.id <> b.id
     UNION SELECT id, same_day_as, 0 FROM meetings WHERE same_day_as NOT NULL
     UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL)
-  SELECT pairs.*, version FROM pairs JOIN documents d ON d.id = source
-    WHERE version GLOB '*-i*' OR is_version AND EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
+  SELECT pairs.*, fingerprint FROM pairs JOIN documents d ON d.id = source JOIN document_inputs i ON i.document = source
+    WHERE version GLOB '*-i*' OR fingerprint GLOB '*unsettled*'
+      OR is_version AND (EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
+        OR EXISTS (SELECT 1 FROM attachments WHERE meeting = source AND public = 0))
     ORDER BY 1, 2`;
 
-/** `settled` lets a caller that runs for long skip what has not changed since its last call. */
+const documentsSql = `SELECT id, file_id AS file, version, fingerprint FROM documents JOIN document_inputs ON document = id`;
+
+/** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
 export async function inheritProtection(
   archive: Archive,
   read: ReadCatalogue,
-  settled = new Set<string>(),
-): Promise<Inheritance[]> {
-  const masks = await nameMasks(archive.store, read);
+  settled: Set<string>,
+): Promise<{ documents: Record<string, CheckedDocument>; inheritances: Inheritance[] }> {
+  const { store } = archive;
+  const masks = await nameMasks(store, read);
+  const documents: Record<string, CheckedDocument> = {};
   const work = await read((db) => {
+    for (const { id, file, version, fingerprint } of db.prepare(documentsSql).all())
+      documents[String(id)] = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
-    const versionOf = db.prepare('SELECT version FROM documents WHERE id = ?');
     return Array.from(new Set([...pairs.keys(), ...spellings.keys()]), (id) => {
       const others = pairs.get(id) ?? [];
       const ids = (kind: number): string[] =>
         others.flatMap((row) => (row.is_version === kind ? String(row.source) : []));
       const sources = { versions: ids(1), rivals: ids(0), spellings: spellings.get(id) ?? [] };
-      return { id, sources, key: keyOf(id, versionOf.get(id), others, sources) };
+      return { id, sources, key: keyOf(id, documents[id], others, sources) };
     });
   });
+  const withhold = (id: string, hold: Hold, from: readonly string[]): void => {
+    const document = documents[id];
+    const files = from.flatMap((source) => documents[source]?.file ?? []);
+    if (document) documents[id] = { ...document, hold, sources: [...(document.sources ?? []), ...files] };
+  };
   const inheritances: Inheritance[] = [];
   for (const { id, sources, key } of work.filter((each) => !settled.has(each.key))) {
-    const inheritance = await inherit(archive, id, sources);
-    if (inheritance?.added.length) inheritances.push(inheritance);
-    if (inheritance) settled.add(key);
+    const ids = [...sources.versions, ...sources.rivals];
+    const [target, ...others] = await Array.fromAsync([id, ...ids], (each) => readProtected(store, each));
+    if (!target || others.some((other) => other === null || other.isPending)) {
+      withhold(id, !target || others.includes(null) ? 'damaged' : 'outdated', ids);
+      continue;
+    }
+    const missing = (meeting: Meeting): Protection[] =>
+      missingIn(
+        meeting,
+        others.filter((other) => other !== null),
+        sources,
+      );
+    if (missing(target).length > 0) inheritances.push(await inherit(archive, target, missing));
+    settled.add(key);
   }
-  return inheritances;
+  for (const [id, { version, fingerprint }] of Object.entries(documents)) {
+    if (version !== null || !(fingerprint === '' || fingerprint.includes('unsettled'))) continue;
+    const { fileId: file } = await documentState(store, id);
+    documents[id] = { file, version, fingerprint };
+    const possible = await possibleVersions(store, read, id, await hidesText(store, file));
+    const others = possible.filter((other) => documents[other]?.file !== file);
+    for (const other of others) withhold(other, 'damaged', [id]);
+    withhold(id, 'damaged', others);
+  }
+  return { documents, inheritances };
 }
 
 /** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
@@ -86,12 +123,12 @@ async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]>
   return masks;
 }
 
-/** Null if the meeting is damaged, and so is not public anyway. */
-async function inherit({ store, rebuilder }: Archive, id: string, sources: Sources): Promise<Inheritance | null> {
-  const target = await readProtected(store, id);
-  if (!target?.log) return null;
-  const named = { id, name: target.record.file.name };
-  if ((await missingIn(store, target, sources)).length === 0) return { ...named, added: [] };
+async function inherit(
+  { store, rebuilder }: Archive,
+  target: Meeting,
+  missing: (meeting: Meeting) => Protection[],
+): Promise<Inheritance> {
+  const { id, file } = target.record;
   // A record that cannot be made again lacks a stored correction, which withholds it.
   const rebuild = (which: string): Promise<void> =>
     rebuilder.rebuild(which).catch((error: unknown) => {
@@ -105,36 +142,30 @@ async function inherit({ store, rebuilder }: Archive, id: string, sources: Sourc
   if (state.record.extraction.textSha256 !== current.record.extraction.textSha256)
     throw new MinutebookError('conflict', `Document ${id} has just changed. Try again.`);
   const added: Protection[] = [];
-  for (const protection of await missingIn(store, current, sources)) {
+  for (const protection of missing(current)) {
     const { inherited } = protection;
     const input = addedCorrection(range?.from ?? null, { changes: changesFor(protection, pages), inherited });
     const appended = await appendInput(store, document.fileId, (inputs) =>
-      correctionLog(inputs).some((entry) => entry.inherited?.key === inherited.key) ? null : input,
+      hasInherited(logIn(range, inputs), protection) ? null : input,
     );
     if (appended) added.push(protection);
   }
   await rebuild(document.fileId);
-  return { ...named, added };
+  return { id, name: file.name, added };
 }
 
-async function missingIn(
-  store: Store,
-  target: Meeting,
-  { versions, rivals, spellings }: Sources,
-): Promise<Protection[]> {
-  const { id, documentKind } = target.record;
+function missingIn(target: Meeting, others: readonly Meeting[], { versions, spellings }: Sources): Protection[] {
+  const { documentKind } = target.record;
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
   const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
-  const all = [id, ...versions, ...rivals];
-  for (const other of [...versions, ...rivals]) {
-    const source = await readProtected(store, other);
-    if (source === null) continue;
-    const isVersion = versions.includes(other);
+  const all = [target, ...others];
+  for (const source of others) {
+    const isVersion = versions.includes(source.record.id);
     const found = [...inheritedMasks(source, target, all), ...inheritedClosures(source, target, all, isVersion)];
     // An agenda, or another meeting of that day, need not have the hidden text at all.
     needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && documentKind !== 'agenda')));
   }
-  return needed.filter(({ inherited }) => !target.log?.some((entry) => entry.inherited?.key === inherited.key));
+  return needed.filter((protection) => !hasInherited(target.ownLog, protection));
 }
 
 function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {

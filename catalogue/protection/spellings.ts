@@ -1,11 +1,11 @@
 // Extends the mask of a name to the other spellings that the catalogue links to the same person.
 import type { DatabaseSync } from 'node:sqlite';
-import { fullness, nameForm } from '../../catalogue/links/name-forms.ts';
-import { expandQuery } from '../../catalogue/search/expansion.ts';
-import { typedWords } from '../../catalogue/search/folding.ts';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
 import { merged } from '../../extractors/privacy/masks/occurrences.ts';
+import { fullness, nameForm } from '../links/name-forms.ts';
+import { expandQuery } from '../search/expansion.ts';
+import { typedWords } from '../search/folding.ts';
 import { isMasked, keyOf, type Meeting, type Protection } from './meeting.ts';
 
 /** A mask of the whole archive, or of a whole file. */
@@ -44,32 +44,33 @@ export function spellingsIn(db: DatabaseSync, masks: readonly NameMask[]): Spell
       linked AS (SELECT id FROM named UNION SELECT id FROM people WHERE across IN (SELECT across FROM named))
     SELECT id, name FROM (${mentions.join(' UNION ')}) WHERE name NOT NULL`,
   );
-  const search = db.prepare(
-    'SELECT DISTINCT meeting AS id FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid WHERE search_index MATCH ?',
-  );
   const fileOf = db.prepare('SELECT file_id FROM documents WHERE id = ?');
   return masks.flatMap((mask) => {
     const ids = isFull(mask.quote) ? (byKey.get(nameForm(mask.quote)?.key) ?? []).map(({ id }) => id) : [];
     const rows = linked.all(JSON.stringify(ids)).map(({ id, name }) => ({ id: String(id), name: String(name) }));
     // The mask itself is included for the files that another computer imported before it knew of the mask.
-    const printed = [...new Set([mask.quote, ...rows.map(({ name }) => name).filter(isFull)])].flatMap((name) => {
-      const { narrow } = expandQuery(
-        db,
-        { wanted: [[{ kind: 'phrase', words: typedWords(name) }]], excluded: [] },
-        null,
-      );
-      return search.all(narrow).map(({ id }) => ({ id: String(id), name }));
-    });
+    const printed = [...new Set([mask.quote, ...rows.map(({ name }) => name).filter(isFull)])].flatMap((name) =>
+      meetingsWith(db, typedWords(name)).map((id) => ({ id, name })),
+    );
     return [...rows, ...printed]
       .filter(({ id }) => !mask.file || fileOf.get(id)?.file_id === mask.file)
       .map((row) => ({ ...row, mask }));
   });
 }
 
+/** The ids of the meetings that have this phrase. */
+export function meetingsWith(db: DatabaseSync, words: ReturnType<typeof typedWords>): string[] {
+  const { narrow } = expandQuery(db, { wanted: [[{ kind: 'phrase', words }]], excluded: [] }, null);
+  const search = db.prepare(
+    'SELECT DISTINCT meeting AS id FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid WHERE search_index MATCH ?',
+  );
+  return search.all(narrow).map(({ id }) => String(id));
+}
+
 /** None if the spelling is hidden already, or a person has said that it means someone else. */
 export function inheritedSpelling(target: Meeting, { mask: { quote, archive }, name }: Spelling): Protection[] {
   const { id, review, language } = target.record;
-  const isExempt = target.log?.some(
+  const isExempt = target.log.some(
     ({ undone, inherited, changes: [first] }) =>
       undone && !inherited && first?.op === 'mask' && archive !== undefined && first.archive === archive,
   );

@@ -1,12 +1,13 @@
 // Finds the closed items and attachments of one version of a meeting in the text of another.
 import { textKey } from '../../extractors/annotations/quotes.ts';
 import { hull, spansIn } from '../../extractors/annotations/spans.ts';
+import type { LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { covers } from '../../extractors/privacy/masks/matches.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { Attachment, Item } from '../../schemas/record.ts';
-import { keyOf, type Meeting, type Protection } from './meeting.ts';
+import { hiddenAt, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 
 /** Fewer word pairs than this are in two texts by chance. */
 const minPairs = 3;
@@ -20,7 +21,7 @@ const shares = { same: 0.5, exposed: 0.3 };
 export function inheritedClosures(
   source: Meeting,
   target: Meeting,
-  versions: readonly string[],
+  versions: readonly Meeting[],
   isVersion: boolean,
 ): Protection[] {
   const [reasons, withheld] = [source, target].map(({ record, text }) =>
@@ -30,14 +31,14 @@ export function inheritedClosures(
   const sourceItems = source.record.items.filter(({ id }) => reasons?.has(id));
   const publicPairs = pairsOutside(source, sourceItems);
   const ofItems = sourceItems.flatMap((item): Protection[] => {
-    const inherited = { document: source.record.id, key: keyOf(item.number, textKey(item.title)) };
-    const origin = source.log?.find((entry) => entry.inherited?.key === inherited.key)?.inherited?.document;
-    const isByPerson = isClosedByPerson(source, item);
+    const twins = source.record.items.filter(
+      ({ number, title }) => number === item.number && textKey(title) === textKey(item.title),
+    );
+    const key = keyOf(item.number, textKey(item.title), ...(twins[0] === item ? [] : [twins.indexOf(item)]));
+    const { isByPerson, isFromVersion, since } = closureOf(source, key, spanOf(item), 'heading', versions);
+    const inherited = { document: source.record.id, key: `${key}@${since}` };
     const isDoubtful = ['possibly-closed', 'closed-document'].includes(reasons?.get(item.id) ?? '');
-    if (
-      versions.includes(origin ?? '') ||
-      (!isByPerson && (!isVersion || isDoubtful || source.record.documentKind === 'agenda'))
-    )
+    if (isFromVersion || (!isByPerson && (!isVersion || isDoubtful || source.record.documentKind === 'agenda')))
       return [];
     const secret = pairsIn(source, spanOf(item)).difference(publicPairs);
     const holds = (pairs: ReadonlySet<string>, share: number, size = secret.size): boolean =>
@@ -53,25 +54,53 @@ export function inheritedClosures(
     const rest = pairsOutside(target, [...same, ...target.record.items.filter(isWithheld)]);
     const isUnplaced = isByPerson ? same.length === 0 || holds(rest, shares.exposed) : holds(rest, shares.same);
     const quote = `${item.number ?? ''} ${item.title}`.trim();
-    const hold = { inherited: { ...inherited, key: `${inherited.key}-unplaced` }, quote, isUnplaced };
+    const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced };
     return [...(isUnplaced ? [hold] : []), ...(closed.length > 0 ? [{ inherited, quote, closed }] : [])];
   });
-  const ofAttachments = attachmentsOf(source).flatMap(({ name, public: isPublic }): Protection[] => {
-    const same = attachmentsOf(target).filter(
-      (other) => other.public === null && textKey(other.name) === textKey(name),
+  const ofAttachments = attachmentsOf(source).flatMap(({ name, public: isPublic, evidence }): Protection[] => {
+    if (isPublic !== false) return [];
+    const key = keyOf(textKey(name));
+    const { isByPerson, isFromVersion, since } = closureOf(
+      source,
+      key,
+      hull(evidence.slice(0, 1)),
+      'attachment',
+      versions,
     );
-    const inherited = { document: source.record.id, key: keyOf(textKey(name)) };
-    return isPublic === false && same.length > 0 ? [{ inherited, quote: name, closed: same.map(({ id }) => id) }] : [];
+    const closed = attachmentsOf(target)
+      .filter(
+        (other) => (other.public === null || (other.public && isByPerson)) && textKey(other.name) === textKey(name),
+      )
+      .map(({ id }) => id);
+    const inherited = { document: source.record.id, key: `${key}@${since}` };
+    return closed.length > 0 && !isFromVersion ? [{ inherited, quote: name, closed }] : [];
   });
   return [...ofItems, ...ofAttachments];
 }
 
-function isClosedByPerson({ text, log }: Meeting, item: Item): boolean {
-  const words = textKey(sliceOf(text, spanOf(item)));
-  const changes = log?.flatMap((entry) => (entry.undone ? [] : entry.changes));
+/** Who closed an item or attachment, and when. */
+function closureOf(
+  source: Meeting,
+  key: string,
+  span: Span,
+  role: 'heading' | 'attachment',
+  versions: readonly Meeting[],
+): { isByPerson: boolean; isFromVersion: boolean; since: string } {
+  const words = textKey(sliceOf(source.text, span));
   // The anchor may reach past a short item.
-  const isOfItem = (quote: string): boolean => words.includes(quote) || quote.startsWith(words);
-  return changes?.some((each) => each.op === 'close' && isOfItem(textKey(each.anchors[0]?.quote ?? ''))) ?? true;
+  const isHere = (quote: string): boolean => words.includes(quote) || quote.startsWith(words);
+  const closes = ({ undone, inherited, changes }: LoggedCorrection): boolean =>
+    !undone &&
+    (inherited?.key.split('@')[0] === key ||
+      changes.some(
+        (each) => each.op === 'close' && each.role === role && isHere(textKey(each.anchors[0]?.quote ?? '')),
+      ));
+  // A correction from before a volume was divided may be stored with another of its meetings.
+  const own = source.ownLog.filter(closes);
+  const entries = own.length > 0 ? own : source.log.filter((entry) => !entry.inherited && closes(entry));
+  const times = entries.filter((entry) => !isPassedOn(source, entry, versions)).map((entry) => hiddenAt(source, entry));
+  const isByPerson = entries.length > 0;
+  return { isByPerson, isFromVersion: isByPerson && times.length === 0, since: times.sort().at(-1) ?? '' };
 }
 
 const attachmentsOf = ({ record }: Meeting): Attachment[] =>

@@ -2,30 +2,30 @@
 import { spansIn } from '../../extractors/annotations/spans.ts';
 import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
 import { merged } from '../../extractors/privacy/masks/occurrences.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Mask } from '../../schemas/edits/correction.ts';
-import { isMasked, keyOf, type Meeting, type Protection } from './meeting.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import { isReturnHold } from '../../pipeline/edits/added-corrections.ts';
+import { hiddenAt, isMasked, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 
 /** Characters on each side of a place by which it is told from other places with the same words. */
 const contextLength = 60;
 
-/** `versions` are the ids of all versions. What the source has inherited from one of them is taken from there. */
-export function inheritedMasks(source: Meeting, target: Meeting, versions: readonly string[]): Protection[] {
+/** What the source has inherited from one of the `versions` is taken from there. */
+export function inheritedMasks(source: Meeting, target: Meeting, versions: readonly Meeting[]): Protection[] {
   const { id, review } = source.record;
-  const byNumber = Map.groupBy(review?.masks ?? [], ({ correction }) => correction);
-  return [...new Set([...byNumber.keys(), ...(review?.lostMasks ?? [])])].flatMap((number) => {
-    const entry = source.log?.find((each) => each.number === number);
-    if (versions.includes(entry?.inherited?.document ?? '')) return [];
-    const masks: Partial<Mask>[] =
-      entry?.changes.filter((change) => change.op === 'mask') ??
-      (byNumber.get(number) ?? []).map((span) => ({ quote: sliceOf(source.text, span) }));
+  const numbers = review?.masks?.map(({ correction }) => correction) ?? [];
+  return [...new Set([...numbers, ...(review?.lostMasks ?? [])])].flatMap((number) => {
+    const entry = source.log.find((each) => each.number === number);
+    if (entry === undefined || isReturnHold(entry) || isPassedOn(source, entry, versions)) return [];
+    const masks = entry.changes.filter((change) => change.op === 'mask');
+    const since = hiddenAt(source, entry);
     // Every file gets its own copy of an archive mask.
-    return masks.flatMap(({ quote = '', everywhere, archive, unplaced }): Protection[] => {
+    return masks.flatMap(({ quote, everywhere, archive, unplaced }): Protection[] => {
       if (archive) return [];
-      const inherited = { document: id, key: keyOf(id, number, quote) };
+      const key = keyOf(id, number, quote);
+      const inherited = { document: id, key: `${key}@${since}` };
       const { places, isComplete } = unplaced ? { places: [], isComplete: false } : placesOf(quote, source, target);
       const open = places.filter((span) => !isMasked(target, span));
-      const hold = { inherited: { ...inherited, key: `${inherited.key}-unplaced` }, quote, isUnplaced: true };
+      const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced: true };
       return [
         ...(isComplete ? [] : [hold]),
         ...(open.length > 0 ? [{ inherited, quote, places: open, everywhere: !!everywhere }] : []),

@@ -1,0 +1,81 @@
+// The one way by which text leaves for the public or for a model. It brings masks and closures up to date, and gives
+// the proof of that which every output requires. See docs/architecture.md#the-way-out.
+import PQueue from 'p-queue';
+import type { Checked, CheckedDocument, Protect, ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import type { Archive } from '../../pipeline/review/corrections/save.ts';
+import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
+import { editedSince } from '../../pipeline/store/edits/recent.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { documentState, type RecordRef } from '../../pipeline/store/records/repository.ts';
+import type { ReadCatalogue } from '../database.ts';
+import type { Inheritance } from './inherit.ts';
+
+/** The full catalogue, which knows the versions of each meeting and the spellings of each name. */
+export interface Links {
+  /** Takes in at least these documents, or all for null, and whatever was asked for before. */
+  update(ids: readonly string[] | null): Promise<unknown>;
+  /** Changes with the catalogue. Without it, no result is reused after an update. */
+  revision?(): string | null;
+  readonly read: ReadCatalogue;
+}
+
+/** Milliseconds after which a hold is checked again, because a repair need not change the catalogue. */
+const holdLifetime = 2_000;
+
+const asChecked = (documents: Record<string, CheckedDocument>): Checked => documents as Checked;
+
+/** Withholds every document. */
+export const nothingChecked: Checked = asChecked({});
+
+export function openBoundary(archive: Archive, links: Links, onInherited?: (each: Inheritance) => void): Protect {
+  const { store } = archive;
+  const checks = new PQueue({ concurrency: 1 });
+  const settled = new Set<string>();
+  let seenEdit = -1;
+  let last: { store: ProtectedStore; edits: string; revision: unknown; expires: number } | undefined;
+
+  async function check(edits: string): Promise<ProtectedStore> {
+    for (;;) {
+      const revision = links.revision?.();
+      if (revision && last?.revision === revision && last.edits === edits && performance.now() < last.expires)
+        return last.store;
+      // It loads the extractors, which most commands do not need.
+      const { inheritProtection } = await import('./inherit.ts');
+      const { documents, inheritances } = await inheritProtection(archive, links.read, settled);
+      if (inheritances.length === 0) {
+        const expires = Object.values(documents).some(({ hold }) => hold) ? performance.now() + holdLifetime : Infinity;
+        last = { store: { ...store, checked: asChecked(documents) }, edits, revision, expires };
+        return last.store;
+      }
+      // The new records have to be checked in their turn.
+      for (const each of inheritances) onInherited?.(each);
+      await links.update(inheritances.map(({ id }) => id));
+    }
+  }
+
+  return async (id) => {
+    const [masks, recent] = await Promise.all([requireAppliedMasks(store), editedSince(store, seenEdit)]);
+    const edits = [recent.last, ...masks.map((mask) => mask.id)].join();
+    if (id !== undefined && last?.edits === edits) {
+      const { record } = await documentState(store, id);
+      const known = last.store.checked[id];
+      if (known?.version === (record?.version ?? null) && !known.hold) return last.store;
+    }
+    seenEdit = recent.last;
+    await links.update(recent.files?.concat(id ?? []) ?? null);
+    return checks.add(() => check(edits));
+  };
+}
+
+/** For the records that a checked file got in a temporary store, from the same corrections. They keep any hold on it. */
+export function protectCopy(
+  { checked }: ProtectedStore,
+  originals: readonly RecordRef[],
+  copy: Store,
+  records: readonly RecordRef[],
+): ProtectedStore {
+  const found = originals.map(({ id, version }) => (checked[id]?.version === version ? checked[id] : undefined));
+  const file = found.includes(undefined) ? undefined : (found.find((each) => each?.hold) ?? found[0]);
+  const entries = file ? records.map(({ id, version }) => [id, { ...file, version }]) : [];
+  return { ...copy, checked: asChecked(Object.fromEntries(entries)) };
+}

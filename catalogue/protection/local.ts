@@ -1,0 +1,40 @@
+// Opens the boundary for a process that has no live catalogue, such as a command, a worker or the library.
+import PQueue from 'p-queue';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import { readSnapshot } from '../live/snapshot.ts';
+import { catalogueFileOrTemporary } from '../location.ts';
+import { updateCatalogue } from '../update.ts';
+import { type Links, openBoundary } from './boundary.ts';
+import type { Inheritance } from './inherit.ts';
+
+interface LocalOptions {
+  /** The full catalogue, if it is not the default one. */
+  readonly catalogue?: string | undefined;
+  /** Replaces the update of that catalogue, for a process that must not wait for SQLite. */
+  readonly update?: (file: string) => Promise<unknown>;
+  readonly onInherited?: (inheritance: Inheritance) => void;
+}
+
+export function localBoundary(store: Store, options: LocalOptions = {}): Protect {
+  const { catalogue = null, update = (file) => updateCatalogue({ store, file }), onInherited } = options;
+  const links: Links = {
+    update: () => update(catalogueFileOrTemporary(store, catalogue)),
+    async read(use) {
+      const found = await readSnapshot(catalogueFileOrTemporary(store, catalogue), false, use);
+      if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+      return found.result;
+    },
+  };
+  // Each call ends the workers that it started, so the boundary need not be closed.
+  const calls = new PQueue({ concurrency: 1 });
+  let rebuilder: Rebuilder;
+  const protect = openBoundary({ store, rebuilder: { rebuild: (id) => rebuilder.rebuild(id) } }, links, onInherited);
+  return (id) =>
+    calls.add(() => {
+      rebuilder = openRebuilder({ store, address: store.place });
+      return protect(id).finally(rebuilder.close);
+    });
+}

@@ -1,0 +1,52 @@
+// Keeps a removal from erasing the only copy of a mask or closure that another version of the meeting needs.
+import { hidesText, readProtected } from '../../catalogue/protection/meeting.ts';
+import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
+import { addedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import { appendInput } from '../../pipeline/store/edits/repository.ts';
+import { keys } from '../../pipeline/store/objects/keys.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { openRebuilder } from '../../pipeline/workers/rebuild.ts';
+import type { RemovalPlan } from './plan.ts';
+
+/** Each of these files has to be released by hand. For more, repairing the damage is less work. */
+const maxWithheld = 20;
+
+/** A version that cannot inherit is withheld until a person has checked it. Rejects if that fails too. */
+export async function handOver(store: Store, plans: readonly RemovalPlan[], protect: Protect): Promise<void> {
+  const hiding = new Set<string>();
+  for (const plan of plans) if (await mayHideText(store, plan)) hiding.add(plan.file);
+  if (hiding.size === 0) return;
+  const rebuilder = openRebuilder({ store, address: store.place });
+  try {
+    const held = Object.values((await protect()).checked).filter(({ sources }) =>
+      sources?.some((id) => hiding.has(id)),
+    );
+    const files = new Set(held.map(({ file }) => file)).difference(new Set(plans.map(({ file }) => file)));
+    if (files.size > maxWithheld)
+      throw new MinutebookError('store_corrupt', 'Run `minutebook verify --repair` and `minutebook retry` first.');
+    for (const file of files) {
+      await appendInput(store, file, () => addedCorrection(null, { changes: [unplacedMask('')] }));
+      // The stored correction withholds the file even if its record cannot be made again.
+      await rebuilder.rebuild(file).catch(() => undefined);
+    }
+  } catch (error) {
+    if (!(error instanceof MinutebookError)) throw error;
+    const effect = 'Nothing was removed, because masks or closures could not be passed on to other versions.';
+    throw new MinutebookError(error.code, `${effect} ${error.message}`, { cause: error });
+  } finally {
+    await rebuilder.close();
+  }
+}
+
+async function mayHideText(store: Store, { file, documents }: RemovalPlan): Promise<boolean> {
+  // An interrupted removal has passed this step already.
+  if (await store.stat(keys.pendingRemoval(file))) return false;
+  if (await hidesText(store, file)) return true;
+  for (const id of documents) {
+    const meeting = await readProtected(store, id);
+    if (meeting && closuresOf(meeting.record, meeting.text).length > 0) return true;
+  }
+  return false;
+}

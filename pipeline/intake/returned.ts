@@ -1,0 +1,18 @@
+// Withholds a file that is imported again after it was removed.
+import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
+import { isReturnHold, returnHold } from '../edits/added-corrections.ts';
+import { appendInput, readInputs } from '../store/edits/repository.ts';
+import { keys } from '../store/objects/keys.ts';
+import type { Store } from '../store/objects/store.ts';
+import { hasRecord } from '../store/records/repository.ts';
+
+/** The number of the correction that withholds the file. Null if it was never removed, or has been released. */
+export async function holdIfRemoved(store: Store, id: string): Promise<number | null> {
+  if ((await store.stat(keys.removed(id))) === null) return null;
+  // A file that an earlier release took in again stays as it is. An interrupted removal may have left records.
+  if (!(await hasRecord(store, id)) || (await store.stat(keys.pendingRemoval(id))))
+    await appendInput(store, id, (inputs) => (correctionLog(inputs).some(isReturnHold) ? null : returnHold()));
+  return (
+    correctionLog(await readInputs(store, id)).find((entry) => isReturnHold(entry) && !entry.undone)?.number ?? null
+  );
+}

@@ -1,0 +1,36 @@
+// The types that all public output and all requests to a model require. Only catalogue/protection/boundary.ts makes them.
+import type { Store } from '../store/objects/store.ts';
+
+/** Why a document is withheld for the present: until a repair, or until a record has been made again. */
+export type Hold = 'damaged' | 'outdated';
+
+export interface CheckedDocument {
+  readonly file: string;
+  /** Of the record that was checked. Null if the document has none. */
+  readonly version: string | null;
+  /** Changes whenever its record or the state of its history does. */
+  readonly fingerprint: string;
+  /** Set if it could not inherit from the files in `sources`. */
+  readonly hold?: Hold;
+  readonly sources?: readonly string[];
+}
+
+declare const brand: unique symbol;
+
+/** By id, the documents whose masks and closures were brought up to date. It can be sent to a child process as JSON. */
+export type Checked = Readonly<Record<string, CheckedDocument>> & { readonly [brand]: true };
+
+export interface ProtectedStore extends Store {
+  readonly checked: Checked;
+}
+
+/**
+ * Brings masks and closures up to date, or rejects. With an id, the previous result is reused if it covers that
+ * document and nobody has corrected anything since.
+ */
+export type Protect = (id?: string) => Promise<ProtectedStore>;
+
+/** Null if this record may be shown. One that was made after the check may lack what it should inherit. */
+export function holdOn({ checked }: ProtectedStore, id: string, version: string): Hold | null {
+  return checked[id]?.hold ?? (checked[id]?.version === version ? null : 'outdated');
+}
