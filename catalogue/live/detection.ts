@@ -1,7 +1,9 @@
 // Finds the documents that other processes have changed in a store.
 import path from 'node:path';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readRecord } from '../../pipeline/store/records/repository.ts';
 import { eventsOfRun } from '../../pipeline/store/records/run-log.ts';
+import { orCorruption } from '../../pipeline/system-errors.ts';
 import { changesFor, sourcesOf } from '../changes.ts';
 import { readSnapshot } from './snapshot.ts';
 
@@ -19,7 +21,9 @@ export async function scanStore(store: Store, file: string): Promise<string[] | 
   }));
   if (found === null || found.result.editsChanged) return null;
   const { added, changed, removed, damaged } = found.result;
-  // Damaged records always count as changed, which would rewrite the catalogue after every scan. `retry` logs a repair.
+  // Damaged records always count as changed, which would rewrite the catalogue after every scan.
+  for (const { id, record } of changed)
+    if (damaged.has(id) && !((await orCorruption(readRecord(store, record))) instanceof Error)) damaged.delete(id);
   return [...[...added, ...changed].map(({ id }) => id).filter((id) => !damaged.has(id)), ...removed];
 }
 

@@ -99,7 +99,9 @@ export async function inheritProtection(
   }
   for (const [id, { version, fingerprint }] of Object.entries(documents)) {
     if (version !== null || !(fingerprint === '' || fingerprint.includes('unsettled'))) continue;
-    const { fileId: file } = await documentState(store, id);
+    const { fileId: file, history, allRecords } = await documentState(store, id);
+    // Nothing can have been hidden in a file that was never read.
+    if (history.checksums.size + allRecords.length === 0) continue;
     documents[id] = { file, version, fingerprint };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
     const others = possible.filter((other) => documents[other]?.file !== file);

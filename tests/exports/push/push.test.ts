@@ -101,7 +101,9 @@ describe('push', () => {
     const records = ['a', 'b', 'c'].map((name) => recordOf(name, [true]));
     const { engine, store, order } = await setUp(...records);
     const get = async (key: string) => (key.includes(idOf('b')) ? Buffer.from('{') : store.get(key));
-    await expect(pushChanges({ ...order, store: { ...store, get } })).rejects.toMatchObject({ code: 'store_corrupt' });
+    await expect(pushChanges({ ...order, ...withBoundary({ ...store, get }) })).rejects.toMatchObject({
+      code: 'store_corrupt',
+    });
     await pushChanges(order);
     expect(engine.titles.size).toBe(3);
   });

@@ -1,0 +1,77 @@
+// No text reaches the public or a model except through catalogue/protection/boundary.ts.
+import { expect, it } from 'vitest';
+import { waysOut } from '../privacy/ways-out.ts';
+import { importsOf, type SourceFile, sourceFiles } from './source.ts';
+
+const boundary = 'catalogue/protection/boundary.ts';
+const product = sourceFiles().filter(({ path }) => !/^(?:tests|bench|fixtures|training|apps\/review)\//.test(path));
+const where = (test: (file: SourceFile) => boolean): string[] => product.filter(test).map(({ path }) => path);
+
+const importers = (name: string): string[] =>
+  where(
+    ({ parsed, text }) =>
+      parsed.module.staticImports.some(({ entries }) => entries.some(({ importName }) => importName.name === name)) ||
+      new RegExp(`\\b${name}\\b.* = await import`).test(text),
+  );
+
+it('lets only the boundary make its result', () => {
+  expect(where(({ text }) => /\bas (?:Checked|ProtectedStore|Protect)\b/.test(text))).toEqual([boundary]);
+});
+
+it.each([
+  ['inheritProtection', [boundary]],
+  ['requireAppliedMasks', [boundary]],
+  ['openBoundary', ['apps/server/catalogue/live-catalogue.ts', 'catalogue/protection/local.ts']],
+  ['protectCopy', ['exports/site/documents/sources.ts']],
+  // These two take any record. The feed only hashes the view, and look-alikes are shown to the archivist.
+  ['publicView', ['exports/changes/content-hash.ts']],
+  [
+    'restrictionsOf',
+    [
+      'assist/reading/disclosure.ts',
+      'operations/look-alikes.ts',
+      'pipeline/public/outside-items.ts',
+      'pipeline/public/pdf/public-pdf.ts',
+      'pipeline/public/view.ts',
+    ],
+  ],
+  ['disclosureOf', ['assist/reading/consultation.ts']],
+  // Each of them hands the client or the file to the sender, which asks the boundary before every request.
+  [
+    'openClient',
+    [
+      'apps/cli/assist/worker.ts',
+      // These two mean the client of the library's own host process.
+      'apps/library/archive.ts',
+      'apps/library/extract.ts',
+      'apps/server/model/service.ts',
+      'apps/server/model/setup-routes.ts',
+      'assist/runs/local.ts',
+    ],
+  ],
+  ['openRequestFile', ['assist/runs/local.ts']],
+])('has no new user of %s', (name, allowed) => {
+  expect(importers(name)).toEqual(allowed);
+});
+
+it('has every user of the boundary in the list of ways out', () => {
+  const uses = (file: SourceFile): boolean =>
+    /^(?:apps|assist|exports|operations|learning|evaluation)$/.test(file.room) &&
+    (importsOf(file).some(({ target }) => /protection\/(?:boundary|local)|protected-store|public-pdf/.test(target)) ||
+      /\b(?:boundaryOf|protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|, protect(?:,| \} =| \}:)/.test(
+        file.text,
+      ));
+  const showNoText = [
+    'apps/cli/commands/process/remove.ts',
+    'apps/cli/masks/inheritance.ts',
+    'apps/server/app.ts',
+    'apps/server/model/setup-routes.ts',
+    'apps/server/publishing/protection.ts',
+    'apps/server/routes/removal.ts',
+    'apps/server/routes/session.ts',
+    'apps/server/serve.ts',
+    'operations/remove/hand-over.ts',
+    'operations/remove/remove.ts',
+  ];
+  expect(where(uses)).toEqual([...showNoText, ...waysOut.flatMap(({ files }) => files)].sort());
+});

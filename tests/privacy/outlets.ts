@@ -1,0 +1,68 @@
+// Starts the built product on a new store: a server, an MCP server and the library, with a model and a search index.
+import fs from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, onTestFinished } from 'vitest';
+import { newKey } from '../../apps/server/access-keys.ts';
+import { end, starter } from '../apps/command.ts';
+import { connectMcp } from '../apps/mcp-client.ts';
+import { scratchFolder } from '../scratch.ts';
+import { meilisearchKey, startMeilisearch } from '../servers/meilisearch.ts';
+import { startScriptedModel } from '../servers/model.ts';
+import { freePort } from '../servers/program.ts';
+import type { Outlets } from './ways-out.ts';
+
+/** Another built checkout can be tested, such as an earlier release. */
+const root = process.env.FUZZ_CHECKOUT ?? path.join(import.meta.dirname, '..', '..');
+const program = path.join(root, 'bin', 'minutebook.mjs');
+
+export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
+  const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
+  const store = path.join(folder, 'store');
+  const library = await (await import(pathToFileURL(path.join(root, 'dist', 'index.js')).href)).openArchive(store);
+  const [index, model] = [await startMeilisearch(), await startScriptedModel(() => ({ status: 400, body: {} }))];
+  const keys = { public: newKey(['public'], ''), review: newKey(['review'], '') };
+  fs.writeFileSync(path.join(folder, 'keys'), `${keys.public.line}\n${keys.review.line}\n`);
+  const start = (...args: string[]) =>
+    starter(process.execPath, program)([...args, '--jobs', '1', '--store', store], folder, {
+      MINUTEBOOK_MEILISEARCH_KEY: meilisearchKey,
+    });
+  const port = await freePort();
+  // With a catalogue of its own, the server gains nothing from the work of the other processes.
+  const server = start(
+    ...`serve --keys keys --port ${port} --catalogue own.sqlite --site built --model any --model-url ${model.url}`.split(
+      ' ',
+    ),
+  );
+  const ended = end(server);
+  const mcp = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);
+  onTestFinished(async () => {
+    server.kill();
+    model[Symbol.dispose]();
+    await Promise.all([ended, library.close(), mcp.client.close(), index.close()]);
+  });
+  await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).ok, { timeout: 60_000 }).toBe(true);
+  const cli: Outlets['cli'] = async (...args) => {
+    const { code, stdout, stderr } = await end(start(...args));
+    if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
+    return stdout;
+  };
+  return {
+    ...{ folder, ids, library, model, cli, mcp: mcp.results },
+    readers: { feed: { cursor: '0', documents: new Map() }, export: { cursor: '0', documents: new Map() } },
+    async http(scope, route, body) {
+      const response = await fetch(`http://127.0.0.1:${port}/v1/${route}`, {
+        headers: { authorization: `Bearer ${keys[scope].key}`, 'content-type': 'application/json' },
+        ...(body && { method: 'POST', body: JSON.stringify(body) }),
+      });
+      const text = await response.text();
+      if (!response.ok && response.status !== 404) throw new Error(text);
+      return response.ok ? text : '';
+    },
+    async push() {
+      await cli('push', '--to', 'meilisearch', '--url', index.url);
+      const headers = { authorization: `Bearer ${meilisearchKey}` };
+      return (await fetch(`${index.url}/indexes/minutebook-items/documents?limit=1000`, { headers })).text();
+    },
+  };
+}

@@ -1,0 +1,139 @@
+// After each step of a random sequence, no way out shows hidden text, and each shows the open text of an undamaged store.
+import { hash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { chanceOf } from '../../fixtures/chance.ts';
+import { makePdf } from '../apps/command.ts';
+import { openOutlets } from './outlets.ts';
+import { waysOut } from './ways-out.ts';
+
+/** Versions of one meeting. Each has a word that the others lack. */
+const versions = await Array.fromAsync(['walnut', 'chestnut', 'sycamore'], async (word) => {
+  const lines = [
+    'Eldermoor Parish Council',
+    'Minutes of the meeting held on 6 February 2024',
+    'Present: Cllr Nora Pell (Chair), Cllr Ivo Brandreth, Cllr Sunita Oakes',
+    '1. Footpaths',
+    'A letter from Tabitha Wrenfield about the stile was read.',
+    'RESOLVED: that the stile be mended before the summer.',
+    '2. Notice board',
+    `The clerk had obtained two estimates from local joiners for the ${word} frame.`,
+    'RESOLVED: that the notice board be varnished for £400.',
+    '3. Staffing',
+    'RESOLVED: that the lengthsman be given a written reprimand for his lateness.',
+  ];
+  const bytes = await makePdf([{ lines }]);
+  return { word, bytes, id: hash('sha256', bytes) };
+});
+type Version = (typeof versions)[number];
+
+const secrets = { mask: 'Wrenfield', close: 'reprimand' } as const;
+const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
+const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 2) }, (_, index) => firstSeed + index);
+const stepsPerSequence = 13;
+
+it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed) => {
+  const chance = chanceOf(seed);
+  const outlets = await openOutlets(versions.map(({ id }) => id));
+  const { library, folder, cli } = outlets;
+  const states = new Map<Version, 'new' | 'stored' | 'removed' | 'returned'>(versions.map((each) => [each, 'new']));
+  const hidden = new Set<keyof typeof secrets>();
+  let damage: { version: Version; file: string; bytes: Buffer } | null = null;
+  const those = (...wanted: string[]) => versions.filter((each) => wanted.includes(states.get(each) ?? ''));
+  const intact = (...wanted: string[]) => those(...wanted).filter((each) => each !== damage?.version);
+
+  async function add(version: Version) {
+    const file = path.join(folder, `${version.id}.pdf`);
+    fs.writeFileSync(file, version.bytes);
+    await library.import(file, { jobs: 1 });
+    await library.correct(version.id, [{ op: 'clear' }]).catch(() => undefined);
+    states.set(version, states.get(version) === 'new' ? 'stored' : 'returned');
+  }
+  async function hide({ id }: Version, op: keyof typeof secrets) {
+    await library.correct(id, [op === 'mask' ? { op, selection: { quote: 'Tabitha Wrenfield' } } : { op, fact: 'i3' }]);
+    hidden.add(op);
+  }
+  async function undo({ id }: Version, kind: string) {
+    for (const { number, state, returned, changes } of (await library.corrections(id)).corrections)
+      if (state !== 'undone' && (returned ? 'return' : changes[0]?.op) === kind)
+        await library.correct(id, [{ op: 'undo', number }]);
+  }
+  /** Each with the versions to which it can be done now. */
+  const steps: Record<string, [() => Version[], (version: Version) => unknown]> = {
+    import: [() => (those('new').length === versions.length ? versions : []), add],
+    'new version': [() => (those('new').length < versions.length ? those('new') : []), add],
+    'import again': [() => those('removed'), add],
+    mask: [() => (hidden.has('mask') ? [] : intact('stored')), (version) => hide(version, 'mask')],
+    close: [() => (hidden.has('close') ? [] : intact('stored')), (version) => hide(version, 'close')],
+    undo: [
+      () => (damage || hidden.size === 0 ? [] : those('stored')),
+      async () => {
+        const op = chance.pick([...hidden]);
+        for (const version of those('stored', 'returned')) await undo(version, op);
+        hidden.delete(op);
+      },
+    ],
+    release: [() => intact('returned'), (version) => undo(version, 'return').then(() => states.set(version, 'stored'))],
+    remove: [
+      () => (damage || those('stored').length < 2 ? [] : those('stored')),
+      (version) => cli('remove', version.id, '--yes').then(() => states.set(version, 'removed')),
+    ],
+    damage: [
+      () => (damage || hidden.size === 0 ? [] : those('stored')),
+      (version) => {
+        const pattern = chance.pick([
+          `records/${version.id}/*`,
+          `text/${version.id}/*`,
+          `history/${version.id}/input.*`,
+        ]);
+        const files = fs
+          .globSync(pattern, { cwd: path.join(folder, 'store') })
+          .map((key) => path.join(folder, 'store', key));
+        const [file = ''] = files.sort((a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs);
+        damage = { version, file, bytes: fs.readFileSync(file) };
+        fs.rmSync(file);
+        if (chance.maybe(0.5)) fs.writeFileSync(file, '');
+      },
+    ],
+    restore: [
+      () => (damage ? [damage.version] : []),
+      () => {
+        if (damage) fs.writeFileSync(damage.file, damage.bytes);
+        damage = null;
+      },
+    ],
+  };
+
+  const done: string[] = [];
+  while (done.length < stepsPerSequence) {
+    const possible = Object.entries(steps).filter(([, [targets]]) => targets().length > 0);
+    const untried = possible.filter(([name]) => !done.includes(name));
+    const [name, [targets, act]] = chance.pick(untried.length > 0 ? untried : possible);
+    await act(chance.pick(targets()));
+    done.push(name);
+    const forbidden = [
+      ...Array.from(hidden, (op) => secrets[op]),
+      ...those('removed', 'returned').map(({ word }) => word),
+    ];
+    const open = ['varnished', ...Object.values(secrets).filter((word) => !forbidden.includes(word))];
+    // The first way out does the inheriting for all, so each must get its turn.
+    const first = chance.int(0, waysOut.length - 1);
+    for (const way of [...waysOut.slice(first), ...waysOut.slice(0, first)]) {
+      const context = `${way.name}, after ${done.join(', ')}`;
+      // A server may take a few seconds to show new text, but none to hide it.
+      for (const deadline = Date.now() + 15_000; ; await setTimeout(500)) {
+        const text = await way.ask(outlets).catch((error: Error) => `Refused: ${error.message}`);
+        expect(
+          forbidden.filter((word) => text.includes(word)),
+          `hidden text in ${context}`,
+        ).toEqual([]);
+        const isComplete = way.isPartial ? !text.startsWith('Refused') : open.every((word) => text.includes(word));
+        if (damage || isComplete) break;
+        if (Date.now() > deadline) expect.fail(`open text is missing in ${context}: ${text.slice(0, 400)}`);
+      }
+    }
+  }
+  expect(new Set(done)).toEqual(new Set(Object.keys(steps)));
+});

@@ -1,0 +1,176 @@
+// Every way by which text leaves a store for the public or for a model. architecture/boundary.test.ts makes a new one join.
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { Archive } from '../../index.ts';
+
+/** A store with everything that can be asked about it. Each call rejects if the product refuses. */
+export interface Outlets {
+  readonly folder: string;
+  readonly ids: readonly string[];
+  readonly library: Archive;
+  readonly model: { readonly url: string; readonly received: { readonly text: string }[] };
+  /** What the readers of the feed have collected, and their cursors. */
+  readonly readers: Record<'feed' | 'export', { cursor: string; readonly documents: Map<string, string> }>;
+  cli(...args: string[]): Promise<string>;
+  /** Empty for a document that is not found. With a body, it is a POST. */
+  http(scope: 'public' | 'review', route: string, body?: object): Promise<string>;
+  mcp(tool: string, values: object): Promise<unknown>;
+  /** Pushes, and returns all that the index holds. */
+  push(): Promise<string>;
+}
+
+interface WayOut {
+  readonly name: string;
+  /** The source files that ask the boundary, or take its result, for this way. */
+  readonly files: readonly string[];
+  /** It may stop before it has shown every document. */
+  readonly isPartial?: true;
+  ask(outlets: Outlets): Promise<string>;
+}
+
+const query = 'letter OR varnished OR lengthsman';
+
+function textBelow(folder: string): string {
+  const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
+  return entries
+    .map((each) => (each.isFile() ? fs.readFileSync(path.join(each.parentPath, each.name), 'utf8') : ''))
+    .join();
+}
+
+const eachDocument = async ({ ids, http }: Outlets, scope: 'public' | 'review', route: string): Promise<string> =>
+  (await Array.fromAsync(ids, (id) => http(scope, `documents/${id}/${route}`).catch(String))).join();
+
+export const waysOut: readonly WayOut[] = [
+  {
+    name: 'export of pages',
+    files: [
+      'apps/cli/commands/export/export.ts',
+      'exports/export.ts',
+      'exports/format.ts',
+      'exports/page/page-files.ts',
+      'exports/pdf/pdf-files.ts',
+    ],
+    async ask({ cli, folder }) {
+      await cli('export', '--to', 'page', '--public', '--out', path.join(folder, 'pages'));
+      return textBelow(path.join(folder, 'pages'));
+    },
+  },
+  {
+    name: 'incremental export',
+    files: ['exports/selection/documents.ts'],
+    async ask({ cli, folder, readers: { export: reader } }) {
+      const out = path.join(folder, 'changes');
+      const summary = await cli('export', '--to', 'opensearch', '--since', reader.cursor, '--out', out, '--json');
+      reader.cursor = JSON.parse(summary).cursor;
+      for (const [, op, id = '', rest = ''] of textBelow(out).matchAll(
+        /\{"(index|delete)":.*"_id":"(\w+)".*\n(?=(.*))/g,
+      ))
+        reader.documents.set(id, op === 'index' ? rest : '');
+      return [...reader.documents.values()].join();
+    },
+  },
+  {
+    name: 'website',
+    files: [
+      'apps/cli/commands/export/publish.ts',
+      'apps/library/host/publish.ts',
+      'exports/site/documents/selection.ts',
+      'exports/site/documents/sources.ts',
+      'exports/site/documents/update.ts',
+      'exports/site/pdfs.ts',
+    ],
+    async ask({ library, folder }) {
+      await library.publish(path.join(folder, 'site'), { unreviewed: true, pdf: false });
+      return textBelow(path.join(folder, 'site'));
+    },
+  },
+  {
+    name: 'search index',
+    files: ['apps/cli/commands/export/push.ts', 'exports/push/push.ts', 'exports/push/updates.ts'],
+    ask: ({ push }) => push(),
+  },
+  {
+    name: 'search command',
+    files: ['apps/cli/catalogue-access.ts'],
+    ask: ({ cli }) => cli('search', query, '--public', '--all-versions', '--json'),
+  },
+  {
+    name: 'library search',
+    files: ['apps/library/host/read.ts'],
+    ask: async ({ library }) => JSON.stringify(await library.search(query, { public: true })),
+  },
+  {
+    name: 'MCP',
+    files: ['apps/mcp/archive.ts'],
+    ask: async ({ mcp }) =>
+      JSON.stringify(await mcp('sql', { sql: 'SELECT text FROM sections UNION SELECT text FROM decisions' })),
+  },
+  {
+    name: 'record route',
+    files: ['apps/server/routes/documents.ts'],
+    ask: (outlets) => eachDocument(outlets, 'public', 'record'),
+  },
+  {
+    name: 'catalogue routes',
+    files: [
+      'apps/server/catalogue/archive-routes.ts',
+      'apps/server/catalogue/search-routes.ts',
+      'apps/server/catalogue/live-catalogue.ts',
+      'apps/server/catalogue/public-catalogue.ts',
+    ],
+    ask: ({ http }) => http('public', `search?q=${encodeURIComponent(query)}`),
+  },
+  {
+    name: 'change feed',
+    files: [
+      'apps/server/routes/changes.ts',
+      'exports/changes/feed.ts',
+      'exports/changes/public-changes.ts',
+      'exports/changes/update.ts',
+    ],
+    async ask({ http, readers: { feed } }) {
+      const { changes, cursor } = JSON.parse(await http('public', `changes?since=${feed.cursor}`));
+      for (const { op, document } of changes)
+        feed.documents.set(document, op === 'delete' ? '' : await http('public', `documents/${document}/record`));
+      feed.cursor = cursor;
+      return [...feed.documents.values()].join();
+    },
+  },
+  {
+    name: 'preview in the app',
+    files: ['apps/server/routes/corrections.ts', 'apps/server/publishing/documents.ts'],
+    ask: (outlets) => eachDocument(outlets, 'review', 'public-view'),
+  },
+  {
+    name: 'website built by the server',
+    files: ['apps/server/publishing/builds.ts', 'apps/server/publishing/child.ts'],
+    // It has cleared documents only.
+    isPartial: true,
+    async ask({ http, folder }) {
+      await http('review', 'builds', { kind: 'site', settings: { pdf: false } });
+      let status = '"running"';
+      while (status.includes('"running"')) status = await setTimeout(200).then(() => http('review', 'builds'));
+      if (!status.includes('"state":"done"')) throw new Error(status);
+      return textBelow(path.join(folder, 'built'));
+    },
+  },
+  {
+    name: 'model request of a server or worker',
+    files: ['apps/cli/assist/worker.ts', 'apps/server/model/routes.ts', 'apps/server/model/service.ts'],
+    ask: (outlets) => eachDocument(outlets, 'review', 'assist'),
+  },
+  {
+    name: 'model request of a command or program',
+    files: ['assist/endpoint/sender.ts', 'assist/runs/local.ts', 'assist/runs/run.ts'],
+    // The model refuses, which ends the run after a few documents.
+    isPartial: true,
+    async ask({ library, model }) {
+      await library.assist({ model: 'any', modelUrl: model.url, modelReads: 'all', jobs: 1 }).catch(() => undefined);
+      return model.received
+        .splice(0)
+        .map(({ text }) => text)
+        .join();
+    },
+  },
+];
