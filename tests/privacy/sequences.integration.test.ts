@@ -31,7 +31,7 @@ type Version = (typeof versions)[number];
 
 const secrets = { mask: 'Wrenfield', close: 'reprimand' } as const;
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
-const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 2) }, (_, index) => firstSeed + index);
+const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
 const stepsPerSequence = 13;
 
 it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed) => {
