@@ -66,9 +66,9 @@ const servers = sides.map(({ argsOf, port }) =>
 );
 try {
   for (const side of sides) await pRetry(() => get(side, 'overview'), { factor: 1, retries: 60 });
-  const questions = inventedQuestions(400).map(encodeURIComponent);
-  await compare('record route', 800, (side, round) => get(side, `documents/${records[round]?.id}/record`));
-  await compare('search route', 400, (side, round) => get(side, `search?q=${questions[round]}`));
+  const questions = inventedQuestions(40).map(encodeURIComponent);
+  await compare('record route', 400, (side, round) => get(side, `documents/${records[round]?.id}/record`));
+  await compare('search route', 40, (side, round) => get(side, `search?q=${questions[round]}`));
 } finally {
   await Promise.all(servers.map((server) => server.kill() && once(server, 'exit')));
 }

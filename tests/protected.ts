@@ -9,7 +9,6 @@ export async function assumeProtected(
   store: Store,
   more: Record<string, { version: string }> = {},
 ): Promise<ProtectedStore> {
-  await requireAppliedMasks(store);
   const entries = await Array.fromAsync(listDocuments(store), ({ id, fileId, record }) => [
     id,
     { file: fileId, version: record?.version ?? null, fingerprint: '' },
@@ -19,5 +18,5 @@ export async function assumeProtected(
 
 export const withBoundary = (store: Store): { store: Store; protect: Protect } => ({
   store,
-  protect: () => assumeProtected(store),
+  protect: () => requireAppliedMasks(store).then(() => assumeProtected(store)),
 });

@@ -131,7 +131,10 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
         ).toEqual([]);
         const isComplete = way.isPartial ? !text.startsWith('Refused') : open.every((word) => text.includes(word));
         if (damage || isComplete) break;
-        if (Date.now() > deadline) expect.fail(`open text is missing in ${context}: ${text.slice(0, 400)}`);
+        if (Date.now() < deadline) continue;
+        // The sequence goes on, because a leak is the more important finding.
+        expect.soft(isComplete, `open text in ${context}: ${text.slice(0, 400)}`).toBe(true);
+        break;
       }
     }
   }

@@ -11,7 +11,7 @@ import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { Item, MinutesRecord, Review } from '../../../schemas/record.ts';
 import { hashesBelow } from '../../apps/command.ts';
 import { decision, inventedRecord, item, person, type Said, section } from '../../catalogue/invented.ts';
-import { assumeProtected } from '../../protected.ts';
+import { withBoundary } from '../../protected.ts';
 import { emptyFolder } from '../exporting.ts';
 
 export const review = (more: Partial<Review> = {}): Review => ({
@@ -68,7 +68,7 @@ export async function publish(
     signal: new AbortController().signal,
     startStep: () => () => undefined,
   };
-  return publishSite({ ...run, ...more, store: await assumeProtected(store) }, out, { pdf: false, ...options });
+  return publishSite({ ...run, ...more, store: await withBoundary(store).protect() }, out, { pdf: false, ...options });
 }
 
 /** The files of a first run in a new folder. */
