@@ -7,6 +7,7 @@ import path from 'node:path';
 import type { Sample } from '../evaluation/calibration/fit.ts';
 import { calibrationReport } from '../evaluation/calibration/report.ts';
 import { compareRecord } from '../evaluation/comparison.ts';
+import { withoutConsentEntries } from '../evaluation/consent-entries.ts';
 import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
 import { sum, type Tallies } from '../evaluation/tally.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
@@ -54,7 +55,9 @@ async function report(options: Options, reader: PageReader): Promise<string> {
   const samples: Sample[] = [];
   const tagged: (Sample & { labels: string })[] = [];
   for await (const { set, gold, pages, labels = '' } of labelledMinutes(options, reader)) {
-    const record = recordOf(await extractDraft(pages, network), table);
+    const whole = recordOf(await extractDraft(pages, network), table);
+    // The gold of these sets was labelled without consent entries.
+    const record = set in validationSets || set in regressionSets ? withoutConsentEntries(whole, gold) : whole;
     const sample = { set, gold, record, labels, organisation: '', weight: 0 };
     tagged.push(sample);
     samples.push(sample);

@@ -6,7 +6,7 @@ import { coverageOf } from '../assemble/consent.ts';
 import type { Draft } from '../assemble/draft.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
-import { decidesTogether, headsConsentList, namesConsentList } from '../parse/items/consent.ts';
+import { decidesTogether, headsConsentList, listsNothing, namesConsentList } from '../parse/items/consent.ts';
 import { itemsByName } from '../parse/items/item-references.ts';
 import { fold } from '../text/folding.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
@@ -56,7 +56,11 @@ export function consentMotionsIn(draft: Draft): ConsentMotion[] {
     if (ids.length < 2 || hasPhrase(resultMatchers(segmented.lexicon).arranging, wording)) return [];
     const isFree = (each: Item): boolean => !lists.some(({ head }) => head === each || head.id === each.parent);
     const { named } = coverageOf(wording, item, items, segmented.lexicon);
-    return { ...motion, home: item, covered: named.filter((each) => ids.includes(each.id) && isFree(each)) };
+    return {
+      ...motion,
+      home: item,
+      covered: named.filter((each) => ids.includes(each.id) && isFree(each) && isMatter(each, draft)),
+    };
   });
   return [...onRanges, ...onLists];
 }
@@ -74,9 +78,15 @@ function listsIn(draft: Draft): List[] {
       children.every((each) => each.number && (each === children.at(-1) || each.decisions.length === 0));
     const texts = isOpen ? [...head.decisions, ...(children.at(-1)?.decisions ?? [])] : [];
     return texts.some(({ text }) => decidesTogether(fold(text), segmented.lexicon))
-      ? { head, entries: children, draft }
+      ? { head, entries: children.filter((each) => isMatter(each, draft)), draft }
       : [];
   });
+}
+
+/** Neither a heading over further items, nor one with "None" below it. */
+function isMatter({ id, title, sections }: Item, { items, segmented: { lexicon } }: Draft): boolean {
+  const texts = [title, ...sections.slice(0, 1).map(({ text }) => text.split('\n', 1).join())];
+  return !items.some(({ parent }) => parent === id) && !texts.some((text) => listsNothing(fold(text), lexicon));
 }
 
 function motionsOn(list: List, motions: readonly Motion[]): ConsentMotion[] {

@@ -5,9 +5,17 @@ import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { consentEntryRule } from '../assemble/consent.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import { decisionMatchers } from '../parse/decisions/matchers.ts';
+import { outcomeIn } from '../parse/decisions/outcome.ts';
+import { resultMatchers } from '../parse/decisions/rulings.ts';
+import { wordCount } from '../text/characters.ts';
+import { hasPhrase, startsWithPhrase } from '../text/phrases/matcher.ts';
 import { sentencesIn } from '../text/sentences.ts';
-import type { Span } from '../text/span.ts';
+import { type Span, sliceOf } from '../text/span.ts';
 import { consentMotionsIn } from './consent-motions.ts';
+
+/** Words of a paragraph that describes an entry. */
+const minDescriptionWords = 6;
 
 /** The decision of an entry has the entry's own words, and the outcome of the motion. An amended list amends no entry. */
 export function entryDecision({ start, end }: Span, motion: DecisionAnnotation): DecisionAnnotation {
@@ -47,7 +55,7 @@ export function withConsentDecisions(input: Annotated): Annotated {
   return { ...input, annotations: [...placed, ...added] };
 }
 
-/** Its text is the title with the rest of its sentence, and its operative text is what is recommended below it. */
+/** Its text is the title with the rest of its sentence, and its operative text is what is recommended or described below it. */
 function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draft): DecisionAnnotation[] {
   const { layout, lexicon, items } = segmented;
   const segment = items[entry.order - 1];
@@ -56,9 +64,38 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draf
   const limit = motion.start > title.start ? Math.min(body.end, motion.start) : body.end;
   const paragraphEnd = (span: Span): number => Math.min(limit, spansIn(layout.blocks, span).at(-1)?.end ?? span.end);
   const rest = sentencesIn(layout.text, { start: body.start, end: Math.max(body.start, paragraphEnd(title)) }, lexicon);
-  const operative = sections
-    .filter(({ role, body: { start } }) => role === 'recommendation' && start < limit)
-    .map(({ body: { start } }) => ({ start, end: paragraphEnd({ start, end: start + 1 }) }));
+  const recommended = sections.filter(({ role, body: { start } }) => role === 'recommendation' && start < limit);
+  const described =
+    rest.length > 0
+      ? []
+      : sections
+          .slice(0, 1)
+          .filter(
+            ({ role, body: { start } }) =>
+              role !== 'attachments' &&
+              describesMatter({ start, end: paragraphEnd({ start, end: start + 1 }) }, entry, segmented),
+          );
+  const operative = (recommended.length > 0 ? recommended : described).map(({ body: { start } }) => ({
+    start,
+    end: paragraphEnd({ start, end: start + 1 }),
+  }));
   const words = hull([title, ...rest.slice(0, 1)]);
-  return [{ ...entryDecision(words, motion), operative, rule: consentEntryRule, reason: 'consentMotion' }];
+  const own = entryDecision(words, motion);
+  // Adopting "Receive and file the report" only takes note of it.
+  const verb = startsWithPhrase(decisionMatchers(lexicon).outcomes, sliceOf(segmented.folded, operative[0] ?? title));
+  const isNoted =
+    own.outcome === 'adopted' &&
+    verb?.meaning === 'noted' &&
+    outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
+  return [{ ...own, ...(isNoted && { outcome: 'noted' }), operative, rule: consentEntryRule, reason: 'consentMotion' }];
+}
+
+/** A paragraph that says more than the title, and reports no speech or event. */
+function describesMatter(span: Span, { title }: Item, { folded, lexicon }: Draft['segmented']): boolean {
+  const words = sliceOf(folded, span);
+  const { past, pulled } = resultMatchers(lexicon);
+  const isTold = [past, pulled, decisionMatchers(lexicon).reported].some((each) => hasPhrase(each, words));
+  return (
+    !isTold && /^\p{L}{2}|^\p{L} /u.test(words) && wordCount(words) >= Math.max(minDescriptionWords, wordCount(title))
+  );
 }

@@ -1,6 +1,7 @@
 # Portuguese: details of decisions. Keys: extractors/languages/word-lists/detail-words.ts.
 recommendations: [parecer, recomendação, recomendações,
-  '(nos termos|de acordo com|conforme) [d]a (proposta|informação)', conforme proposto, proposta de deliberação]
+  '(nos termos|de acordo com|conforme) [d]a (proposta|informação)', conforme proposto, com o proposto,
+  proposta de deliberação]
 motions: [proposta, moção, requerimento, emenda]
 following: [seguinte*, abaixo]
 preceding: [acima, supra]

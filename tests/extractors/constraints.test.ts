@@ -36,8 +36,8 @@ it('names the constraints that changed or dropped a reading, and no others', () 
     agreement: 0,
   }));
   const text = explainMeeting({ candidates }, annotated, 'board.pdf');
-  expect(text).toMatch(/unused +"The roof is repaired\." +decided by dropsFirst$/mu);
-  expect(text).toMatch(/stands +"The fence can wait\." +outcome postponed; decided by postpones$/mu);
+  expect(text).toMatch(/unused +"The roof is repaired\." +network 0\.90; decided by dropsFirst$/mu);
+  expect(text).toMatch(/stands +"The fence can wait\." +outcome postponed; network 0\.90; decided by postpones$/mu);
 });
 
 it.each([

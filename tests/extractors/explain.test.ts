@@ -51,8 +51,8 @@ describe('an explanation', () => {
   it('shows overruled, standing and rejected candidates in page order, with the runner-up', () => {
     expect(decisionLines(explained(tagged, [candidate(fence, 0.99), candidate(paint, 0.04)]))).toEqual([
       expect.stringMatching(/^p\. 1 rules \S+ overruled by tagger ".*roof be repaired\." outcome adopted$/),
-      `p. 2 tagger 0.99 stands "${fence}" outcome postponed (0.70, then rejected 0.30)`,
-      `p. 2 tagger 0.04 rejected "${paint}" outcome postponed (0.70, then rejected 0.30)`,
+      `p. 2 tagger 0.99 stands "${fence}" outcome postponed (0.70, then rejected 0.30); network 0.00`,
+      `p. 2 tagger 0.04 rejected "${paint}" outcome postponed (0.70, then rejected 0.30); network 0.00`,
     ]);
   });
 

@@ -9,6 +9,7 @@ import { secondaryFactOf, withSecondaryChange } from '../../assemble/secondary-f
 import { evidenceOf } from '../../layout/evidence.ts';
 import { isInRange, positionAt } from '../../meetings/position.ts';
 import { withSource } from '../contribution.ts';
+import { withCorrectedEntries } from './consent.ts';
 import { type Batch, editAnnotations } from './edits.ts';
 import { fieldAnnotations } from './fields.ts';
 import { type Located, locate } from './locate.ts';
@@ -59,7 +60,7 @@ export function withCorrections(
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
   const changes = batches.flatMap((batch) => batch.changes);
-  return withSource(draft.input, 'correction', [], {
+  return withSource(withCorrectedEntries(before, draft), 'correction', [], {
     issues,
     corrections: { changes, secondary, access, dismissals, unanchored, status },
   });

@@ -68,6 +68,9 @@ function personal(names: readonly Name[], sentence: Span, place: Place): Name[] 
     if (followsArticle(name, place) || isParty(name.text, place) || (isObject(name) && (i > 0 || !isFull(name))))
       return false;
     if (isFull(name)) return true;
+    // "Valg af dirigent: Alma"
+    if (place.decision.outcome === 'elected' && place.decision.text.replace(/\.$/u, '') === name.text)
+      return officeCues(place.segment.title, place).length > 0;
     const [previous, next] = [names[i - 1], names[i + 1]];
     const isListed =
       (previous && !isObject(previous) && areListed(previous, name, place)) || (next && areListed(name, next, place));

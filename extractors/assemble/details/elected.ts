@@ -72,7 +72,8 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
 }
 
 /** The words of an election also stand beside movers, places and committees, which the tagger tells from the elected. */
-function isConfirmed({ name }: Candidate, { candidates, context }: Place): boolean {
+function isConfirmed({ name }: Candidate, { candidates, context, decision }: Place): boolean {
+  if (decision.outcome === 'elected' && decision.text === name.text) return true;
   const min = minProbability[context.personId(name.text) === null ? 'other' : 'attendee'];
   return (
     candidates?.some((each) => each.role === 'elected' && each.probability >= min && overlap(each, name) > 0) ?? true

@@ -21,6 +21,8 @@ const maxBareWords = 3;
 const maxPointingWords = 14;
 /** Words of a line that names a matter. */
 const lineWords = { min: 2, max: 30 } as const;
+/** Words of an applicant's name and address. */
+const maxSponsorWords = 22;
 /** Words from which a title states a proposal, and not only a topic. Fewer will do if it ends like a sentence. */
 const proposalWords = { sentence: 5, other: 10 } as const;
 
@@ -75,8 +77,12 @@ function descriptionOf(place: Place): Span | undefined {
   const end = Math.min(...item.decisions.map((each) => factSpan(each).start));
   const paragraphs = paragraphsOf(place, { start: (proposal ?? segment.body).start, end });
   const [sentence] = sentencesOf(place, paragraphs.filter((each) => !isNoMatter(each, place)).slice(0, 1));
+  // The description may share a paragraph with the applicant, and what follows is then a comment.
+  const isMerged = paragraphs.some(
+    (each) => each.end < (sentence?.start ?? 0) && wordsIn(place, each) > maxSponsorWords,
+  );
   const tells = [resultMatchers(lexicon).past, decisionMatchers(lexicon).reported, detailWords(lexicon).moving];
-  if (!sentence || wordsIn(place, sentence) < lineWords.min) return undefined;
+  if (!sentence || isMerged || wordsIn(place, sentence) < lineWords.min) return undefined;
   const opensWithPerson = listParts(segmented.layout.text, sentence, lexicon).some(
     (part) => part.kind === 'person' && part.person.titles.length > 0,
   );
@@ -87,13 +93,17 @@ function descriptionOf(place: Place): Span | undefined {
 function lineAbove(place: Place): Span | undefined {
   const { segment, item, segmented, passages } = place;
   const { text } = segmented.layout;
-  const line = paragraphsOf(place, surroundings(place).before).at(-1);
+  const lines = paragraphsOf(place, surroundings(place).before);
+  const last = lines.at(-1);
+  // A file number in brackets may have a line of its own.
+  const line = last && text[last.start] === '(' ? hull(lines.slice(-2)) : last;
   if (!line || !/^[\t\n]$/u.test(text.slice(line.end, hull(passages).start))) return undefined;
   const words = wordsIn(place, line);
   const fields = segment.sections.flatMap(({ role, heading, body }) =>
     role === 'attachments' ? body : (heading ?? []),
   );
   const isName =
+    /\p{L}{2}/u.test(sliceOf(text, line)) &&
     words >= lineWords.min &&
     words <= lineWords.max &&
     !/^\p{Ll}|[.:;,!?]$/u.test(sliceOf(text, line)) &&

@@ -2,6 +2,7 @@
 import { textKey } from '../../annotations/quotes.ts';
 import { firstOffset, hull, sharedLength } from '../../annotations/spans.ts';
 import type { SectionSegment } from '../../outline/model.ts';
+import { namesSponsor } from '../../parse/items/sponsors.ts';
 import type { Span } from '../../text/span.ts';
 import { namesIn } from './names.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from './place.ts';
@@ -41,13 +42,15 @@ export function sectionOf(reference: Reference, place: Place): SectionSegment | 
   const { reasons, amendments } = detailWords(segmented.lexicon);
   const attachments = item.attachments.flatMap(({ evidence }) => evidence.slice(0, 1));
   const sections = (role: SectionSegment['role']): SectionSegment[] =>
-    segment.sections.filter(
-      ({ role: own, heading, body }, i) =>
-        own === role &&
-        wordsIn(place, body) > 0 &&
-        !(heading && hasCue(reasons, segmented.folded, heading)) &&
-        !(segment.sections[i - 1]?.role === 'attachments' && sharedLength([body], attachments) > 0),
-    );
+    segment.sections
+      .map((each, i) => belowSponsor(each, segment.sections[i + 1], place))
+      .filter(
+        ({ role: own, heading, body }, i) =>
+          own === role &&
+          wordsIn(place, body) > 0 &&
+          !(heading && hasCue(reasons, segmented.folded, heading)) &&
+          !(segment.sections[i - 1]?.role === 'attachments' && sharedLength([body], attachments) > 0),
+      );
   const [recommendations, proposals] = [sections('recommendation'), sections('proposal')];
   const nearest = (list: SectionSegment[]): SectionSegment | undefined =>
     list.findLast(({ body }) => body.start < firstOffset(passages)) ?? list.at(-1);
@@ -69,6 +72,13 @@ export function sectionOf(reference: Reference, place: Place): SectionSegment | 
   return isSingle && wording && wording.end - wording.start <= maxProposalLength
     ? { ...proposal, body: wording }
     : undefined;
+}
+
+/** "Proposal⏎Presenter: Ada Quill⏎…" */
+function belowSponsor(section: SectionSegment, below: SectionSegment | undefined, place: Place): SectionSegment {
+  const body = wordsIn(place, section.body) === 0 && below?.heading ? hull([below.heading, below.body]) : section.body;
+  const [first, next] = namesSponsor(body, place.segmented) ? paragraphsOf(place, body) : [];
+  return first && next ? { ...section, body: { ...body, start: next.start } } : section;
 }
 
 /** No other decision is printed between the section and this one. */

@@ -36,12 +36,20 @@ export function referencedItems<T extends Numbered>(folded: string, items: reado
     found.add(from);
     next.lastIndex = match.index + match[0].length;
     for (let more = next.exec(folded); more; more = next.exec(folded)) {
-      const to = indexOf(more[2] ?? '', items);
+      const last = indexOf(more[2] ?? '', items);
+      const to = last < 0 && more[1] && from >= 0 ? rangeEnd(from, Number(more[2]), items) : last;
       for (let i = more[1] && from >= 0 ? from : to; i <= to; i++) found.add(i);
       from = to;
     }
   }
   return items.filter((_, i) => found.has(i));
+}
+
+/** The last item of a range whose own heading was not found. */
+function rangeEnd(from: number, last: number, items: readonly Numbered[]): number {
+  const numbers = items.map(({ number }) => Number(number));
+  const after = numbers.findIndex((each, i) => i > from && !(each <= last && each > (numbers[i - 1] ?? 0)));
+  return (after < 0 ? items.length : after) - 1;
 }
 
 /** "4b" is the item with that number, or else sub-item "b". */

@@ -1,27 +1,33 @@
-// Drops an adoption or election that the network only guesses.
+// Drops an adoption that the network only guesses.
 
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isFormal, isWon, itemAround, votesOn } from './context.ts';
+import { type Decision, type DecisionContext, isMoved, itemAround, reportedOutcome, votesOn } from './context.ts';
 import { carried } from './outcomes.ts';
 
 /** The probability from which the network alone may call a plain statement an adoption. */
 const minUngrounded = 0.7;
+/** A body acts only by motion if so many of its decisions, and this share of them, are moved and voted on. */
+const byMotion = { motions: 4, share: 0.6 } as const;
 /** Below this joint probability of a decision and its outcome, a noting or an unknown outcome needs grounds too. */
 const minGuess = 0.4;
 
 /** "The papers were sent with the notice.": a doubtful adoption needs a word that decides or orders, a vote or a label. */
 export function adoptionHasGrounds(decisions: readonly Decision[], context: DecisionContext): readonly Decision[] {
   const { segmented } = context.rules;
-  const stated = decisions.filter((_, i) => !isOnlyNames(decisions, i, context));
-  if (context.isAdapted || eraOf(context.rules) === 'old') return stated;
+  if (context.isAdapted || eraOf(context.rules) === 'old') return decisions;
   const { formal, soft } = decisionMatchers(segmented.lexicon);
-  return stated.filter((decision) => {
+  const voted = new Set(decisions.filter((each, i) => votesOn(each, decisions[i + 1], context).length > 0));
+  const motions = [...voted].filter((each) => isMoved(hull(spansIn(segmented.layout.blocks, each)), segmented));
+  const prose = decisions.filter((each) => !isResultLine(each, segmented));
+  const actsByMotion = motions.length >= Math.max(byMotion.motions, byMotion.share * prose.length);
+  return decisions.filter((decision) => {
+    if (actsByMotion && !voted.has(decision) && isOnlyProposed(decision, motions, context)) return false;
     const { outcome, candidate, confidence } = decision;
     if (candidate?.verdict || confidence >= minUngrounded) return true;
     const isGuess = confidence * Math.max(...(candidate?.values.outcome ?? [1])) < minGuess;
@@ -37,13 +43,15 @@ export function adoptionHasGrounds(decisions: readonly Decision[], context: Deci
   });
 }
 
-/** Names alone look like an election. With an office, below the item's labelled decision, they are a signature. */
-function isOnlyNames(decisions: readonly Decision[], i: number, context: DecisionContext): boolean {
-  const [decision, { segmented }] = [decisions[i], context.rules];
-  if (decision?.outcome !== 'elected' || decision.candidate?.verdict) return false;
-  const [item, votes] = [itemAround(decision, context), votesOn(decision, decisions[i + 1], context)];
-  const [texts, all] = [[decision, ...votes], spansIn(decisions, item)];
-  if (outcomeIn(segmented, texts) || hasGrounds('elected', spansIn(context.headings, item), segmented)) return false;
-  if (votes.length === 0 && all.some(isFormal)) return true;
-  return !hasGrounds('elected', texts, segmented) && (!votes.some(isWon) || all.length > 1);
+/** Without a vote, "Reappoint Ada Quill" is a proposal, which a motion in its item may then adopt. */
+function isOnlyProposed(decision: Decision, motions: readonly Decision[], context: DecisionContext): boolean {
+  const { segmented } = context.rules;
+  if (!carried.has(decision.outcome) || isResultLine(decision, segmented)) return false;
+  const item = itemAround(decision, context);
+  const paragraph = hull(spansIn(segmented.layout.blocks, decision));
+  const { rule } = decision.candidate?.verdict ?? {};
+  if (rule || isMoved(paragraph, segmented)) return false;
+  return (
+    !reportedOutcome(decision, segmented) && (spansIn(motions, item).length > 0 || !outcomeIn(segmented, [decision]))
+  );
 }

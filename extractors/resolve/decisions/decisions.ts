@@ -3,7 +3,7 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
-import { historyConvention } from '../regions/admission.ts';
+import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
 import { type DecisionContext, withinItems } from './context.ts';
 import {
@@ -19,9 +19,8 @@ import {
 } from './extents.ts';
 import {
   itemHasVerdict,
-  labelHasDecision,
+  labelConvention,
   lostMotionCounts,
-  movedTitleIsDecided,
   ownResolutionCounts,
   votedMotionCounts,
   voteImpliesDecision,
@@ -29,7 +28,7 @@ import {
 import { withOperative } from './operative.ts';
 import { decisionAt } from './outcomes.ts';
 import { failedUndoingChangesNothing } from './reconsideration.ts';
-import { lostDelayIsNoDelay, motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
+import { motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
 import { allSettled } from './settle.ts';
 import {
@@ -37,7 +36,6 @@ import {
   openTextIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,
-  speechIsNotDecided,
 } from './undecided.ts';
 
 export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContext> = {
@@ -45,16 +43,13 @@ export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContex
   lostMotionCounts,
   recommendationIsNotDecided,
   reportIsNotDecided,
-  speechIsNotDecided,
   openTextIsNotDecided,
   adoptionHasGrounds,
   amendmentIsPartOfMotion,
-  labelHasDecision,
   itemHasVerdict,
   ownResolutionCounts,
   votedMotionCounts,
   voteImpliesDecision,
-  movedTitleIsDecided,
   // Where it starts and ends
   rulesGiveEdges,
   coversSentences,
@@ -64,7 +59,7 @@ export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContex
   labelJoins,
   resultHasSubject,
   rowHasVerdict,
-  lostDelayIsNoDelay,
+  // One decision for each motion
   resultIsStatedOnce,
   motionIsDecidedOnce,
   tallyIsNoDecision,
@@ -79,6 +74,7 @@ const binding = ['endsWithItem', 'lostMotionCounts', 'onlyWinningOptionIsAdopted
 /** The constraints that a profile may waive. */
 export const decisionConventions: readonly string[] = [
   historyConvention,
+  labelConvention,
   ...Object.keys(decisionConstraints).filter((name) => !binding.includes(name)),
 ];
 
@@ -87,6 +83,13 @@ export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnot
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   // Even if it is waived, `labelJoins` joins the passages that the profile itself marks as one decision.
   const waived = decisionConventions.filter((name) => name !== 'labelJoins' && given.waived?.includes(name));
-  const { facts, dropped } = constrained(proposed, decisionConstraints, context, waived, allSettled);
+  // The text of another meeting must be cut off before it can give an outcome.
+  const { facts, dropped } = constrained(
+    proposed,
+    { ...decisionConstraints, regionAdmits },
+    context,
+    waived,
+    allSettled,
+  );
   return { facts: withOperative(facts, context.headings, context), dropped };
 }

@@ -12,7 +12,7 @@ import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
 import { decisionAt } from './outcomes.ts';
 
@@ -24,8 +24,6 @@ const surelyTouched = 0.55;
 const structural = 0.6;
 /** From this confidence, a won vote implies a likely decision even if no parser can read it. */
 const sureVote = 0.7;
-/** Characters of a motion that may follow the part of it that is read as a heading. */
-const maxMotionRest = 200;
 
 /** "Ek moved to sell the boat. The motion was lost." */
 export function lostMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
@@ -43,8 +41,10 @@ export function lostMotionCounts(decisions: readonly Decision[], context: Decisi
   return [...decisions, ...added.map((each) => decisionAt(each, context.rules.segmented))];
 }
 
-/** "Decision: As proposed." in an item that has no other. */
-export function labelHasDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+/** The key by which a profile says that the text under a decision label need not be a decision. */
+export const labelConvention = 'labelHasDecision';
+
+function withLabelled(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
@@ -55,8 +55,9 @@ export function labelHasDecision(decisions: readonly Decision[], context: Decisi
   return withLikeliest(decisions, own, own, context);
 }
 
-/** An item without a decision has one in a last line such as "referred to the Finance Committee", or in "Valg af dirigent: Alma". */
-export function itemHasVerdict(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+/** An item without a decision has one under a label, in a line such as "referred to Finance", or in "Valg af dirigent: Alma". */
+export function itemHasVerdict(found: readonly Decision[], context: DecisionContext): Decision[] {
+  const decisions = context.waived?.includes(labelConvention) ? found : withLabelled(found, context).toSorted(byStart);
   const { segmented } = context.rules;
   const { layout, lexicon } = segmented;
   const added = context.headings.flatMap((heading): Decision[] => {
@@ -153,24 +154,6 @@ export function votedMotionCounts(decisions: readonly Decision[], context: Decis
     if (isMain && !lacksSubject(sliceOf(folded, best), lexicon)) found.push(decisionAt(best, segmented));
   }
   return found;
-}
-
-/** "12 Ek, Holm: That we buy a mower⏎for $900. Carried.": a motion that is printed as the heading is decided by its vote. */
-export function movedTitleIsDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { layout, folded, lexicon } = context.rules.segmented;
-  const added = context.headings.flatMap((heading): Decision[] => {
-    const opening = [...folded.slice(heading.start, heading.end).matchAll(/: (\p{L}{2,5}) /gu)].find(([, word = '']) =>
-      lexicon.language.general.that.includes(word),
-    );
-    const [vote] = opening ? spansIn(context.votes, itemAround(heading, context)) : [];
-    if (!opening || vote?.result !== 'pass' || vote.start < heading.end || vote.start - heading.end > maxMotionRest)
-      return [];
-    if (spansIn(decisions, hull([heading, vote])).length > 0) return [];
-    const motion = trimmed(layout.text, { start: heading.start + opening.index + 2, end: vote.start });
-    const outcome = outcomeIn(context.rules.segmented, [motion])?.outcome ?? 'adopted';
-    return [{ ...motion, source: vote.source, confidence: vote.confidence, role: 'decision', outcome }];
-  });
-  return [...decisions, ...added];
 }
 
 /** Adds the likeliest candidate, if possible one of the rules', to each item that has one of the `grounds` but no decision. */

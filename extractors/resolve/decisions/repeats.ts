@@ -14,7 +14,9 @@ import {
   type Decision,
   type DecisionContext,
   isAboutAnother,
+  isFormal,
   isMoved,
+  isWon,
   itemAround,
   reportedOutcome,
   votesOn,
@@ -47,6 +49,15 @@ export function motionIsDecidedOnce(decisions: readonly Decision[], context: Dec
   return joined(decisions, context, (motion, result) => {
     const gap = { start: motion.end, end: result.start };
     const votes = votesOn(hull([motion, result]), decisions[decisions.indexOf(result) + 1], context);
+    // "Ek moved to adopt the following resolution. Carried. … BE IT RESOLVED that …" prints the text of that motion.
+    const isVoted = votesOn(motion, result, context).some(isWon) && isMoved(motion, segmented);
+    const isText =
+      result.candidate?.verdict?.rule === 'decision-resolution' &&
+      !isMoved(result, segmented) &&
+      votes.every(({ end }) => end < result.start);
+    const namesPaper = lexicon.language.decisions.numberLabels.some((word) => textOf(motion).includes(` ${word} `));
+    if (isVoted && isText && namesPaper && !motion.operative)
+      return { ...motion, operative: passagesOf(result).map((span) => hull([span])) };
     if (gap.end - gap.start > maxDiscussion || resultsAmong(votes, context) > 1) return null;
     // "That by-law 12 be passed.⏎Read a third time and passed."
     const [reading] = cuesIn(detailWords(lexicon).readings, folded, result);
@@ -98,25 +109,30 @@ export function tallyIsNoDecision(decisions: readonly Decision[], context: Decis
   const { segmented, reading } = context.rules;
   return decisions.filter((decision, i) => {
     const previous = decisions[i - 1];
+    if (isOnlyNames(decisions, i, context)) return false;
     if (!previous || previous.start < itemAround(decision, context).start) return true;
     const vote = spansIn(context.votes, decision).find(
       (each) => sharedLength(passagesOf(each), [decision]) >= minCovered * (decision.end - decision.start),
     );
     if (!vote || outcomeIn(segmented, passagesOf(decision))) return true;
+    if (
+      !/\p{L}/u.test(sliceOf(segmented.folded, decision)) &&
+      votesOn(previous, decision, context).every((each) => each === vote)
+    )
+      return false;
     const { ballots, result } = factsIn([decision], { segmented, context: reading.context });
     const hasOwnVote = Boolean(vote.result) && votesOn(previous, decision, context).some((each) => each !== vote);
     return result !== null || (vote.ballots ?? ballots).length === 0 || hasOwnVote;
   });
 }
 
-/** "Ek moved to defer it. … The motion to defer was lost.": the motion alone postpones nothing. */
-export function lostDelayIsNoDelay(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { segmented } = context.rules;
-  return decisions.filter((each, i) => {
-    const next = decisions[i + 1];
-    if (each.outcome !== 'postponed' || next?.outcome !== 'rejected') return true;
-    const isWon = reportedOutcome(each, segmented) || votesOn(each, next, context).some((v) => v.result === 'pass');
-    const isLost = next.start < itemAround(each, context).end && hasGrounds('postponed', [next], segmented);
-    return isWon || !isLost || !isMoved(each, segmented);
-  });
+/** Names alone look like an election. With an office, below the item's labelled decision, they are a signature. */
+function isOnlyNames(decisions: readonly Decision[], i: number, context: DecisionContext): boolean {
+  const [decision, { segmented }] = [decisions[i], context.rules];
+  if (decision?.outcome !== 'elected' || !decision.candidate || decision.candidate.verdict) return false;
+  const [item, votes] = [itemAround(decision, context), votesOn(decision, decisions[i + 1], context)];
+  const [texts, all] = [[decision, ...votes], spansIn(decisions, item)];
+  if (outcomeIn(segmented, texts) || hasGrounds('elected', spansIn(context.headings, item), segmented)) return false;
+  if (votes.length === 0 && all.some(isFormal)) return true;
+  return !hasGrounds('elected', texts, segmented) && (!votes.some(isWon) || all.length > 1);
 }

@@ -1,7 +1,9 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
 import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
+import { isWorded } from '../../outline/headings/heading.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { rowsIn } from '../regions/rows.ts';
 import { verdictTables } from '../regions/tables.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
 import { carried } from './outcomes.ts';
@@ -33,7 +35,30 @@ export function rowHasVerdict(decisions: readonly Decision[], context: DecisionC
     spansIn(context.votes, each).length === 0 &&
     !isFormal(each) &&
     (context.rules.segmented.layout.text[each.end - 1] === ':' || each.confidence < sureDecision);
-  return [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
+  const all = [...decisions.filter((each) => decidedAt(each).length === 0 && !isLeadIn(each)), ...verdicts];
+  return [...all, ...votedRows(all, context)];
+}
+
+/** "Chess club ⇥ 300 € ⇥ Unanimously in favour": in a table with a column of votes, each row is decided by its own. */
+function votedRows(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const voted = rowsIn(segmented).flatMap((row) => {
+    const [first, last] = [row.cells[0], row.cells.at(-1)];
+    const [vote] =
+      first && row.cells.length > 2 && isWorded(sliceOf(segmented.folded, first)) ? spansIn(context.votes, row) : [];
+    const isInCell = vote && last && vote.start >= last.start && vote.end <= last.end;
+    return isInCell && vote.result === 'pass' ? { row, vote } : [];
+  });
+  return [...Map.groupBy(voted, ({ row }) => itemAround(row, context).start).values()]
+    .flatMap((table) => (table.length > 2 ? table : []))
+    .filter(({ row }) => decisions.every((each) => overlap(each, row) === 0))
+    .map(({ vote }) => ({
+      ...hull([vote]),
+      role: 'decision',
+      source: 'tagger',
+      confidence: structural,
+      outcome: outcomeIn(segmented, [vote])?.outcome ?? 'unknown',
+    }));
 }
 
 /**
@@ -56,7 +81,7 @@ export function onlyWinningOptionIsAdopted(decisions: readonly Decision[], conte
     const [{ start, end }, list] = [winner, hull(own)];
     const outcome = outcomeIn(segmented, [winner])?.outcome === 'elected' ? 'elected' : 'adopted';
     found = found.filter((each) => overlap(each, list) === 0);
-    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, outcome });
+    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, outcome, rival: list });
   }
   return found;
 }

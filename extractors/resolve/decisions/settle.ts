@@ -20,7 +20,7 @@ const results: Readonly<Record<string, Ground>> = {
   wonVote,
 };
 
-/** What the decision's own words mean. If none applies, the reader's proposal stands. */
+/** What the decision's own words mean. If none applies, the reader's proposal stands, as far as it has grounds. */
 const wordings: Readonly<Record<string, Ground>> = {
   ditto,
   mainVerb,
@@ -28,7 +28,6 @@ const wordings: Readonly<Record<string, Ground>> = {
   noObjection,
   advice,
   chosenThing,
-  noGrounds,
 };
 
 /** `decisions` are in printed order. */
@@ -42,7 +41,8 @@ export function allSettled(decisions: readonly Decision[], context: Omit<Decisio
 
 /** `proposed` has the outcome that its reader proposes: the network, the rules or a profile. */
 export function settled(proposed: Decision, setting: Setting): Decision {
-  const worded = firstOf(wordings, proposed, setting) ?? { reason: 'reader', ...proposed };
+  const read = firstOf({ noGrounds }, proposed, setting) ?? { reason: 'reader', ...proposed };
+  const worded = firstOf(wordings, read, setting) ?? read;
   return firstOf(results, worded, setting) ?? worded;
 }
 

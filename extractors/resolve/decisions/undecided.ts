@@ -6,15 +6,23 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { listsNothing } from '../../parse/items/consent.ts';
+import { listsNothing, namesConsentList } from '../../parse/items/consent.ts';
 import { isHypothetical } from '../../parse/statements/deciding.ts';
-import { type Unit, unitsIn } from '../../parse/statements/units.ts';
+import { unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import { hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isAboutAnother, isFormal, itemAround, votesOn } from './context.ts';
+import {
+  type Decision,
+  type DecisionContext,
+  isAboutAnother,
+  isFormal,
+  isMoved,
+  itemAround,
+  votesOn,
+} from './context.ts';
 import { carried } from './outcomes.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
@@ -66,14 +74,28 @@ export function recommendationIsNotDecided(decisions: readonly Decision[], conte
 export function reportIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
   const { layout, folded, lexicon } = segmented;
-  const { proposing, formal, soft } = decisionMatchers(lexicon);
+  const { announcing, proposing, formal, soft } = decisionMatchers(lexicon);
   const source = { ...reading.context, text: layout.text, folded, lexicon };
   return decisions.filter((decision, i) => {
     const next = decisions[i + 1];
+    // "Item 4 was pulled from the consent agenda." neither withdraws nor decides it.
+    const words = sliceOf(folded, decision);
+    const isPulled = namesConsentList(words, lexicon) && hasPhrase(resultMatchers(lexicon).pulled, words);
+    if (
+      isPulled &&
+      [undefined, 'withdrawn'].includes(outcomeIn(segmented, [decision])?.outcome) &&
+      !isMoved(decision, segmented)
+    )
+      return false;
+    // "Bekanntgabe nichtöffentlich gefasster Beschlüsse" announces what another meeting decided.
+    const [title] = decision.candidate?.verdict ? [] : spansIn(context.headings, itemAround(decision, context));
+    const isOwn = (): boolean =>
+      votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision';
+    if (title && hasPhrase(announcing, sliceOf(folded, title)) && !isOwn()) return false;
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
-    if (votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision') return true;
+    if (isOwn()) return true;
     if (decision.outcome === 'elected' && listsNothing(sliceOf(folded, hull(spansIn(layout.blocks, unit))), lexicon))
       return false;
     // "No apologies were received."
@@ -125,26 +147,5 @@ export function amendmentIsPartOfMotion(decisions: readonly Decision[], context:
       return false;
     const isBeforeResult = motion?.candidate?.verdict?.related?.some(({ start }) => start >= decision.end);
     return !(motion && isBeforeResult && !decision.candidate?.verdict && isAboutAnother(decision, motion, context));
-  });
-}
-
-/** "The mayor replies that the work starts on Monday.", "The plan was adopted in 2027." */
-export function speechIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { segmented, reading } = context.rules;
-  const { announcing, reported, formal, soft } = decisionMatchers(segmented.lexicon);
-  return decisions.filter((decision, i) => {
-    if (decision.candidate?.verdict || sectionOf(decision, context)?.role === 'decision') return true;
-    if (votesOn(decision, decisions[i + 1], context).length > 0) return true;
-    // "Bekanntgabe nichtöffentlich gefasster Beschlüsse" announces what another meeting decided.
-    const [title] = spansIn(context.headings, itemAround(decision, context));
-    if (title && hasPhrase(announcing, sliceOf(segmented.folded, title))) return false;
-    const units = spansIn(unitsIn(segmented, hull(spansIn(segmented.layout.blocks, decision))), decision);
-    const isTold = (unit: Unit): boolean => {
-      const [stated, isSpeech] = [outcomeIn(segmented, [unit])?.span, hasPhrase(reported, unit.folded)];
-      if (!stated) return isSpeech && ![formal, soft].some((each) => hasPhrase(each, unit.folded));
-      const year = /^ \p{L}{1,2} (\d{4})\./u.exec(segmented.folded.slice(stated.end, unit.end + 1))?.[1];
-      return Number(year) < Number(reading.context.meetingDate?.slice(0, 4));
-    };
-    return units.length === 0 || !units.every(isTold);
   });
 }

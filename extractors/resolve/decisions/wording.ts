@@ -57,7 +57,7 @@ export function mainVerb(decision: Decision, setting: Setting): Finding {
     if (isDirect && !hasCue(negations, folded, lead)) return { outcome: effect.meaning };
   }
   const stated = outcomeIn(segmented, [sentence]);
-  if (stated?.outcome !== 'rejected' && stated?.outcome !== 'postponed') return null;
+  if (stated?.outcome !== 'rejected' && !(stated?.outcome === 'postponed' && hasPassed)) return null;
   // The other verb must follow a conjunction, unlike in "to approve the proposal to reject the bids".
   const words = folded.slice(sentence.start, stated.span.start).trimEnd().split(' ');
   const joint = words.findLastIndex((word) => lexicon.language.general.and.includes(word));
@@ -149,9 +149,17 @@ export function advice(decision: Decision, setting: Setting): Finding {
 
 /** "The committee chose the site on Mill Lane." elects nobody. */
 export function chosenThing(decision: Decision, setting: Setting): Finding {
-  const { outcome } = noGrounds(decision, setting) ?? decision;
-  if (outcome !== 'elected' || isListed(decision)) return null;
-  return choosesThing({ ...setting, passages: passagesOf(decision) }, setting) ? { outcome: 'adopted' } : null;
+  if (decision.outcome !== 'elected' || isListed(decision)) return null;
+  return choosesThing(
+    {
+      ...setting,
+
+      passages: passagesOf(decision),
+    },
+    setting,
+  )
+    ? { outcome: 'adopted' }
+    : null;
 }
 
 /** An outcome that no known word or vote states needs a confident network, and no approval in the text. */

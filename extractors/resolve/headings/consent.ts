@@ -101,7 +101,8 @@ function entriesAmong(
       listsNothing(title, lexicon) ||
       (inner[0] && /^.{1,16}$/u.test(sliceOf(folded, inner[0])) && listsNothing(sliceOf(folded, inner[0]), lexicon));
     if (isEmpty) return found ? heading : [];
-    const isGroup = inner[0]?.number && wordCount(title) <= maxGroupWords && !/\d/u.test(sliceOf(layout.text, heading));
+    const isGroup =
+      inner[0]?.opening === 'number' && wordCount(title) <= maxGroupWords && !/\d/u.test(sliceOf(layout.text, heading));
     const grouped = isGroup ? entriesAmong(inner, own.end, headings, outline) : [];
     return grouped.length > 0 ? [heading, ...grouped] : { ...heading, isConsentEntry: true };
   });
@@ -134,6 +135,9 @@ function outermost(members: readonly Member[], headings: readonly Heading[], out
     !namesSponsor(each, outline) &&
     !sectionLabel(layout, folded, lexicon, each.block) &&
     !prose.some((words) => hasPhrase(words, sliceOf(folded, each)));
+  // The lines around several tables of figures are their captions.
+  const figures = members.filter(({ block }) => block.cell && /^[\d.,()\p{Sc} -]{4,20}$/u.test(firstLine(block).text));
+  if (new Set(figures.map(({ block }) => block.cell?.table)).size > 1) return [];
   const listed = members.filter(isListed);
   const headed = listed.filter((each) => spansIn(headings, each).length > 0);
   const isTitle = (each: Member): boolean => wordCount(sliceOf(folded, each)) > maxGroupWords / 2;

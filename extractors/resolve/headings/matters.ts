@@ -7,10 +7,8 @@ import { accepted, isAccepted } from '../../tagger/decode/choice.ts';
 import { wordCount } from '../../text/characters.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Heading, type Outline, proposedHeadings } from './outline.ts';
-import { headingOf, type Member, membersIn } from './series.ts';
+import { headingOf, type Member, membersIn, sureHeading } from './series.ts';
 
-/** The network's own probability from which a heading needs no support from the rules. */
-const sureHeading = 0.9;
 /** Words that name a matter in front of its verdict. */
 const minMatterWords = 2;
 
@@ -88,6 +86,7 @@ function matterAt(
   const [verdict] = spansIn(verdicts, { start: member.start, end });
   // The numbered points of one decision have no matter in front of them.
   const hasMatter = verdict && wordCount(folded.slice(heading.start, verdict.start)) >= minMatterWords;
+  if (!found && member.number && spansIn(accepted(outline, 'attachment'), member.number).length > 0) return null;
   if (!found && verdict && verdict.start < member.start) return null;
   // Numbered prose is only a series of matters if it is voted on.
   const isApart = (span: Span): boolean =>
@@ -98,8 +97,9 @@ function matterAt(
 
 function withMatters(headings: readonly Heading[], matters: readonly Matter[], outline: Outline): Heading[] {
   const others = headings.filter((each) => !matters.some(({ found }) => found === each));
+  const isKnown = 2 * matters.filter(({ found }) => found).length > matters.length;
   const added = matters.flatMap(({ member, heading, found }) => {
-    if (found && (found.number || !member.number) && !namesSponsor(found, outline)) return [];
+    if (found && (found.number || !member.number || isKnown) && !namesSponsor(found, outline)) return [];
     const above = others.findLast(({ end }) => end <= member.start);
     const numberOf = ({ number }: Heading): string | null => number && sliceOf(outline.folded, number);
     if (

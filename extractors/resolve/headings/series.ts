@@ -4,6 +4,7 @@
 //   B. Sale of the ferry                   Selling the ferry.          • Bills for May
 import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
 import { type Block, firstLine } from '../../layout/model.ts';
+import { isNever } from '../../outline/headings/heading-score.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
 import { namesSponsor } from '../../parse/items/sponsors.ts';
@@ -36,6 +37,10 @@ const indentStep = 12;
 const maxColumnShift = 80;
 /** Characters of a title beyond which only its first sentence is taken. */
 const maxTitleLength = 300;
+/** The network's own probability from which a heading needs no other support. */
+export const sureHeading = 0.9;
+/** Paragraphs of a member among which its matter stands. */
+const maxLeadParagraphs = 5;
 /** The confidence of a heading that only its series shows. */
 const structural = 0.7;
 
@@ -62,7 +67,7 @@ export const membersIn = memoised((segmented: Segmented): Member[] => {
       };
     }
     // "Item 4 was pulled." only refers to an item.
-    const isMention = entry?.mark.word && /^\s?[\p{Ll},&]/u.test(words.slice(entry.mark.end));
+    const isMention = entry && !entry.mark.close && /^\s?[\p{Ll},&]/u.test(words.slice(entry.mark.end));
     if (opensRow && entry && !isMention && (entry.list.length > 1 || entry.mark.close || entry.mark.value.length > 1)) {
       const textStart = start + entry.mark.end;
       return { ...plain, opening: 'number', series: entry.list, number: numberOf(entry), textStart };
@@ -88,7 +93,13 @@ export function headingOf(member: Member, end: number, verdicts: readonly Span[]
   if (!paragraph) return null;
   const { start } = paragraph;
   const sentences = sentencesIn(layout.text, paragraph, lexicon);
-  const tagged = candidates.find((each) => each.role === 'heading' && each.start === start && each.network > 0.5);
+  // A doubtful title may break off within its sentence.
+  const tagged = candidates.find(
+    (each) =>
+      each.role === 'heading' &&
+      each.start === start &&
+      each.network >= (layout.text[each.end] === ' ' ? sureHeading : 0.5),
+  );
   const decided = sentences.findIndex((each, i) => i > 0 && spansIn(verdicts, each).length > 0);
   const all = hull(sentences.slice(0, decided < 0 ? undefined : decided));
   const own = all.end - start > maxTitleLength ? sentences[0] : all;
@@ -111,7 +122,9 @@ function matterOf({ start: from, textStart }: Member, end: number, outline: Outl
   const { layout, folded, lexicon } = outline;
   const { text, blocks } = layout;
   let [isValue, isSponsored] = [false, false];
-  for (const block of blocks.slice(indexAfter(blocks, textStart), indexAfter(blocks, end))) {
+  for (const block of blocks
+    .slice(indexAfter(blocks, textStart), indexAfter(blocks, end))
+    .slice(0, maxLeadParagraphs)) {
     const rest = trimmed(text, { start: Math.max(block.start, textStart), end: block.end });
     const start = rest.start + (fileNumber.exec(sliceOf(text, rest))?.[0].length ?? 0);
     const span = { start: withoutColon({ start, end: rest.end }, text).start, end: rest.end };
@@ -119,11 +132,12 @@ function matterOf({ start: from, textStart }: Member, end: number, outline: Outl
       isValue || namesSponsor(span, outline) || (block.start > from && shortField.test(sliceOf(text, span)));
     isSponsored ||= isSkipped;
     isValue = isSkipped && text[span.end - 1] === ':';
+    if (!isSkipped && block.start > from && /^[\d., \p{Sc}]{4,20}$/u.test(sliceOf(text, span))) break;
     if (isSkipped || !/(?:^|\s)\p{L}{4}/u.test(sliceOf(text, span))) continue;
     // "COMMITTEE SUBSTITUTE" between the sponsor and the matter only gives the kind of paper.
     if (isSponsored && /^\P{Ll}{4,30}\n[^:\n]{40}/u.test(text.slice(span.start, end))) continue;
     const label = block.start > from || textStart === from ? sectionLabel(layout, folded, lexicon, block) : null;
-    if (!label) return span;
+    if (!label) return isNever(sliceOf(folded, span), lexicon) ? undefined : span;
     const isProposal = (label.role === 'proposal' || label.role === 'recommendation') && label.bodyStart < span.end;
     return isProposal && textStart > from ? trimmed(text, { start: label.bodyStart, end: span.end }) : undefined;
   }

@@ -48,14 +48,16 @@ function ownVerdict(verdict: Verdict, histories: readonly Span[]): Verdict | und
 
 /** Constraints also add and extend facts. */
 export function admitted<A extends FactAnnotation>({ facts, dropped }: Resolved<A>, tagging: Tagging): Resolved<A> {
-  const regionAdmits = (all: readonly A[]): A[] =>
-    all.flatMap((each) => {
-      const passages = admittedParts(each.role, passagesOf(each), tagging);
-      if (!passages) return [each];
-      return passages.length > 0 ? [{ ...each, ...hull(passages), passages }] : [];
-    });
   const kept = constrained<A, Tagging>(facts, { regionAdmits }, tagging);
   return { facts: kept.facts, dropped: [...dropped, ...kept.dropped] };
+}
+
+export function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagging: Tagging): A[] {
+  return facts.flatMap((each) => {
+    const passages = admittedParts(each.role, passagesOf(each), tagging);
+    if (!passages) return [each];
+    return passages.length > 0 ? [{ ...each, ...hull(passages), passages }] : [];
+  });
 }
 
 /** Undefined if all is admitted. A passage that runs into a history or footer is cut there. */
