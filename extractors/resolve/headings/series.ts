@@ -27,7 +27,7 @@ export interface Member extends Span {
 
 /** "310412", "R2031-035", "ID 31-0412", "31/00412/FUL", alone or before a capital letter. */
 const fileNumber =
-  /^(?:\p{Lu}{1,5}[-. #]{0,2})?(?:\d{6,7}|\d{5}$|\d{2,4}[-/]\d{3,5}|\d{4}[-/]\d{1,2})(?:[-/]?\p{Lu}{1,4})?(?=$|[.:]? (?:[-–] )?\p{Lu})/u;
+  /^(?:\p{Lu}{1,5}[-. #]{0,2})?(?:\d{6,7}|\d{5}$|\d{2,4} ?[-/]\d{3,5}|\d{4}[-/]\d{1,2})(?:[-/]?\p{Lu}{1,4})?(?=$|[.:]? (?:[-–] )?\p{Lu})/u;
 /** "CATEGORY: Contracts" */
 const shortField = /^\p{Lu}{4,20}: \S{1,20}(?: \S{1,20})?$/u;
 const bullet = /^[•●▪■◦*–-] ?(?=\p{L})/u;
