@@ -95,7 +95,9 @@ function motionsOn(list: List, motions: readonly Motion[]): ConsentMotion[] {
   const whole = onList.map((motion) => {
     const { named, excluded, isUnclear } = coverageOf(motion.wording, head, draft.items, draft.segmented.lexicon);
     const kept = isUnclear ? [] : entries.filter((each) => !excluded.includes(each) && !isTakenUpAgain(each, draft));
-    const covered = kept.some((each) => named.includes(each)) ? kept.filter((each) => named.includes(each)) : kept;
+    const isRemark = hasPhrase(resultMatchers(draft.segmented.lexicon).qualified, motion.wording);
+    const covered =
+      !isRemark && kept.some((each) => named.includes(each)) ? kept.filter((each) => named.includes(each)) : kept;
     return { ...motion, home: motion.item.parent === head.id ? head : motion.item, covered };
   });
   const single = motions.flatMap((motion) => {
@@ -124,7 +126,7 @@ function entriesNamed({ wording }: Motion, { head, entries, draft }: List): Item
 function isOnList(motion: Motion, list: List): boolean {
   const [{ decision, item, wording }, { head, entries, draft }] = [motion, list];
   const { lexicon } = draft.segmented;
-  const { arranging, pulled } = resultMatchers(lexicon);
+  const { arranging, qualified } = resultMatchers(lexicon);
   const [isEntry, isWithin] = [entries.includes(item), item === head || item.parent === head.id];
   const namesList = namesConsentList(wording, lexicon) || (!isWithin && headsConsentList(fold(item.title), lexicon));
   if (!(namesList || isWithin) || hasPhrase(arranging, wording)) return false;
@@ -133,10 +135,16 @@ function isOnList(motion: Motion, list: List): boolean {
   if (item !== head && others.some(({ decisions }) => decisions.some(({ text }) => text === decision.text)))
     return false;
   if (isEntry && decision.votes.length === 0 && others.some(({ decisions }) => decisions.length > 0)) return false;
-  const named = coverageOf(wording, head, draft.items, lexicon).named.filter((each) => entries.includes(each));
-  if (named.length > 1) return true;
-  if (namesList) return named.length === 0 || hasPhrase(pulled, wording);
-  const isAlone = item === head || (item === entries.at(-1) && others.every(({ votes }) => votes.length === 0));
+  const coverage = coverageOf(wording, head, draft.items, lexicon);
+  const named = coverage.named.filter((each) => entries.includes(each));
+  // In "the consent agenda, with item 4 continued", the item is a remark on the list, unlike in "consent agenda item 4".
+  if (hasPhrase(qualified, wording)) return true;
+  // A motion on the pulled entries says nothing of the others.
+  if (named.length > 1) return named.some((each) => !coverage.excluded.includes(each));
+  if (namesList) return named.length === 0;
+  const isAlone =
+    item === head ||
+    (item === entries.at(-1) && others.every(({ votes, decisions }) => votes.length + decisions.length === 0));
   const decides = decision.votes.length > 0 || hasPhrase(decisionMatchers(lexicon).formal, wording);
   return isAlone && decides && item.decisions[0] === decision && entriesNamed(motion, list).length === 0;
 }

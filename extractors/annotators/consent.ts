@@ -5,6 +5,7 @@ import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { consentEntryRule } from '../assemble/consent.ts';
 import type { Annotated, Draft } from '../assemble/draft.ts';
+import { hasGrounds } from '../parse/decisions/grounds.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { outcomeIn } from '../parse/decisions/outcome.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
@@ -81,13 +82,22 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draf
   }));
   const words = hull([title, ...rest.slice(0, 1)]);
   const own = entryDecision(words, motion);
+  const electsOthers = own.outcome === 'elected' && !hasGrounds('elected', [words], segmented);
   // Adopting "Receive and file the report" only takes note of it.
   const verb = startsWithPhrase(decisionMatchers(lexicon).outcomes, sliceOf(segmented.folded, operative[0] ?? title));
   const isNoted =
     own.outcome === 'adopted' &&
     verb?.meaning === 'noted' &&
     outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
-  return [{ ...own, ...(isNoted && { outcome: 'noted' }), operative, rule: consentEntryRule, reason: 'consentMotion' }];
+  return [
+    {
+      ...own,
+      outcome: isNoted ? 'noted' : electsOthers ? 'adopted' : own.outcome,
+      operative,
+      rule: consentEntryRule,
+      reason: 'consentMotion',
+    },
+  ];
 }
 
 /** A paragraph that says more than the title, and reports no speech or event. */

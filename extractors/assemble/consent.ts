@@ -4,6 +4,7 @@
 
 import type { Item, Vote } from '../../schemas/record.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
+import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
 import { namesConsentList } from '../parse/items/consent.ts';
 import { itemsByName, referencedItems } from '../parse/items/item-references.ts';
@@ -38,7 +39,11 @@ export function coverageOf(wording: string, list: Item, items: readonly Item[], 
   const cut = Math.min(wording.length, ...findPhrases(except, wording).map(({ start }) => start));
   const removed = items.flatMap((item) =>
     sentencesOf(item).flatMap((sentence) => {
-      if (!hasPhrase(pulled, sentence) || hasPhrase(except, sentence)) return [];
+      // "… the consent agenda, with item 4 continued to May"
+      const isDelayed =
+        namesConsentList(sentence, lexicon) &&
+        findPhrases(decisionMatchers(lexicon).outcomes, sentence).some(({ meaning }) => meaning === 'postponed');
+      if (!(isDelayed || hasPhrase(pulled, sentence)) || hasPhrase(except, sentence)) return [];
       const clause = sentence
         .split(/, (?=\p{L}{3})(?!\p{L}{3} \S{1,3}\b)/u)
         .findLast((each) => numbered(each).length > 0);

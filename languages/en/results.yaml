@@ -63,6 +63,8 @@ resultLines: [this matter was, '[re-](referred to|referredto)', (continued|postp
   '(approved|adopted|passed) (on|by|under|as part of) [the] consent']
 arranging: ['to (remove|pull|move|add|place|strike) … (from|to|on) [the] consent', to amend the consent,
   'to (approve|adopt|accept|set) the agenda [,] (with|as|after)']
+qualified: [
+  '(approv*|adopt*) [of] [the] consent (agenda|calendar) [as *] [,] (with|noting|removing|pulling|after|except*)']
 pulled: [pull*, removed, (remove|removing|removal of) item*, separate*, withdrawn]
 wordings: [
   (failed|fails) to (address|take|consider|recogni*|provide|explain|mention|include|comply|reflect|deal|show|account),

@@ -4,10 +4,13 @@ import { withoutConsentEntries } from '../../evaluation/consent-entries.ts';
 import { annotateFound } from '../../extractors/annotators/annotators.ts';
 import { explainMeeting } from '../../extractors/explain/explain.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { extractPages, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
+import { exampleOf } from '../../learning/profile/example.ts';
+import { train } from '../../learning/profile/train.ts';
+import { extractPages, extractRuleFacts, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
 import type { GoldRecord } from '../../schemas/learning/gold.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
+import { documentOf } from '../extractors/typeset.ts';
 import { openLines } from '../pipeline/corrections/meeting.ts';
 import { itemMinutes } from './item-minutes.ts';
 
@@ -56,6 +59,18 @@ describe('a consent list', () => {
     ['no motion', [], decided('')],
     ['a lost motion', motion('', 'failed 1-2'), decided('rejected')],
     ['an exception by letter', motion(' except item b'), decided('adopted', '')],
+    ['a postponed entry', motion(' with item b tabled'), decided('adopted', '')],
+    ['two postponed entries', motion(' with items b and c tabled'), decided('adopted', '', '')],
+    ['a removed entry', motion(' with item b removed'), decided('adopted', '')],
+    [
+      'a lost motion on two pulled entries',
+      [
+        'Lund pulled items b and c.',
+        ...motion(),
+        'Lund moved to approve items b and c. Ek seconded. The motion failed 1-2.',
+      ],
+      decided('adopted', '', ''),
+    ],
     ['an exception by name', motion(' except the mower purchase'), decided('adopted', '')],
     ['an exception that names no entry', motion(' except the one for Parks'), decided('')],
     [
@@ -79,6 +94,19 @@ describe('a consent list', () => {
       profile: { labels: { decision: ['Upshot'] } },
     });
     expect(results(original)).toEqual(decided('adopted'));
+  });
+
+  it('is read in the same way with weights that were learned from minutes without entries', async () => {
+    const lines = minutes(head, ...entries, ...motion());
+    const items = ['Call to Order', 'Consent Agenda', 'Public Comment'].map((title, i) => ({
+      ...{ number: `${i + 1}`, title, level: 1 as const, page: 1, public: null, caseNumber: null },
+      decisions: i === 1 ? [{ text: `${motion()[0]}`, outcome: 'adopted' as const }] : [],
+    }));
+    const rules = await extractRuleFacts(documentOf(lines.flatMap((line) => [line, ''])));
+    const example = await exampleOf({ file: 'a.pdf', language: 'en', documentKind: 'minutes', items }, rules);
+    const profile = await train([example, example])({ formatVersion: '1.0.0', name: 'elmford' });
+    expect(profile.learned?.models).toHaveProperty(['tagger.heading']);
+    expect(results((await openLines(lines, { profile })).original)).toEqual(decided('adopted'));
   });
 
   it('follows a correction of its motion', async () => {

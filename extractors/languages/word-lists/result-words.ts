@@ -48,6 +48,8 @@ export const resultWords = z.strictObject({
   resultLines: phrases.exactOptional(),
   /** Motions that put items on a consent list or take them off it, and decide none of them. */
   arranging: phrases.exactOptional(),
+  /** The approval of a whole consent list, followed by a remark on some of its items. */
+  qualified: phrases.exactOptional(),
   /** Words for taking an item out of a consent block. */
   pulled: phrases,
   /** Motions on how the meeting proceeds, whose result is not that of the item. */

@@ -31,6 +31,7 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   operativeOpenings: listMatcher(results.operativeOpenings),
   except: listMatcher(results.except),
   arranging: listMatcher(results.arranging ?? []),
+  qualified: listMatcher(results.qualified ?? []),
   pulled: listMatcher(results.pulled),
 }));
 

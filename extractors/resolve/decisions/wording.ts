@@ -44,10 +44,12 @@ export function ditto(decision: Decision, { segmented: { folded, lexicon }, outc
 export function mainVerb(decision: Decision, setting: Setting): Finding {
   const { segmented, ownVotes } = setting;
   const { folded, lexicon } = segmented;
-  const { effects, negations } = resultMatchers(lexicon);
+  const { effects, negations, qualified } = resultMatchers(lexicon);
   const [sentence = decision, more] = sentencesOf(setting, [decision]);
   const hasPassed = ownVotes.length > 0 && ownVotes.every(isWon);
   if ((more && !hasPassed) || isListed(decision)) return null;
+  if (hasPassed && decision.outcome !== 'adopted-amended' && hasCue(qualified, folded, sentence))
+    return { outcome: 'adopted' };
   const [effect] = cuesIn(effects, folded, sentence);
   if (effect && (decision.outcome === 'adopted' || isAgreed(decision))) {
     const lead = { start: sentence.start, end: effect.start };

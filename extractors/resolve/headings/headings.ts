@@ -51,8 +51,10 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
 /** These divide an item into its matters. */
 const dividing = ['sureHeadingStands', 'seriesIsWhole', 'consentEntriesAreItems'];
 
-/** A profile may waive any constraint on headings. */
-export const headingConventions: readonly string[] = Object.keys(headingConstraints);
+/** Those that a profile may waive. Its examples may have been reviewed or answered without their consent entries. */
+export const headingConventions: readonly string[] = Object.keys(headingConstraints).filter(
+  (name) => name !== 'consentEntriesAreItems',
+);
 
 export function resolveHeadings(tagging: Tagging): Resolved<HeadingAnnotation> {
   const { facts, dropped } = headingsWithout([], tagging);
