@@ -1,4 +1,4 @@
-// Proposes an outcome from the wording of a decision and its vote. resolve/decisions/final.ts settles it.
+// Proposes an outcome from the wording of a decision and its vote. resolve/decisions/settle.ts settles it.
 
 import type { Outcome } from '../../../schemas/record.ts';
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
