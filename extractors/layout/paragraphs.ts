@@ -18,8 +18,8 @@ export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][
   const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
   for (const [i, line] of lines.entries()) {
-    // The entries of a list in lowercase look like narrow prose.
-    const mayBeEntry = opensEntry(line.text) || /^\p{Ll}{2}/u.test(line.text);
+    // The entries of a list in lowercase, or with their number on a line of its own, look like narrow prose.
+    const mayBeEntry = opensEntry(line.text) || /^\p{Ll}{2}|^\d{1,3} ?[-–]$/u.test(line.text);
     const edge = mayBeEntry ? rightEdge : Math.min(rightEdge, wrapEdge(lines, i - 1));
     const paragraph = numbered.has(line) ? undefined : paragraphs.at(-1);
     const goesOn =
