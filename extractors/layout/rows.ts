@@ -121,7 +121,7 @@ function partedAt(page: PageModel, line: Line, gutters: readonly number[], heade
   const at = words.findIndex((word, i) => {
     const gap = gaps[i - 1] ?? 0;
     if (bullet.test(words[i - 1]?.text ?? '') || (i === 1 && /^[-–—*]$/u.test(words[0]?.text ?? ''))) return false;
-    if (i === 1 && hangingMark.test(words[0]?.text ?? ''))
+    if (i === 1 && hangingMark.test(words[0]?.text ?? '') && !groupedNumber.test(line.text))
       return headed.some((x) => Math.abs(x - word.box[0]) < t.gutterPt);
     return (
       gap > t.gutterEm * line.size &&
@@ -172,6 +172,8 @@ function hangs(page: PageModel, runCount: number, [mark, more]: readonly Word[],
 /** With the private-use characters of Symbol and Wingdings, but without their ticks and boxes. */
 const bullet = /^[•·●▪■◦○‣➢►\uF0B7\uF0A7\uF0D8\uF076]$/u;
 const itemNumber = /^(?:(?:\p{Lu}\p{L}{1,8}\.?|§) ?)?\d{1,4}(?:[./]\d{1,4}){0,3}(?:[.):]| ?§)?$/u;
+/** `2 800,00 €`: a space separates the thousands. */
+const groupedNumber = /^\d{1,3}(?: \d{3}){1,3}(?:[.,]\d\d)?(?: ?\p{Sc}| \p{Ll}{1,6}\.?| \p{Lu}{3}|:-)?(?: \P{L}|$)/u;
 const hangingMark = /^[*(]{0,2}(?:\d{1,3}(?:\.\d{1,3}){0,3}(?:\.[a-z])?|[a-z]|[ivxlc]{1,5}|§\d{1,4})[.):]{0,2}$/iu;
 
 /** True where a cell gap or an upright printed line stands between two neighbours. */
