@@ -17,8 +17,9 @@ function isLooseRow(members: readonly Candidate[]): boolean {
 /** Headings have text under them. A family with more than this share on adjacent lines is a form or an address. */
 const crowdedShare = 0.5;
 
-/** A family with this share of standard agenda titles counts as headings even if crowded. */
+/** A family with this share or number of standard agenda titles counts as headings even if crowded. */
 const standardTitleShare = 0.3;
+const enoughStandardTitles = 3;
 
 /** True where most members are directly above or below another plain candidate. */
 function isCrowded(members: readonly Candidate[], places: ReadonlySet<number>): boolean {
@@ -27,7 +28,7 @@ function isCrowded(members: readonly Candidate[], places: ReadonlySet<number>): 
   return (
     members.length > 2 &&
     crowded.length > crowdedShare * members.length &&
-    standardTitles < standardTitleShare * members.length
+    standardTitles < Math.min(enoughStandardTitles, standardTitleShare * members.length)
   );
 }
 
