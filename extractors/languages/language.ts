@@ -14,6 +14,7 @@ import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
 import { resultWords } from './word-lists/result-words.ts';
 import { sectionWords } from './word-lists/section-words.ts';
+import { sumWords } from './word-lists/sum-words.ts';
 import { voteWords } from './word-lists/vote-words.ts';
 import { webWords } from './word-lists/web-words.ts';
 
@@ -27,6 +28,7 @@ export const wordListSchemas = {
   sections: sectionWords,
   decisions: decisionWords,
   details: detailWords,
+  sums: sumWords,
   votes: voteWords,
   results: resultWords,
   attachments: attachmentWords,

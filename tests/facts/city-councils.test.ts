@@ -6,7 +6,12 @@ import { explainMeeting } from '../../extractors/explain/explain.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { exampleOf } from '../../learning/profile/example.ts';
 import { train } from '../../learning/profile/train.ts';
-import { extractPages, extractRuleFacts, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
+import {
+  extractPages,
+  extractPagesWithoutTagger,
+  extractRuleFacts,
+  extractWithCandidates,
+} from '../../pipeline/workers/extract-pages.ts';
 import type { GoldRecord } from '../../schemas/learning/gold.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
@@ -177,6 +182,18 @@ it.each<[Code, string, string]>([
   ['en', 'Ek moved to approve. Lund seconded the motion.\nVote: 1 - 3 - 0. Motion Failed.', 'rejected'],
   ['en', 'Ek moved to refer the plan to the Finance Committee. Ayes: 1. Noes: 3.', 'rejected'],
   ['de', '!Beschluss:\nDer Gemeinderat stimmt dem Antrag auf einen Radweg zu.\nAbstimmungsergebnis: 4:16', 'rejected'],
+  ['da', '!Indstilling\nDirektionen indstiller, at rapporten tages til efterretning.\n!Beslutning\nGodkendt.', 'noted'],
+  [
+    'da',
+    '!Indstilling\nAt planen godkendes, og at rapporten tages til efterretning.\n!Beslutning\nGodkendt.',
+    'adopted',
+  ],
+  ['da', '!Indstilling\nDet indstilles at anbefale Byrådet, at færgen sælges.\n!Beslutning\nGodkendt.', 'recommended'],
+  [
+    'en',
+    'Proposed Cllr Ek, seconded Cllr Lund and RESOLVED to accept the quotation of T Holm at £1,125, work to be done in the school holidays.',
+    'adopted',
+  ],
   ['de', '!Beschluss:\nDem Änderungsantrag wird zugestimmt.\nAbstimmung: Ja 4 Nein 16', 'rejected'],
   ['de', '!Beschluss:\nAbgelehnt Ja 4 Nein 16\nDer Gemeinderat beschließt, dem Antrag zuzustimmen.', 'rejected'],
 ])('sets the outcome by the vote, and then by the main verb: %s %s', async (code, text, outcome) => {
@@ -242,4 +259,33 @@ it("explains an outcome by its reason and the network's own score", async () => 
   expect(explainMeeting(found, annotateFound(found), 'a.pdf')).toMatch(
     /outcome rejected.*; reason lostVote; network \d\.\d\d/u,
   );
+});
+
+it('counts the sum of a consent entry that spends it', async () => {
+  const { items } = await read(head, ...entries, 'd) Acceptance of a $75,000 grant from the State', ...motion());
+  const amounts = items.flatMap(({ decisions }) => decisions.flatMap((each) => each.amounts));
+  expect(amounts.filter(({ kind }) => kind === 'expenditure').map(({ value }) => value)).toEqual([9400]);
+});
+
+it('finds stacked section headings without the tagger', async () => {
+  const sections = ['FINAL READINGS', 'SECOND READINGS', 'FIRST READINGS', 'SPECIAL ACTIONS', 'HELD MATTERS'];
+  const text = 'The clerk read out the titles of the ordinances that had been filed for this part of the meeting.';
+  const lines = [
+    ...minutes().slice(0, 3),
+    ...['!CALL TO ORDER', '!ROLL CALL', '!PLEDGE OF ALLEGIANCE', text],
+    ...sections.flatMap((title, i) => [`!${title}`, `!WARD ${'ABCDE'[i]} COMMITTEE`, text]),
+  ];
+  const { record } = await extractPagesWithoutTagger(documentOf(lines.flatMap((line) => [line, ''])));
+  expect(record.items.map(({ title }) => title)).toEqual(expect.arrayContaining(sections));
+});
+
+it('keeps the thousands of a sum in its cell', async () => {
+  const table = [
+    'Association          Demandé      Voté',
+    'Chorale                400 €       400 €',
+    'Fanfare              2 800 €     2 500 €',
+    'Judo                   600 €       500 €',
+  ];
+  const { text } = await extractPages(documentOf(table));
+  expect(text).toContain('Fanfare\t2 800 €\t2 500 €');
 });

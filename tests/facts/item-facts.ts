@@ -52,6 +52,12 @@ const facts: Record<string, Fact> = {
   counted: ofDecisions(({ outcome, amounts }) =>
     amounts.flatMap(({ kind, value }) => (kind === 'expenditure' && adopted.includes(outcome) ? value : [])),
   ),
+  countedByDecision: ofDecisions(({ amounts }) =>
+    list(
+      amounts.flatMap(({ kind, value }) => (kind === 'expenditure' ? value : [])),
+      ', ',
+    ),
+  ),
   unknownAmounts: ofDecisions((decision) =>
     decision.amounts.flatMap((each) => (isUnknownAmount(each, decision) ? each.value : [])),
   ),

@@ -1,8 +1,10 @@
 // Keeps a decision from spending the same money twice: as rows and their total, net and gross, or in two mentions.
 import { sureKind } from '../../../schemas/decision.ts';
 import type { AmountKind } from '../../../schemas/record.ts';
+import { sharedLength } from '../../annotations/spans.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { isAgainst } from './sum-wording.ts';
 import type { PrintedSum } from './sums.ts';
 import { detailWords, hasCue } from './words.ts';
 
@@ -21,6 +23,7 @@ export const undecided = 0.5;
 export const isSure = ({ spent }: Sum): boolean => spent >= sureKind;
 export const isPossible = ({ spent }: Sum): boolean => 1 - spent < sureKind;
 export const isListed = ({ list }: Sum): boolean => list !== undefined;
+const isReceived = ({ kind }: Sum): boolean => kind === 'income' || kind === 'fee';
 
 /** By which a total may differ from the sum of its parts, for rounding. */
 const tolerance = 0.011;
@@ -30,17 +33,46 @@ const minTotalShare = 0.7;
 const maxTax = 1.28;
 /** Characters on either side of a sum in which a word labels it. */
 const labelReach = 30;
+/** Characters between a price and its tax. */
+const maxTaxLabel = 16;
+/** Sums into which one paragraph divides a whole. */
+const maxParts = 20;
 
 /** Given a decision's sums in printed order, lowers `spent` for those that others cover. Returns them without repeated mentions. */
 export function countedOnce(printed: readonly Sum[], segmented: Segmented): Sum[] {
+  breakdownYieldsToWhole(printed);
   const sums = withoutMentions(printed);
   sharesYieldToWhole(sums, segmented);
   const entries = withoutColumns(sums, segmented).filter((sum) => isListed(sum) || isPossible(sum));
   netYieldsToGross(entries.filter(isPossible), segmented);
   // A total usually follows its parts, but may also precede them.
   const rest = withoutCovered(entries, 'above', segmented);
-  rowsYieldToStatedSum(withoutCovered(rest.toReversed(), 'below', segmented), segmented);
+  const uncovered = withoutCovered(rest.toReversed(), 'below', segmented);
+  rowsYieldToStatedSum(uncovered, segmented);
+  partsYieldToTotal(
+    uncovered.filter((sum) => !isListed(sum) && isSure(sum)),
+    segmented,
+  );
   return sums;
+}
+
+/** "£900 is granted, with £600 this year and £300 next year": the sums that follow in the paragraph add up to it. */
+function breakdownYieldsToWhole(sums: readonly Sum[]): void {
+  for (const paragraph of Map.groupBy(sums, ({ line }) => line).values())
+    for (const [i, whole] of paragraph.entries()) {
+      if (!isPossible(whole) || isListed(whole)) continue;
+      const later = paragraph.slice(i + 1, i + 1 + maxParts);
+      const parts = later.slice(0, partsOf(whole.value, later.toReversed()));
+      if (isSure(whole) || !parts.some(isSure)) for (const part of parts) part.spent = 0;
+    }
+}
+
+/** The sums before a larger total may be parts of it, even if they do not add up. */
+function partsYieldToTotal(sums: readonly Sum[], segmented: Segmented): void {
+  const [total, other] = sums.filter((sum) => labelOf(sum, segmented) === 'total');
+  if (!total || other) return;
+  const parts = sums.filter(({ start }) => start < total.start);
+  if (totalOf(parts) < total.value) for (const part of parts) part.spent = undecided;
 }
 
 /** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless one sentence has both. */
@@ -52,8 +84,8 @@ function withoutMentions(sums: readonly Sum[]): Sum[] {
     for (const sum of equal) {
       if (!kept || sum === kept || isListed(sum) || (sum.currency ?? kept.currency) !== (kept.currency ?? sum.currency))
         continue;
-      if (sum.line === kept.line && sum.isOwn && sum.kind !== null && sum.kind !== kept.kind) continue;
-      if (sum.line === kept.line && sum.isOwn && isSure(sum)) sum.spent = undecided;
+      if (sum.line === kept.line && sum.isOwn && isReceived(sum) !== isReceived(kept)) continue;
+      if (sum.sentence.start === kept.sentence.start && sum.isOwn && isSure(sum)) sum.spent = undecided;
       else dropped.add(sum);
       if (sum.isOwn && !kept.isOwn) kept.spent = Math.max(kept.spent, sum.spent);
     }
@@ -67,14 +99,11 @@ function withoutMentions(sums: readonly Sum[]): Sum[] {
  *     Mowing    450.00   90.00   540.00          Mowing    £40.00
  *                                ^^^^^^          Printing   £9.50   £49.50
  */
-function withoutColumns(sums: readonly Sum[], { layout }: Segmented): Sum[] {
+function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[] {
   const rows: Sum[][] = [];
-  for (const [i, sum] of sums.entries()) {
-    const gap = i > 0 ? layout.text.slice(sums[i - 1]?.end, sum.start) : '';
-    // Cells that wrap put the same sum in a line of its own.
-    const isBeside =
-      /^[ \t]{1,9}$/u.test(gap) || (gap === '\n' && sum.end === sum.line.end && sums[i - 1]?.value === sum.value);
-    if (isBeside) rows.at(-1)?.push(sum);
+  for (const sum of sums) {
+    const row = rows.at(-1);
+    if (row && continuesRow(row, sum, segmented)) row.push(sum);
     else rows.push([sum]);
   }
   return rows.flatMap((row, i) => {
@@ -83,21 +112,46 @@ function withoutColumns(sums: readonly Sum[], { layout }: Segmented): Sum[] {
     const above = rows.slice(0, i).filter(([first]) => isListed(last) && first?.list === last.list);
     const endsList =
       rows[i + 1]?.[0]?.list !== last.list && 2 * above.filter(({ length }) => length > 1).length < above.length;
-    const isTotal = endsList && last.value >= minTotalShare * totalOf([...above.flat(), ...row.slice(0, -1)]);
+    const listed = totalOf([...above.flat(), ...row.slice(0, -1)]);
+    const isTotal = endsList
+      ? last.value >= minTotalShare * listed
+      : above.length > 0 && Math.abs(last.value - listed) < tolerance;
     const gross = row.find(({ value }) => row.length > 2 && Math.abs(2 * value - totalOf(row)) < tolerance);
-    const paid = (isTotal ? row.at(-2) : (gross ?? row.findLast(isSure))) ?? last;
+    // Beside a payment stands its tax, and beside a grant what was asked for.
+    const largest = last.head === 'payments' ? row.reduce((a, b) => (b.value >= a.value ? b : a)) : undefined;
+    const paid = (isTotal ? row.at(-2) : (gross ?? largest ?? row.findLast(isSure))) ?? last;
     paid.spent = Math.max(...row.map(({ spent }) => spent));
     for (const sum of row) if (sum !== paid) sum.spent = 0;
     return paid;
   });
 }
 
-/** "the bills of £900, including cheque 12 for £40" */
+function continuesRow(row: readonly Sum[], sum: Sum, { layout, folded, lexicon }: Segmented): boolean {
+  const span = { start: row.at(-1)?.end ?? 0, end: sum.start };
+  const gap = layout.text.slice(span.start, span.end);
+  // Cells that wrap put the same sum in a line of its own.
+  if (gap === '\n') return sum.end === sum.line.end && row.at(-1)?.value === sum.value;
+  // A cell between the two may hold a zero or a dash.
+  if (/^[ \t]{1,9}(?:(?:0[.,]00|\p{Sc}? ?[-–])\t|0[.,]00 )?$/u.test(gap)) return true;
+  if (!isListed(sum) || gap.length > maxTaxLabel || gap.includes('\n')) return false;
+  // "£550 plus VAT £110, £660"
+  const isTax = sum.value <= (maxTax - 1) * totalOf(row) && hasCue(detailWords(lexicon).tax, folded, span);
+  return isTax || (row.length > 1 && Math.abs(totalOf(row) - sum.value) < tolerance);
+}
+
+/** "the bills of £900, including cheque 12 for £40", "£336 (16 hours at £21)", "£750 towards an engine costing £3,100" */
 function sharesYieldToWhole(sums: readonly Sum[], { folded, lexicon }: Segmented): void {
-  for (const [i, whole] of sums.entries()) {
+  for (const [i, sum] of sums.entries()) {
     const next = sums[i + 1];
-    if (!isPossible(whole) || next?.line !== whole.line || next.value >= whole.value) continue;
-    if (hasCue(detailWords(lexicon).breakdown, folded, { start: whole.end, end: next.start })) next.spent = 0;
+    if (!isPossible(sum) || next?.line !== sum.line) continue;
+    const between = { start: sum.end, end: next.start };
+    const link = sliceOf(folded, between);
+    const isSmaller = next.value < sum.value;
+    const isAside = /\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link);
+    // No comma or conjunction makes the two a series.
+    const isObject = isSure(sum) && next.isOwn && !next.head && sum.clause.end === next.start && /\p{L}/u.test(link);
+    if (isSmaller && hasCue(detailWords(lexicon).breakdown, folded, between)) next.spent = 0;
+    else if (isSmaller ? isAside : isObject) next.spent = Math.min(next.spent, undecided);
   }
 }
 
@@ -106,14 +160,16 @@ function netYieldsToGross(sums: readonly Sum[], segmented: Segmented): void {
   const taxed = new Set(
     sums.filter((sum) => hasCue(detailWords(segmented.lexicon).tax, segmented.folded, around(sum))),
   );
+  let paired: Sum | undefined;
   for (const [i, sum] of sums.entries()) {
     const next = sums[i + 1];
-    if (!next || !(taxed.has(sum) || taxed.has(next))) continue;
+    if (!next || sum === paired || !(taxed.has(sum) || taxed.has(next))) continue;
     const [net, gross] = sum.value < next.value ? [sum, next] : [next, sum];
     const areTwoRows = isListed(sum) && sum.line !== next.line && sums.length > 3;
     if (areTwoRows || net.value === gross.value || gross.value > maxTax * net.value) continue;
     gross.spent = Math.max(gross.spent, net.spent);
     net.spent = 0;
+    paired = next;
   }
 }
 
@@ -136,18 +192,23 @@ function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented
     const rows = groups.filter(({ list }) => isListed(sum) && list === sum.list).length;
     const exact = partsOf(sum.value, groups);
     // A payment may equal the two above it, and a payee may be called "Total".
-    const isChance = isListed(sum) && label === 'payee' && (exact <= 2 || exact < rows);
-    const isClosing =
-      side === 'above' &&
-      label !== 'payee' &&
-      rows > 0 &&
-      sum.value >= minTotalShare * totalOf(groups.slice(-rows)) &&
-      (label === 'total' || sum === sums.findLast(({ list }) => list === sum.list));
+    const isChance =
+      isListed(sum) &&
+      label === 'payee' &&
+      (exact <= 2 || exact < rows) &&
+      groups.at(-exact)?.members[0]?.line !== sum.line;
+    const isLast = sum === sums.findLast(({ list }) => list === sum.list);
+    const isLarge = sum.value >= minTotalShare * totalOf(groups.slice(-rows));
+    // A row that says nothing but "Total" is one, even if a misread row exceeds it.
+    const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
+    const isTotal = label === 'total' ? isLarge || (isLast && isBare) : label === 'none' && isLarge && isLast;
+    const isClosing = side === 'above' && rows > 0 && isTotal;
     const count = exact > 0 && !isChance ? exact : isClosing ? rows : 0;
     const parts = count > 0 ? groups.splice(-count) : [];
     const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
-    // Without a label, a sum that does not add up may be a balance or the total of several lists.
-    if (count > 0 && !isExact && label !== 'total') sum.spent = Math.min(sum.spent, undecided);
+    // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.
+    if (count > 0 && !isExact && (label !== 'total' || minTotalShare * sum.value > totalOf(parts)))
+      sum.spent = Math.min(sum.spent, undecided);
     const members =
       count > 0
         ? settled(
@@ -162,14 +223,33 @@ function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented
 }
 
 /** What the words before a sum make of it. `none` is a row without words. */
-function labelOf({ start, line }: Sum, { folded, lexicon }: Segmented): 'total' | 'payee' | 'none' {
+function labelOf({ start, line }: PrintedSum, { folded, lexicon }: Segmented): 'total' | 'payee' | 'none' {
   if (hasCue(detailWords(lexicon).totals, folded, { start: Math.max(line.start, start - 2 * labelReach), end: start }))
     return 'total';
   return /\p{L}{4}/u.test(sliceOf(folded, line)) ? 'payee' : 'none';
 }
 
+/** Given the sums of an item, finds the totals of several lists, and of a list whose rows are `decided` one by one. */
+export function grandTotals(
+  sums: readonly PrintedSum[],
+  decided: readonly Span[],
+  segmented: Segmented,
+): Set<PrintedSum> {
+  const totals = sums.filter((sum) => labelOf(sum, segmented) !== 'payee');
+  const addsLists = (total: PrintedSum, among: readonly PrintedSum[]): boolean => {
+    const above = among.slice(0, among.indexOf(total));
+    const parts = above.slice(above.length - partsOf(total.value, above));
+    return new Set(parts.map(({ list }) => list)).size > 1;
+  };
+  const isDivided = (total: PrintedSum): boolean => {
+    const rows = sums.filter(({ list }) => list !== undefined && list === total.list).map(({ line }) => line);
+    return labelOf(total, segmented) === 'total' && decided.filter((span) => sharedLength([span], rows) > 0).length > 1;
+  };
+  return new Set(totals.filter((total) => addsLists(total, sums) || addsLists(total, totals) || isDivided(total)));
+}
+
 /** How many of the last groups add up to the total; 0 unless two or more do. */
-function partsOf(total: number, groups: readonly Group[]): number {
+function partsOf(total: number, groups: readonly { readonly value: number }[]): number {
   let sum = 0;
   const index = groups.findLastIndex(({ value }, i) => {
     sum += value;
@@ -181,9 +261,14 @@ function partsOf(total: number, groups: readonly Group[]): number {
 /** The rows count if they add up and the kind of each is known, as they name the payees. Otherwise the total does. */
 function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly Sum[] {
   const areKnown =
-    isExact && parts.every((part) => isListed(part) && part.kind !== null && isSure(part) === isPossible(part));
-  const byParts = !isPossible(total) || (parts.some(isSure) && (areKnown || !isSure(total)));
-  if (byParts && !isExact && isPossible(total)) return parts;
+    isExact && parts.every((part) => isListed(part) && (isSure(part) || (part.kind !== null && !isPossible(part))));
+  // A total that includes a transfer or a receipt is more than what was spent.
+  const isMixed = parts.some((part) => isListed(part) && !isSure(part) && isAgainst(part.wording));
+  const byParts = !isPossible(total) || (parts.some(isSure) && (areKnown || isMixed || !isSure(total)));
+  if (byParts && !isExact && isPossible(total)) {
+    total.spent = undecided;
+    return parts;
+  }
   for (const sum of byParts ? [total] : parts) sum.spent = 0;
   return byParts ? parts : [total];
 }

@@ -8,13 +8,15 @@ import { itemWithout } from '../../outline/sections/sections.ts';
 import type { Span } from '../../text/span.ts';
 import { isDecidedWithList } from '../consent.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
-import { amountsOf, type Reading } from './amounts.ts';
+import { amountsOf } from './amounts.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
 import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
 import { earlierHandling } from './referred.ts';
+import { separateTables } from './separate-tables.ts';
+import type { Reading } from './sum-owners.ts';
 import { typedAmounts, typedDissent, typedElected, typedOperative } from './typed.ts';
 
 /** `origins` has the annotation of each decision by id. */
@@ -27,8 +29,8 @@ export function withDetails(
 ): Item[] {
   const { segmented } = scope;
   const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
-  return voted.map((item, i) => {
-    const readings = item.decisions.flatMap((decision) => {
+  const all = voted.map((item, i) =>
+    item.decisions.flatMap((decision) => {
       const printedIn = segmented.items[itemIndexAt(segmented, firstOffset(decision.evidence))];
       // The sums and the recommendation of a consent entry are its own, although the motion on the list follows them.
       const isEntry = items.some((each) => each.id === printedIn?.id && isDecidedWithList(each));
@@ -46,8 +48,12 @@ export function withDetails(
       );
       const place = { ...scope, decision, passages, item, segment: own, barred, candidates };
       return readingOf(place, origins.get(decision.id));
-    });
-    const amounts = amountsOf(readings);
+    }),
+  );
+  const tables = separateTables(all, details);
+  return voted.map((item, i) => {
+    const readings = all[i] ?? [];
+    const amounts = amountsOf(readings, tables);
     return readings.length > 0
       ? { ...item, decisions: readings.map((each, k) => detailed(each, amounts[k] ?? [])) }
       : item;

@@ -10,10 +10,11 @@ const kinds = ['income', 'expenditure', 'fee', 'other'] as const;
 const against = (rows: Lexicon['language']['votes']['spoken']): string[] =>
   rows.flatMap(([option, phrases]) => (option === 'no' ? phrases : []));
 
-export const detailWords = perLexicon(({ language: { decisions, details, results, votes } }: Lexicon) => ({
+export const detailWords = perLexicon(({ language: { decisions, details, results, sums, votes } }: Lexicon) => ({
   recommendations: listMatcher(details.recommendations),
   motions: listMatcher(details.motions),
   following: listMatcher(details.following),
+  preceding: listMatcher(details.preceding),
   demonstratives: listMatcher(details.demonstratives),
   bareMotions: listMatcher(details.bareMotions ?? []),
   moving: listMatcher(details.moving),
@@ -25,6 +26,19 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   amendments: listMatcher(results.amendments),
   amounts: phraseMatcher(kinds.map((kind) => [kind, details.amounts[kind]] as const)),
   payments: listMatcher(details.payments),
+  tables: phraseMatcher([
+    ['receipts', sums.receipts],
+    ['payments', sums.payments],
+  ] as const),
+  recitals: listMatcher(sums.recitals),
+  changes: listMatcher(sums.changes),
+  decreases: listMatcher(sums.decreases),
+  contracts: listMatcher(details.contracts),
+  offers: listMatcher(details.offers),
+  cover: listMatcher(details.cover),
+  bids: listMatcher(sums.bids),
+  sales: listMatcher(sums.sales),
+  wholes: listMatcher(sums.wholes),
   budgets: listMatcher(details.budgets),
   tax: listMatcher(details.tax),
   breakdown: listMatcher(details.breakdown),

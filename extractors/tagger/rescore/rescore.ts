@@ -8,7 +8,6 @@ import { amountFeatures } from './amounts.ts';
 import { decisionFeatures } from './decisions.ts';
 import committed from './forests.json' with { type: 'json' };
 import { headingFeatures } from './outline.ts';
-import { isPlainSpending } from './plain-spending.ts';
 import { surroundingsOf } from './surroundings.ts';
 import { type Forest, forest, predict } from './trees.ts';
 
@@ -19,9 +18,6 @@ export type RescoredRole = (typeof rescoredRoles)[number];
 /** Each has its own trees. What they leave of a sum's probability is that of `other`. */
 export const rescoredKinds = ['expenditure', 'income', 'fee'] as const;
 export type RescoredKind = (typeof rescoredKinds)[number];
-
-/** The probability of plain spending is raised, unless the trees speak against it. */
-const plain = { from: 0.35, to: 0.75 } as const;
 
 /** The share of the trees in a candidate's log-odds. They have seen few kinds of outline, so there they count half. */
 const treeShare: Readonly<Record<RescoredRole, number>> = { heading: 0.5, decision: 1 };
@@ -44,10 +40,7 @@ export function rescored(tagging: Tagging): readonly Candidate[] {
 
 function rescoreKinds(tagging: Tagging, trees: Readonly<Record<RescoredKind, Forest>>): Tagging {
   const sums = described(tagging, 'amount').map(({ candidate, features }) => {
-    const predicted = rescoredKinds.map((kind) => logistic(predict(trees[kind], features[kind] ?? 0, features)));
-    const [spent = 0] = predicted;
-    const isPlain = spent >= plain.from && spent < plain.to && isPlainSpending(features);
-    const own = isPlain ? [plain.to, 0, 0] : predicted;
+    const own = rescoredKinds.map((kind) => logistic(predict(trees[kind], features[kind] ?? 0, features)));
     const total = own.reduce((a, b) => a + b, 0);
     const kind = attributes.kind.values.map((name) =>
       name === 'other' ? Math.max(0, 1 - total) : (own[rescoredKinds.indexOf(name)] ?? 0) / Math.max(1, total),

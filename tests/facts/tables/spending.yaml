@@ -370,3 +370,115 @@
       expenditure: "640"
     - fr: Le conseil décide d'accepter le devis de la société Morel pour un montant de 900 € hors taxes.
       expenditure: "900"
+- topic: The decision that approves a table
+  cases:
+    - en: |-
+        Payments:
+        Mowing £400.00
+        Printing £95.00
+        It was agreed to buy a £50 voucher for the auditor.
+        Resolved that the payments be approved.
+      countedByDecision: "50 | 400, 95"
+    - en: |-
+        Resolved that the payments be approved.
+        Mowing £400.00
+        Printing £95.00
+        It was agreed to pay £50 for a voucher for the auditor.
+      countedByDecision: "400, 95 | 50"
+    - en: |-
+        Payments:
+        Mowing £400.00
+        Printing £95.00
+        It was agreed to buy a £50 voucher for the auditor.
+      counted: "50"
+      unknownAmounts: "400 | 95"
+    - en: |-
+        Payments received:
+        Cricket Club £15.70
+        Football Club £12.00
+        Bank balances:
+        Current account £4,210.50
+        Payments:
+        Mowing £400.00
+        Fencing £95.00
+        Transfer to reserves £500.00
+        Resolved that the payments be approved.
+      counted: "400 | 95"
+      unknownAmounts: "-"
+    - en: |-
+        Payments:
+        Mowing £400.00
+        Printing £95.00
+        Subtotal £495.00
+        Resolved that the above payments be made.
+        Cllr Ek declared an interest in the next payment and left the room.
+        Ek Fencing £230.00
+        Total £725.00
+        Resolved that the payment to Ek Fencing be made.
+      counted: "400 | 95 | 230"
+    - en: |-
+        Resolved that the following accounts be paid:
+        Payee             Net        VAT       Gross
+        Salary            412.60     0.00      412.60
+        Lighting Q3       385.00     77.00     462.00
+        Toner             48.25      9.65      57.90
+        Total             845.85     86.65     932.50
+      counted: "412.6 | 462 | 57.9"
+      unknownAmounts: "-"
+    - en: |-
+        The following bills were presented: wages £528.40; audit fee £60; mowing £550 plus VAT £110, £660.00; wreath £25.
+        Resolved that the bills be paid.
+      counted: "528.4 | 60 | 660 | 25"
+    - en: |-
+        Payments:
+        231 Mowing £400.00
+        232 Printing £95.00
+        Resolved that the payments be made with the exception of cheque 231.
+      counted: "-"
+      unknownAmounts: "400 | 95"
+    - da: |-
+        Indbetalinger:
+        Leje af salen 1.200 kr.
+        Renter 35 kr.
+        Regninger:
+        Maling 400 kr.
+        Porto 90 kr.
+        Bestyrelsen godkendte regningerne.
+      counted: "400 | 90"
+      unknownAmounts: "-"
+- topic: Changes to a contract
+  cases:
+    - en: Resolved to approve change order 2 with Ek Paving in the amount of $6,000, for a revised contract amount of $96,000.
+      counted: "6000"
+      unknownAmounts: "-"
+    - en: Resolved to approve change order 2 with Ek Paving for $6,000, increasing the contract from $90,000 to $96,000.
+      counted: "6000"
+      unknownAmounts: "-"
+    - en: Resolved to approve change order 2 with Ek Paving for a new contract total of $96,000.
+      counted: "-"
+      unknownAmounts: "96000"
+    - en: Resolved to approve change order 3 with Ek Paving, a decrease of $4,000.
+      counted: "-"
+    - fr: Le conseil approuve l'avenant n°1 au marché de voirie pour 6 000 €, portant le montant du marché à 96 000 €.
+      counted: "6000"
+- topic: Sums beside the one that is spent
+  cases:
+    - en: |-
+        Resolved:
+        Whereas the council authorized the purchase of a truck for a total cost of $313,000;
+        Therefore the council approves the purchase of a warranty at an additional cost of $7,800. Carried.
+      counted: "7800"
+    - en: Resolved that the Scouts be awarded £750 towards an engine costing £3,100.
+      counted: "750"
+    - en: Resolved to spend £2,450 on a survey and to earmark £20,000 for the project.
+      counted: "2450"
+      unknownAmounts: "20000"
+    - en: |-
+        Ek Gravel $218,400.00
+        Lund Haulage $236,950.00
+        Resolved to award the contract to Ek Gravel in the amount of $218,400.00.
+      counted: "218400"
+      unknownAmounts: "-"
+    - en: Resolved that the arrangement with the harbour master stand at £3,198.
+      counted: "-"
+      unknownAmounts: "3198"

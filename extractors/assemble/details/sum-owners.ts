@@ -1,0 +1,99 @@
+// Finds the decision that a sum belongs to, if the sum is printed outside the text of all decisions.
+import type { DecisionPart } from '../../../schemas/record.ts';
+import type { DecisionAnnotation } from '../../annotations/annotation.ts';
+import { hull, sharedLength } from '../../annotations/spans.ts';
+import type { Span } from '../../text/span.ts';
+import { type Place, passagesOf } from './place.ts';
+import type { PrintedSum } from './sums.ts';
+import { cuesIn, detailWords, hasCue } from './words.ts';
+
+/** A decision, with what its source has read for it. */
+export interface Reading {
+  readonly place: Place;
+  readonly operative: readonly DecisionPart[];
+  /** The sums that a language model points at. */
+  readonly marked: DecisionAnnotation['amounts'] | undefined;
+  /** A reviewer has marked it, or it is a consent entry, so the tagger may have read its sums as those of a report. */
+  readonly isAdded: boolean;
+}
+
+export function ownSpans({ place, operative }: Reading): Span[] {
+  return [...place.passages, ...operative.flatMap(({ evidence }) => passagesOf(place.segmented.layout, evidence))];
+}
+
+/** It speaks of "the payments" or "the bills", and not just of paying something. */
+export function namesPayments(reading: Reading): boolean {
+  const { folded, lexicon } = reading.place.segmented;
+  const cues = ownSpans(reading).flatMap((span) => cuesIn(detailWords(lexicon).tables, folded, span));
+  return cues.some(({ meaning }) => meaning === 'payments');
+}
+
+export function speaksOfPaying(reading: Reading): boolean {
+  const { folded, lexicon } = reading.place.segmented;
+  return (
+    namesPayments(reading) || ownSpans(reading).some((span) => hasCue(detailWords(lexicon).payments, folded, span))
+  );
+}
+
+const spanOf = ({ place }: Reading): Span => hull(place.passages);
+
+/** `all` are the sums of the item. A report or a table leads to the next decision, unless the one before it announces it. */
+export function ownerOf(
+  sum: PrintedSum,
+  all: readonly PrintedSum[],
+  decisions: readonly Reading[],
+): Reading | undefined {
+  if (decisions.length < 2) return decisions[0];
+  const announcer = decisions.findLast((each) => spanOf(each).start <= sum.start);
+  if (announcer && announces(announcer, sum)) return announcer;
+  const rivals = sum.list === undefined ? decisions : possibleApprovals(sum, all, decisions);
+  const before = rivals.findLast((each) => spanOf(each).start <= sum.start);
+  const next = rivals.find((each) => spanOf(each).start > sum.start);
+  if (!before || !next) return before ?? next;
+  const endsParagraph = sum.line.start < spanOf(before).end && spanOf(next).start >= sum.line.end;
+  return endsParagraph ? before : next;
+}
+
+function announces(reading: Reading, { list }: PrintedSum): boolean {
+  const { folded, lexicon } = reading.place.segmented;
+  const span = spanOf(reading);
+  return (
+    folded.slice(span.end - 1, span.end + 1).includes(':') ||
+    (list !== undefined && hasCue(detailWords(lexicon).following, folded, span))
+  );
+}
+
+/**
+ * Narrows the decisions to those that may approve a table. A test that none of them passes is skipped.
+ *
+ *     Mowing £400.00 / Printing £95.00
+ *     Agreed to pay for a £50 voucher.                 <- has a smaller sum of its own
+ *     The committee recommended the payments.          <- only advises
+ *     Resolved to make the payments.
+ */
+function possibleApprovals(
+  row: PrintedSum,
+  all: readonly PrintedSum[],
+  decisions: readonly Reading[],
+): readonly Reading[] {
+  const rows = all.filter(({ list }) => list === row.list);
+  const isOnOtherSum = (each: Reading): boolean => {
+    const spans = ownSpans(each);
+    const stated = all.filter((sum) => sum.list === undefined && sharedLength([sum], spans) > 0);
+    return statesOtherSum(stated, rows);
+  };
+  const isPaid = row.head === 'payments' || decisions.some(namesPayments);
+  const tests: ((each: Reading) => boolean)[] = [
+    (each) => !isPaid || !isOnOtherSum(each),
+    ({ place }) => !isPaid || place.decision.outcome !== 'recommended',
+    namesPayments,
+    (each) => isPaid && speaksOfPaying(each),
+    ({ place }) => isPaid && place.decision.outcome !== 'noted',
+  ];
+  return tests.reduce((left, test) => (left.some(test) ? left.filter(test) : left), decisions);
+}
+
+/** The sums that a decision states are too small to be the total of the table. */
+export function statesOtherSum(stated: readonly PrintedSum[], rows: readonly PrintedSum[]): boolean {
+  return stated.length > 0 && stated.every(({ value }) => rows.some((row) => row.value > value));
+}

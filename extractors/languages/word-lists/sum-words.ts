@@ -1,0 +1,27 @@
+// The schema of sums.yaml: the words that place a sum of money, besides those in details.yaml. The tagger does not see them.
+import * as z from 'zod';
+import { phrases } from './list-schemas.ts';
+
+export const sumWords = z.strictObject({
+  /** Words that open a paragraph of a resolution which only gives its background: "whereas". */
+  recitals: phrases,
+  /** Words for a change to a contract. */
+  changes: phrases,
+  /** Words for the whole contract, before or after such a change. */
+  wholes: phrases,
+  /** Pairs of plain words that stand before its former and its new sum: "from to". */
+  fromTo: phrases,
+  /** Words for a change that makes it cheaper. */
+  decreases: phrases,
+  /** Words for a table of payments, in its head or in the decision that approves it. */
+  payments: phrases,
+  /** Words in the head of a table of receipts, balances or transfers. */
+  receipts: phrases,
+  /** Further words with which a decision spends a sum. */
+  spending: phrases,
+  /** Words for an offer that may as well be to buy as to supply, and words that show that the body is selling. */
+  bids: phrases,
+  sales: phrases,
+  /** Words for money that is only set aside, guaranteed or paid by others. They cast doubt on the sum in their clause. */
+  unpaid: phrases,
+});

@@ -1,0 +1,14 @@
+# Danish: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: []
+changes: [tillægsaftale*, tillægskontrakt*, kontrakttillæg*, tillæg til *kontrakten, ekstraarbejde*, aftaleseddel*,
+  allonge*]
+wholes: [(ny|nye|samlet|samlede|oprindelig|oprindelige) (kontraktsum*|entreprisesum*|kontrakt*|pris),
+  (herefter|dermed) (er|udgør|bliver)]
+fromTo: [fra til]
+decreases: [fradrag*, reducer*, nedsæt*]
+payments: [betalinger*, regninger*, fakturaer*, udbetalinger*, til (betaling|udbetaling)]
+receipts: [indtægter*, indbetalinger*, modtagne betalinger, saldo, saldi, '*beholdning*', overførsler, tilgodehavender]
+spending: [betale, betales]
+bids: [bud, buddet, '*tilbud*', købesum*, købsaftale*]
+sales: [salg af, til salg, sælge, sælges, højeste bud, højstbydende]
+unpaid: ['*garanti*']

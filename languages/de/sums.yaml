@@ -1,0 +1,14 @@
+# German: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: [in anbetracht, in erwägung]
+changes: [nachtrag, nachtrags, nachträge*, nachtragsangebot*, nachtragsauftrag*, nachtragsvereinbarung*,
+  auftragserweiterung*, auftragserhöhung*]
+wholes: [(neue*|bisherige*|ursprüngliche*|gesamte*) (auftragssumme|auftragswert*|vertragssumme), gesamtauftrag*,
+  hauptauftrag*, erhöht sich … auf]
+fromTo: [von auf]
+decreases: [minderkosten, minderung, reduzier*, verringer*]
+payments: [rechnungen, zahlungen, auszahlungen, zur (zahlung|auszahlung)]
+receipts: [einnahmen, einzahlungen, zahlungseingänge, kontostand, kontostände, kassenbestand, saldo, umbuchungen]
+spending: [zu zahlen, bezahlen, gewähr(t|en), zu gewähren]
+bids: ['*gebot*', kaufpreis*, zuschlag]
+sales: ['*verkauf', veräußer*, höchstbiet*, meistbiet*]
+unpaid: [beantrag* (bei|beim), bitten, (zulasten|zu lasten) (dieses|des) kredit*, '*bürgschaft*']

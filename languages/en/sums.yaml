@@ -1,0 +1,27 @@
+# English: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: [whereas, and whereas]
+changes: [change order*, 'amendment* (no|no.|#|to|with|in)',
+  (contract|agreement) (amendment|modification|variation|increase), variation order, supplemental agreement, addendum,
+  (amend|amending|increase|increasing) … (contract|agreement|purchase order)]
+wholes:
+  ['(new|revised|amended|adjusted|total|original|current|final|cumulative) [total] (contract|agreement|project|aggregate|not-to-exceed)',
+  (new|revised|amended|contract|cumulative) total, (revised|original) (amount|sum|price|cost),
+  (bringing|brings|making|makes|taking) the]
+fromTo: [from to]
+decreases: [decreas*, deduct*, reduc*, credit of]
+payments: [payments, 'payment[s] (out|made|list|schedule|run)', expenditure (for approval|to be approved), (money|paid) out, for payment,
+  (above|following) payment, cheques,
+  checks, invoices, bills, warrants, (warrant|check|payroll) register, claims, disbursements, accounts payable,
+  'accounts … (be paid|to pay|totaling|totalling)', (schedule|list) of (accounts|expenditure),
+  following (accounts|expenditure), direct debits, standing orders]
+receipts: [receipts, receipt, income, '(payment*|cheque*|check*|monies|money) (received|banked)', '(payment|payments|money|monies|paid) in', 'received :', credits, already (made|paid),
+ 
+  'payment[s] outstanding', invoices (raised|issued), (unpresented|uncleared|outstanding) (cheques|checks|payments),
+  balance, balances, 'bank (account[s]|reconciliation)', financial position, transfers, deposits]
+spending: [settlement of … (lawsuit|claim),
+  (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement, work order,
+  task order, additional funding, expend]
+bids: [bid, offer, tender, bidder]
+sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]
+unpaid: [claim* back,
+  earmark*, '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, guarantee*, investment of, '(move|invest) (£|$|€)*']

@@ -1,0 +1,12 @@
+# Spanish: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: [considerando, resultando, visto, vista, vistos]
+changes: [(modificación|modificado|ampliación) del contrato, adenda, orden de cambio]
+wholes: [nuevo (importe|precio), (importe|precio) (inicial|original|final), (importe|precio) total del contrato]
+fromTo: [de a]
+decreases: [reducci*, disminu*, minora*]
+payments: [pagos, facturas, relación de gastos]
+receipts: [ingresos, cobros, pagos recibidos, saldo, saldos, traspasos]
+spending: []
+bids: [oferta, adjudic*]
+sales: [venta de, enajena*, subasta]
+unpaid: [aval, licencia, canon]

@@ -1,0 +1,12 @@
+# Finnish: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: []
+changes: [lisätyö*, muutostyö*, sopimusmuuto*, lisätilau*]
+wholes: [(uusi|alkuperäinen) (urakkahinta|urakkasumma|sopimushinta), kokonaishinta nousee]
+fromTo: []
+decreases: [hyvity*, vähenny*]
+payments: [laskut, laskujen, maksettavaksi]
+receipts: [tulot, saadut maksut, saldo, tilisiirrot]
+spending: []
+bids: ['*tarjou*', kauppahin*]
+sales: [myynti, myynnistä, myydä, myydään, korkeimman tarjouksen]
+unpaid: [takau*]

@@ -1,0 +1,12 @@
+# Dutch: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: [overwegende, gelet op]
+changes: [meerwerk*, contractwijziging*, aanvullende (opdracht|overeenkomst), verrekening]
+wholes: [(nieuwe|totale|oorspronkelijke) (aanneemsom|contractsom|opdrachtsom|contractwaarde)]
+fromTo: [van naar, van tot]
+decreases: [minderwerk*, verlag*]
+payments: [betalingen, facturen, declaraties, ter betaling]
+receipts: [inkomsten, ontvangsten, ontvangen betalingen, saldo, saldi, banksaldo, overboekingen]
+spending: []
+bids: [bod, bieding*, koopsom]
+sales: [verkoop van, verkopen, hoogste (bod|bieder)]
+unpaid: ['*garantie*', garant]

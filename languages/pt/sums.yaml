@@ -1,0 +1,12 @@
+# Portuguese: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: [considerando]
+changes: [termo aditivo, aditamento, adenda, trabalhos (a mais|complementares)]
+wholes: [novo valor, valor (inicial|original|global|final), valor total do contrato]
+fromTo: [de para]
+decreases: [trabalhos a menos, redução, supressão]
+payments: [pagamentos, faturas, facturas]
+receipts: [receitas, recebimentos, pagamentos recebidos, saldo, saldos, transferências]
+spending: []
+bids: [proposta, adjudic*, lance]
+sales: [venda de, aliena*, hasta pública, leilão]
+unpaid: [aval, licença]

@@ -1,0 +1,12 @@
+# Swedish: the words that place a sum of money. Keys: extractors/languages/word-lists/sum-words.ts.
+recitals: []
+changes: [tilläggsavtal*, tilläggsbeställning*, tilläggsarbete*, äta-arbete*]
+wholes: [(ny|nya|total|totala|ursprunglig|ursprungliga) (kontraktssumma*|avtalssumma*|kontraktsvärde*)]
+fromTo: [från till]
+decreases: [avdrag*, avgående, minsk*]
+payments: [betalningar*, räkningar*, fakturor*, utbetalningar*, (till|för) (betalning|utbetalning)]
+receipts: [intäkter, inkomster, inbetalningar, saldo, '*behållning*', överföringar]
+spending: []
+bids: [bud, budet, anbud*, köpeskilling*, köpeavtal*]
+sales: [försäljning* av, sälja, säljs, högsta (bud*|anbud*)]
+unpaid: [borgen*]
