@@ -8,15 +8,15 @@ import { itemWithout } from '../../outline/sections/sections.ts';
 import type { Span } from '../../text/span.ts';
 import { isDecidedWithList } from '../consent.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
-import { amountsOf } from './amounts.ts';
+import { amountsOf } from './amounts/amounts.ts';
+import type { Reading } from './amounts/owners.ts';
+import { separateTables } from './amounts/separate-tables.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
 import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
 import { earlierHandling } from './referred.ts';
-import { separateTables } from './separate-tables.ts';
-import type { Reading } from './sum-owners.ts';
 import { typedAmounts, typedDissent, typedElected, typedOperative } from './typed.ts';
 
 /** `origins` has the annotation of each decision by id. */

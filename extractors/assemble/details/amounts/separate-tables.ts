@@ -5,16 +5,19 @@
 //   7.2 Resolved to make the payments. Appendix: Schedule of payments
 //
 // The public view leaves out each sum that is printed in closed text, whichever decision it belongs to.
-import type { DetailCandidate } from '../../annotations/details.ts';
-import { hull, itemSpan, overlap } from '../../annotations/spans.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Span } from '../../text/span.ts';
-import { isCarried } from './place.ts';
-import { namesPayments, type Reading, speaksOfPaying } from './sum-owners.ts';
+import type { DetailCandidate } from '../../../annotations/details.ts';
+import { hull, itemSpan, overlap, withinLine } from '../../../annotations/spans.ts';
+import type { ItemSegment, Segmented } from '../../../outline/model.ts';
+import { runsOf } from '../../../text/runs.ts';
+import type { Span } from '../../../text/span.ts';
+import { isCarried } from '../place.ts';
+import { namesPayments, type Reading, speaksOfPaying } from './owners.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
 
 /** Items without a decision, such as the balances and the receipts, that may stand between the two. */
 const maxBetween = 3;
+/** Characters on either side of a title that hold its row. */
+const rowReach = 120;
 
 /** `readings` has the decisions of each item. Returns the rows for each decision that approves payments. */
 export function separateTables(
@@ -29,7 +32,7 @@ export function separateTables(
     const approval = own.find((each) => !each.marked && isCarried(each.place.decision.outcome) && namesPayments(each));
     if (!approval) continue;
     const { place } = approval;
-    const { items } = place.segmented;
+    const { items, layout } = place.segmented;
     const sumsAt = (span: Span): PrintedSum[] =>
       sumsIn(span, [], { ...place, candidates: details?.filter((each) => overlap(each, span) > 0) });
     const hasTable = sumsAt(itemSpan(place.segment)).some(
@@ -41,11 +44,15 @@ export function separateTables(
     });
     const rowsIn = (spans: readonly Span[]): PrintedSum[] =>
       spans.flatMap(sumsAt).filter(({ head, start }) => head === 'payments' && !taken.has(start));
-    const beside = rowsIn(items.filter(({ id }, i) => near.includes(i) && id !== place.segment.id).map(itemSpan));
+    // A row may have been taken for a heading, and then continues the table above it.
+    const isRow = ({ title }: ItemSegment): boolean => sumsAt(withinLine(layout.text, title, rowReach)).length > 0;
+    const neighbours = items.filter(({ id }, i) => near.includes(i) && id !== place.segment.id);
+    const runs = runsOf(neighbours, (above, item) => items[items.indexOf(above) + 1] === item && isRow(item));
+    const beside = rowsIn(runs.map((run) => hull(run.map(itemSpan))));
     const rows = beside.length > 0 || hasTable ? beside : rowsIn(textAfter(readings, place.segmented));
     for (const { start } of rows) taken.add(start);
     // Beside its own table, another may list what was paid before.
-    found.set(approval, hasTable ? rows.map((row) => ({ ...row, head: 'both' })) : rows);
+    found.set(approval, hasTable && !isRow(place.segment) ? rows.map((row) => ({ ...row, head: 'both' })) : rows);
   }
   return found;
 }

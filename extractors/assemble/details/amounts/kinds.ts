@@ -1,16 +1,16 @@
 // Weighs the readers' opinions on a sum. It counts if they agree that it is spent, and is unknown unless something else explains it.
-import { sureKind } from '../../../schemas/decision.ts';
-import { sharedLength } from '../../annotations/spans.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, type PhraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { type Sum, undecided } from './counted-once.ts';
-import { wordsIn } from './place.ts';
-import { ownSpans, type Reading } from './sum-owners.ts';
-import { isAgainst, type Wording, wordingIn } from './sum-wording.ts';
+import { sureKind } from '../../../../schemas/decision.ts';
+import { sharedLength } from '../../../annotations/spans.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { fold } from '../../../text/folding.ts';
+import { hasPhrase, type PhraseMatcher, startsWithPhrase } from '../../../text/phrases/matcher.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { wordsIn } from '../place.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { ownSpans, type Reading } from './owners.ts';
 import type { PrintedSum } from './sums.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
+import { type Sum, undecided } from './weights.ts';
+import { isAgainst, type Wording, wordingIn } from './wording.ts';
 
 const modelConfidence = 0.9;
 /** Characters above a bid in which the sale is described. */
@@ -57,7 +57,13 @@ export function withKind(sum: PrintedSum, isInText: boolean, reading: Reading): 
   const { marked } = reading;
   const given = marked?.find((each) => sharedLength([each], [sum]) > 0)?.kind;
   if (given)
-    return { ...sum, isOwn: true, kind: given, spent: given === 'expenditure' ? modelConfidence : 1 - modelConfidence };
+    return {
+      ...sum,
+      isOwn: true,
+      isGiven: true,
+      kind: given,
+      spent: given === 'expenditure' ? modelConfidence : 1 - modelConfidence,
+    };
   const isOwn = isInText && (sum.hasSign || sum.tagged !== undefined) && !isInRecital(sum, reading);
   if (!sum.tagged) return { ...sum, isOwn, kind: null, spent: isOwn && !marked ? undecided : 0 };
   const { kind, expenditure } = sum.tagged;

@@ -1,11 +1,12 @@
 // Finds the decision that a sum belongs to, if the sum is printed outside the text of all decisions.
-import type { DecisionPart } from '../../../schemas/record.ts';
-import type { DecisionAnnotation } from '../../annotations/annotation.ts';
-import { hull, sharedLength } from '../../annotations/spans.ts';
-import type { Span } from '../../text/span.ts';
-import { type Place, passagesOf } from './place.ts';
+import type { DecisionPart } from '../../../../schemas/record.ts';
+import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
+import { hull, sharedLength } from '../../../annotations/spans.ts';
+import { memoised } from '../../../text/memoised.ts';
+import type { Span } from '../../../text/span.ts';
+import { type Place, passagesOf } from '../place.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
 import type { PrintedSum } from './sums.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** A decision, with what its source has read for it. */
 export interface Reading {
@@ -17,23 +18,23 @@ export interface Reading {
   readonly isAdded: boolean;
 }
 
-export function ownSpans({ place, operative }: Reading): Span[] {
+export const ownSpans = memoised(({ place, operative }: Reading): Span[] => {
   return [...place.passages, ...operative.flatMap(({ evidence }) => passagesOf(place.segmented.layout, evidence))];
-}
+});
 
 /** It speaks of "the payments" or "the bills", and not just of paying something. */
-export function namesPayments(reading: Reading): boolean {
+export const namesPayments = memoised((reading: Reading): boolean => {
   const { folded, lexicon } = reading.place.segmented;
   const cues = ownSpans(reading).flatMap((span) => cuesIn(detailWords(lexicon).tables, folded, span));
   return cues.some(({ meaning }) => meaning === 'payments');
-}
+});
 
-export function speaksOfPaying(reading: Reading): boolean {
+export const speaksOfPaying = memoised((reading: Reading): boolean => {
   const { folded, lexicon } = reading.place.segmented;
   return (
     namesPayments(reading) || ownSpans(reading).some((span) => hasCue(detailWords(lexicon).payments, folded, span))
   );
-}
+});
 
 const spanOf = ({ place }: Reading): Span => hull(place.passages);
 

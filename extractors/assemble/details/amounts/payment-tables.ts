@@ -4,16 +4,16 @@
 //   Mowing                 £40.00   counts     Allotments   £60.00   does not
 //   Transfer to reserves  £500.00   does not
 //   Resolved to make the payments.
-import { sureKind } from '../../../schemas/decision.ts';
-import { hull } from '../../annotations/spans.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { isListed, isPossible, isSure, type Sum, undecided } from './counted-once.ts';
-import { wordsIn } from './place.ts';
-import { mayCount } from './sum-kinds.ts';
-import { namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './sum-owners.ts';
-import { wordingIn } from './sum-wording.ts';
-import { cuesIn, detailWords, hasCue } from './words.ts';
+import { sureKind } from '../../../../schemas/decision.ts';
+import { hull } from '../../../annotations/spans.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { resultMatchers } from '../../../parse/decisions/rulings.ts';
+import { wordsIn } from '../place.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { mayCount } from './kinds.ts';
+import { namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
+import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
+import { wordingIn } from './wording.ts';
 
 /** Words of a decision that only approves, such as "Proposed by Ek, seconded by Lund, and all approved". */
 const maxBareWords = 20;

@@ -2,9 +2,10 @@
 //
 //   Approved change order 2 for $6,000, for a revised contract amount of $96,000.
 //                               ^^^^^^
-import { isPossible, isSure, type Sum, undecided } from './counted-once.ts';
-import { ownSpans, type Reading } from './sum-owners.ts';
-import { detailWords, hasCue } from './words.ts';
+
+import { detailWords, hasCue } from '../words.ts';
+import { ownSpans, type Reading } from './owners.ts';
+import { isPossible, isSure, type Sum, undecided } from './weights.ts';
 
 /** Given a decision's sums, lowers `spent` for the contract before and after the change. */
 export function changeReplacesContract(sums: readonly Sum[], reading: Reading): void {

@@ -3,12 +3,12 @@
 //   A quote of £600 had come for the trees.         The quotes were £800 from Ek and £950 from Lund.
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
 //   counts                                          both are unknown
-import { sureKind } from '../../../schemas/decision.ts';
-import { isPossible, isSure, type Sum, undecided } from './counted-once.ts';
-import { mayCount } from './sum-kinds.ts';
-import { ownSpans, type Reading } from './sum-owners.ts';
-import { wordingIn } from './sum-wording.ts';
-import { detailWords, hasCue } from './words.ts';
+import { sureKind } from '../../../../schemas/decision.ts';
+import { detailWords, hasCue } from '../words.ts';
+import { mayCount } from './kinds.ts';
+import { ownSpans, type Reading } from './owners.ts';
+import { isPossible, isSure, type Sum, undecided } from './weights.ts';
+import { wordingIn } from './wording.ts';
 
 /** The tagger's probability of expenditure from which the only price in a report counts. */
 const minOnlyPrice = 0.6;

@@ -2,14 +2,14 @@
 //
 //   Resolved to pay the clerk £300 and transfer £900 to reserves.
 //   └─ spending ─────────────────┘ └─ other ───────────────────┘
-import { overlap, spansIn, withinLine } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
-import { type Cue, cuesIn } from './words.ts';
+import { overlap, spansIn, withinLine } from '../../../annotations/spans.ts';
+import { perLexicon } from '../../../languages/lexicon.ts';
+import type { Segmented } from '../../../outline/model.ts';
+import { resultMatchers } from '../../../parse/decisions/rulings.ts';
+import { listMatcher, phraseMatcher } from '../../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../../text/sentences.ts';
+import type { Span } from '../../../text/span.ts';
+import { type Cue, cuesIn } from '../words.ts';
 
 /** `doubtful`: the sum is a rate, or is refused, ended or applied for. `mixed`: some words speak for spending, and some against. */
 export type Wording = 'spending' | 'income' | 'fee' | 'other' | 'transfer' | 'doubtful' | 'mixed' | 'none';

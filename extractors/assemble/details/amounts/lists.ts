@@ -4,10 +4,10 @@
 //   Mowing £40.00
 //   Receipts:
 //   Allotments £60.00
-import { spansIn } from '../../annotations/spans.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { type Place, paragraphsOf, sentencesOf, wordsIn } from './place.ts';
-import { cuesIn, detailWords } from './words.ts';
+import { spansIn } from '../../../annotations/spans.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
+import { cuesIn, detailWords } from '../words.ts';
 
 export interface Listed {
   /** Where its list starts, if it is in a row of one. */

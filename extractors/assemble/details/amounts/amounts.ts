@@ -1,19 +1,21 @@
 // Gives the sums of an item to its decisions: each has those that it prints, and those around it that it may spend.
-import type { Amount } from '../../../schemas/record.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { byStart, hull, itemSpan, sharedLength, united } from '../../annotations/spans.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { Amount } from '../../../../schemas/record.ts';
+import { textKey } from '../../../annotations/quotes.ts';
+import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotations/spans.ts';
+import { moneyIn } from '../../../parse/amounts/amounts.ts';
+import { sliceOf } from '../../../text/span.ts';
+import { localCurrency, onlyCurrency } from '../currency.ts';
+import { cite, type Place, passagesOf } from '../place.ts';
+import { printedAt } from '../typed.ts';
 import { changeReplacesContract, coverYieldsToContract } from './contracts.ts';
-import { countedOnce, grandTotals, isListed, isPossible, isSure, type Sum, undecided } from './counted-once.ts';
-import { localCurrency, onlyCurrency } from './currency.ts';
+import { countedOnce } from './counted-once.ts';
+import { withKind } from './kinds.ts';
+import { ownerOf, ownSpans, type Reading } from './owners.ts';
 import { alignRows } from './payment-tables.ts';
-import { cite, type Place, passagesOf } from './place.ts';
 import { admitReportedPrices } from './reported-prices.ts';
-import { withKind } from './sum-kinds.ts';
-import { ownerOf, ownSpans, type Reading } from './sum-owners.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
-import { printedAt } from './typed.ts';
+import { grandTotals } from './totals.ts';
+import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
 
 /** Confidence 1 is kept for a kind that a person has given. */
 const maxConfidence = 0.99;
@@ -72,11 +74,11 @@ function amountsAmong(sums: readonly Sum[], reading: Reading): Amount[] {
   return kept.map((sum) => amountOf(sum, place));
 }
 
-/** Beside a sum that the decision states, another in the report may be what was asked for, and one in the motion what was amended. */
+/** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
 function statedSumPrevails(sums: readonly Sum[], { decision, passages }: Place): void {
   const isStated = (sum: Sum): boolean =>
     decision.outcome === 'adopted-amended' ? sharedLength([sum], passages) > 0 : sum.isOwn;
-  if (!sums.some((sum) => isStated(sum) && isSure(sum))) return;
+  if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isSure(sum))) return;
   for (const sum of sums) if (!isStated(sum) && !isListed(sum)) sum.spent = Math.min(sum.spent, undecided);
 }
 

@@ -1,13 +1,13 @@
 // Finds the sums of money in an item, with their rows and with what the tagger takes them for.
-import { type AmountKind, amountKind } from '../../../schemas/decision.ts';
-import type { DetailCandidate } from '../../annotations/details.ts';
-import { byStart, overlap, spansIn } from '../../annotations/spans.ts';
-import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
-import { parseSum, printedNumbers } from '../../parse/amounts/printed-numbers.ts';
-import type { Span } from '../../text/span.ts';
-import type { Place } from './place.ts';
-import { type Listed, linesOf, rowsAmong } from './sum-lists.ts';
-import { type Worded, withWording } from './sum-wording.ts';
+import { type AmountKind, amountKind } from '../../../../schemas/decision.ts';
+import type { DetailCandidate } from '../../../annotations/details.ts';
+import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
+import { type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
+import { parseSum, printedNumbers } from '../../../parse/amounts/printed-numbers.ts';
+import type { Span } from '../../../text/span.ts';
+import type { Place } from '../place.ts';
+import { type Listed, linesOf, rowsAmong } from './lists.ts';
+import { type Worded, withWording } from './wording.ts';
 
 interface TaggedKind {
   /** The likeliest. */

@@ -1,0 +1,54 @@
+import type { Segmented } from '../../../outline/model.ts';
+import { detailWords, hasCue } from '../words.ts';
+import { isListed, isSure, maxTax, minTotalShare, type Sum, tolerance, totalOf, undecided } from './weights.ts';
+
+/** Characters between a price and its tax. */
+const maxTaxLabel = 16;
+
+/**
+ * Of the sums side by side in a row, one is paid. A total may also stand beside the last payment.
+ *
+ *     Mowing    450.00   90.00   540.00          Mowing    £40.00
+ *                                ^^^^^^          Printing   £9.50   £49.50
+ */
+export function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[] {
+  const rows: Sum[][] = [];
+  for (const sum of sums) {
+    const row = rows.at(-1);
+    if (row && continuesRow(row, sum, segmented)) row.push(sum);
+    else rows.push([sum]);
+  }
+  return rows.flatMap((row, i) => {
+    const last = row.at(-1);
+    if (!last || row.length === 1) return row;
+    const above = rows.slice(0, i).filter(([first]) => isListed(last) && first?.list === last.list);
+    const endsList =
+      rows[i + 1]?.[0]?.list !== last.list && 2 * above.filter(({ length }) => length > 1).length < above.length;
+    const listed = totalOf([...above.flat(), ...row.slice(0, -1)]);
+    const isTotal = endsList
+      ? last.value >= minTotalShare * listed
+      : above.length > 0 && Math.abs(last.value - listed) < tolerance;
+    const gross = row.find(({ value }) => row.length > 2 && Math.abs(2 * value - totalOf(row)) < tolerance);
+    // Beside a payment stands its tax, and beside a grant what was asked for.
+    const largest = last.head === 'payments' ? row.reduce((a, b) => (b.value >= a.value ? b : a)) : undefined;
+    const paid = (isTotal ? row.at(-2) : (gross ?? largest ?? row.findLast(isSure))) ?? last;
+    paid.spent = Math.max(...row.map(({ spent }) => spent));
+    for (const sum of row) if (sum !== paid) sum.spent = 0;
+    // A row may have been missed.
+    if (isTotal && last.value > listed + tolerance) last.spent = Math.min(paid.spent, undecided);
+    return paid;
+  });
+}
+
+function continuesRow(row: readonly Sum[], sum: Sum, { layout, folded, lexicon }: Segmented): boolean {
+  const span = { start: row.at(-1)?.end ?? 0, end: sum.start };
+  const gap = layout.text.slice(span.start, span.end);
+  // Cells that wrap put the same sum in a line of its own.
+  if (gap === '\n') return sum.end === sum.line.end && row.at(-1)?.value === sum.value;
+  // A cell between the two may hold a zero or a dash.
+  if (/^[ \t]{1,9}(?:(?:0[.,]00|\p{Sc}? ?[-–])\t|0[.,]00 )?$/u.test(gap)) return true;
+  if (!isListed(sum) || gap.length > maxTaxLabel || gap.includes('\n')) return false;
+  // "£550 plus VAT £110, £660"
+  const isTax = sum.value <= (maxTax - 1) * totalOf(row) && hasCue(detailWords(lexicon).tax, folded, span);
+  return isTax || (row.length > 1 && Math.abs(totalOf(row) - sum.value) < tolerance);
+}

@@ -1,0 +1,153 @@
+import { sharedLength } from '../../../annotations/spans.ts';
+import type { Segmented } from '../../../outline/model.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { detailWords, hasCue } from '../words.ts';
+import type { PrintedSum } from './sums.ts';
+import {
+  isListed,
+  isPossible,
+  isSure,
+  labelReach,
+  minTotalShare,
+  type Sum,
+  tolerance,
+  totalOf,
+  undecided,
+} from './weights.ts';
+import { isAgainst } from './wording.ts';
+
+/** Rows of a list that one more row does not equal by chance. */
+const minOtherRows = 3;
+
+/** Given a decision's sums in printed order, with one for each row. */
+export function settleTotals(sums: readonly Sum[], segmented: Segmented): void {
+  // A total usually follows its parts, but may also precede them.
+  const rest = withoutCovered(sums, 'above', segmented);
+  const uncovered = withoutCovered(rest.toReversed(), 'below', segmented);
+  for (const rows of Map.groupBy(uncovered.filter(isListed), ({ list }) => list).values()) {
+    // The layout may have moved the total in among its rows.
+    const half = totalOf(rows) / 2;
+    for (const row of rows)
+      if (rows.length > minOtherRows && Math.abs(row.value - half) < tolerance && !Number.isInteger(half))
+        row.spent = 0;
+  }
+  rowsYieldToStatedSum(uncovered, segmented);
+  partsYieldToTotal(
+    uncovered.filter((sum) => !isListed(sum) && isSure(sum) && !sum.isGiven),
+    segmented,
+  );
+}
+
+/** A sum, or a total with the sums that count for it. */
+interface Group {
+  readonly value: number;
+  readonly list: number | undefined;
+  readonly members: readonly Sum[];
+}
+
+/** Settles each total with the sums that precede it in the given order. Returns those that no other covers. */
+function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented: Segmented): Sum[] {
+  const groups: Group[] = [];
+  for (const sum of sums) {
+    const label = labelOf(sum, segmented);
+    const rows = groups.filter(({ list }) => isListed(sum) && list === sum.list).length;
+    const exact = partsOf(sum.value, groups);
+    const isLast = sum === sums.findLast(({ list }) => list === sum.list);
+    // A payment may equal the two above it, and a payee may be called "Total".
+    const isChance =
+      isListed(sum) &&
+      (label === 'payee' ? exact <= 2 || exact < rows : label === 'none' && !isLast && exact <= 2 && exact < rows) &&
+      groups.at(-exact)?.members[0]?.line !== sum.line;
+    const isLarge = sum.value >= minTotalShare * totalOf(groups.slice(-rows));
+    // A row that says nothing but "Total" is one, even if a misread row exceeds it.
+    const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
+    const isTotal = label === 'total' ? isLarge || (isLast && isBare) : label === 'none' && isLarge && isLast;
+    const isClosing = side === 'above' && rows > 0 && isTotal;
+    const count = exact > 0 && !isChance ? exact : isClosing ? rows : 0;
+    const parts = count > 0 ? groups.splice(-count) : [];
+    const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
+    // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.
+    if (count > 0 && !isExact && (label !== 'total' || minTotalShare * sum.value > totalOf(parts)))
+      sum.spent = Math.min(sum.spent, undecided);
+    const members =
+      count > 0
+        ? settled(
+            sum,
+            parts.flatMap((part) => part.members),
+            isExact,
+          )
+        : [sum];
+    groups.push({ value: sum.value, list: sum.list, members });
+  }
+  return groups.flatMap(({ members }) => members);
+}
+
+/** What the words before a sum make of it. `none` is a row without words. */
+function labelOf({ start, line }: PrintedSum, { folded, lexicon }: Segmented): 'total' | 'payee' | 'none' {
+  if (hasCue(detailWords(lexicon).totals, folded, { start: Math.max(line.start, start - 2 * labelReach), end: start }))
+    return 'total';
+  return /\p{L}{4}/u.test(sliceOf(folded, line)) ? 'payee' : 'none';
+}
+
+/** Given the sums of an item, finds the totals of several lists, and of a list whose rows are `decided` one by one. */
+export function grandTotals(
+  sums: readonly PrintedSum[],
+  decided: readonly Span[],
+  segmented: Segmented,
+): Set<PrintedSum> {
+  const totals = sums.filter((sum) => labelOf(sum, segmented) !== 'payee');
+  const addsLists = (total: PrintedSum, among: readonly PrintedSum[]): boolean => {
+    const above = among.slice(0, among.indexOf(total));
+    const parts = above.slice(above.length - partsOf(total.value, above));
+    return new Set(parts.map(({ list }) => list)).size > 1;
+  };
+  const isDivided = (total: PrintedSum): boolean => {
+    const rows = sums.filter(({ list }) => list !== undefined && list === total.list).map(({ line }) => line);
+    return labelOf(total, segmented) === 'total' && decided.filter((span) => sharedLength([span], rows) > 0).length > 1;
+  };
+  return new Set(totals.filter((total) => addsLists(total, sums) || addsLists(total, totals) || isDivided(total)));
+}
+
+/** How many of the last groups add up to the total; 0 unless two or more do. */
+export function partsOf(total: number, groups: readonly { readonly value: number }[]): number {
+  let sum = 0;
+  const index = groups.findLastIndex(({ value }, i) => {
+    sum += value;
+    return i < groups.length - 1 && Math.abs(sum - total) < tolerance;
+  });
+  return index < 0 ? 0 : groups.length - index;
+}
+
+/** The rows count if they add up and the kind of each is known, as they name the payees. Otherwise the total does. */
+function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly Sum[] {
+  const areKnown =
+    isExact && parts.every((part) => isListed(part) && (isSure(part) || (part.kind !== null && !isPossible(part))));
+  // A total that includes a transfer or a receipt is more than what was spent.
+  const isMixed = parts.some((part) => isListed(part) && !isSure(part) && isAgainst(part.wording));
+  const areAllUnknown = isExact && !isSure(total) && parts.every((part) => isListed(part) && isPossible(part));
+  const byParts =
+    !isPossible(total) || areAllUnknown || (parts.some(isSure) && (areKnown || isMixed || !isSure(total)));
+  if (byParts && !isExact && isPossible(total)) {
+    total.spent = undecided;
+    return parts;
+  }
+  for (const sum of byParts ? [total] : parts) sum.spent = 0;
+  return byParts ? parts : [total];
+}
+
+/** "Resolved to pay the bills of £900" beside rows that add up to something else. The sum may be their total. */
+function rowsYieldToStatedSum(sums: readonly Sum[], segmented: Segmented): void {
+  const rows = sums.filter((sum) => isListed(sum) && isPossible(sum));
+  const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isSure(sum));
+  if (stated.length === 0 || totalOf(stated) < minTotalShare * totalOf(rows)) return;
+  const isTotal = stated.some((sum) => labelOf(sum, segmented) === 'total');
+  for (const row of rows) row.spent = isTotal ? 0 : undecided;
+}
+
+/** The sums before a larger total may be parts of it, even if they do not add up. */
+function partsYieldToTotal(sums: readonly Sum[], segmented: Segmented): void {
+  const [total, other] = sums.filter((sum) => labelOf(sum, segmented) === 'total');
+  if (!total || other) return;
+  const parts = sums.filter(({ start }) => start < total.start);
+  if (totalOf(parts) < total.value) for (const part of parts) part.spent = undecided;
+}
