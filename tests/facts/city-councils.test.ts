@@ -182,13 +182,6 @@ it.each<[Code, string, string]>([
   ['en', 'Ek moved to approve. Lund seconded the motion.\nVote: 1 - 3 - 0. Motion Failed.', 'rejected'],
   ['en', 'Ek moved to refer the plan to the Finance Committee. Ayes: 1. Noes: 3.', 'rejected'],
   ['de', '!Beschluss:\nDer Gemeinderat stimmt dem Antrag auf einen Radweg zu.\nAbstimmungsergebnis: 4:16', 'rejected'],
-  ['da', '!Indstilling\nDirektionen indstiller, at rapporten tages til efterretning.\n!Beslutning\nGodkendt.', 'noted'],
-  [
-    'da',
-    '!Indstilling\nAt planen godkendes, og at rapporten tages til efterretning.\n!Beslutning\nGodkendt.',
-    'adopted',
-  ],
-  ['da', '!Indstilling\nDet indstilles at anbefale Byrådet, at færgen sælges.\n!Beslutning\nGodkendt.', 'recommended'],
   [
     'en',
     'Proposed Cllr Ek, seconded Cllr Lund and RESOLVED to accept the quotation of T Holm at £1,125, work to be done in the school holidays.',

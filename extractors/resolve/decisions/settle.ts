@@ -2,7 +2,6 @@
 import type { Decision, DecisionContext, Ground, Setting } from './context.ts';
 import { lostElection, noAction, noSeconder } from './lapses.ts';
 import { mainMotionPassed } from './main-motion.ts';
-import { approvedProposal } from './proposals.ts';
 import { carriedAmendment, laterResult, lostVote, noResult, tiedVote, wonVote } from './results.ts';
 import { settingFinder } from './setting.ts';
 import { advice, chosenThing, ditto, mainVerb, negation, noGrounds, noObjection } from './wording.ts';
@@ -29,7 +28,6 @@ const wordings: Readonly<Record<string, Ground>> = {
   noObjection,
   advice,
   chosenThing,
-  approvedProposal,
 };
 
 /** `decisions` are in printed order. */
