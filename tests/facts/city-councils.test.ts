@@ -187,6 +187,11 @@ it.each<[Code, string, string]>([
     'Proposed Cllr Ek, seconded Cllr Lund and RESOLVED to accept the quotation of T Holm at £1,125, work to be done in the school holidays.',
     'adopted',
   ],
+  [
+    'en',
+    'Decision: The first amendment was lost. The second amendment was carried. The motion was then adopted.',
+    'adopted-amended',
+  ],
   ['de', '!Beschluss:\nDem Änderungsantrag wird zugestimmt.\nAbstimmung: Ja 4 Nein 16', 'rejected'],
   ['de', '!Beschluss:\nAbgelehnt Ja 4 Nein 16\nDer Gemeinderat beschließt, dem Antrag zuzustimmen.', 'rejected'],
 ])('sets the outcome by the vote, and then by the main verb: %s %s', async (code, text, outcome) => {

@@ -14,7 +14,7 @@ import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type Finding, isLost, isMoved, isWon, reportedOutcome, type Setting } from './context.ts';
 import { approves, carried, passing } from './outcomes.ts';
-import { laterResult, lostVote } from './results.ts';
+import { carriedAmendment, laterResult, lostVote } from './results.ts';
 
 /** The main motion passed after another one, such as an amendment, was defeated. */
 interface Survival {
@@ -31,19 +31,24 @@ export function mainMotionPassed(decision: Decision, setting: Setting): Finding 
   const survival = survivalOf(voted, setting);
   if (!survival) return null;
   const { rival, result, isAmended } = survival;
+  // Another amendment may have been carried.
+  const amended = (found: NonNullable<Finding>): Finding => ({
+    ...found,
+    ...carriedAmendment({ ...voted, ...found }, setting),
+  });
   if (voted.outcome === 'adopted-amended' ? isAmended : passing.has(voted.outcome))
-    return { outcome: voted.outcome, rival };
+    return amended({ outcome: voted.outcome, rival });
   const stated = result && outcomeIn(setting.segmented, [result]);
   const passages = [...passagesOf(voted), ...(result && result.end > voted.end ? [result] : [])].map((each) =>
     hull([each]),
   );
-  return {
+  return amended({
     ...hull(passages),
     passages,
     rival,
     outcome: stated?.outcome ?? 'adopted',
     outcomeWords: stated?.span,
-  };
+  });
 }
 
 /** Finds the last defeat in or after the decision, and then the sentence or vote that passes the main motion. */
