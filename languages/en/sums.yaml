@@ -14,11 +14,13 @@ payments: [payments, 'payment[s] (out|made|list|schedule|run)', expenditure (for
   checks, invoices, bills, warrants, (warrant|check|payroll) register, claims, disbursements, accounts payable,
   'accounts … (be paid|to pay|totaling|totalling)', (schedule|list) of (accounts|expenditure),
   following (accounts|expenditure), direct debits, standing orders]
-receipts: [receipts, receipt, income, '(payment*|cheque*|check*|monies|money) (received|banked)', '(payment|payments|money|monies|paid) in', 'received :', credits, already (made|paid),
+receipts: [receipts, receipt, income, '(payment*|cheque*|check*|monies|money) (received|banked)', '(payment|payments|money|monies|paid) in', credits, already (made|paid),
  
   'payment[s] outstanding', invoices (raised|issued), (unpresented|uncleared|outstanding) (cheques|checks|payments),
   balance, balances, 'bank (account[s]|reconciliation)', financial position, transfers, deposits]
-spending: [settlement of … (lawsuit|claim),
+offers: [tenders, bids, quotes, quotations, bidder, tenderer]
+spending: [(for|at) a fee,
+  settlement of … (lawsuit|claim),
   (approve|approves|accept|accepts|execute) … (agreement|proposal) (with|from|of), services agreement, work order,
   task order, additional funding, expend]
 bids: [bid, offer, tender, bidder]

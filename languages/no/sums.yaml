@@ -7,6 +7,7 @@ decreases: [fradrag*, reduser*]
 payments: [betalinger, betalingene, regninger, regningene, fakturaer, fakturaene, utbetalinger, utbetalingene,
   til (betaling|utbetaling)]
 receipts: [inntekter, innbetalinger, mottatte betalinger, saldo, '*beholdning*', overføringer]
+offers: [tilbud, tilbudene, tilbyder*, anbud]
 spending: [betale, betales]
 bids: [bud, budet, '*tilbud*', kjøpesum*]
 sales: [salg av, selge, selges, høyeste bud]

@@ -29,6 +29,7 @@ export const detailWords = perLexicon(({ language: { decisions, details, results
   tables: phraseMatcher([
     ['receipts', sums.receipts],
     ['payments', sums.payments],
+    ['offers', sums.offers],
   ] as const),
   recitals: listMatcher(sums.recitals),
   changes: listMatcher(sums.changes),

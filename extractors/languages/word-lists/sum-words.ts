@@ -17,6 +17,8 @@ export const sumWords = z.strictObject({
   payments: phrases,
   /** Words in the head of a table of receipts, balances or transfers. */
   receipts: phrases,
+  /** The same for a table of competing offers. */
+  offers: phrases,
   /** Further words with which a decision spends a sum. */
   spending: phrases,
   /** Words for an offer that may as well be to buy as to supply, and words that show that the body is selling. */

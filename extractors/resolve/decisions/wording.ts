@@ -11,7 +11,7 @@ import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import {
   type Decision,
   type Finding,
@@ -47,6 +47,7 @@ export function mainVerb(decision: Decision, setting: Setting): Finding {
   const { effects, negations, qualified } = resultMatchers(lexicon);
   const [sentence = decision, more] = sentencesOf(setting, [decision]);
   const hasPassed = ownVotes.length > 0 && ownVotes.every(isWon);
+  if (decision.outcome === 'noted' && approvesAsWell(sentence, setting)) return { outcome: 'adopted' };
   if ((more && !hasPassed) || isListed(decision)) return null;
   if (hasPassed && decision.outcome !== 'adopted-amended' && hasCue(qualified, folded, sentence))
     return { outcome: 'adopted' };
@@ -74,6 +75,18 @@ export function mainVerb(decision: Decision, setting: Setting): Finding {
     approves([{ ...sentence, end: object.end }], segmented);
   const isJoined = words.length - joint <= maxLeadWords + 2;
   return isOwn && isJoined ? { outcome: 'adopted', outcomeWords: main.span } : null;
+}
+
+/** "Resolved to note the receipts and approve the payments.", unlike "It was noted that the county had met and approved it." */
+function approvesAsWell(sentence: Span, { segmented, isAdapted }: Setting): boolean {
+  const { folded, lexicon } = segmented;
+  const { and, that } = lexicon.language.general;
+  return cuesIn(decisionMatchers(lexicon).outcomes, folded, sentence).some(({ meaning, start, end }) => {
+    const words = sliceOf(folded, { ...sentence, end: start }).split(' ');
+    const isJoined = words.slice(-2).some((word) => and.includes(word)) && !words.some((word) => that.includes(word));
+    const isPaid = hasCue(detailWords(lexicon).payments, folded, { start: end, end: sentence.end });
+    return meaning === 'adopted' && isJoined && isPaid && !isAdapted;
+  });
 }
 
 /** The network leaves open what the rules take for an adoption. */

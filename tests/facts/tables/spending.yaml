@@ -482,3 +482,26 @@
     - en: Resolved that the arrangement with the harbour master stand at £3,198.
       counted: "-"
       unknownAmounts: "3198"
+    - en: |-
+        Members reviewed the tenders for the new climbing frame.
+        Ek Play £18,640.00
+        Lund Leisure £21,115.00
+        Holm Timber £19,980.00
+        Resolved to accept the tender of Ek Play.
+      counted: "18640"
+      unknownAmounts: "-"
+    - en: |-
+        Members reviewed the tenders for the new climbing frame.
+        Ek Play £18,640.00
+        Lund Leisure £21,115.00
+        Resolved to accept the lower tender.
+      counted: "-"
+      unknownAmounts: "18640 | 21115"
+    - en: |-
+        Payments:
+        Mowing £400.00
+        Printing £95.00
+        Received:
+        County Council £544.00
+        Council RESOLVED to note the receipts and approve the payments.
+      counted: "400 | 95"

@@ -64,9 +64,9 @@ function amountsAmong(sums: readonly Sum[], reading: Reading): Amount[] {
   const { place } = reading;
   alignRows(sums, reading);
   if (!reading.marked) {
+    admitReportedPrices(sums, reading);
     changeReplacesContract(sums, reading);
     coverYieldsToContract(sums, reading);
-    admitReportedPrices(sums, reading);
   }
   const shown = new Set(sums.filter((sum) => sum.isOwn || isPossible(sum)));
   const kept = countedOnce(sums, place.segmented).filter((sum) => shown.has(sum) || isPossible(sum));

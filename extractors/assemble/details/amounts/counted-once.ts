@@ -77,7 +77,12 @@ function netYieldsToGross(sums: readonly Sum[], segmented: Segmented): void {
     if (!next || sum === paired || !(taxed.has(sum) || taxed.has(next))) continue;
     const [net, gross] = sum.value < next.value ? [sum, next] : [next, sum];
     const areTwoRows = isListed(sum) && sum.line !== next.line && sums.length > 3;
-    if (areTwoRows || net.value === gross.value || gross.value > maxTax * net.value) continue;
+    const areTwoOffers =
+      !sum.isOwn &&
+      !isSure(sum) &&
+      !isSure(next) &&
+      /\p{Lu}\p{Ll}/u.test(segmented.layout.text.slice(sum.end, next.start));
+    if (areTwoRows || areTwoOffers || net.value === gross.value || gross.value > maxTax * net.value) continue;
     gross.spent = Math.max(gross.spent, net.spent);
     net.spent = 0;
     paired = next;

@@ -1,6 +1,6 @@
 // Weighs the readers' opinions on a sum. It counts if they agree that it is spent, and is unknown unless something else explains it.
 import { sureKind } from '../../../../schemas/decision.ts';
-import { sharedLength } from '../../../annotations/spans.ts';
+import { hull, sharedLength } from '../../../annotations/spans.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
 import { hasPhrase, type PhraseMatcher, startsWithPhrase } from '../../../text/phrases/matcher.ts';
@@ -72,7 +72,12 @@ export function withKind(sum: PrintedSum, isInText: boolean, reading: Reading): 
 }
 
 /** "Whereas the council bought a lorry for £30,000;" is background, even inside a resolution. */
-function isInRecital({ clause, line }: PrintedSum, { place: { segmented } }: Reading): boolean {
+function isInRecital({ clause, line, sentence }: PrintedSum, reading: Reading): boolean {
+  const { segmented } = reading.place;
+  // "Having regard to the law, the council grants £900." goes on to decide.
+  const isLast =
+    hull(ownSpans(reading)).end <= sentence.end && !segmented.folded.slice(clause.end, sentence.end).includes(';');
+  if (isLast) return false;
   const parts = sliceOf(segmented.folded, { start: line.start, end: clause.end }).split(/[;.:] /u);
   return (
     startsWithPhrase(detailWords(segmented.lexicon).recitals, parts.at(-1)?.replace(/^\P{L}{1,4}/u, '') ?? '') !== null
@@ -124,11 +129,11 @@ function ownTextUpTo(offset: number, reading: Reading): Span[] {
 }
 
 /** Accepting a bid brings money in if the item is about a sale. */
-function isBidInSale({ clause, line }: PrintedSum, { place: { segment, segmented } }: Reading): boolean {
+function isBidInSale({ clause, line, head }: PrintedSum, { place: { segment, segmented } }: Reading): boolean {
   const { bids, sales } = detailWords(segmented.lexicon);
   const above = { start: Math.max(segment.heading.start, line.start - saleReach), end: clause.end };
   return (
-    hasCue(bids, segmented.folded, clause) &&
+    (head === 'offers' || hasCue(bids, segmented.folded, clause)) &&
     [segment.title, above].some((span) => hasCue(sales, segmented.folded, span))
   );
 }

@@ -8,12 +8,13 @@ import { spansIn } from '../../../annotations/spans.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
 import { cuesIn, detailWords } from '../words.ts';
+import { wordingIn } from './wording.ts';
 
 export interface Listed {
   /** Where its list starts, if it is in a row of one. */
   readonly list: number | undefined;
   /** `receipts` also stands for balances and transfers, and `both` for rows that may be either. */
-  readonly head: 'payments' | 'receipts' | 'both' | undefined;
+  readonly head: 'payments' | 'receipts' | 'offers' | 'both' | undefined;
 }
 
 interface Line {
@@ -51,7 +52,11 @@ export function rowsAmong(lines: readonly Line[], place: Place): Map<Span, Liste
     const nextRow = lines.slice(i, i + Math.max(0, maxSkipped + 1 - skipped)).find((other) => other.all.length > 0);
     const isCell = isShort && all.length === 0 && nextRow !== undefined && isWrappedCell(line, nextRow.line, place);
     const named = isCell ? undefined : headIn(labelOf(each, isShort, place), place);
-    const isEntry = isShort ? all.length > 0 : runsOn(each, place) && (named ?? head) !== undefined;
+    // A sentence below the rows is no further row.
+    const isNewText: boolean = skipped <= maxSkipped && place.segmented.folded[line.end - 1] === '.';
+    const isEntry: boolean = isShort
+      ? all.length > 0
+      : runsOn(each, place) && (named ?? (isNewText ? undefined : head)) !== undefined;
     if ((named && named !== head) || (!isShort && all.length === 0)) skipped = Infinity;
     // The columns of a table of payments may include the balance.
     const isColumn: boolean = named === 'receipts' && head === 'payments' && isColumnHead(each, lines[i - 1], place);
@@ -106,7 +111,11 @@ function isRow(line: Span, place: Place): boolean {
   );
 }
 
-function headIn(span: Span, { segmented: { folded, lexicon } }: Place): Listed['head'] {
+function headIn(span: Span, place: Place): Listed['head'] {
+  const { folded, lexicon } = place.segmented;
   const [first, other] = new Set(cuesIn(detailWords(lexicon).tables, folded, span).map(({ meaning }) => meaning));
-  return other ? 'both' : first;
+  if (first) return other ? 'both' : first;
+  // "Received:"
+  const isLabel = sliceOf(folded, span).includes(':') && wordsIn(place, span) <= maxLeadWords + 1;
+  return isLabel && wordingIn([span], place.segmented) === 'income' ? 'receipts' : undefined;
 }

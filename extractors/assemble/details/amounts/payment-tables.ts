@@ -11,6 +11,7 @@ import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { mayCount } from './kinds.ts';
+import { chooseOffer, listsOffers } from './offer-tables.ts';
 import { namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
 import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
 import { wordingIn } from './wording.ts';
@@ -24,6 +25,10 @@ export function alignRows(sums: readonly Sum[], reading: Reading): void {
   const tables = [...Map.groupBy(sums.filter(isListed), ({ list }) => list).values()];
   const stated = sums.filter((sum) => sum.isOwn && !isListed(sum));
   for (const table of tables) {
+    if (listsOffers(table, stated, reading)) {
+      chooseOffer(table, stated, reading);
+      continue;
+    }
     const rows = table.filter((row) => !isNoPayment(row, reading));
     const level = levelOf(rows, reading);
     const isOnOtherMatter = !isAbout(table, stated, reading);
@@ -34,13 +39,12 @@ export function alignRows(sums: readonly Sum[], reading: Reading): void {
       isOnOtherMatter ||
       table[0]?.head === 'both' ||
       hasException(reading);
-    const isPaid = table[0]?.head !== 'receipts' && !listsOffers(table, stated, reading);
     for (const row of table) {
       const spent = Math.max(
         row.spent,
         mayBeOther(row) || !mayCount(row, reading) ? Math.min(level, undecided) : level,
       );
-      const isExcluded = !isPaid || (level > 0 && !rows.includes(row));
+      const isExcluded = row.head === 'receipts' || (level > 0 && !rows.includes(row));
       row.spent = isExcluded ? 0 : isUnsure ? Math.min(spent, undecided) : spent;
     }
   }
@@ -78,12 +82,6 @@ function statesApproval(table: readonly Sum[], { place: { decision, passages, se
 /** "… be paid, except cheque 12" */
 function hasException({ place: { passages, segmented } }: Reading): boolean {
   return passages.some((span) => hasCue(resultMatchers(segmented.lexicon).except, segmented.folded, span));
-}
-
-/** The decision picks one row, which is not the total, so the others are offers that lost. */
-function listsOffers(table: readonly Sum[], stated: readonly Sum[], reading: Reading): boolean {
-  if (table.some(({ isOwn, head }) => isOwn || head === 'payments') || namesPayments(reading)) return false;
-  return statesOtherSum(stated, table) && stated.some((sum) => table.some(({ value }) => value === sum.value));
 }
 
 /** The lowest `spent` of a table's payments. */

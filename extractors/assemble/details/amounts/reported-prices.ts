@@ -8,7 +8,7 @@ import { detailWords, hasCue } from '../words.ts';
 import { mayCount } from './kinds.ts';
 import { ownSpans, type Reading } from './owners.ts';
 import { isPossible, isSure, type Sum, undecided } from './weights.ts';
-import { wordingIn } from './wording.ts';
+import { isAgainst, wordingIn } from './wording.ts';
 
 /** The tagger's probability of expenditure from which the only price in a report counts. */
 const minOnlyPrice = 0.6;
@@ -18,9 +18,7 @@ export function admitReportedPrices(sums: readonly Sum[], reading: Reading): voi
   const { segment, segmented } = reading.place;
   if (sums.length === 0 || sums.some((sum) => sum.isOwn || isSure(sum))) return;
   if (![[segment.title], ownSpans(reading)].some((spans) => wordingIn(spans, segmented) === 'spending')) return;
-  for (const sum of sums)
-    if (sum.hasSign && sum.head !== 'receipts' && (sum.wording === 'spending' || sum.wording === 'none'))
-      sum.spent = undecided;
+  for (const sum of sums) if (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording)) sum.spent = undecided;
   const [price, other] = sums.filter(isPossible);
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;
   const isAccepted =
