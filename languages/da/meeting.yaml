@@ -88,6 +88,8 @@ places: [rådhus*, '*rådssal*', '*salen', mødelokale*, 'lokale #', '*lokalet',
   restaurant*, '*vej #', '*gade #', '*allé #', '*skoven']
 media: [virtuelt møde, virtuelt, telefonmøde, telefon, '[microsoft|ms] teams', teams, zoom, skype, online, videomøde,
   video, videokonference, telekonference, elektronisk]
+numbers: ['møde[t] (nr.|nr|nummer) {number}', 'mødenr. {number}', 'mødenr {number}', '*møde (nr.|nr|nummer) {number}',
+  'møde {number}', 'referat (nr.|nr) {number}', 'protokol (nr.|nr) {number}']
 names:
   - organ: ['[ekstra] [ordinær|ekstraordinær|stiftende|årlig|fortsat] generalforsamling*',
       '[ordinær|ekstraordinær] generalforsamsling*', '[konstituerende|ordinært|ekstraordinært] bestyrelsesmøde*',

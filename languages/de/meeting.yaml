@@ -115,6 +115,12 @@ places: [rathaus*, '*saal', '*zimmer', '*raum', '*räume', sitzungssaal, sitzung
 media: [videokonferenz, video-konferenz, telefonkonferenz, '[microsoft|ms] teams', teams, zoom, skype, online, virtuell,
   digital, webkonferenz, online-sitzung, onlinesitzung, hybrid, hybridsitzung, jitsi, bigbluebutton, big blue button,
   senfcall, webex, mumble, discord, videositzung]
+numbers: [
+  '{number}. (öffentliche|öffentlichen|ordentliche|ordentlichen|außerordentliche|gemeinsame|nichtöffentliche|nichtöffentlichen) [sitzung|mitgliederversammlung]',
+  '{number}. (sitzung|mitgliederversammlung|versammlung|tagung|plenarsitzung|*sitzung|*versammlung)',
+  'sitzung (nr.|nr|nummer) {number}', 'protokoll (nr.|nr|nummer) {number}', 'protokoll-nr. {number}', 'nr. {number}',
+  'sitzung {number}', '{number}. [*] [*] (sitzung|versammlung|*sitzung|*versammlung|tagung)', 'sitzungs-nr. {number}',
+  'sitzung-nr. {number}']
 names:
   - organ: [
       '[ordentliche|ordentlichen|außerordentliche|außerordentlichen|ausserordentliche|ausserordentlichen|konstituierende|konstituierenden] (mitgliederversammlung|generalversammlung|jahreshauptversammlung|hauptversammlung|vollversammlung|vereinsversammlung|delegiertenversammlung|vertreterversammlung|eigentümerversammlung|gründungsversammlung|gesellschafterversammlung|stockwerkeigentümerversammlung|jahresversammlung|wohnungseigentümerversammlung)',

@@ -105,6 +105,10 @@ places: [room, rooms, chamber, chambers, hall, building, floor, suite, center, c
 media: [teleconference, tele-conference, telephone, videoconference, video conference, video, conference call, zoom,
   '[microsoft|ms] teams', webex, online, virtual, virtually, 'remote[ly]', google meet, gotomeeting, skype, internet,
   youtube]
+numbers: ['meeting (no.|number|no) {number}', 'minutes no. {number}', 'session no. {number}',
+  '{number} (st|nd|rd|th) meeting of', 'meeting # {number}', 'meeting #{number}', 'minutes # {number}',
+  '{number} (st|nd|rd|th) [regular|ordinary|annual|special|board|council] (meeting|session)',
+  '(minutes|session) (number|no) {number}']
 names:
   - organ: [
       'board [of (directors|trustees|governors|managers|commissioners|supervisors|selectmen|education|aldermen|management|regents|health)]',

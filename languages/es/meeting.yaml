@@ -97,6 +97,9 @@ places: [casa consistorial, salón, salon, salón de (plenos|actos|sesiones), sa
   cabildo, dependencias, portal, garaje]
 media: [videoconferencia, video conferencia, telemática, telemático, medios telemáticos, zoom, '[microsoft|ms] teams',
   teams, skype, google meet, meet, virtual, en línea, online, plataforma, teléfono, modalidad virtual, jitsi, webex]
+numbers: ['(acta|sesión|reunión|sesion) (nº|n.º|n°|número|núm.|num.|no.|no|n.) {number}', '(acta|sesión) {number}',
+  '(acta|sesión|reunión|sesion) (ordinaria|extraordinaria|plenaria|urgente) [*] [*] [*] (nº|n.º|n°|número|núm.|num.|no.) {number}',
+  'pleno nº {number}', '(acta|sesión|reunión|sesion) [*] [*] (núm|nro.|nro|no) {number}']
 names:
   - organ: [
       '[junta|asamblea] general [ordinaria|extraordinaria|universal] [y extraordinaria] [de (accionistas|socios|propietarios|copropietarios|vecinos)]',

@@ -70,6 +70,9 @@ places: [kaupungintalo*, kunnantalo*, virastotalo*, '*talo', '*talolla', '*sali'
 media: [teams, '[microsoft|ms] teams', teams-kokous, teamsin, etäkokous, etänä, etäyhteys, etäyhteydellä,
   sähköinen kokous, sähköinen, sähköpostikokous, sähköpostitse, zoom, skype, verkkokokous, puhelinkokous, videokokous,
   hybridikokous, google meet, discord]
+numbers: ['pöytäkirja {number}', 'kokouspöytäkirja {number}', 'kokous (nro|nr|n:o) {number}', 'pöytäkirja nro {number}',
+  'kokous {number}', 'esityslista {number}', 'pöytäkirja (nro|nr|n:o) {number}',
+  '(kokous|hallituksen kokous|vuosikokous) {number}', 'pöytäkirjan numero {number}']
 names:
   - organ: [
       '[sääntömääräinen|ylimääräinen|varsinainen] (vuosikokous|yhtiökokous|syyskokous|kevätkokous|yleiskokous|yhdistyksen kokous|jäsenkokous|liittokokous|yleinen kokous)',

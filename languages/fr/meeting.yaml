@@ -115,6 +115,12 @@ places: [salle, salles, mairie, hôtel de ville, hotel de ville, hôtel, maison,
 media: [visioconférence, visio-conférence, visio conférence, visio, vidéoconférence, téléconférence,
   conférence téléphonique, téléphone, zoom, '[microsoft|ms] teams', teams, skype, google meet, en ligne, distanciel,
   à distance, webinaire, jitsi, mode hybride, voie électronique]
+numbers: [
+  '(séance|réunion|conseil|assemblée|pv|procès-verbal|compte rendu|compte-rendu|bureau) (n°|no|numéro|nº|n) {number}',
+  'cr n° {number}', '{number} (e|ème|ième) (séance|réunion)', "conseil d'école n° {number}",
+  "conseil d'école n°{number}",
+  '(séance|réunion|conseil|assemblée|comité|conseil municipal|procès-verbal|compte rendu) [*] [*] n°{number}',
+  '(pv|procès-verbal|compte rendu|compte-rendu) [*] [*] (n°|no|nº) {number}']
 names:
   - organ: [
       (conseil|conseils) (municipal|communal|communautaire|départemental|departemental|régional|général|general|provincial|métropolitain|territorial|syndical),

@@ -93,6 +93,10 @@ places: [raadzaal, raadszaal, raadhuis, gemeentehuis, stadhuis, stadskantoor, st
   sporthal, aula, kasteel, woning, universiteit, campus, verdieping, bij … thuis, '*hof']
 media: ['[ms|microsoft] teams', teams, zoom, skype, online, digitaal, digitale vergadering, videovergadering,
   videoconferentie, videoverbinding, telefonisch, telefoon, google meet, hybride, webinar, jitsi, discord]
+numbers: [
+  '(vergadering|notulen|zitting|verslag|bestuursvergadering|alv|raadsvergadering|besluitenlijst) (nr.|nr|nummer|no.|№) {number}',
+  '*vergadering (nr.|nr|nummer|no.) {number}', 'nummer {number}', 'vergadering №{number}', 'vergadering № {number}',
+  '{number} (e|de|ste) (vergadering|bestuursvergadering|alv)', 'bestuursvergadering {number}']
 names:
   - organ: [
       '[buitengewone|extra|algemene|jaarlijkse] [algemene] (ledenvergadering|leden vergadering|vergadering van eigenaars|vergadering van eigenaren|vergadering van aandeelhouders|eigenarenvergadering|aandeelhoudersvergadering)',

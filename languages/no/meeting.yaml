@@ -102,6 +102,9 @@ places: [rådhus*, '*salen', '*sal', møterom*, møtelokal*, 'rom #', rom, '*lok
   '*garden', kro, '*torget']
 media: [digitalt møte, digitalt, telefonmøte, telefon, '[microsoft|ms] teams', teams, zoom, skype, online, videomøte,
   video, videokonferanse, fjernmøte, nettmøte, elektronisk, virtuelt, discord, e-postmøte]
+numbers: ['møte (nr.|nr|nummer) {number}', 'møtenr. {number}', 'møtenr {number}', 'møtenummer {number}',
+  '*møte (nr.|nr|nummer) {number}', 'styremøte {number}', 'protokoll (nr.|nr) {number}', 'referat (nr.|nr) {number}',
+  'møte {number}', '*møte {number}', 'protokoll fra *møte {number}']
 names:
   - organ: ['[ekstra] [ordinær|ekstraordinær|stiftende|årlig|konstituerende] generalforsamling*',
       '[ordinært|ekstraordinært|konstituerende] årsmøte[t]', '[ordinært|ekstraordinært] sameiermøte[t]',

@@ -86,6 +86,9 @@ places: [paços do (concelho|município), edifício, edificio, salão nobre, sal
   universidade, faculdade, igreja, clube, condomínio, garagem, pavilhão multiusos, centro cultural, paço]
 media: [videoconferência, teleconferência, meios telemáticos, zoom, '[microsoft|ms] teams', teams, skype, google meet,
   online, virtual, à distância, remota, plataforma, telefone, webex]
+numbers: ['(ata|acta|reunião|sessão) (nº|n.º|n°|número|n.|no.|nr.) {number}', '(ata|acta) {number}',
+  '{number}.ª (reunião|sessão)', '{number}ª (reunião|sessão)', 'ata nº. {number}', 'ata n.º. {number}',
+  '(ata|acta) [*] [*] (nº|n.º|n°|nº.|número|n.) {number}', '(reunião|sessão) [*] [*] (nº|n.º|n°|número) {number}']
 names:
   - organ: [
       'assembleia geral [ordinária|extraordinária|eletiva|anual|universal] [de (sócios|condóminos|associados|acionistas)]',

@@ -105,6 +105,8 @@ places: ['*huset', '*hus', '*salen', '*sal', '*rum', '*rummet', '*lokal', '*loka
 media: [digitalt möte, digitalt, telefonmöte, telefon, '[microsoft|ms] teams', teams, zoom, zoom meeting, skype, online,
   videomöte, video, videokonferens, distansmöte, på distans, e-möte, elektroniskt, per capsulam, google meet, länk,
   virtuellt]
+numbers: ['protokoll (nr.|nr|nummer) {number}', 'protokoll {number}', 'protokollsnummer {number}',
+  '(möte|styrelsemöte|sammanträde|*möte) (nr.|nr|nummer) {number}', 'möte {number}', 'nr {number}']
 names:
   - organ: [
       '[ordinarie|extra|extraordinarie|konstituerande] (föreningsstämma|stämma|bolagsstämma|årsstämma|medlemsstämma|föreningsmöte|föreningssammanträde)[n]',

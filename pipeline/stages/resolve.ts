@@ -3,6 +3,7 @@
 import type { Found } from '../../extractors/annotators/annotators.ts';
 import { resolveWithoutHistory } from '../../extractors/annotators/without-history.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
+import { withPlaceAndNumber } from '../../extractors/rules/meeting/meeting.ts';
 import { rescored } from '../../extractors/tagger/rescore/rescore.ts';
 import type { Carried, UnlabelledStage } from './stage.ts';
 import { type Runtime, type Scored, score, type Tagged } from './tag.ts';
@@ -13,7 +14,9 @@ export interface ResolvedMeeting extends Pick<Tagged, 'selection'> {
 
 export const resolve: UnlabelledStage<Carried<Tagged>, Carried<ResolvedMeeting>> = {
   async run({ original, content: { rules, scored, selection } }, context) {
-    const found = scored ? await foundFrom(rules, scored, context) : { rules, tagged: [], candidates: [] };
+    const found = scored
+      ? await foundFrom(rules, scored, context)
+      : { rules: withPlaceAndNumber(rules), tagged: [], candidates: [] };
     return { original, content: { found, selection } };
   },
 };

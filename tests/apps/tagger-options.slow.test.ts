@@ -34,6 +34,14 @@ describe('--no-tagger', () => {
     expect(JSON.parse(stdout).extraction.configHash).not.toBe(JSON.parse(plain).extraction.configHash);
   });
 
+  it('finds the place and number of the meeting', async () => {
+    const file = path.join(scratch, 'numbered.html');
+    const head = '<h1>Minutes of Board Meeting No. 14</h1><p>Date: 3 May 2024</p><p>Location: Corn Hall</p>';
+    fs.writeFileSync(file, `<html>${head}<h2>1. Oars</h2><p>It was agreed to buy the oars for the club.</p></html>`);
+    const { stdout } = await minutebook(['extract', file, '--no-tagger']);
+    expect(JSON.parse(stdout).meeting).toMatchObject({ number: '14', location: 'Corn Hall' });
+  });
+
   it('applies to whole files and to gold with a range', async () => {
     const range = { from: { page: 1, side: 0, y: 0 }, to: null };
     fs.copyFileSync(pdf, path.join(scratch, 'whole.pdf'));

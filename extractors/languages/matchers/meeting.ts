@@ -22,6 +22,7 @@ export interface MeetingMatchers {
   readonly closed: PhraseMatcher<'closed'>;
   readonly pauses: PhraseMatcher<'pause'>;
   readonly held: PhraseMatcher<'held'>;
+  readonly numbers: PhraseMatcher<'number'>;
   readonly names: PhraseMatcher<NameRole>;
   readonly attributes: PhraseMatcher<'attribute'>;
   readonly topics: ReadonlySet<string>;
@@ -57,6 +58,7 @@ export const meetingMatchers = perLexicon((lexicon): MeetingMatchers => {
     closed: matcher('closed', words.closed),
     pauses: matcher('pause', words.pauses),
     held: matcher('held', words.held),
+    numbers: matcher('number', words.numbers),
     names: phraseMatcher(words.names),
     attributes: matcher('attribute', words.attributes),
     topics: foldedSet(words.topics),

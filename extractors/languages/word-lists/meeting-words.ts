@@ -82,6 +82,8 @@ export const meetingWords = z.strictObject({
   places: phrases,
   /** Media that count as a place: "zoom", "teleconference". */
   media: phrases,
+  /** Words before the meeting's number, with the slot {number}. */
+  numbers: phrases,
   /** Nouns in the names of bodies and organisations. */
   names: rows(nameRole),
   /** Words that belong to a body's name when they precede its noun: "planning", "library". */

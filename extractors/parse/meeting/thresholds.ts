@@ -28,6 +28,8 @@ export const meetingThresholds = {
   longestHours: 10,
   /** Characters before a name in which the words for minutes or meeting introduce it. */
   introductionChars: 40,
+  /** Lines whose feet are at most this far apart, in font sizes, stand beside each other. */
+  besideEm: 0.6,
   /** A value behind a label is at most this long, in characters. */
   valueChars: 220,
   /** A block longer than this, in characters, is running text and no part of the title block. */

@@ -1,14 +1,17 @@
-// The title block → the meeting's title and kind, and what the paper says of its own state.
+// The title block → the meeting's title, number and kind, and what the paper says of its own state.
 import type { ApprovalStatus, Meeting } from '../../../schemas/record.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { watermarkStatus } from '../../languages/watermark-status.ts';
 import { linesIn } from '../../layout/evidence.ts';
+import type { Line } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { type HeadZone, headZoneOf, type ZoneLine } from '../../parse/meeting/head-zone.ts';
+import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { Claim } from './claims.ts';
+import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
 
 /** Short lines of the title block and the running lines: prose tells of other papers. */
@@ -39,6 +42,70 @@ export function titleOf(segmented: Segmented, zone: HeadZone): Claim<string> | n
   const kin = lines.filter((other) => other.block === line.block);
   const span = { start: kin[0]?.span.start ?? line.span.start, end: kin.at(-1)?.span.end ?? line.span.end };
   return { value: sliceOf(layout.text, span), spans: [span], strength: t.strength.titleLine, rule: 'title-line' };
+}
+
+/** The meeting's own number: "møde nr. 6", "18/2012". */
+export function numberOf(segmented: Segmented, zone: HeadZone, fields: readonly HeadField[]): Claim<string> | null {
+  const { folded, layout } = segmented;
+  const field = fields.find(({ label, value }) => label === 'number' && value.start < value.end);
+  const printed = field
+    ? /^\s{0,2}(?:\p{L}{1,3}\.?\s)?((?:\p{Lu}{2,5}\/)?\d{1,4}(?:\s?[/-]\s?\d{1,4})?)(?!\d)/u.exec(
+        layout.text.slice(field.value.start, field.value.end),
+      )
+    : null;
+  if (field && printed?.[1])
+    return numberClaim(
+      segmented,
+      field.value.start + printed[0].length - printed[1].length,
+      printed[1],
+      t.strength.label,
+    );
+  for (const { span } of titleLines(segmented, zone)) {
+    for (const { slots } of findPhrases(
+      meetingMatchers(segmented.lexicon).numbers,
+      folded.slice(span.start, span.end),
+    )) {
+      const start = span.start + (slots.number?.start ?? 0);
+      const whole = /^\d{1,4}(?:\s?[/-]\s?\d{2,4})?(?!\d|[.:]\d|\s?-\s?\d|\s?\(\d)/u.exec(
+        layout.text.slice(start, start + 14),
+      );
+      if (whole && slots.number && !isOfDate(segmented, span, start))
+        return numberClaim(segmented, start, whole[0], t.strength.titleLine);
+    }
+  }
+  return loneNumber(segmented, zone);
+}
+
+/** `KORVELAN KUNTA    PÖYTÄKIRJA    6/2013    118`, `ACTA DEL PLENO  2025-0003`: by itself in the title block, or in a running head beside the word for minutes. */
+function loneNumber(segmented: Segmented, { head, running }: HeadZone): Claim<string> | null {
+  const { folded, layout, lexicon } = segmented;
+  const lines = [...head.filter(({ title }) => title), ...running];
+  const number = lines.find(({ span, line, running: runs }) => {
+    if (!/^(?:\d{1,3}\s?\/\s?(?:19|20)\d{2}|(?:19|20)\d{2}-\d{4})$/u.test(layout.text.slice(span.start, span.end)))
+      return false;
+    if (!runs) return true;
+    const beside = running.filter((other) => other.line.page === line.page && isBeside(other.line, line));
+    return beside.some((other) =>
+      hasPhrase(meetingMatchers(lexicon).titleWords, folded.slice(other.span.start, other.span.end)),
+    );
+  });
+  return number
+    ? numberClaim(segmented, number.span.start, sliceOf(layout.text, number.span), t.strength.running)
+    : null;
+}
+
+function isBeside(a: Line, b: Line): boolean {
+  return Math.abs(a.baseline - b.baseline) <= t.besideEm * b.size;
+}
+
+/** `styremøte 22. mai`: the number is a day. */
+function isOfDate(segmented: Segmented, line: Span, at: number): boolean {
+  return headDatesIn(segmented, line, false).some(({ span }) => span.start <= at && span.end > at);
+}
+
+function numberClaim({ layout }: Segmented, start: number, printed: string, strength: number): Claim<string> {
+  const span = { start, end: start + printed.length };
+  return { value: sliceOf(layout.text, span), spans: [span], strength, rule: 'meeting-number' };
 }
 
 type Kind = NonNullable<Meeting['classification']>;

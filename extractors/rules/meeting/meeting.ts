@@ -1,8 +1,8 @@
-// Finds the fields of the meeting's header: who met, and when. Only the tagger finds its place and number.
+// Finds the fields of the meeting's header: who met, when and where.
 
 import type { FieldAnnotation, MeetingField } from '../../annotations/annotation.ts';
 import { meetingFields } from '../../annotations/annotation.ts';
-import type { LocatedValue, RuleReading } from '../../assemble/draft.ts';
+import type { Annotated, LocatedValue, RuleReading } from '../../assemble/draft.ts';
 import type { Segmented } from '../../outline/model.ts';
 import type { FactContext } from '../../parse/context.ts';
 import { isTextField } from '../../parse/meeting/field-values.ts';
@@ -11,8 +11,9 @@ import { ruled } from '../ruled.ts';
 import type { Claim, Verdict } from './claims.ts';
 import { headFieldsOf } from './head-fields.ts';
 import { meetingDateOf, yearInferred } from './meeting-date.ts';
-import { classificationOf, titleOf } from './meeting-kind.ts';
+import { classificationOf, numberOf, titleOf } from './meeting-kind.ts';
 import { meetingNamesOf } from './meeting-names.ts';
+import { meetingPlaceOf } from './meeting-place.ts';
 import { meetingTimesOf } from './meeting-times.ts';
 import { neighbouringMeetingsOf } from './neighbouring-meetings.ts';
 import { passagesOf } from './passages.ts';
@@ -63,6 +64,19 @@ export function headerOf(segmented: Segmented): Header {
       bodies: [names.body, names.organization].flatMap((name) => name?.value ?? []),
     },
   };
+}
+
+/** For reading without the tagger, which finds these two fields as well by itself. */
+export function withPlaceAndNumber(rules: Annotated): Annotated {
+  const { segmented } = rules;
+  const zone = headZoneOf(segmented);
+  const fields = headFieldsOf(segmented, zone);
+  const found = { number: verdict(numberOf(segmented, zone, fields)), location: meetingPlaceOf(segmented, fields) };
+  const added = (['number', 'location'] as const).flatMap((role): FieldAnnotation[] => {
+    const field = located(found[role]);
+    return field ? [{ ...ruled(field.passages, field.rule, field.confidence, segmented), role }] : [];
+  });
+  return { ...rules, annotations: [...rules.annotations, ...added] };
 }
 
 function verdict<T>(claim: Claim<T> | null): Verdict<T> | null {
