@@ -155,6 +155,7 @@ complements: [für, zur, zum, über]
 owners: [der, des, von, vom, in, im, bei]
 links: [der, des, die, das, den, dem, von, vom, in, im, am, an, für, zu, zum, zur, mit, über, auf, bei, um, uhr, eine,
   einer, ein, betr., nr., aus]
+dayRanges: [bis]
 joins: [und, '&', '-', '/', '+', u.]
 forms: [e.v., e. v., e.v, ev, gmbh, ggmbh, ag, eg, ug, gbr, kg, mbh, ohg]
 articles: [der, die, das, den, dem, ein, eine]

@@ -162,6 +162,7 @@ topics: [planning, zoning, library, school, licensing, park, parks, recreation, 
 complements: [of, 'on', for, to]
 owners: [of, for]
 links: [of, the, for, at, in, 'on', by, to, a, an, from, with, held, our, this]
+dayRanges: [to, till, thru, through, until]
 joins: [and, '&', '-', '/']
 forms: [inc., inc, ltd, ltd., llc, plc, corp., corp, co., limited, lp]
 attributes: [member*, chamber*, hall, house, file*, officer*, bill, meeting room, president*, secretar*, chair*, clerk*,

@@ -128,6 +128,7 @@ complements: [para, sobre]
 owners: [de, del, en, por]
 links: [de, del, al, a, en, 'y', e, con, por, para, un, una, este, esta, celebrada, celebrado, día, sobre, desde, que,
   su, nuestro, siendo, las, la, el, los]
+dayRanges: [a, al]
 joins: ['&', '-', '/']
 forms: [s.a., s.l., sa, sl, s.a.u., s.l.u., s.coop., a.c., ltda., s.c.]
 attributes: [miembro*, president*, secretari*, concejal*, salón, informativ*, vocal*, asistente*]

@@ -156,6 +156,7 @@ complements: [sur, pour]
 owners: [de, du, des, d', à, pour]
 links: [de, du, des, la, le, les, l, d, d', l', à, au, aux, en, par, pour, sur, dans, un, une, tenue, tenu, réuni, ce,
   cette, sous, chez, lundi, et, notre, votre]
+dayRanges: [au, à]
 joins: ['&', '-', '/']
 forms: [sarl, sa, s.a., sas, sci, asbl, scop, scrl, sprl, inc., inc, ltée, eurl, s.a.r.l., snc, gie, srl]
 attributes: [membre*, salle, président*, secrétaire*, conseill*, vote, municipale]

@@ -130,6 +130,7 @@ complements: [voor, inzake]
 owners: [van, der, des, te, bij, in]
 links: [van, de, het, der, des, den, in, te, op, voor, bij, met, door, aan, een, om, gehouden, d.d., dd, dd., over, uit,
   ter, ten, tot, per, via, onze, aanvang, uur, dag]
+dayRanges: [tot, t/m]
 joins: [en, '&', '-', '/', '+']
 forms: [b.v., bv, n.v., nv, vzw, u.a., cvba, v.o.f., vof, bvba, cv, e.v.]
 attributes: [lid, leden, voorzitter, secretaris, griffier, voorstel*, informatie*, commissie, besluit*, stukken, zaal,

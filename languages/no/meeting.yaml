@@ -134,6 +134,7 @@ complements: [for, vedrørende, vedr., om, mot]
 owners: [i, for, av, hos, ved, til]
 links: [av, fra, frå, i, for, til, på, hos, ved, med, den, det, de, et, en, ei, eit, ein, om, vedr., avholdt, holdt,
   kl., kl, klokken, ang., d.]
+dayRanges: [til]
 joins: [og, '&', '-', '/', '+']
 forms: [as, asa, iks, kf, sa, ans, nuf]
 articles: [den, det, en, ei, et, ein, eit, de, dei]

@@ -111,6 +111,7 @@ complements: [para, sobre]
 owners: [de, da, do, dos, das]
 links: [de, da, do, dos, das, em, 'no', na, nos, nas, a, ao, à, e, com, por, para, pelas, às, um, uma, esta, este,
   desta, deste, realizada, dia, sobre, que, os, as, o]
+dayRanges: [a, até]
 joins: ['&', '-', '/']
 forms: [s.a., lda, lda., ltda, ltda., crl, e.m., sa, e.p.e., unipessoal]
 attributes: [membro*, president*, secretári*, vereador*, deputad*, sala, edifício, eleit*]

@@ -136,6 +136,7 @@ complements: [för, gällande, angående, om]
 owners: [i, för, med, av, hos, vid]
 links: [av, från, i, för, till, på, hos, vid, med, den, det, de, ett, en, om, fört, hållet, hölls, kl., kl, klockan,
   ang., nr, samt]
+dayRanges: [till]
 joins: [och, '&', '-', '/', '+']
 forms: [ab, kb, hb, publ, ek. för., ideell förening, ry, r.f., rf, oy]
 articles: [den, det, en, ett, de]

@@ -28,6 +28,17 @@ describe('the date of the meeting', () => {
     }
   });
 
+  it.each([
+    ['14 Møde\nAar 1938 den 20 Januar var Sogneraadet forsamlet', '1938-01-20'],
+    ['Møde 14\nDen 20 Januar 1938 var Sogneraadet forsamlet', '1938-01-20'],
+    ['Referat af møde nr. 19 - 20. januar 2024', '2024-01-20'],
+    ['Referat af bestyrelsesmøde 14 - 20. januar 2024', '2024-01-20'],
+    ['Referat af bestyrelsesmøde 18. - 20. januar 2024', '2024-01-18'],
+    ['Referat af bestyrelsesmøde den 18. til den 20. januar 2024', '2024-01-18'],
+  ])('begins a range of days, but is not the number of the meeting, in %j', async (head, date) => {
+    expect((await read(...head.split('\n'), '', ...danish)).meeting.date).toBe(date);
+  });
+
   it('is not that of a Danish stamp', async () => {
     const head = ['!GODKENDT', '!20. marts 2024', '', '!Referat af bestyrelsesmøde', '21. februar 2024', ''];
     expect((await read(...head, ...danish)).meeting.date).toBe('2024-02-21');

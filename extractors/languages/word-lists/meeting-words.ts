@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { meeting } from '../../../schemas/meeting.ts';
 import { approvalStatus } from '../../../schemas/record.ts';
-import { phrases, rows } from './list-schemas.ts';
+import { phrases, rows, words } from './list-schemas.ts';
 
 /** What a label of the header block announces; `other` labels only end the value before them. */
 const headLabel = z.enum([
@@ -82,6 +82,8 @@ export const meetingWords = z.strictObject({
   places: phrases,
   /** Media that count as a place: "zoom", "teleconference". */
   media: phrases,
+  /** Words between the first and last day of a meeting, besides those for "and": "12 to 15 May". */
+  dayRanges: words.default([]),
   /** Words before the meeting's number, with the slot {number}. */
   numbers: phrases,
   /** Nouns in the names of bodies and organisations. */

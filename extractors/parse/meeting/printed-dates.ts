@@ -61,7 +61,7 @@ function headDateOf(
   date: PrintedDate & { short: boolean },
 ): HeadDate {
   const turned = date.ambiguous && monthsFirst(segmented) ? turnedDate(date) : date;
-  const first = firstOfRange(folded, turned);
+  const first = firstOfRange(folded, turned, segmented);
   const year = turned.year === null ? yearBehindRange(folded, turned) : null;
   const parts = [...(first?.parts ?? [turned]), ...(year ? [year.part] : [])];
   const day = first?.day ?? turned.day;
@@ -79,22 +79,31 @@ function headDateOf(
   };
 }
 
-/** `12 - 15 September`: the meeting's day is the first. */
-function firstOfRange(folded: string, date: PrintedDate): { day: number; parts: Span[] } | null {
-  const from = Math.max(0, date.start - 14);
-  const before =
-    /(?<![\d.:])(\d{1,2})(?:\p{L}{2}|\.)?\s{0,2}(?:-|&|\p{L}{1,4}(?!\p{L}))\s{0,2}(?:\p{L}{2,4}\s)?$/u.exec(
-      folded.slice(from, date.start),
-    );
+/** A day and the word after it. A number after "No." or "#" is that of the meeting. */
+const rangeStart =
+  /(?<![\d.:/]|(?:[#§№]|\bn(?:[roº°]|ro|um\p{L}{0,3}))[.:]? ?)(\d{1,2})(\p{L}{2}|\.)?\s{0,2}(-|&|[\p{L}/]{1,7}(?!\p{L}))\s{0,2}(?:\p{L}{2,4}\s)?$/u;
+
+/** `12 - 15 September`: the meeting's day is the first. In `Meeting 12 on 15 September`, nothing joins two days. */
+function firstOfRange(
+  folded: string,
+  date: PrintedDate,
+  { lexicon }: Segmented,
+): { day: number; parts: Span[] } | null {
+  const from = Math.max(0, date.start - 30);
+  const before = rangeStart.exec(folded.slice(from, date.start));
+  const last = /^\d{1,2}(?!\d)(\p{L}{2}(?!\p{L})|\.)?[\s.-]{0,3}/u.exec(folded.slice(date.start, date.end));
   const day = Number(before?.[1] ?? 0);
-  if (!before?.[1] || day < 1 || day >= date.day || date.day - day > 7) return null;
-  const own = /^\d{1,2}(?:\p{L}{2}(?!\p{L}))?[\s.-]{0,3}/u.exec(folded.slice(date.start, date.end))?.[0].length ?? 0;
+  if (!before?.[1] || !last || day < 1 || day >= date.day || date.day - day > 7) return null;
+  const { general, meeting } = lexicon.language;
+  if (!['-', '&', '/', ...general.and, ...meeting.dayRanges].includes(before[3] ?? '')) return null;
+  // In `Meeting 3 - 8th May`, only the second number is written as a day.
+  if (last[1] && !before[2] && /\s-/u.test(before[0]) && date.day - day > 1) return null;
   const start = from + before.index;
   return {
     day,
     parts: [
       { start, end: start + before[1].length },
-      { start: date.start + own, end: date.end },
+      { start: date.start + last[0].length, end: date.end },
     ],
   };
 }
