@@ -5,6 +5,7 @@ import { ambiguousSuffix } from './links/edits/people.ts';
 import { mayStandFor } from './links/name-forms.ts';
 import { nameWords, slug } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
+import { currentBodyId } from './lookup.ts';
 import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';
 
 export interface AttendanceYear {
@@ -90,7 +91,7 @@ export function currentId(db: DatabaseSync, id: string): string | null {
   const spelling = id.slice(at + 1).replace(ambiguousSuffix, '');
   const found = db
     .prepare('SELECT id, names FROM people WHERE body_id = ?')
-    .all(id.slice(0, at))
+    .all(currentBodyId(db, id.slice(0, at)))
     .filter(({ names }) => strings(names).some((name) => slug(name) === spelling));
   return found.length === 1 ? textOrNull(found[0]?.id) : null;
 }

@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
+import { currentBodyId } from '../lookup.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 
@@ -84,7 +85,7 @@ function scanFor({ q, body }: DocumentsQuery): Scan {
 /** Only documents with a record are listed, so the public catalogue does not reveal withheld ones. */
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): DocumentPage {
   const scan = scanFor(query);
-  const conditions = [...conditionsOf(query, scan), ...(query.q ? textConditions(db, query.q) : [])];
+  const conditions = [...conditionsOf(db, query, scan), ...(query.q ? textConditions(db, query.q) : [])];
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
   const rows = db
     .prepare(
@@ -115,6 +116,7 @@ export function countPublication(db: DatabaseSync): Record<PublicationStatus, nu
 }
 
 function conditionsOf(
+  db: DatabaseSync,
   { body, year, grade, review, cleared, publication, order, cursor }: DocumentsQuery,
   { date, id }: Scan,
 ): Condition[] {
@@ -125,7 +127,7 @@ function conditionsOf(
     // SQLite does not seek in an expression index for a row value alone.
     conditions.push([`${date} ${after}= ? AND (${date}, ${id}) ${after} (?, ?)`, day, day, last]);
   }
-  if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : body]);
+  if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : currentBodyId(db, body)]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review === 'disputed') conditions.push([`${undecided} > 0`]);

@@ -1,6 +1,7 @@
 // Gives each body's spending by year, and lists the amounts behind a figure.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { currentBodyId } from '../lookup.ts';
 import { adopted, sqlList } from '../outcomes.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 
@@ -78,6 +79,6 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
           AND CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END = ?
         ORDER BY x.date, x.meeting, a.rowid LIMIT ? OFFSET ?`,
     )
-    .all(body, year, query.currency ?? null, query.status, limit + 1, cursor);
+    .all(body && currentBodyId(db, body), year, query.currency ?? null, query.status, limit + 1, cursor);
   return amountPage.parse({ amounts: rows.slice(0, limit), next: rows.length > limit ? String(cursor + limit) : null });
 }

@@ -2,6 +2,7 @@
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
+import { currentBodyId } from '../lookup.ts';
 import { entriesOfMeetings } from './definitions.ts';
 import { searchLimits } from './limits.ts';
 
@@ -77,7 +78,8 @@ export function bodiesNamed(db: DatabaseSync, name: string): string[] {
         ORDER BY b.id, n.value, l.value`,
     )
     .all();
-  if (rows.some(({ id }) => id === name)) return [name];
+  const current = currentBodyId(db, name);
+  if (rows.some(({ id }) => id === current)) return [current];
   const byWords = rows.filter((row) => hasWords(String(row.name), name, String(row.language)));
   const fitting = byWords.length > 0 ? byWords : rows.filter((row) => hasText(String(row.name), name));
   const found = [...new Set(fitting.map(({ id }) => String(id)))];

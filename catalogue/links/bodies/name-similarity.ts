@@ -24,11 +24,17 @@ const bodyEnding = ending(listOf('bodies'));
 
 const legalForm = /\s(?:\p{L}[./] ?\p{L}|aps|a[bs]|oy|gmbh|inc|ltd|llc|limited)\.?$/iu;
 
+/** The abbreviated words in "Aldorf a. d. Isar". */
+const abbreviatedLinks = /(?<=[ .])\p{Ll}\.(?= ?\p{L})/gu;
+
 /** Without articles, legal form and genitive: "The Elm Club's" → elm, club. A final letter is a label, as in "Ward I". */
 const significantWords = memoised((name) =>
-  nameWords(name.replace(legalForm, '').replaceAll(/['’]s\b|:n\b|\b[ld]['’]/gi, ' ')).filter(
-    (word, index, words) => !fillers.has(word) || (word.length === 1 && index === words.length - 1),
-  ),
+  nameWords(
+    name
+      .replace(legalForm, '')
+      .replaceAll(abbreviatedLinks, '')
+      .replaceAll(/['’]s\b|:n\b|\b[ld]['’]/gi, ' '),
+  ).filter((word, index, words) => !fillers.has(word) || (word.length === 1 && index === words.length - 1)),
 );
 
 /** Equal for names that differ only in case, spacing and punctuation. Empty if the name identifies nobody. */
@@ -68,6 +74,36 @@ export function compareOrganizations(one: string, other: string): 'similar' | 'r
   if (extra !== null && !extra.some((word) => areComplete || isLabel(word))) return 'similar';
   return words.some((word) => others.some((part) => isSameNamePart(word, part))) ? 'related' : 'unrelated';
 }
+
+/** How two names differ. `distinct` ones are never of one organization: "Ward 1" and "Ward 2". */
+export function compareSpellings(one: string, other: string): 'distinct' | 'abbreviated' | 'extended' | 'other' {
+  if (addsAddress(one, other) || addsAddress(other, one)) return 'extended';
+  const [short = [], long = []] = [one, other]
+    .map((name) => significantWords(name.replace(/(?<=\p{L})(?=\d+$)/u, ' ')))
+    .sort((left, right) => left.join('').length - right.join('').length);
+  const isNumber = (word: string): boolean => isLabel(word) || /^[ivx]{2,4}$/u.test(word);
+  const labels = extraWords(short.filter(isNumber), long.filter(isNumber), Object.is);
+  const extra = extraWords(short, long, isSameNamePart);
+  if (labels === null || (legalForm.test(one) && legalForm.test(other) && extra?.length !== 0)) return 'distinct';
+  if (labels.length > 0) return 'other';
+  if (extra !== null) return 'extended';
+  const spelledOut = long.filter((word) => !short.includes(word)).join(' ');
+  const abbreviates = (word: string): boolean =>
+    word.length <= maxAbbreviation &&
+    (`${one} ${other}`.includes(word.toUpperCase()) || `${one} ${other}`.toLowerCase().includes(`${word}.`)) &&
+    2 * word.length <= spelledOut.length &&
+    new RegExp(`\\b${[...word].reduce((all, letter) => `${all}[^${letter}]*${letter}`)}`, 'u').test(spelledOut);
+  return short.every((word) => long.includes(word) || abbreviates(word)) ? 'abbreviated' : 'other';
+}
+
+const maxAbbreviation = 5;
+
+/** A house number or postcode with the words after it, and a street between a comma and them. */
+const address = /(?:, [\p{L}. ]{3,40} \d{1,3},(?= \d{4})|,)? \d{2,5},? \p{L}.{3,80}$/u;
+
+/** True for "City of Elm 100 E. Main" and "City of Elm". */
+export const addsAddress = (long: string, short: string): boolean =>
+  address.test(long) && organizationKey(long.replace(address, '')) === organizationKey(short);
 
 /** Without the kind of meeting: "Special Board Meeting" → board, but "Special Education Board" stays. */
 const bodyWords = memoised((name) => {

@@ -5,7 +5,7 @@ import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { sampleOf } from './evidence.ts';
 import { memberKey } from './members.ts';
-import { compareOrganizations, organizationKey, withoutJurisdictions } from './name-similarity.ts';
+import { addsAddress, compareOrganizations, organizationKey, withoutJurisdictions } from './name-similarity.ts';
 
 export interface OrganizationName {
   readonly name: string | null;
@@ -24,7 +24,10 @@ export function nameOfOrganization(meetings: readonly Signature[]): Organization
   if (supplied.length > 0) return { name: bestName(supplied, 'organization'), reason: 'supplied' };
   const named = meetings.filter(hasOrganization);
   const [best] = supportedNames(named, meetings);
-  if (best !== undefined) return { name: best, reason: 'printed' };
+  if (best !== undefined) {
+    const bare = printedNames(named, 'organization').find((name) => addsAddress(best, name));
+    return { name: bare ?? best, reason: 'printed' };
+  }
   const inferred = nameFromBodyPrefixes(meetings);
   if (inferred !== null) return { name: inferred, reason: 'inferred from the text and the meeting place' };
   return { name: null, reason: named.length > 0 ? 'too few meetings print a name' : 'no name is printed' };

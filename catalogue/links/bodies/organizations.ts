@@ -1,7 +1,8 @@
 // Groups meetings into organizations, although their names are abbreviated, misread or missing.
 //
-// Meetings with one name start together. Then come four steps, the safest first: shared members, a shared template,
-// names that the rest of a series outvotes, and files that belong to a series by weaker signs.
+// Meetings with one name start together. Then come five steps, the safest first: shared members, a shared template,
+// names that the rest of a series outvotes, names that share one run of meetings, and
+// files that belong to a series by weaker signs.
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
@@ -10,6 +11,7 @@ import { compareOrganizations, distinctiveName } from './name-similarity.ts';
 import { hasOrganization, keyOf } from './organization-names.ts';
 import { joinOutvoted } from './outvoted.ts';
 import { haveOtherMembers, type Series, seriesOf } from './series.ts';
+import { joinSpellings } from './spellings.ts';
 import { joinStrays } from './strays.ts';
 
 interface Name {
@@ -44,8 +46,9 @@ export function groupOrganizations(meetings: readonly Signature[], reasons: Reas
     { nameOf: (group) => identityOf(group, group.length > 1 ? seriesOf(group) : null), conflicts },
     reasons,
   );
+  const byRun = joinSpellings(joinOutvoted(byTemplate, reasons), reasons);
   // The files that join a series bring members and file names by which others can follow.
-  return joinStrays(joinStrays(joinOutvoted(byTemplate, reasons), reasons), reasons);
+  return joinStrays(joinStrays(byRun, reasons), reasons);
 }
 
 /** A meeting that resembles no other with its name may have the wrong one, so it links no others to that name. */

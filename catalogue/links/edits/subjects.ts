@@ -4,7 +4,7 @@ import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
 import { bodiesNamed } from '../../search/filters.ts';
 import { slug } from '../names.ts';
-import { mentionTables } from '../people/writing.ts';
+import { mentionTables, proposers } from '../people/writing.ts';
 import { textOrNull } from '../values.ts';
 import { ambiguousSuffix } from './people.ts';
 import type { NewEdit } from './repository.ts';
@@ -34,11 +34,17 @@ const mentions = mentionTables.map(
   ({ table, owner }) => `UNION ALL SELECT i.meeting, x.person, x.name, NULL FROM ${table} x
     JOIN ${owner}s o ON o.id = x.${owner} JOIN items i ON i.id = o.item WHERE x.attendance IS NULL`,
 );
+const motions = proposers.map(
+  (
+    column,
+  ) => `UNION ALL SELECT i.meeting, x.${column}_person, x.${column}, NULL FROM votes x JOIN items i ON i.id = x.item
+    WHERE NOT EXISTS (SELECT 1 FROM attendance WHERE meeting = i.meeting AND +person = x.${column}_person)`,
+);
 const queries = {
   body: `SELECT ${shared}, b.id, b.name, m.body AS printed, m.body_reason AS reason
     FROM bodies b JOIN meetings m ON m.body_id = b.id JOIN documents d ON d.id = m.id`,
   person: `SELECT ${shared}, p.id, p.name, p.across, p.ambiguous, a.name AS printed, max(a.reason) AS reason
-    FROM (SELECT meeting, person, name, person_reason AS reason FROM attendance ${mentions.join(' ')}) a
+    FROM (SELECT meeting, person, name, person_reason AS reason FROM attendance ${[...mentions, ...motions].join(' ')}) a
     JOIN meetings m ON m.id = a.meeting JOIN documents d ON d.id = m.id JOIN people p ON p.id = a.person
     WHERE m.body_id IS NOT NULL GROUP BY m.id, p.id, a.name`,
 };

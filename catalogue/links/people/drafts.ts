@@ -10,9 +10,10 @@ export interface Entry {
   readonly party: string | null;
   /** Set for a name that only a vote, a dissent or an election of the meeting prints. */
   readonly mention?: 'voter' | 'mover' | 'elected';
-  /** These two are those of an attendance entry. */
+  /** These three are those of an attendance entry. */
   readonly role?: string;
   readonly status?: string;
+  readonly initials?: string | null;
 }
 
 export interface Linked {

@@ -1,4 +1,6 @@
 // Matches the names in votes, dissent and elections to the attendance of their meeting.
+
+import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import {
   fullness,
   isClipped,
@@ -16,8 +18,15 @@ import { type Entry, isVisitor } from './drafts.ts';
  * For each mention, the entry that stands for it in linking: the only attendee whom the name fits, otherwise the first
  * mention of that name and party in the meeting. So a member who is missing from the attendance is still found.
  */
-export function entriesOfMentions(mentions: readonly Entry[], attendance: readonly Entry[]): Map<Entry, Entry> {
+export function entriesOfMentions(
+  mentions: readonly Entry[],
+  attendance: readonly Entry[],
+  edits: readonly LinkEdit[],
+): Map<Entry, Entry> {
   const attendees = Map.groupBy(attendance, ({ meeting }) => meeting);
+  // What a user has said about a name outranks its initials.
+  const edited = new Set(edits.flatMap(({ targets }) => targets.flatMap(({ spellings }) => spellings)));
+  const isEdited = ({ name }: Entry): boolean => edited.has(digestOf(name));
   const entries = new Map<Entry, Entry>();
   for (const found of Map.groupBy(mentions, ({ meeting, name }) => `${meeting} ${nameWords(name)}`).values()) {
     // An election is the best evidence that a name is a person's, and a motion the weakest.
@@ -25,10 +34,22 @@ export function entriesOfMentions(mentions: readonly Entry[], attendance: readon
     const withParty = same.filter(({ party }) => party !== null);
     for (const mention of same) {
       const first = withParty.find(({ party }) => party === (mention.party ?? party)) ?? same[0] ?? mention;
-      entries.set(mention, attendeeOf(first, attendees.get(first.meeting) ?? []) ?? first);
+      const listed = attendees.get(first.meeting) ?? [];
+      entries.set(mention, attendeeOf(first, listed) ?? (isEdited(first) ? first : byInitials(first, listed)));
     }
   }
   return entries;
+}
+
+/** "AQ" is the one attendee who is printed with these initials, otherwise the one whose name has them. */
+function byInitials(mention: Entry, attendees: readonly Entry[]): Entry {
+  const letters = mention.name.replaceAll(/\. ?/gu, '');
+  if (!/^\p{Lu}{2,4}$/u.test(letters)) return mention;
+  const own = attendees.filter(({ party }) => party !== letters);
+  const printed = own.filter(({ initials }) => initials === letters);
+  const fitting = own.filter(({ name }) => name.match(/(?<!\p{L})\p{Lu}/gu)?.join('') === letters);
+  const [only, second] = printed.length > 0 || own.length < attendees.length ? printed : fitting;
+  return only && !second ? only : mention;
 }
 
 const rankOf = ({ mention = 'mover' }: Entry): number => ['elected', 'voter', 'mover'].indexOf(mention);

@@ -1,6 +1,7 @@
 // Writes the people of a body, and links attendance, votes, dissent and elections to them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { lowConfidence } from '../../../extractors/confidence/low-confidence.ts';
+import { printedInitials } from '../../../extractors/parse/people/person-finder.ts';
 import { maskedName } from '../../../schemas/redacted-text.ts';
 import { replaceRows } from '../../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
@@ -32,7 +33,7 @@ export const mentionTables = [
 ] as const;
 
 /** The columns of `votes` that name a person. */
-const proposers = ['mover', 'seconder'] as const;
+export const proposers = ['mover', 'seconder'] as const;
 
 /** Length of the document id prefix in the id of a person without a body. */
 const idDigits = 12;
@@ -41,15 +42,20 @@ const idDigits = 12;
 export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
   const rows = db
     .prepare(
-      `SELECT a.id, a.meeting, m.date, a.name, a.party, a.role, a.status, a.confidence, a.person, a.person_reason, a.confirmed
+      `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.status, a.confidence, a.person, a.person_reason, a.confirmed
         FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
         ORDER BY m.date, m.id, a.position`,
     )
     .all(keyOf(group));
-  const attendance = rows.map((row) => ({ ...entryOf(row), role: String(row.role), status: String(row.status) }));
+  const attendance = rows.map((row) => ({
+    ...entryOf(row),
+    role: String(row.role),
+    status: String(row.status),
+    initials: printedInitials(String(row.verbatim)),
+  }));
   const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
-  const entryFor = entriesOfMentions([...mentions.keys()], attendance);
+  const entryFor = entriesOfMentions([...mentions.keys()], attendance, edits);
   const linked = linkPeople([...new Set([...attendance, ...entryFor.values()])]);
   const edited = editPeople(group.body_id ?? `-/${keyOf(group).slice(0, idDigits)}`, linked, edits);
   const voting = votingAttendees(db, group);

@@ -37,6 +37,6 @@ function titleWords({ name, verbatim, title }: Named): string[] {
 }
 
 /** `Anna Holm (AH)` → `AH`. */
-function printedInitials(verbatim: string): string | null {
+export function printedInitials(verbatim: string): string | null {
   return /[([–-]\s?(\p{Lu}{2,4})\s?(?:[)\]]|$)/u.exec(verbatim)?.[1] ?? null;
 }

@@ -1,0 +1,84 @@
+// Joins the groups of one organization that regularly prints several names: they share members and one run of meetings.
+import { rules } from '../rules.ts';
+import type { Signature } from '../signature.ts';
+import { dayOrNull } from '../values.ts';
+import { type Match, mergeGroups, type Reasons } from './clusters.ts';
+import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
+import { compareSpellings } from './name-similarity.ts';
+import { bestName, hasOrganization } from './organization-names.ts';
+import { seriesOf, shareSomeMembers } from './series.ts';
+
+interface Group {
+  readonly meetings: readonly Signature[];
+  readonly name: string;
+}
+
+/** Two meetings that follow each other. */
+type Step = Match['pair'];
+
+/** Share of the usual interval that passes where the name changes. Two organizations that take turns leave half. */
+const minInterval = 0.6;
+
+export function joinSpellings(groups: readonly (readonly Signature[])[], reasons: Reasons): Signature[][] {
+  const named = groups.filter((group) => group.some(hasOrganization));
+  const groupOf = new Map<Signature | undefined, Group>();
+  for (const meetings of named) {
+    const group = { meetings, name: bestName(meetings.filter(hasOrganization), 'organization') ?? '' };
+    for (const meeting of meetings) groupOf.set(meeting, group);
+  }
+  const pairs = Map.groupBy(
+    candidatePairs(named).filter((pair) => mayBeSameBody(...pair)),
+    (pair) => `${pair.map((meeting) => groupOf.get(meeting)?.meetings[0]?.id).sort()} ${pair[0].body}`,
+  );
+  const matches = [...pairs.values()].flatMap(([pair]): Match[] => {
+    const [one, other] = pair?.map((meeting) => groupOf.get(meeting)) ?? [];
+    return pair && one && other && isOneRun(one, other, pair[0])
+      ? [{ pair, strength: 0, reason: 'another organization name, but shared members and one run of dates' }]
+      : [];
+  });
+  return mergeGroups(groups, matches, { nameOf: ([first]) => groupOf.get(first) ?? null, conflicts }, reasons);
+}
+
+/** Sister organizations with one board often meet on one day. */
+function conflicts(one: Group, other: Group): boolean {
+  const datesOf = ({ meetings }: Group): Set<string> => new Set(meetings.flatMap(({ date }) => date ?? []));
+  const [dates, others] = [datesOf(one), datesOf(other)];
+  return (
+    [one, other].every(({ meetings }) => meetings.some(({ supplied }) => supplied.organization)) ||
+    compareSpellings(one.name, other.name) === 'distinct' ||
+    2 * dates.intersection(others).size >= Math.min(dates.size, others.size)
+  );
+}
+
+/** Compares the meetings of the body of `example`. The less alike the names are, the more evidence is needed. */
+function isOneRun(one: Group, other: Group, example: Signature): boolean {
+  const [own = [], others = []] = [one, other].map(({ meetings }) =>
+    meetings.filter((meeting) => meeting.date !== null && mayBeSameBody(example, meeting)),
+  );
+  const spelling = compareSpellings(one.name, other.name);
+  if (spelling === 'abbreviated') return shareSomeMembers(seriesOf(own), seriesOf(others));
+  if (spelling !== 'extended' && Math.min(own.length, others.length) < 2) return false;
+  const run = [...own, ...others].sort((left, right) => daysOf([right, left]));
+  const owned = new Set(own);
+  const { changes = [], repeats = [] } = Object.groupBy(
+    run.slice(1).map((next, at): Step => [run[at] ?? next, next]),
+    ([last, next]) => (owned.has(last) === owned.has(next) ? 'repeats' : 'changes'),
+  );
+  const mostly = (test: (step: Step) => boolean): boolean =>
+    2 * changes.filter(test).length >= Math.max(1, changes.length);
+  if (spelling === 'extended') return mostly((step) => evidenceOf(...step).sharesMembers);
+  const usual = repeats.map(daysOf).sort((left, right) => left - right)[repeats.length >> 1] ?? 0;
+  const crowded = changes.filter((step) => daysOf(step) < minInterval * usual);
+  return 2 * repeats.length >= changes.length && 3 * crowded.length <= changes.length && mostly(hasSameMembers);
+}
+
+const daysOf = ([last, next]: Step): number => (dayOrNull(next.date) ?? 0) - (dayOrNull(last.date) ?? 0);
+
+/** Neighbours may have the same surnames, so those need the same template too. */
+function hasSameMembers([last, next]: Step): boolean {
+  const { sameMembers, sharesMembers, sameTemplate } = evidenceOf(last, next);
+  const full = [...last.members().keys.intersection(next.members().keys)].filter((key) => key.includes(' '));
+  return full.length >= rules.sharedMembers
+    ? sameMembers || (sharesMembers && sameTemplate)
+    : sameMembers && sameTemplate;
+}
