@@ -11,6 +11,7 @@ import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
+import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
 import { readAhead } from './read-ahead.ts';
@@ -109,6 +110,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
+  const writePresiding = presidingWriter(db);
   const writeFilterText = filterTextWriter(db);
   return (inputs, { record, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
@@ -119,6 +121,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     if (record !== undefined && rows === found) {
       writeSignature(record);
       writeDateEvidence(record, rows);
+      writePresiding(record, rows);
     }
     writeFilterText(rows);
     indexItems(index, rows);

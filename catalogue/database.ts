@@ -3,6 +3,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { limits } from './limits.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
+import { presidingDefinition } from './links/people/presiding.ts';
 import { signatureDefinitions } from './links/signature.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
@@ -76,7 +77,13 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
   for (const statement of metadataTables) db.exec(statement);
   for (const table of tables) db.exec(definitionOf(table));
   for (const { name, sql } of views) db.exec(`CREATE VIEW ${name} AS ${sql}`);
-  for (const statement of [...searchDefinitions, ...signatureDefinitions, ...dateDefinitions, filterTextTable])
+  for (const statement of [
+    ...searchDefinitions,
+    ...signatureDefinitions,
+    ...dateDefinitions,
+    presidingDefinition,
+    filterTextTable,
+  ])
     db.exec(statement);
   db.prepare('INSERT INTO catalogue_info VALUES (?, ?)').run('version', catalogueVersion(isPublic));
   const note = db.prepare('INSERT INTO column_notes VALUES (?, ?, ?)');

@@ -13,7 +13,7 @@ import { findOffer } from '../look-alikes/offers.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { readDismissals } from './dismissals.ts';
-import { officeDoubts } from './offices.ts';
+import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';
 import { heldMeetings, rowsOf } from './rows.ts';
 import type { CheckUp, Doubt, Finding } from './schema.ts';
@@ -40,8 +40,11 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   const doubts = all ? found : found.filter((doubt) => leading.has(doubt)).slice(0, listed.total);
   return {
     ...countsOf(db),
-    doubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'conflicting-office' ? [] : { ...rest, kind })),
+    doubts: doubts.flatMap(({ kind, ...rest }) =>
+      kind === 'conflicting-office' || kind === 'unknown-chair' ? [] : { ...rest, kind },
+    ),
     officeDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'conflicting-office' ? { ...rest, kind } : [])),
+    chairDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'unknown-chair' ? { ...rest, kind } : [])),
     recurringDoubts: recurringDoubts(db)
       .filter(({ id }) => all || !dismissed.has(id))
       .slice(0, all ? undefined : listed.recurring),
@@ -65,7 +68,7 @@ export const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
   recurringDoubts(db).some((doubt) => doubt.id === id);
 
 function findDoubts(db: DatabaseSync): Doubt[] {
-  return [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db)]
+  return [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db), ...chairDoubts(db)]
     .map(doubtOf)
     .sort((one, other) => other.meetings - one.meetings);
 }
@@ -78,7 +81,7 @@ function doubtOf({ key, kind, meetings, ...fields }: Finding): Doubt {
 }
 
 /** Bodies that a user gave one organization count as one, and so does a member of several of its bodies. */
-function countsOf(db: DatabaseSync): Omit<CheckUp, 'doubts' | 'officeDoubts' | 'recurringDoubts' | 'moreDoubts'> {
+function countsOf(db: DatabaseSync): Omit<CheckUp, 'doubts' | `${string}Doubts`> {
   const organization = 'coalesce(b.organization, b.organization_key) AS organization';
   const hasMet = `b.id IN (SELECT m.body_id FROM ${heldMeetings})`;
   const bodies = rowsOf<{ organization: string }>(db, `SELECT ${organization} FROM bodies b WHERE ${hasMet}`);

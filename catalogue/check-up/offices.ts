@@ -1,5 +1,6 @@
-// Finds the elections to an office with one holder that other evidence gives to someone else.
+// Finds the elections that other evidence contradicts, and the bodies whose chair is uncertain.
 import type { DatabaseSync } from 'node:sqlite';
+import { isAssembly } from '../links/bodies/name-similarity.ts';
 import { type Document, documentOf, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
 
@@ -24,6 +25,7 @@ export function officeDoubts(db: DatabaseSync): Finding[] {
         ORDER BY o.office_key = x.office_key, o.first_date, o.person) AS rival
       FROM offices x JOIN documents d ON d.id = x.meeting
       WHERE x.office_key IN ('other-chair', 'other-vice-chair', 'other-treasurer') AND x.body_id NOT NULL AND x.first_date NOT NULL
+        AND x.basis = 'election'
       ORDER BY x.first_date, x.person`,
   );
   // Those whom one meeting elects to one office are one doubt.
@@ -37,5 +39,24 @@ export function officeDoubts(db: DatabaseSync): Finding[] {
       documents: [documentOf(first)],
     };
     return [{ kind: 'conflicting-office', key, meetings, body, reason: office, action: null, ...found }];
+  });
+}
+
+/** One doubt for each body in which two people may be the chair at a time when nobody is shown as such. */
+export function chairDoubts(db: DatabaseSync): Finding[] {
+  const claims = rowsOf<Omit<Conflict, 'office' | 'rival'>>(
+    db,
+    `SELECT x.body_id AS term, x.person, x.name AS personName, x.body_name AS body, max(x.meetings) AS meetings, d.id, d.name, m.date
+      FROM offices x JOIN documents d ON d.id = x.meeting JOIN meetings m ON m.id = d.id
+      WHERE x.office_key IN ('mayor', 'president', 'meeting-chair', 'other-chair') AND x.role NOT NULL AND x.body_id NOT NULL
+        AND NOT EXISTS (SELECT 1 FROM offices c WHERE c.body_id = x.body_id AND c.office_key = 'chair'
+          AND coalesce(c.first_date <= x.last_date AND c.succeeded_on > x.first_date, true))
+      GROUP BY x.person ORDER BY meetings DESC, x.person`,
+  ).filter(({ body }) => !isAssembly(body));
+  return [...Map.groupBy(claims, ({ term }) => term).values()].flatMap(([one, other]): Finding[] => {
+    if (!one || !other) return [];
+    const found = { names: [one.personName, other.personName], subjects: [one.person, other.person] };
+    const documents = (one.id === other.id ? [one] : [one, other]).map(documentOf);
+    return [{ kind: 'unknown-chair', meetings: one.meetings, body: one.body, action: null, documents, ...found }];
   });
 }

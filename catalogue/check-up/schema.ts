@@ -35,7 +35,8 @@ const doubt = z.strictObject({
   dismissed: z.boolean(),
 });
 const officeDoubt = doubt.extend({ kind: z.literal('conflicting-office') });
-export type Doubt = z.infer<typeof doubt | typeof officeDoubt>;
+const chairDoubt = doubt.extend({ kind: z.literal('unknown-chair') });
+export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoubt>;
 
 /** What a query finds. Its kind, subjects and `key` identify it from one check-up to the next. */
 export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> & Partial<Doubt> & { readonly key?: string };
@@ -49,6 +50,7 @@ export const checkUp = z.strictObject({
   members: z.int(),
   doubts: z.array(doubt).describe('those with the widest effect first'),
   officeDoubts: z.array(officeDoubt).describe('elections that other minutes contradict; `reason` is the office'),
+  chairDoubts: z.array(chairDoubt).describe('bodies whose minutes leave open which of two people presides'),
   recurringDoubts: z.array(recurringDoubt).describe('the doubtful wordings that touch the most facts'),
   lookAlikes: z
     .int()

@@ -32,6 +32,8 @@ export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | un
   };
   if (doubt.kind === 'conflicting-office')
     refuse('Correct the election in its document, or dismiss this doubt if the office is in another body.');
+  if (doubt.kind === 'unknown-chair')
+    refuse('Correct the roles in one meeting that both attend, or dismiss this doubt if they take turns.');
   if (action === null) return refuse('Import the missing minutes, or dismiss this doubt if there are none.');
   if (action === 'name') {
     // The printed command has this word where the answer goes.

@@ -31,6 +31,7 @@ export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): s
     'ambiguous-name': `It is uncertain who ${name} is in ${meetings} of ${body}.`,
     'unknown-voter': `${name} votes or moves a motion in ${meetings} of ${body}, but is not linked to a member or attendee.`,
     'conflicting-office': `${name} is elected ${doubt.reason} in ${body} on ${date}, but the minutes also give this office to ${otherName}. Is the election misread, or is the office in another body?`,
+    'unknown-chair': `Does ${name} or ${otherName} chair ${body}? Open a meeting that both attend, and correct or confirm the roles so that only one is its chair.`,
     'missing-date': `A meeting in ${file} has no date.`,
     'inferred-dates': `The date or year of ${meetings} of ${body} is inferred from file names or other meetings.`,
     'overruled-date': `${file} is dated ${date} by its name or series, but prints ${otherDate}.`,

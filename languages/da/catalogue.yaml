@@ -24,6 +24,7 @@ offices:
   - treasurer=kasserer=kassereren
   - secretary=referent=sekretær
   - meeting-chair=dirigent=mødeleder
+presiding: [name-ledede-mødet, name-åbnede-mødet, mødet-blev-ledet-af-name, forsæde-af-name]
 fillers: [den, det, i, for, af, og, aps, amba]
 neutral: []
 bodies: [udvalg, råd, nævn, gruppe, bestyrelse]

@@ -20,6 +20,8 @@ offices:
   - treasurer=kassenwart=kassenwartin=schatzmeister=schatzmeisterin=kassierer=kassiererin
   - secretary=schriftführer=schriftführerin=protokollführer=protokollführerin
   - meeting-chair=versammlungsleiter=versammlungsleiterin
+presiding: [name-eröffnet-any-sitzung, name-eröffnete-any-sitzung, name-leitet-die-sitzung, vorsitz-von-name,
+  sitzungsleitung-name]
 fillers: [der, die, das, des, für, und, ev, gmbh]
 neutral: []
 bodies: [ausschuss, rat, kommission, gruppe, vorstand]

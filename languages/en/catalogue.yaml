@@ -17,12 +17,16 @@ titles: [cllr, cllrs, clr, councillor, councilor, councilmember, councilman, cou
   supervisor, director, mayor, deputy, vice, chair, chairman, president, mr, mrs, ms, miss, dr, rev, revd]
 particles: []
 offices:
-  - chair=chairman=chairwoman=chairperson=president=convener
+  - chair=chairman=chairwoman=chairperson=convener
+  - president=council-president=board-president
   - vice-chair=vice-chairman=vice-chairwoman=vice-chairperson=vice-president=deputy-chair=deputy-chairman
   - mayor=town-mayor=reeve
-  - deputy-mayor=vice-mayor=deputy-reeve
+  - deputy-mayor=vice-mayor=deputy-reeve=mayor-pro-tem=mayor-pro-tempore=acting-mayor
   - treasurer
   - secretary=recording-secretary
+presiding: [name-called-any-to-order, to-order-any-by-name, name-presiding, name-presided, name-chaired,
+  name-in-the-chair, name-took-the-chair, name-opened-the-any-meeting, name-convened-the, presiding-name,
+  chaired-by-name, presided-over-by-name, convened-any-by-name]
 fillers: [the, of, for, 'on', and, inc, ltd, llc, plc, limited]
 neutral: [directors, trustees, supervisors, general, city, town, township, village, parish, full, members, membership]
 bodies: [committee, commission, board, council, group, panel, authority, agency]

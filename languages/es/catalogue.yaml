@@ -16,6 +16,7 @@ offices:
   - vice-chair=vicepresidente=vicepresidenta
   - treasurer=tesorero=tesorera
   - secretary=secretario=secretaria
+presiding: [bajo-la-presidencia-name, presidida-por-name, name-abre-la-sesión]
 fillers: [el, la, los, las, de, del, sl]
 neutral: [general, municipal]
 bodies: [comisión, comité, consejo, grupo]

@@ -16,6 +16,7 @@ offices:
   - vice-chair=varapuheenjohtaja=varapuheenjohtajaksi=vpj
   - treasurer=rahastonhoitaja=rahastonhoitajaksi
   - secretary=sihteeri=sihteeriksi
+presiding: [name-avasi-kokouksen, puhetta-johti-name]
 fillers: [ja, oy, oyj, ry]
 neutral: []
 bodies: [kunta, jaosto, ryhmä, hallitus]

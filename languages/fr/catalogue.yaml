@@ -19,6 +19,7 @@ offices:
   - treasurer=trésorier=trésorière
   - secretary=secrétaire=secrétaire-de-séance
   - meeting-chair=président-de-séance=présidente-de-séance
+presiding: [sous-la-présidence-name, présidée-par-name, name-ouvre-la-séance]
 fillers: [le, la, les, de, du, des, et, sarl, asbl]
 neutral: [générale, municipal]
 bodies: [commission, comité, conseil, groupe, bureau]

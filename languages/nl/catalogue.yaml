@@ -16,6 +16,7 @@ offices:
   - vice-chair=vicevoorzitter=vice-voorzitter=ondervoorzitter
   - treasurer=penningmeester
   - secretary=secretaris=notulist
+presiding: [name-opent-de-vergadering, name-opent-de-zitting, voorzitterschap-van-name, voorgezeten-door-name]
 fillers: [de, het, van, voor, en, bv, nv, vzw]
 neutral: [algemene]
 bodies: [commissie, raad, groep, bestuur]

@@ -19,6 +19,7 @@ offices:
   - treasurer=kasserer
   - secretary=sekretær=referent
   - meeting-chair=møteleder=møteleiar=ordstyrer
+presiding: [name-ledet-møtet, name-leia-møtet, name-åpnet-møtet, møtet-ble-ledet-av-name]
 fillers: [den, det, i, for, av, og, as, asa]
 neutral: []
 bodies: [utvalg, utval, råd, nemnd, gruppe, komite, styre]

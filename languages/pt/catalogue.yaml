@@ -15,6 +15,7 @@ offices:
   - vice-chair=vice-presidente
   - treasurer=tesoureiro=tesoureira
   - secretary=secretário=secretária=1º-secretário=2º-secretário=1ª-secretária=2ª-secretária
+presiding: [sob-a-presidência-name, presidida-name, name-declarou-aberta]
 fillers: [os, de, do, da, dos, das, lda, ltda]
 neutral: [geral, municipal]
 bodies: [comissão, comitê, conselho, grupo]

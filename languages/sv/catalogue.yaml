@@ -17,6 +17,7 @@ offices:
   - treasurer=kassör=kassören
   - secretary=sekreterare=mötessekreterare
   - meeting-chair=mötesordförande=stämmoordförande
+presiding: [name-ledde-mötet, name-öppnade-mötet, name-öppnade-sammanträdet, name-förklarade-any-öppnat]
 fillers: [den, i, för, av, och, ab]
 neutral: []
 bodies: [utskott, nämnd, råd, grupp, styrelse]

@@ -145,6 +145,33 @@ describe('the check-up', () => {
     expect(rowsOf(archive.file, 'SELECT name FROM voting_record')).toEqual([{ name }]);
   });
 
+  const movedBy = (mover: string) => [item(1, 'Fence', { votes: [vote(1, [], { mover })] })];
+
+  it.each([
+    ['AQ', 'A Quill (AQ)', ['Al Quist']],
+    ['AMQ', 'A Quill (AMQ)', []],
+    ['A.Q.', 'A Quill', []],
+  ])('does not ask about %s if the minutes list %s', async (initials, verbatim, others) => {
+    const attendance = [...listed(...board, ...others), person(9, 'A Quill', { verbatim })];
+    const archive = await archiveOf(minutes('2019-10-10', { attendance, items: movedBy(initials) }));
+    expect(archive.doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT mover_person AS id FROM votes')).toEqual([
+      { id: 'elm-park-trust/board/a-quill' },
+    ]);
+  });
+
+  it('can merge a mover whose initials were given a name', async () => {
+    const archive = await archiveOf(...series(), minutes('2019-10-10', { items: movedBy('CMR') }));
+    const { doubts } = await archive.settle('C Reed');
+    expect(doubts).toMatchObject([{ kind: 'duplicate-person', names: ['Cora Reed', 'C Reed'] }]);
+    const edits = reading(archive.file, (db) => doubts.flatMap((doubt) => settlementOf(db, doubt, undefined).edits));
+    for (const edit of edits) await appendEdit(archive.store, edit);
+    expect((await archive.check()).doubts).toEqual([]);
+    expect(rowsOf(archive.file, 'SELECT mover_person AS id FROM votes')).toEqual([
+      { id: 'elm-park-trust/board/cora-reed' },
+    ]);
+  });
+
   it('asks for a date that is missing, inferred, contradicted or far from the others', async () => {
     const cases = [
       ['missing-date', minutes(null)],

@@ -6,7 +6,7 @@ import { doubtText } from '../../catalogue/check-up/wording.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
 import { board, type Listed, lines, meeting, months } from './club.ts';
-import { ballot, decision, item, keep, on, storeOf, vote } from './invented.ts';
+import { ballot, decision, item, keep, on, section, storeOf, vote } from './invented.ts';
 
 const chairedBy = (chair: string) => board.map((name): Listed => (name === chair ? [name, { role: 'chair' }] : name));
 
@@ -42,15 +42,80 @@ it('gives one row for a term of office, despite stand-ins, re-elections and the 
   ]);
 });
 
+const chairDoubts = async (...records: MinutesRecord[]) =>
+  reading(await catalogueOf(...records), (db) => checkUpOf(db, new Set())).chairDoubts;
+
+it.each([2, 3, 5])('shows no chair if %i members take turns', async (count) => {
+  const records = Array.from({ length: 10 }, (_, month) => meeting(month, chairedBy(board[month % count] ?? '')));
+  expect(await holders('chair', ...records)).toEqual([]);
+  expect(await chairDoubts(...records)).toHaveLength(1);
+});
+
+it("does not take a committee's chair for the board's, whose surname fits two members", async () => {
+  const listed: Listed[] = [['Finch', { role: 'chair' }], ...board.slice(1)];
+  const couple = [-2, -1, 3].map((month) => meeting(month, ['Tom Finch', ...board]));
+  expect(await holders('chair', ...couple, meeting(0, listed, electing('Cora Reed')), meeting(1, listed))).toEqual([]);
+});
+
+it('takes neither a letter nor a body for an office', async () => {
+  const titles = ['D', 'Council', 'the Board', 'Harbour Master'];
+  const listed = board.map((name, at): Listed => [name, { title: titles[at] ?? null }]);
+  const file = await catalogueOf(...months(0, 3, listed, electing('Eve Marsh', 'Council')));
+  expect(lines(file, "SELECT office FROM offices WHERE office_key <> 'unknown' OR office NOT NULL")).toEqual([
+    'Harbour Master',
+  ]);
+});
+
 describe('a mayor', () => {
   const mayor: Listed = ['Finn Oakes', { role: 'chair', title: 'Mayor' }];
   const president: Listed = ['Gwen Lowe', { role: 'chair', title: 'President' }];
 
-  it('chairs a council, unless it has its own president', async () => {
+  const both = [mayor, president, ...board];
+  const opened = (text: string) => ({ items: [item(1, 'Opening', { sections: [section(text)] })] });
+  const byMayor = opened('Mayor Oakes called the meeting to order.');
+  const byPresident = opened('The meeting was called to order at 7:00 p.m. by Council President Lowe.');
+
+  it('chairs a council, unless its president presides', async () => {
     expect(await holders('chair', ...months(0, 4, [mayor, ...board]))).toEqual(['Finn Oakes | 2020-01-10']);
-    const both = months(0, 4, [mayor, president, ...board]);
-    expect(await holders('chair', ...both)).toEqual(['Gwen Lowe | 2020-01-10']);
-    expect(await holders('mayor', ...both)).toEqual(['Finn Oakes | 2020-01-10']);
+    const records = months(0, 4, both, byPresident);
+    expect(await holders('chair', ...records)).toEqual(['Gwen Lowe | 2020-01-10']);
+    expect(await holders('mayor', ...records)).toEqual(['Finn Oakes | 2020-01-10']);
+  });
+
+  it.each([
+    'Mayor Oakes called the regular meeting of the City Council to order.',
+    'The oath was read by Lowe. The Mayor presided.',
+    'The council met with Finn Oakes, Mayor, presiding, and Lowe present.',
+    'Invocation by Lowe\nPresiding: Mayor Oakes',
+  ])('is the chair after %j, although the president stands in', async (text) => {
+    const records = [...months(0, 2, both, opened(text)), ...months(2, 3, both.slice(1), byPresident)];
+    expect(await holders('chair', ...records)).toEqual(['Finn Oakes | 2020-01-10']);
+  });
+
+  it('is not the chair if a member without a title presides', async () => {
+    const records = months(0, 4, [mayor, ...board], opened('Ada Finch called the meeting to order.'));
+    expect(await holders('chair', ...records)).toEqual(['Ada Finch | 2020-01-10']);
+  });
+
+  it('who presides later is the chair from the first use of the title', async () => {
+    const listed = ['Finn Oakes', ...board];
+    const early = [
+      meeting(0, listed, opened('We thanked former Mayor Oakes.')),
+      meeting(1, listed, opened('Mayor Oakes read a letter.')),
+    ];
+    expect(await holders('chair', ...early)).toEqual([]);
+    expect(await holders('chair', ...early, meeting(2, listed, byMayor))).toEqual(['Finn Oakes | 2020-02-10']);
+  });
+
+  it.each([
+    ['only titles', months(0, 4, both)],
+    ['split evidence', [0, 1, 2, 3].map((month) => meeting(month, both, month % 2 ? byMayor : byPresident))],
+  ])('and a president with %s are asked about, until a role is corrected', async (_, records) => {
+    expect(await holders('chair', ...records)).toEqual([]);
+    expect(await chairDoubts(...records)).toMatchObject([{ names: ['Finn Oakes', 'Gwen Lowe'] }]);
+    const corrected = meeting(4, both.with(1, ['Gwen Lowe', { title: 'President', role: 'member', typed: ['role'] }]));
+    expect(await holders('chair', ...records, corrected)).toEqual(['Finn Oakes | 2020-01-10']);
+    expect(await chairDoubts(...records, corrected)).toEqual([]);
   });
 
   it('who votes with the council chairs it', async () => {

@@ -3,6 +3,8 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { spellingOf } from '../../catalogue/links/edits/bodies.ts';
 import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
+import { currentId } from '../../catalogue/person-account.ts';
+import { bodiesNamed } from '../../catalogue/search/filters.ts';
 import { search } from '../../catalogue/search/search.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, reading, testFolder, updated } from './archive.ts';
@@ -43,6 +45,49 @@ describe('the organization of an archive', () => {
     const later = months(10, 4, board, unnamed);
     expect(await bodiesOf(...months(0, 9, board), ...department, ...later)).toEqual(['Elm Rowing Club | Board | 15']);
   });
+
+  const inTurns = (one: string, other: string, members = board) =>
+    [one, one, other, other, one, one, one, other, other].map((organization, month) =>
+      meeting(month, organization === one ? board : members, { organization }),
+    );
+
+  it.each([
+    ['Stadt Aldorf', 'Stadt Aldorf a. d. Isar'],
+    ['City of Elm', 'City of Elm 100 E. Main'],
+    ['Gemeinde Aldorf', 'Gemeinde Aldorf Marktplatz 1'],
+    ['Grundejerforeningen, afsnit 3', 'GF-3'],
+    ['Elm Rowing Club', 'ERC'],
+    ['Mairie de Valbois', 'Commune de Valbois'],
+  ])('%s is also %s, but only with the same members', async (one, other) => {
+    expect(await bodiesOf(...inTurns(one, other))).toEqual([`${one} | Board | 9`]);
+    expect(await bodiesOf(...inTurns(one, other, strangers))).toHaveLength(2);
+  });
+
+  it('is named without its street, and keeps the ids that had it', async () => {
+    const file = await catalogueOf(...inTurns('City of Elm 100 E. Main', 'City of Elm'));
+    const old = 'city-of-elm-100-e-main/board';
+    expect(reading(file, (db) => [bodiesNamed(db, old), currentId(db, `${old}/ada-finch`)])).toEqual([
+      ['city-of-elm/board'],
+      'city-of-elm/board/ada-finch',
+    ]);
+  });
+
+  it.each([
+    ['Grundejerforeningen, afsnit 3', 'GF-4'],
+    ['Elm Water Ltd', 'Elm Water Holding Ltd'],
+  ])('%s is not %s, even with the same members', async (one, other) => {
+    expect(await bodiesOf(...inTurns(one, other))).toHaveLength(2);
+  });
+
+  it.each([[[1, 2, 3, 4, 5, 6]], [[2, 5]]])(
+    'stays apart from a sister that also meets in the months %j',
+    async (held) => {
+      const sister = held.map((month) =>
+        meeting(20 + month, board, { date: `2020-0${month}-17`, organization: 'Elm Sailing Club' }),
+      );
+      expect(await bodiesOf(...months(0, 6, board), ...sister)).toHaveLength(2);
+    },
+  );
 
   it('stays apart from a sister company with the same board', async () => {
     const sister = [3, 7].map((month) =>

@@ -18,7 +18,7 @@ const maxSuggestions = 4;
 
 export function checkUpText(checkUp: CheckUp, place: Place): string {
   const { moreDoubts, recurringDoubts, lookAlikes } = checkUp;
-  const doubts = [...checkUp.doubts, ...checkUp.officeDoubts];
+  const doubts = [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
   const lines = [`The archive has ${summaryText(checkUp)}.`, ...doubts.map((doubt) => doubtLines(doubt, place))];
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)
@@ -39,13 +39,16 @@ function doubtLines(doubt: Doubt, place: Place): string {
   const isLikely = doubt.kind === 'inferred-organization' || doubt.kind === 'overruled-date';
   const [likely = ''] = isLikely ? suggestions : [];
   const answer = isPlainName(likely) ? `"${likely}"` : action === 'date' ? 'YYYY-MM-DD' : '"NAME"';
-  const remedy = doubt.kind === 'conflicting-office' ? 'Correct the election, or if it is right' : null;
+  const remedies: Partial<Record<Doubt['kind'], string>> = {
+    'conflicting-office': 'Correct the election, or if it is right',
+    'unknown-chair': 'If they take turns',
+  };
   const commands = {
     name: command('Confirm or give the name', 'settle', id, answer),
     date: command('Confirm or give the date', 'settle', id, answer),
     merge: command('Merge them', 'settle', id),
     confirm: command('Confirm the dates', 'settle', id),
-    none: command(remedy ?? 'Import the minutes, or if there are none', 'dismiss', id),
+    none: command(remedies[doubt.kind] ?? 'Import the minutes, or if there are none', 'dismiss', id),
   };
   return [
     `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,

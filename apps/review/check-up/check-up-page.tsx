@@ -41,7 +41,7 @@ export function CheckUpPage(): ReactNode {
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
-  const doubts = query.data ? [...query.data.doubts, ...query.data.officeDoubts] : [];
+  const doubts = query.data ? [...query.data.doubts, ...query.data.officeDoubts, ...query.data.chairDoubts] : [];
   useTitle(t.title);
   return (
     <div className="page stack">

@@ -39,6 +39,7 @@ function danishDoubt(doubt: Doubt, [date, otherDate]: readonly string[]): string
     'ambiguous-name': `Det er uklart, hvem ${name} er på ${meetings} i ${body}.`,
     'unknown-voter': `${name} stemmer eller stiller forslag på ${meetings} i ${body}, men er ikke knyttet til et medlem eller en deltager.`,
     'conflicting-office': `${name} vælges til ${doubt.reason} i ${body} den ${date}, men referaterne giver også hvervet til ${otherName}. Er valget læst forkert, eller hører hvervet til et andet organ?`,
+    'unknown-chair': `Er ${name} eller ${otherName} formand for ${body}? Åbn et møde, hvor begge deltager, og ret eller bekræft rollerne, så kun den ene er formand.`,
     'missing-date': `Et møde i ${file} har ingen dato.`,
     'inferred-dates': `Dato eller årstal for ${meetings} i ${body} er udledt af filnavne eller andre møder.`,
     'overruled-date': `${file} er dateret ${date} ud fra filnavnet eller møderækken, men der står ${otherDate} i referatet.`,

@@ -9,8 +9,9 @@ import { mayStandFor } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 import { numberOrNull, textOrNull } from '../values.ts';
 import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
-import { officeRoles, type Sighting } from './office-keys.ts';
+import { officeRoles } from './office-keys.ts';
 import { type OfficeTerm, officeTerms, singleOffices } from './offices.ts';
+import type { Sighting } from './sighting.ts';
 
 const groupOf = (body: unknown): Group => ({ body_id: String(body), only_meeting: null });
 
@@ -53,18 +54,26 @@ function electedByAssemblies(db: DatabaseSync, board: string): Sighting[] {
   });
 }
 
+/** The next meeting lists the elected person as a plain member, and a chair whose name fits several others. */
+const passedOver = `(SELECT 'passed-over' FROM attendance c JOIN people q ON q.id = c.person
+  WHERE c.meeting = (SELECT id FROM meetings WHERE body_id = m.body_id AND date > m.date AND preferred ORDER BY date, id)
+    AND c.role = 'chair' AND q.ambiguous AND instr(e.name, c.name) = 0
+    AND EXISTS (SELECT 1 FROM attendance WHERE meeting = c.meeting AND +person = e.person AND role = 'member'))`;
+
 /** A visitor who chairs another organization does not chair this body, and an official who came once holds no office in it. */
 function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
   const rows = db.prepare(
-    `SELECT e.person, m.id AS meeting, m.date AS date, e.office, NULL AS role, i.id AS item, e.id AS id, i.position, 0 AS votes
+    `SELECT e.person, m.id AS meeting, m.date AS date, e.office, NULL AS role, i.id AS item, e.id AS id, i.position, 0 AS votes,
+        ${passedOver} AS sign
       FROM meetings m CROSS JOIN items i ON i.meeting = m.id CROSS JOIN decisions x ON x.item = i.id
       CROSS JOIN elections e ON e.decision = x.id
       WHERE ${meetingsOf(group)} AND m.preferred AND +e.person IS NOT NULL AND x.outcome NOT IN ${sqlList(ineffective)}
       UNION ALL
-      SELECT a.person, m.id, m.date, a.title, a.role, NULL, a.id, NULL, EXISTS (SELECT 1 FROM ballots WHERE attendance = a.id)
+      SELECT a.person, m.id, m.date, a.title, a.role, NULL, a.id, NULL, EXISTS (SELECT 1 FROM ballots WHERE attendance = a.id), s.sign
       FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id JOIN people p ON p.id = a.person
+      LEFT JOIN link_presiding s ON s.attendance = a.id
       WHERE ${meetingsOf(group)} AND m.preferred AND +a.status NOT IN ('absent', 'excused', 'substituted')
-        AND (a.role IN (SELECT value FROM json_each('${JSON.stringify(officeRoles)}')) OR a.title IS NOT NULL AND a.role <> 'guest')
+        AND (a.role IN (SELECT value FROM json_each('${JSON.stringify(officeRoles)}')) OR coalesce(a.title, s.sign) NOT NULL AND a.role <> 'guest')
         AND NOT p.ambiguous AND (p.member OR a.role IN ('staff', 'secretary', 'keeper-of-minutes', 'teller')
           AND (p.first_date IS NOT p.last_date OR (SELECT count(*) FROM meetings m WHERE ${meetingsOf(group)}) <= ${rules.series}))
       ORDER BY date, id`,
@@ -78,6 +87,7 @@ function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
     item: textOrNull(row.item),
     position: numberOrNull(row.position),
     votes: row.votes === 1,
+    sign: textOrNull(row.sign),
   }));
 }
 

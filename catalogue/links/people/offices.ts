@@ -1,7 +1,8 @@
 // Joins the elections of a body and the offices in its attendance lists into terms of office.
 import { rules } from '../rules.ts';
-import { byOffice, type Sighting } from './office-keys.ts';
+import { byOffice, isLeadingTitle } from './office-keys.ts';
 import { dayOf, daysAround } from './periods.ts';
+import type { Sighting } from './sighting.ts';
 
 export interface OfficeTerm {
   /** Equal for the names of one office. */
@@ -23,12 +24,51 @@ export function officeTerms(sightings: readonly Sighting[], body: string): Offic
   return [...byOffice(sorted, body)].flatMap(([key, found]) => {
     if (key === 'secretary') return secretaries(found);
     if (!singleOffices.has(key)) return termsByPerson(key, found);
-    const elsewhere = otherElections(found);
+    const elsewhere = otherElections(found, key);
+    const own = found.filter((sighting) => !elsewhere.has(sighting));
+    const terms = successions(own).map((term) => ({ key, ...term }));
     return [
-      ...successions(found.filter((sighting) => !elsewhere.has(sighting))).map((term) => ({ key, ...term })),
+      ...(key === 'chair' ? chairs(terms, own, sorted) : terms),
       ...termsByPerson(`other-${key}`, [...elsewhere]),
     ];
   });
+}
+
+/** Without an election or a title, a chair must lead most meetings. Members who take turns only chair their meetings. */
+function chairs(terms: readonly OfficeTerm[], chairing: readonly Sighting[], all: readonly Sighting[]): OfficeTerm[] {
+  const count = (seen: readonly Sighting[]): number => new Set(seen.map(({ meeting }) => meeting)).size;
+  const inTurns: Sighting[] = [];
+  const held = terms.filter(({ sightings }) => {
+    if (
+      sightings.some(({ item, office, sign }) => item !== null || sign === 'corrected' || isLeadingTitle(office ?? ''))
+    )
+      return true;
+    const [first, last] = [sightings[0]?.date ?? '', sightings.at(-1)?.date ?? ''];
+    const during = chairing.filter(({ date }) => (date ?? '') >= first && (date ?? '') <= last);
+    const isFleeting =
+      sightings.length === 1 &&
+      chairing.filter(
+        (each) =>
+          Math.abs((dayOf(each) ?? Number.NaN) - (dayOf({ date: first || null }) ?? Number.NaN)) < confirmingDays,
+      ).length >= rules.series;
+    const leads = !isFleeting && count(sightings) - 1 >= 2 * (count(during) - count(sightings));
+    if (!leads) inTurns.push(...during);
+    return leads;
+  });
+  // The minutes may call the first chair by a title long before they say who presides.
+  const [first] = chairing;
+  const earlier = all.filter(({ sign, date }) => sign === 'addressed' && date !== null && date < (first?.date ?? ''));
+  const since = earlier
+    .slice(earlier.findLastIndex(({ person }) => person !== first?.person) + 1)
+    .map((each) => ({ ...each, office: null, role: null }));
+  return [
+    ...held.map((term) =>
+      term.sightings[0] === first
+        ? { ...term, sightings: withoutLongGaps([...since, ...term.sightings]).at(-1) ?? [] }
+        : term,
+    ),
+    ...termsByPerson('meeting-chair', inTurns),
+  ];
 }
 
 function termsByPerson(key: string, sightings: readonly Sighting[]): OfficeTerm[] {
@@ -49,10 +89,10 @@ function secretaries(sightings: readonly Sighting[]): OfficeTerm[] {
  * A council also elects the chairs of its committees. Such an election shows because the next lists name another chair,
  * or, without lists, because one meeting elects several.
  */
-function otherElections(sightings: readonly Sighting[]): Set<Sighting> {
+function otherElections(sightings: readonly Sighting[], key: string): Set<Sighting> {
   const { listed = [], elected = [] } = Object.groupBy(sightings, ({ item }) => (item === null ? 'listed' : 'elected'));
   const rivals = Map.groupBy(elected, ({ meeting }) => meeting);
-  const isElsewhere = ({ person, meeting, date }: Sighting): boolean => {
+  const isElsewhere = ({ person, meeting, date, sign }: Sighting): boolean => {
     const day = dayOf({ date }) ?? Number.NaN;
     const from = listed.findIndex((later) => (later.date ?? '') > (date ?? ''));
     const next =
@@ -60,6 +100,7 @@ function otherElections(sightings: readonly Sighting[]): Set<Sighting> {
         ? []
         : listed.slice(from, from + rules.series).filter((later) => (dayOf(later) ?? 0) - day < confirmingDays);
     if (next.length >= 2) return 2 * next.filter((later) => later.person === person).length < next.length;
+    if (key === 'chair' && sign === 'passed-over') return true;
     // A body that meets once a year confirms its choice only at the next meeting.
     return (rivals.get(meeting) ?? []).some((rival) => rival.person !== person) && listed[from]?.person !== person;
   };

@@ -20,6 +20,8 @@ export const catalogueWords = z.strictObject({
   particles: words,
   /** The key of an office, then its names, joined by `=`. A hyphen stands for a space. */
   offices: words,
+  /** Phrases that say who presides. A hyphen stands for a space, `name` for the person, and `any` for a few words. */
+  presiding: words.default([]),
   /** Articles, prepositions and legal forms, which do not distinguish names. */
   fillers: words,
   /** Words that the short name of a body omits: "Board [of Directors]". */
