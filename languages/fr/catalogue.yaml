@@ -13,7 +13,7 @@ annual: [annuelle]
 titles: [mme, mmes, mlle, mr, monsieur, madame, messieurs, mesdames, dr, maire, conseiller, conseillère]
 particles: [de, du, des, le, la]
 offices:
-  - chair=président=présidente
+  - president=président=présidente
   - mayor=maire
   - vice-chair=vice-président=vice-présidente
   - treasurer=trésorier=trésorière

@@ -92,6 +92,14 @@ describe('a mayor', () => {
     expect(await holders('chair', ...records)).toEqual(['Finn Oakes | 2020-01-10']);
   });
 
+  it('is not the chair of a joint board of mayors', async () => {
+    const mayors = board.map((name): Listed => [name, { title: 'Maire' }]);
+    const records = months(0, 4, [['Gwen Lowe', { role: 'chair', title: 'Présidente' }], ...mayors], {
+      language: 'fr',
+    });
+    expect(await holders('chair', ...records)).toEqual(['Gwen Lowe | 2020-01-10']);
+  });
+
   it('is not the chair if a member without a title presides', async () => {
     const records = months(0, 4, [mayor, ...board], opened('Ada Finch called the meeting to order.'));
     expect(await holders('chair', ...records)).toEqual(['Ada Finch | 2020-01-10']);

@@ -4,7 +4,7 @@ import type { Signature } from '../signature.ts';
 import { dayOrNull } from '../values.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, mayBeSameBody } from './evidence.ts';
-import { compareSpellings } from './name-similarity.ts';
+import { compareOrganizations, compareSpellings } from './name-similarity.ts';
 import { bestName, hasOrganization } from './organization-names.ts';
 import { seriesOf, shareSomeMembers } from './series.ts';
 
@@ -23,7 +23,7 @@ export function joinSpellings(groups: readonly (readonly Signature[])[], reasons
   const named = groups.filter((group) => group.some(hasOrganization));
   const groupOf = new Map<Signature | undefined, Group>();
   for (const meetings of named) {
-    const group = { meetings, name: bestName(meetings.filter(hasOrganization), 'organization') ?? '' };
+    const group = { meetings, name: fullestName(meetings.filter(hasOrganization)) };
     for (const meeting of meetings) groupOf.set(meeting, group);
   }
   const pairs = Map.groupBy(
@@ -37,6 +37,15 @@ export function joinSpellings(groups: readonly (readonly Signature[])[], reasons
       : [];
   });
   return mergeGroups(groups, matches, { nameOf: ([first]) => groupOf.get(first) ?? null, conflicts }, reasons);
+}
+
+/** "Elm" must not join "Elm South" if its group also prints "Elm North". A rare addition is taken for a misreading. */
+function fullestName(named: readonly Signature[]): string {
+  const usual = bestName(named, 'organization') ?? '';
+  const regular = [...Map.groupBy(named, ({ organization }) => organization ?? '')].flatMap(([name, same]) =>
+    same.length > rules.outvotedPart * named.length && compareOrganizations(name, usual) === 'similar' ? name : [],
+  );
+  return regular.sort((one, other) => other.length - one.length)[0] ?? usual;
 }
 
 /** Sister organizations with one board often meet on one day. */

@@ -1,7 +1,8 @@
 // Joins the elections of a body and the offices in its attendance lists into terms of office.
 import { rules } from '../rules.ts';
 import { byOffice, isLeadingTitle } from './office-keys.ts';
-import { dayOf, daysAround } from './periods.ts';
+import { dayOf, daysAround, meetingCount } from './periods.ts';
+import { presides } from './rival-offices.ts';
 import type { Sighting } from './sighting.ts';
 
 export interface OfficeTerm {
@@ -36,24 +37,19 @@ export function officeTerms(sightings: readonly Sighting[], body: string): Offic
 
 /** Without an election or a title, a chair must lead most meetings. Members who take turns only chair their meetings. */
 function chairs(terms: readonly OfficeTerm[], chairing: readonly Sighting[], all: readonly Sighting[]): OfficeTerm[] {
-  const count = (seen: readonly Sighting[]): number => new Set(seen.map(({ meeting }) => meeting)).size;
-  const inTurns: Sighting[] = [];
-  const held = terms.filter(({ sightings }) => {
-    if (
-      sightings.some(({ item, office, sign }) => item !== null || sign === 'corrected' || isLeadingTitle(office ?? ''))
-    )
-      return true;
-    const [first, last] = [sightings[0]?.date ?? '', sightings.at(-1)?.date ?? ''];
-    const during = chairing.filter(({ date }) => (date ?? '') >= first && (date ?? '') <= last);
-    const isFleeting =
-      sightings.length === 1 &&
-      chairing.filter(
-        (each) =>
-          Math.abs((dayOf(each) ?? Number.NaN) - (dayOf({ date: first || null }) ?? Number.NaN)) < confirmingDays,
-      ).length >= rules.series;
-    const leads = !isFleeting && count(sightings) - 1 >= 2 * (count(during) - count(sightings));
-    if (!leads) inTurns.push(...during);
-    return leads;
+  const during = ({ sightings }: OfficeTerm, slack = 0): Sighting[] => {
+    const [first = null, last = null] = [sightings[0], sightings.at(-1)].map((each) => each && dayOf(each));
+    if (first === null || last === null) return [...sightings];
+    return chairing.filter((_, at) => (days[at] ?? Number.NaN) >= first - slack && (days[at] ?? 0) <= last + slack);
+  };
+  const days = chairing.map(dayOf);
+  const { held = [], inTurns = [] } = Object.groupBy(terms, (term) => {
+    const isNamed = term.sightings.some(
+      ({ item, office, sign }) => item !== null || sign === 'corrected' || isLeadingTitle(office ?? ''),
+    );
+    const led = meetingCount(term.sightings);
+    const others = meetingCount(during(term, led === 1 ? confirmingDays : 0)) - led;
+    return isNamed || others <= 1 || led > 2 * others ? 'held' : 'inTurns';
   });
   // The minutes may call the first chair by a title long before they say who presides.
   const [first] = chairing;
@@ -67,7 +63,10 @@ function chairs(terms: readonly OfficeTerm[], chairing: readonly Sighting[], all
         ? { ...term, sightings: withoutLongGaps([...since, ...term.sightings]).at(-1) ?? [] }
         : term,
     ),
-    ...termsByPerson('meeting-chair', inTurns),
+    ...termsByPerson(
+      'meeting-chair',
+      inTurns.flatMap((term) => during(term)),
+    ),
   ];
 }
 
@@ -111,6 +110,7 @@ function otherElections(sightings: readonly Sighting[], key: string): Set<Sighti
 function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] {
   const byPerson = Map.groupBy(sightings, ({ person }) => person);
   const meetings = [...Map.groupBy(sightings, ({ meeting }) => meeting).values()];
+  const presided = (person = ''): number => byPerson.get(person)?.filter(presides).length ?? 0;
   const runs: Sighting[][] = [];
   for (const seen of meetings) {
     // The meeting that elects a new chair often lists the old one.
@@ -118,6 +118,7 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
     const holder = runs.at(-1)?.[0]?.person;
     const listed = ordered.filter(({ item }) => item === null);
     const usual =
+      listed.find((each) => presides(each) && each.office !== null && presided(each.person) > 2 * presided(holder)) ??
       listed.find(({ person }) => person === holder) ??
       listed.toSorted(
         (one, other) => (byPerson.get(other.person)?.length ?? 0) - (byPerson.get(one.person)?.length ?? 0),

@@ -75,4 +75,5 @@ export function steadyPeriodOf(term: readonly Entry[]): Period {
 export const distance = (one: Period, other: Period): number =>
   Math.max(0, one.first - other.last, other.first - one.last);
 
-export const meetingCount = (entries: readonly Entry[]): number => new Set(entries.map(({ meeting }) => meeting)).size;
+export const meetingCount = (entries: readonly Pick<Entry, 'meeting'>[]): number =>
+  new Set(entries.map(({ meeting }) => meeting)).size;

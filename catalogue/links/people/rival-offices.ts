@@ -1,5 +1,6 @@
 // Decides whether the mayor or the president chairs a council, by who presides over its series of meetings.
 import { rules } from '../rules.ts';
+import { meetingCount } from './periods.ts';
 import type { Sighting } from './sighting.ts';
 
 /** The key of each sighting's printed title, if it is a known one. */
@@ -37,13 +38,16 @@ function losers(one: string, other: string, titles: Titles): string[] {
   );
   // "President" and "Chair" are two names of one office, unless they regularly stand side by side.
   if (together.size < (one === 'president' ? rules.series : 1)) return [];
+  const meetingsOf = (key: string): number => meetingCount(listed(key));
   const count = (key: string, sign: string): number =>
     listed(key).filter((each) => each.sign === sign && together.has(each.meeting)).length;
   // The first of these that applies to either decides. Of the titles, only "chair" says that its holder presides.
   const measures: ((key: string) => number)[] = [
     (key) => count(key, 'corrected'),
     (key) => count(key, 'presides'),
-    (key) => Number(listed(key).length > 2 * listed(key === one ? other : one).length),
+    (key) => Number(meetingsOf(key) > 2 * meetingsOf(key === one ? other : one)),
+    // A joint board has the mayors of several towns.
+    (key) => Number(key === other && listed(one).length >= 2 * meetingsOf(one)),
     (key) => Number(key === 'chair' && listed(key).some(({ role }) => role === 'chair')),
     (key) => Number(key === 'mayor' && listed(key).filter(({ votes }) => votes).length >= rules.series),
   ];
