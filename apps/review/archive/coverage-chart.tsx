@@ -4,6 +4,7 @@ import type { BodyCoverage } from '../../../catalogue/browse/overview.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
+import { BodyLabel } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
 import { coverageOf, type YearColumn, yearColumns } from './coverage.ts';
 import { messages } from './messages.ts';
@@ -120,7 +121,7 @@ function BodyRow({ body, columns, max, filters }: RowProps): ReactNode {
           aria-pressed={isChosen}
           onClick={() => filters.set({ body: isChosen ? '' : body.id })}
         >
-          {name} <small className="muted">{body.organization !== name && body.organization}</small>
+          <BodyLabel body={name} organization={body.organization} />
         </button>
       </th>
       {columns.map((column) => (

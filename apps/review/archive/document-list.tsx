@@ -11,6 +11,7 @@ import { links } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { SelectionDialog } from '../manage/selection-dialog.tsx';
 import { Badge } from '../ui/badge.tsx';
+import { BodyLabel } from '../ui/body-label.tsx';
 import { Button } from '../ui/button.tsx';
 import { FilterChip } from '../ui/filter-chip.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
@@ -157,7 +158,7 @@ function DocumentRow({ row, children }: PropsWithChildren<{ readonly row: Listed
       </td>
       <td className="truncate">
         <Link href={href} data-row>
-          {row.body ?? t.noBody} <small className="muted">{row.organization !== row.body && row.organization}</small>
+          <BodyLabel body={row.body ?? t.noBody} organization={row.organization} />
         </Link>
       </td>
       <td className="truncate" title={row.path ?? row.name}>

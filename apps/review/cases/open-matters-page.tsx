@@ -9,6 +9,7 @@ import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { Badge } from '../ui/badge.tsx';
+import { BodyLabel } from '../ui/body-label.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -80,7 +81,7 @@ function MatterRow(matter: OpenMatter): ReactNode {
         <Operative text={matter.operative} />
       </td>
       <td>
-        {body} <small className="muted">{organization !== body && organization}</small>
+        <BodyLabel body={body} organization={organization} />
       </td>
       <td>
         <TermBadge kind="outcome" value={matter.outcome} />

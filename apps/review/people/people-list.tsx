@@ -10,6 +10,7 @@ import { links } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { MergeButton } from '../manage/merge-dialog.tsx';
 import { Badge } from '../ui/badge.tsx';
+import { BodyLabel } from '../ui/body-label.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { PagedList } from '../ui/paged-list.tsx';
@@ -72,7 +73,7 @@ export function PeopleList(): ReactNode {
                       </td>
                       <td>{parties.join(', ')}</td>
                       <td>
-                        {body || t.unknownBody} <small className="muted">{organization !== body && organization}</small>
+                        <BodyLabel body={body || t.unknownBody} organization={organization} />
                       </td>
                       <td>{office && (office.office ?? term('role', office.role ?? 'unknown'))}</td>
                       <td className="nowrap">

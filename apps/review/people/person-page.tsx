@@ -10,6 +10,7 @@ import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { useTitle } from '../frame/title.ts';
 import { Badge } from '../ui/badge.tsx';
+import { bodyNames } from '../ui/body-names.ts';
 import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { EmptyState, QueryState } from '../ui/states.tsx';
@@ -57,7 +58,7 @@ function Heading({ name, names, parties, body, organization, elsewhere }: Person
           ))}
         </div>
         <p className="muted">
-          {[...new Set([body || t.unknownBody, organization, spellings && `${t.spellings} ${spellings}`])]
+          {[...new Set([...bodyNames(body || t.unknownBody, organization), spellings && `${t.spellings} ${spellings}`])]
             .filter(Boolean)
             .join(' · ')}
         </p>

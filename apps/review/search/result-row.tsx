@@ -10,6 +10,7 @@ import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { Badge } from '../ui/badge.tsx';
+import { bodyNames } from '../ui/body-names.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { TermBadge } from '../ui/term.tsx';
@@ -25,8 +26,7 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
   const page = snippet?.page ?? (isOutside ? null : result.page);
   const source = new Set([
     result.date && format.date(result.date),
-    result.body,
-    result.organization,
+    ...bodyNames(result.body, result.organization),
     page && `${t.page} ${page}`,
   ]);
   const evidence = evidenceLink(result);

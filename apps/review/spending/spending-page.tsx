@@ -8,6 +8,7 @@ import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';
+import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
 import { amountsLink, Money } from './figures.tsx';
@@ -44,10 +45,11 @@ function Bodies({ years }: Years): ReactNode {
       {[...groups].map(([key, own]) => (
         <section key={key} className="card stack">
           <h2>
-            {own[0]?.body ?? t.noBody}{' '}
-            <small className="muted">
-              {[own[0]?.organization, own[0]?.currency ?? t.noCurrency].filter(Boolean).join(' · ')}
-            </small>
+            <BodyLabel
+              body={own[0]?.body ?? t.noBody}
+              organization={own[0]?.organization}
+              detail={own[0]?.currency ?? t.noCurrency}
+            />
           </h2>
           <Chart years={own} />
           <Table years={own} />
