@@ -100,6 +100,14 @@ describe('a mayor', () => {
     expect(await holders('chair', ...records)).toEqual(['Gwen Lowe | 2020-01-10']);
   });
 
+  it('stays the chair if the minutes name only those who stand in, or elect a president', async () => {
+    const listed = [mayor, ...board];
+    const late = months(6, 3, listed, opened('Ada Finch called the meeting to order.'));
+    expect(await holders('chair', ...months(0, 6, listed), ...late)).toEqual(['Finn Oakes | 2020-01-10']);
+    const election = meeting(3, board, electing('Ada Finch', 'Council President'));
+    expect(await holders('chair', ...months(0, 3, listed, byMayor), election)).toEqual(['Finn Oakes | 2020-01-10']);
+  });
+
   it('is not the chair if a member without a title presides', async () => {
     const records = months(0, 4, [mayor, ...board], opened('Ada Finch called the meeting to order.'));
     expect(await holders('chair', ...records)).toEqual(['Ada Finch | 2020-01-10']);

@@ -37,17 +37,14 @@ export function byOffice(printed: readonly Sighting[], body: string): Map<string
     sightings.flatMap(({ meeting, person, role }) => (role === 'chair' ? meeting + person : [])),
   );
   const passedOver = officesThatDoNotPreside(titles, isGeneral || isBoard(body, null));
-  const isPresidingOffice = (key = ''): boolean => leadingOffices.includes(key) && !passedOver.has(key);
-  const titled = Map.groupBy(
-    sightings.filter((each) => titles.get(each) !== undefined),
-    ({ person }) => person,
-  );
+  if (isOfMembers) passedOver.delete('president');
+  const titleAt = titleFinder(titles);
   return Map.groupBy(sightings, (sighting) => {
-    const { person, meeting, date, office, role, position } = sighting;
+    const { person, meeting, office, role, position, sign } = sighting;
     const own = titles.get(sighting);
-    // A mayor's council may also elect its mayor as "chair".
-    const isRival = own !== 'chair' || !titled.get(person)?.some((each) => isPresidingOffice(titles.get(each)));
-    if (own !== undefined && passedOver.has(own) && isRival) return own === 'chair' ? 'other-chair' : own;
+    if (own !== undefined && own !== 'chair' && passedOver.has(own)) return own;
+    // A mayor who presides may also be listed as "chair".
+    if (own === 'chair' && passedOver.has(own) && passedOver.has(titleAt(sighting) ?? own)) return 'other-chair';
     if (own === 'deputy-mayor') return passedOver.has('mayor') ? own : 'vice-chair';
     const title = leadingOffices.includes(own ?? '') ? 'chair' : own;
     // Whoever conducts a general meeting need not chair the organization.
@@ -55,16 +52,22 @@ export function byOffice(printed: readonly Sighting[], body: string): Map<string
     if (isOfMembers && title === 'chair' && conducts) return 'meeting-chair';
     if (title !== undefined) return title;
     if (role === 'chair' && isGeneral) return 'meeting-chair';
-    if (role === 'chair') {
-      const others = titled.get(person) ?? [];
-      const latest =
-        titles.get(others.findLast((each) => (each.date ?? '') <= (date ?? '')) ?? others[0] ?? sighting) ?? '';
-      if (passedOver.has(latest) && latest !== 'chair' && sighting.sign !== 'corrected') return latest;
-    }
+    const usual = role === 'chair' && sign !== 'corrected' ? titleAt(sighting) : undefined;
+    if (usual !== undefined && passedOver.has(usual)) return usual;
     if (role !== null && officeRoles.includes(role)) return role;
     const words = nameWords(office ?? '').filter((word) => !fillers.has(word));
     return words.join('-').replace(/(?<=\p{L}{4})s$/u, '') || 'unknown';
   });
+}
+
+/** Finds whether a person was mayor or president at a sighting, although that one does not print the title. */
+function titleFinder(titles: ReadonlyMap<Sighting, string | undefined>): (sighting: Sighting) => string | undefined {
+  const titled = [...titles].filter(([, title]) => title === 'mayor' || title === 'president');
+  const byPerson = Map.groupBy(titled, ([{ person }]) => person);
+  return ({ person, date }) => {
+    const own = byPerson.get(person) ?? [];
+    return (own.findLast(([earlier]) => (earlier.date ?? '') <= (date ?? '')) ?? own[0])?.[1];
+  };
 }
 
 const bodyNouns = new Set([...wordList('bodies'), ...wordList('organizations')].flatMap(nameWords));

@@ -20,6 +20,9 @@ export const singleOffices: ReadonlySet<string> = new Set(['chair', 'vice-chair'
 /** Days after an election in which the attendance lists still show its result. */
 const confirmingDays = 300;
 
+/** Someone who chairs one meeting only stands in if others chair several within so many days. */
+const standInDays = 120;
+
 export function officeTerms(sightings: readonly Sighting[], body: string): OfficeTerm[] {
   const sorted = sightings.toSorted((one, other) => (one.date ?? '').localeCompare(other.date ?? ''));
   return [...byOffice(sorted, body)].flatMap(([key, found]) => {
@@ -48,7 +51,7 @@ function chairs(terms: readonly OfficeTerm[], chairing: readonly Sighting[], all
       ({ item, office, sign }) => item !== null || sign === 'corrected' || isLeadingTitle(office ?? ''),
     );
     const led = meetingCount(term.sightings);
-    const others = meetingCount(during(term, led === 1 ? confirmingDays : 0)) - led;
+    const others = meetingCount(during(term, led === 1 ? standInDays : 0)) - led;
     return isNamed || others <= 1 || led > 2 * others ? 'held' : 'inTurns';
   });
   // The minutes may call the first chair by a title long before they say who presides.
@@ -111,6 +114,8 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
   const byPerson = Map.groupBy(sightings, ({ person }) => person);
   const meetings = [...Map.groupBy(sightings, ({ meeting }) => meeting).values()];
   const presided = (person = ''): number => byPerson.get(person)?.filter(presides).length ?? 0;
+  const outranks = (person: string, holder = ''): boolean =>
+    presided(person) > Math.max(2 * presided(holder), (byPerson.get(holder)?.length ?? 0) / 2);
   const runs: Sighting[][] = [];
   for (const seen of meetings) {
     // The meeting that elects a new chair often lists the old one.
@@ -118,7 +123,7 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
     const holder = runs.at(-1)?.[0]?.person;
     const listed = ordered.filter(({ item }) => item === null);
     const usual =
-      listed.find((each) => presides(each) && each.office !== null && presided(each.person) > 2 * presided(holder)) ??
+      listed.find((each) => presides(each) && each.office !== null && outranks(each.person, holder)) ??
       listed.find(({ person }) => person === holder) ??
       listed.toSorted(
         (one, other) => (byPerson.get(other.person)?.length ?? 0) - (byPerson.get(one.person)?.length ?? 0),

@@ -56,7 +56,7 @@ function correctedChair(present: readonly Attendance[]): Attendance | undefined 
   const chairs = present.filter(({ role }) => role === 'chair');
   const [only, second] = chairs;
   const isChosen =
-    only?.evidence.some(({ rule }) => rule.startsWith('correction')) ||
+    (!only?.typed && only?.evidence.some(({ rule }) => rule.startsWith('correction'))) ||
     present.some((person) => hasTypedRole(person) && isLeadingTitle(person.title ?? ''));
   return chairs.find(hasTypedRole) ?? (isChosen && !second ? only : undefined);
 }
@@ -72,13 +72,10 @@ function statedChair(
     for (const cue of cuesOf(language)) {
       const { before = '', after = '' } = cue.exec(text)?.groups ?? {};
       const words = [...wordsOf(before).toReversed(), ...wordsOf(after)];
-      const titled = (): Attendance[] =>
-        present.filter(
-          ({ title }) =>
-            title &&
-            wordsOf(title).join() === words.filter((word) => !wordList('fillers', language).includes(word)).join(),
-        );
-      const chair = words.length > 0 && (namedBy(words, present) ?? sole(titled()));
+      if (words.length === 0) continue;
+      const office = words.filter((word) => !wordList('fillers', language).includes(word)).join();
+      const chair =
+        namedBy(words, present) ?? sole(present.filter(({ title }) => title && wordsOf(title).join() === office));
       if (chair) return chair;
     }
   }

@@ -12,11 +12,17 @@ export const presides = ({ sign }: Sighting): boolean => sign === 'presides' || 
 export function officesThatDoNotPreside(titles: Titles, isAssociation: boolean): Set<string> {
   const all = [...titles.keys()];
   const stated = new Set(all.filter(presides).map(({ meeting }) => meeting));
-  // The president of an association stays its head, whoever opens the meetings.
-  const silent = (isAssociation ? ['mayor'] : ['mayor', 'president']).filter((key) => {
-    const seen = all.filter((each) => titles.get(each) === key && each.item === null && stated.has(each.meeting));
-    const isCorrected = seen.some(({ sign }) => sign === 'corrected');
-    return !isCorrected && seen.length >= rules.series && 3 * seen.filter(presides).length < seen.length;
+  const silent = ['mayor', 'president'].filter((key) => {
+    const listed = all.filter((each) => titles.get(each) === key && each.item === null);
+    if (listed.some(({ sign }) => sign === 'corrected')) return false;
+    // A council that its mayor leads elects a president to stand in.
+    if (listed.length === 0)
+      return key === 'president' && all.some((each) => titles.get(each) === 'mayor' && presides(each));
+    // The president of an association stays its head, whoever opens the meetings.
+    if (isAssociation && key === 'president') return false;
+    const led = listed.filter(presides).length;
+    const watched = listed.filter(({ meeting }) => stated.has(meeting)).length - led;
+    return watched >= Math.max(rules.series, listed.length / 2) && watched > 2 * led;
   });
   const rivals = [
     losers('mayor', 'president', titles),
@@ -44,7 +50,8 @@ function losers(one: string, other: string, titles: Titles): string[] {
   // The first of these that applies to either decides. Of the titles, only "chair" says that its holder presides.
   const measures: ((key: string) => number)[] = [
     (key) => count(key, 'corrected'),
-    (key) => count(key, 'presides'),
+    // Some minutes name the chair only when it is not the usual one.
+    (key) => (count(key, 'presides') >= rules.outvotedPart * together.size ? count(key, 'presides') : 0),
     (key) => Number(meetingsOf(key) > 2 * meetingsOf(key === one ? other : one)),
     // A joint board has the mayors of several towns.
     (key) => Number(key === other && listed(one).length >= 2 * meetingsOf(one)),

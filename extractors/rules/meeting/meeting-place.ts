@@ -2,7 +2,7 @@
 
 import type { Segmented } from '../../outline/model.ts';
 import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { verdictsOf, type Verdict } from './claims.ts';
+import { type Verdict, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { besidesMoments, placeClaim, withoutMoments } from './place-spans.ts';
 
