@@ -4,9 +4,11 @@
 
 import { findAllDates } from '../../languages/dates/old-dates.ts';
 import { shortDates, weekdayBefore } from '../../languages/dates/short-dates.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { isoDate, type PrintedDate } from '../../text/dates.ts';
 import { memoised } from '../../text/memoised.ts';
+import { findPhrases } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, spanKey } from '../../text/span.ts';
 import { resolvedYear } from './century.ts';
 
@@ -79,9 +81,9 @@ function headDateOf(
   };
 }
 
-/** A day and the word after it. A number after "No." or "#" is that of the meeting. */
+/** A day and the word after it. A number after "#" is that of the meeting. */
 const rangeStart =
-  /(?<![\d.:/]|(?:[#§№]|\bn(?:[roº°]|ro|um\p{L}{0,3}))[.:]? ?)(\d{1,2})(\p{L}{2}|\.)?\s{0,2}(-|&|[\p{L}/]{1,7}(?!\p{L}))\s{0,2}(?:\p{L}{2,4}\s)?$/u;
+  /(?<![\d.:/]|[#§№º°] ?)(\d{1,2})(\p{L}{2}|\.)?\s{0,2}(-|&|[\p{L}/]{1,7}(?!\p{L}))\s{0,2}(?:\p{L}{2,4}\s)?$/u;
 
 /** `12 - 15 September`: the meeting's day is the first. In `Meeting 12 on 15 September`, nothing joins two days. */
 function firstOfRange(
@@ -99,6 +101,9 @@ function firstOfRange(
   // In `Meeting 3 - 8th May`, only the second number is written as a day.
   if (last[1] && !before[2] && /\s-/u.test(before[0]) && date.day - day > 1) return null;
   const start = from + before.index;
+  // `Meeting no. 14 - 15 May`
+  const numbers = folded.endsWith('. ', start) ? findPhrases(meetingMatchers(lexicon).numbers, folded) : [];
+  if (numbers.some(({ slots }) => slots.number?.start === start)) return null;
   return {
     day,
     parts: [
