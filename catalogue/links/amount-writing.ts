@@ -56,7 +56,9 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   const isOperative = row.operative !== null && !String(row.text).includes(String(row.verbatim));
   const wording = String(isOperative ? row.operative : row.text);
   const sum = `${row.value} ${row.currency}`;
-  const details = { sum, wording, isOperative, isVoted: row.votes !== '[]', offset: numberOrNull(row.own_start) };
+  const offset = numberOrNull(row.own_start);
+  const isApart = offset !== null && !wording.includes(String(row.verbatim));
+  const details = { sum, wording, isOperative, isApart, isVoted: row.votes !== '[]', offset };
   return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details }] : [];
 }
 

@@ -45,6 +45,8 @@ export interface Grant {
   /** The words that state it: the decision's own, or else its operative text. */
   readonly wording: string;
   readonly isOperative: boolean;
+  /** It is printed outside those words, as the row of a table is. */
+  readonly isApart: boolean;
   /** Its decision has a vote. */
   readonly isVoted: boolean;
 }
@@ -87,6 +89,8 @@ function amendsBudget({ item, wording }: Grant): boolean {
 
 /** Two decisions of one item that each word their own grant are two grants, even if the sums are equal. */
 function isRestated(one: Grant, other: Grant): boolean {
+  // Equal rows of two tables are two payments.
+  if (one.isApart && other.isApart && one.offset !== other.offset) return false;
   if (one.item.parent === other.item.id || other.item.parent === one.item.id) return true;
   if (one.item !== other.item || one.decision === other.decision) return false;
   if (one.offset !== null && one.offset === other.offset) return true;

@@ -218,3 +218,10 @@ it('counts a sum once if a stored record has both the motion and its adoption, o
   expect(await totalOf([first, spending('Regningen betales.', 2, 900, printedAt(900, 10))])).toEqual([900]);
   expect(await totalOf([first, spending(adopted.replace('kran', 'båd'), 2, 900, printedAt(900, 70))])).toEqual([1800]);
 });
+
+it('counts equal rows of two tables that are approved in the same words', async () => {
+  const text = 'Betalingerne blev godkendt.';
+  expect(await totalOf([spending(text, 1, 50, printedAt(50, 200)), spending(text, 2, 50, printedAt(50, 400))])).toEqual(
+    [100],
+  );
+});
