@@ -31,6 +31,8 @@ interface Source {
 
 /** Characters on each side of a number that hold its sign and magnitude. */
 const reach = 40;
+/** A magnitude after so large a figure is a typing error: "$36,200,000 million". */
+const minFullFigure = 1e6;
 
 /** Given a text as printed, returns its amounts in printed order. */
 export function moneyIn(text: string, lexicon: Lexicon): Money[] {
@@ -133,7 +135,7 @@ function signClaim({ number: { digits }, gap, factor }: Signed): number {
 function moneyOf({ number, sign, start, end, ...sum }: Signed, { text, folded, words }: Source): Money[] {
   const factor = words.factorOf(sum.factor ?? sign);
   const units = sum.isAmbiguous ? null : parseSum(number.digits, words.decimal, factor > 1);
-  if (units === null) return [];
+  if (units === null || (factor > 1 && units >= minFullFigure)) return [];
   const value = Math.round((units * factor + Number(sum.cents ?? 0) / 100) * 1000) / 1000;
   const isNegative = value > 0 && /(?:-|− ?)$/u.test(folded.slice(start, number.start));
   const verbatim = text.slice(start, end).replaceAll(/\s+/gu, ' ');

@@ -505,3 +505,14 @@
         County Council £544.00
         Council RESOLVED to note the receipts and approve the payments.
       counted: "400 | 95"
+- topic: Letters and words after a sum
+  cases:
+    - en: |-
+        Payments:
+        Q Ek Cleaning £100.00
+        M Lund Fencing £62.48
+        B 2nd Elmford Scouts £11.00
+        Resolved that the payments be approved.
+      counted: "100 | 62.48 | 11"
+    - en: Resolved to issue notes of $36,200,000 million.
+      amounts: "-"
