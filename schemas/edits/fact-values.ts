@@ -25,7 +25,7 @@ const decisionDetails = {
         .string()
         .regex(/^[A-Z]{3}$/, 'Write the currency as an ISO 4217 code, such as EUR')
         .nullable(),
-      kind: amountKind.optional().describe('default: as extracted, or other'),
+      kind: amountKind.optional().describe('default: as extracted, or unknown'),
     }),
   ),
   dissent: z.array(

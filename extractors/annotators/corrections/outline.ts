@@ -1,13 +1,13 @@
 // Turns corrections of headings into annotations. Facts follow their text, and the rules may find more in changed items.
-import { type FactAnnotation, passagesOf, reject } from '../../annotations/annotation.ts';
+import { passagesOf, reject } from '../../annotations/annotation.ts';
+import { merge } from '../../annotations/merge.ts';
 import { firstOffset, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
-import type { Span } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { readFurther, standing } from '../reread.ts';
 import { type Batch, editAnnotations } from './edits.ts';
-import { targetsIn } from './targets.ts';
+import { type Target, targetsIn } from './targets.ts';
 
 export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   const headings = editAnnotations(draft, batch, 'heading');
@@ -16,25 +16,37 @@ export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   const { segmented } = outlineOf(outlined);
   const old = draft.segmented.items.map(({ heading }) => heading);
   const added = segmented.items.map(({ heading }) => heading).filter((heading) => sharedLength([heading], old) === 0);
-  const isCut = (evidence: readonly Span[], { source }: FactAnnotation): boolean =>
-    source !== 'correction' && sharedLength(evidence, added) > 0;
+  const runsIntoHeading = ({ annotation, evidence }: Pick<Target, 'annotation' | 'evidence'>): boolean =>
+    annotation.source !== 'correction' &&
+    added.some((heading) => firstOffset(evidence) < heading.start && sharedLength(evidence, [heading]) > 0);
 
   const facts = (['decision', 'vote', 'attachment'] as const).flatMap((role) => targetsIn(draft, role));
-  const lost = facts.filter(({ annotation, evidence, under = firstOffset(evidence) }) => {
-    const losesItem = under !== null && itemIndexAt(draft.segmented, under) >= 0 && itemIndexAt(segmented, under) < 0;
-    return losesItem || isCut(evidence, annotation);
-  });
+  const withoutItem = facts.filter(
+    ({ evidence, under = firstOffset(evidence) }) =>
+      under !== null && itemIndexAt(draft.segmented, under) >= 0 && itemIndexAt(segmented, under) < 0,
+  );
   // What the rules found before and is missing now was rejected by another source.
-  const ruled = standing(draft.input).map((annotation) => ({
-    annotation,
-    evidence: passagesOf(annotation),
-  }));
-  const whole = [...facts, ...ruled].filter(({ annotation, evidence }) => !isCut(evidence, annotation));
-  const judged = Map.groupBy(whole, ({ annotation }): string => annotation.role);
-  const rejections = lost.map(({ annotation }) => reject(annotation, 'correction'));
-  return readFurther(
-    draft.segmented,
-    { ...outlined, annotations: [...outlined.annotations, ...rejections] },
-    (role) => judged.get(role)?.flatMap(({ evidence }) => evidence) ?? [],
+  const ruled = standing(draft.input)
+    .map((annotation) => ({ annotation, evidence: passagesOf(annotation) }))
+    .filter((fact) => !runsIntoHeading(fact));
+  const readWithout = (cut: readonly Target[]): Annotated => {
+    const judged = [...facts.filter((fact) => !cut.includes(fact)), ...ruled];
+    const rejections = [...withoutItem, ...cut].map(({ annotation }) => reject(annotation, 'correction'));
+    return readFurther(
+      draft.segmented,
+      { ...outlined, annotations: [...outlined.annotations, ...rejections] },
+      (role) => judged.flatMap(({ annotation, evidence }) => (annotation.role === role ? evidence : [])),
+    );
+  };
+  // A fact that runs into a new heading is shortened if the rules find it again. Otherwise it stays whole.
+  const cut = facts.filter(runsIntoHeading);
+  const reread = readWithout(cut);
+  const shortened = cut.filter((fact) => isFoundAgain(fact, reread));
+  return shortened.length === cut.length ? reread : readWithout(shortened);
+}
+
+function isFoundAgain({ annotation, evidence, values }: Target, { annotations }: Annotated): boolean {
+  return merge(annotations, annotation.role).some(
+    (each) => each.start === firstOffset(evidence) && (each.role !== 'decision' || each.outcome === values.outcome),
   );
 }

@@ -5,7 +5,7 @@ import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts
 import type { DetailCandidate } from '../../annotations/details.ts';
 import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { itemWithout } from '../../outline/sections/sections.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import { isDecidedWithList } from '../consent.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
 import { amountsOf } from './amounts/amounts.ts';
@@ -17,7 +17,7 @@ import { operativeOf } from './operative.ts';
 import { type PartyScope, withPartyBallots } from './parties.ts';
 import { type Place, passagesOf } from './place.ts';
 import { earlierHandling } from './referred.ts';
-import { typedAmounts, typedDissent, typedElected, typedOperative } from './typed.ts';
+import { retypedAmounts, typedAmounts, typedDissent, typedElected, typedOperative } from './typed.ts';
 
 /** `origins` has the annotation of each decision by id. */
 export function withDetails(
@@ -60,9 +60,16 @@ export function withDetails(
   });
 }
 
-/** The latest of each value. */
-function typedValues(annotation: FactAnnotation | undefined): FactValues {
-  return annotation ? { ...typedValues(annotation.amends), ...annotation.values } : {};
+/** The latest of each value. Amounts follow a text that was typed after them. */
+function typedValues(annotation: FactAnnotation | undefined, moved: DecisionPart[], place: Place): FactValues {
+  if (!annotation) return {};
+  const earlier = typedValues(annotation.amends, moved, place);
+  const latest = { ...earlier, ...annotation.values };
+  if (!earlier.amounts || annotation.values?.amounts) return latest;
+  const printed = place.passages.map((span) => sliceOf(place.segmented.layout.text, span)).join(' ');
+  const wording = ({ text = printed, operative = moved }: FactValues): string =>
+    [text, ...operative.map((part) => part.text)].join('\n');
+  return { ...latest, amounts: retypedAmounts(earlier.amounts, [wording(earlier), wording(latest)], place) };
 }
 
 function markedOperative(annotation: FactAnnotation | undefined): readonly Span[] | undefined {
@@ -77,10 +84,10 @@ interface TypedReading extends Reading {
 }
 
 function readingOf(place: Place, annotation: FactAnnotation | undefined): TypedReading {
-  const typed = typedValues(annotation);
   // "As the committee recommended" refers to the history, in which the tagger marks nothing.
   const citesHistory = annotation && originalOf(annotation).source === 'tagger' && earlierHandling(place);
   const moved = operativeOf(place, citesHistory ? undefined : markedOperative(annotation));
+  const typed = typedValues(annotation, moved, place);
   const operative = typed.operative?.map((part) => typedOperative(part, moved, place)) ?? moved;
   const marked = annotation?.role === 'decision' ? originalOf(annotation).amounts : undefined;
   const isAdded =

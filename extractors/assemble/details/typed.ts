@@ -4,9 +4,11 @@ import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
 import { findQuote, tokenize, withPunctuation } from '../../annotations/quotes.ts';
 import { firstOffset, itemSpan } from '../../annotations/spans.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
+import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { undecided } from './counted-once.ts';
+import { localCurrency } from './currency.ts';
 import { cite, type Place, personIdOf } from './place.ts';
 
 type Typed<Key extends keyof FactValues> = NonNullable<FactValues[Key]>[keyof NonNullable<FactValues[Key]> & number];
@@ -32,9 +34,39 @@ export function typedAmounts(typed: readonly Typed<'amounts'>[], read: readonly 
   return typed.map(({ value, currency, kind }) => {
     const known = byValue.get(value)?.shift();
     const { verbatim, evidence } = known ?? printedAmount(value, place);
-    const confidence = kind ? 1 : (known?.confidence ?? 1);
+    const confidence = kind ? 1 : (known?.confidence ?? undecided);
     return { value, currency, verbatim, kind: kind ?? known?.kind ?? 'other', confidence, evidence };
   });
+}
+
+/** Updates typed amounts when their text is retyped. A changed sum keeps its kind, and a further one has none. */
+export function retypedAmounts(
+  amounts: readonly Typed<'amounts'>[],
+  [oldText, newText]: readonly [string, string],
+  { segmented }: Place,
+): Typed<'amounts'>[] {
+  const [before, after] = [moneyIn(oldText, segmented.lexicon), moneyIn(newText, segmented.lexicon)];
+  const [removed, added] = [sumsWithout(before, after), sumsWithout(after, before)];
+  const isPaired = removed.length === added.length;
+  const list = [...amounts];
+  const count = (sums: readonly { value: number }[], value: number): number =>
+    sums.filter((sum) => sum.value === value).length;
+  const dropped = removed.map(({ value }) => {
+    const index = list.findLastIndex((amount) => amount.value === value);
+    return index >= 0 && (isPaired || count(list, value) > count(after, value)) ? list.splice(index, 1)[0] : undefined;
+  });
+  for (const [i, { value, currency }] of added.entries()) {
+    const replaced = isPaired ? dropped[i] : undefined;
+    const own = replaced && currency === removed[i]?.currency ? replaced.currency : currency;
+    if (count(list, value) < (replaced ? count(after, value) : 1))
+      list.push({ ...replaced, value, currency: own ?? localCurrency(segmented) });
+  }
+  return list;
+}
+
+function sumsWithout(sums: readonly Money[], others: readonly Money[]): Money[] {
+  const unmatched = Map.groupBy(others, ({ value, currency }) => `${value} ${currency}`);
+  return sums.filter(({ value, currency }) => !unmatched.get(`${value} ${currency}`)?.pop());
 }
 
 function printedAmount(value: number, place: Place): { verbatim: string; evidence: Evidence[] } {
