@@ -5,10 +5,12 @@ import { sureKind } from '../../schemas/decision.ts';
 import type { Reading } from '../../schemas/edits/look-alikes.ts';
 import { attendeeTest, lineAround } from './attendees.ts';
 import type { Example } from './examples.ts';
+import { sameResultTest, subjectOf } from './motions.ts';
 import type { Place, Places } from './places.ts';
 import { besideBlanks, fixedWords, similarityTo, wordsOf } from './wording.ts';
 
 export interface Match extends Omit<Place, 'fact' | 'wording' | 'confidence' | 'setting'> {
+  readonly subject?: string | undefined;
   readonly sure: boolean;
 }
 
@@ -62,10 +64,11 @@ export function matchesOf(example: Example, places: Places, isExact: boolean): M
         (place.before.result === null || place.before.outcome === 'unknown'),
     );
   const needsTitle = fixedWords(wording).length < minWords && op !== 'accept' && role !== 'heading';
+  const hasSameResult = role === 'decision' && op !== 'delete' ? sameResultTest(example, same, places) : () => true;
   const fits =
     role === 'attendee'
       ? attendeeTest(example, places)
-      : (place: Place) => !needsTitle || titleOf(place) === titleOf(example);
+      : (place: Place) => (!needsTitle || titleOf(place) === titleOf(example)) && hasSameResult(place);
   const similarity = similarityTo(wording);
   const similar = (isExact ? [] : candidates)
     .map((place) => ({ place, score: similarity(place.wording) }))
@@ -74,6 +77,7 @@ export function matchesOf(example: Example, places: Places, isExact: boolean): M
   return [...candidates.filter(isSame), ...similar.slice(0, maxSimilar).map(({ place }) => place)].map((place) => ({
     ...place,
     title: role === 'attendee' || role === 'vote' ? lineAround(place, places) : place.title,
+    subject: role === 'decision' ? subjectOf(place, places) : undefined,
     sure: !isContradicted && !isIncomplete && isSame(place) && isSameCase(example, place) && fits(place),
   }));
 }

@@ -79,14 +79,15 @@ export function lookAlikesOf(db: DatabaseSync, logs: Logs, examples: readonly Ex
     const { role, op, values, recurrence } = example;
     const places = placesOf(meetings.get(example.document)?.scope ?? '');
     const matches = recurrence ? disputesLike(db, recurrence) : matchesOf(example, places, isExact);
-    return matches.flatMap(({ document, text, start, end, before, title, sure }): LookAlike[] => {
+    return matches.flatMap(({ document, text, start, end, before, title, subject, sure }): LookAlike[] => {
       const meeting = meetings.get(document);
       if (!meeting || meeting.review === 'reviewed') return [];
       if (op === 'add' && isNamedIn(logs.get(document)?.filter(({ undone }) => !undone) ?? [], { role, text }, true))
         return [];
       const id = hash('sha256', JSON.stringify([document, role, start, text, op, values])).slice(0, 12);
       const { name, date, textSha256 } = meeting;
-      return [{ id, document, name, date, textSha256, title, role, text, start, end, before, op, values, sure }];
+      const place = { document, name, date, textSha256, title, ...(subject && { subject }), role, text, start, end };
+      return [{ id, ...place, before, op, values, sure }];
     });
   });
   return [...Map.groupBy(found.sort(bySureness), ({ document, role }) => document + role).values()]

@@ -18,10 +18,12 @@ export interface Place extends Pick<LookAlike, 'document' | 'text' | 'start' | '
   readonly confidence: number;
   /** For a decision, the results of its votes. For an amount, the text of its decision. For other text, the role of its section. */
   readonly setting: string | null;
+  readonly operative?: string | null;
 }
 
 export interface Places {
   wordingOf(text: string, document: string, role: string): string;
+  languageOf(document: string): string;
   facts(role: string): readonly Place[];
   byWording(role: string): ReadonlyMap<string, readonly Place[]>;
   byDocument(role: string): ReadonlyMap<string, readonly Place[]>;
@@ -85,7 +87,8 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
   const facts = memoised((role): Place[] => {
     const end = role === 'decision' || role === 'vote' ? `places ->> '$[#-1].end'` : 'text_end';
     const columns = `id AS fact, document, heading AS title, printed AS text, reading, setting, confidence,
-      text_start AS start, ${end} AS end, ${role === 'amount' ? 'verbatim' : 'NULL'} AS verbatim`;
+      text_start AS start, ${end} AS end, ${role === 'amount' ? 'verbatim' : 'NULL'} AS verbatim,
+      ${role === 'decision' ? 'operative' : 'NULL'} AS operative`;
     return select<FactRow>(columns, queries[role] ?? '').flatMap(({ reading, verbatim, ...row }) => {
       if (row.start === null) return [];
       const text = verbatim === null ? row.text : aroundAmount(row.text, verbatim);
@@ -103,6 +106,7 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
         '',
       ),
     ),
+    languageOf: (id) => meetingOf(id).language,
     wordingOf: wording,
     byWording: memoised((role) => Map.groupBy(facts(role), (place) => place.wording)),
     unread(role, example, isExact) {

@@ -26,6 +26,7 @@ export const lookAlike = place.extend({
   name: z.string().describe('of the file'),
   date: z.string().nullable().describe('of the meeting'),
   title: z.string().nullable().describe('of the item; for an attendee or vote, the words around it'),
+  subject: z.string().optional().describe('what a decision such as "Approved" is about'),
   op: z.enum(['add', 'set', 'accept', 'delete', 'model', 'tagger']).describe('the last two decide a dispute'),
   values: reading.describe('what the correction changes'),
   sure: z.boolean().describe('whether it is ticked in advance'),

@@ -159,3 +159,30 @@ it('ticks an added vote only once it has a result, and copies that', async () =>
   await apply(found);
   expect((await record(third)).items[2]?.votes).toMatchObject([{ result: 'pass' }]);
 });
+
+it('ticks a decision only where its motion ended in the same way', async () => {
+  const { add, correct, remaining } = await open();
+  const endings = [
+    'For: 3. Against: 0.',
+    'For: 1. Against: 2.',
+    'The motion was lost.',
+    'The motion was withdrawn.',
+    'Nobody seconded this.',
+  ];
+  const [carried] = await Array.fromAsync(endings, (ending, i) =>
+    add(parishMinutes(2010 + i, 'There was some talk about the ducks.', ending)),
+  );
+  await correct(first, addition);
+  expect(ticked(await remaining())).toEqual([carried, second, third]);
+});
+
+it('shows what a bare "Approved" is about', async () => {
+  const { add, correct, store, read } = await open();
+  const asking = (year: number, thing: string) =>
+    add(parishMinutes(year, '!4. Requests', `The scouts asked for ${thing}.`, 'Approved.'));
+  const document = await asking(2024, 'a tent');
+  await asking(2025, 'a canoe');
+  const { undoable } = await correct(document, { op: 'set', fact: 'i4.d1', values: { outcome: 'noted' } });
+  const { lookAlikes } = await findOffer(store, read, { document, number: undoable ?? 0 });
+  expect(lookAlikes).toMatchObject([{ text: 'Approved.', subject: 'The scouts asked for a canoe.' }]);
+});

@@ -96,10 +96,11 @@ async function offer(
   print(`Add --apply to correct ${counted(ticked.length, 'ticked place')}. --tick and --untick change the choice.`);
 }
 
-function lookAlikeText({ id, date, name, title, op, role, text, values }: LookAlike): string {
+function lookAlikeText({ id, date, name, title, subject, op, role, text, values }: LookAlike): string {
   const action = op === 'model' || op === 'tagger' ? `follow the ${op} on` : op;
   const heading = [id, date, oneLine(name), title && oneLine(title, 60)].filter(Boolean).join('  ');
-  return `${heading}\n    ${action} ${role} “${oneLine(text, 300)}” ${valuesText(values)}`.trimEnd();
+  const about = subject && subject !== title ? `\n    about “${oneLine(subject, 300)}”` : '';
+  return `${heading}${about}\n    ${action} ${role} “${oneLine(text, 300)}” ${valuesText(values)}`.trimEnd();
 }
 
 export async function correctAll(

@@ -95,14 +95,14 @@ function Group({ label, members, ticked, tick }: GroupProps): ReactNode {
       <ul className="plain-list">
         {members.slice(0, rows).map((each) => (
           <li key={each.id}>
-            {checkbox([each], each.text)}
+            {checkbox([each], each.subject ? `${each.subject} → ${each.text}` : each.text)}
             <small className="muted">
               <strong>{t.ops[each.op]}:</strong>{' '}
               {readingText(each.role, each.before, { ...each.before, ...each.values })} ·{' '}
               <a href={placeLink(each)} target="_blank" rel="noreferrer">
                 {format.meeting(each.name, each.date)}
               </a>
-              {each.title && ` · ${each.title}`}
+              {each.title && each.title !== each.subject && ` · ${each.title}`}
             </small>
           </li>
         ))}
