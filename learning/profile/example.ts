@@ -4,9 +4,10 @@ import { type Alignment, alignGold } from '../../evaluation/alignment/align.ts';
 import { labelsOf } from '../../evaluation/alignment/labels.ts';
 import type { Compared } from '../../evaluation/findings.ts';
 import { spansIn } from '../../extractors/annotations/spans.ts';
-import type { Found } from '../../extractors/annotators/annotators.ts';
+import { annotateFound, type Found } from '../../extractors/annotators/annotators.ts';
 import { adapterFor } from '../../extractors/annotators/profile/residual/adapt.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
+import { assemble } from '../../extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '../../extractors/assemble/draft.ts';
 import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/tagger/decode/candidates.ts';
 import type { Labels } from '../../extractors/tagger/labels.ts';
 import { rescored } from '../../extractors/tagger/rescore/rescore.ts';
@@ -30,6 +31,8 @@ export interface Example {
   readonly rules: Annotated;
   /** What the tagger finds without a profile. */
   readonly plain: Found;
+  /** The facts that this gives. */
+  readonly untaught: Draft;
   readonly alignment: Alignment;
   readonly labels: Labels;
   /** Text that neither teaches nor is scored, in printed order. */
@@ -52,7 +55,8 @@ export async function exampleOf(
     return { ...scored, candidates: candidatesIn(scored, verdicts, layout.text) };
   });
   const plain = await foundFrom(rules, { plain: windows.flatMap(({ candidates }) => candidates) });
-  return { gold, rules, plain, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
+  const untaught = assemble(annotateFound(plain));
+  return { gold, rules, plain, untaught, alignment, labels: labelsOf(gold, alignment.annotations, layout), windows };
 }
 
 export const weighted = <Value>({ weight = 1 }: Example, value: Value): Value[] => Array(weight).fill(value);

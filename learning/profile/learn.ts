@@ -144,7 +144,7 @@ function trialOf(folds: readonly (readonly [readonly Example[], Profile?])[]): T
   const read = folds.flatMap(([examples, profile]) => examples.map((example) => ({ example, profile })));
   const compared = read.flatMap(({ example, profile }) => {
     const { gold, record, unlabelled = [] } = example;
-    const draft = assemble(annotateFound(foundIn(example, profile), profile));
+    const draft = profile ? assemble(annotateFound(foundIn(example, profile), profile)) : example.untaught;
     facts.set(example, draft);
     const scored = factsOutside(unlabelled, draft);
     const amounts = record ? [compareAmounts(factsOutside(unlabelled, record), scored)] : [];
@@ -159,7 +159,8 @@ function isWorse(trial: Trial, plain: Trial, group: ProfileGroup): boolean {
     (score(trial) ?? 1) + tolerance < (score(plain) ?? 1);
   const losesDetail = (name: Measure): boolean =>
     loses(({ tallies }) => f1(tallies[name])) && errorsIn(trial, name) >= errorsIn(plain, name) + minDetailErrors;
-  return loses((each) => scoreOf(each, group)) || (details[group] ?? []).some(losesDetail);
+  const checked = group === 'attendance' ? (['attendance.role'] as const) : (details[group] ?? []);
+  return loses((each) => scoreOf(each, group)) || checked.some(losesDetail);
 }
 
 function errorsIn({ tallies }: Trial, name: Measure): number {

@@ -2,6 +2,7 @@
 import { designOf, type FeatureIds, namesIn } from '../../extractors/annotators/profile/residual/features.ts';
 import { targets } from '../../extractors/annotators/profile/residual/targets.ts';
 import { type LinearModel, type Profile, profileVersion } from '../../schemas/learning/profile.ts';
+import { confirmedBy } from './confirmed.ts';
 import { type Example, weighted } from './example.ts';
 import { fitResidual } from './fit.ts';
 import { passagesOf } from './passages.ts';
@@ -15,11 +16,8 @@ type Trained = (base: Profile) => Profile;
 export function train(examples: readonly Example[]): Trained {
   const learned = { examples: examples.length, score: null, models: modelsOf(examples) };
   const waived = waivedBy(examples, { formatVersion: profileVersion, name: '', ...namesOf(examples, {}), learned });
-  if (waived.length > 0)
-    learned.models.constraints = {
-      outputs: ['waived'],
-      weights: Object.fromEntries(waived.map((name) => [name, [1]])),
-    };
+  if (waived.length > 0) learned.models.constraints = listModel('waived', waived);
+  learned.models.confirmed = listModel('confirmed', confirmedBy(examples));
   return (base) => ({
     ...base,
     formatVersion: profileVersion,
@@ -27,6 +25,10 @@ export function train(examples: readonly Example[]): Trained {
     ...phrasesOf(examples, base),
     learned,
   });
+}
+
+function listModel(output: string, names: readonly string[]): LinearModel {
+  return { outputs: [output], weights: Object.fromEntries(names.map((name) => [name, [1]])) };
 }
 
 function modelsOf(examples: readonly Example[]): Record<string, LinearModel> {

@@ -12,7 +12,7 @@ import { currentRecords } from '../../pipeline/store/records/repository.ts';
 import { type Profile, profileLimits } from '../../schemas/learning/profile.ts';
 import type { Preview, Progress, ReviewQueue } from '../../schemas/learning/teaching.ts';
 import { maxExamples } from '../profile/example.ts';
-import { effectsIn, lessonsOf } from './lessons.ts';
+import { effectsIn, identityChanges, lessonsOf } from './lessons.ts';
 import { previewDocument } from './preview.ts';
 import { rankTemplates, reviewedIn } from './queue.ts';
 import { learnFromStore } from './stored-examples.ts';
@@ -145,7 +145,7 @@ async function previewSample(
   affected: readonly Member[],
   profiles: readonly Profile[],
   onProgress?: OnProgress,
-): Promise<Pick<Preview, 'documents' | 'unchanged' | 'effects'>> {
+): Promise<Pick<Preview, 'documents' | 'unchanged' | 'effects' | 'newMembers' | 'renamed'>> {
   const sample = affected.slice(0, previewSize.read);
   const documents: Preview['documents'] = [];
   let unchanged = 0;
@@ -156,7 +156,7 @@ async function previewSample(
     if (document.removed.length + document.added.length > 0) documents.push(document);
     else unchanged += 1;
   }
-  return { documents, unchanged, effects: effectsIn(documents) };
+  return { documents, unchanged, effects: effectsIn(documents), ...identityChanges(documents) };
 }
 
 export function isAffected(member: Member, name: string, profile: Profile | undefined): boolean {

@@ -1,6 +1,10 @@
 // Describes what a learned profile adds: its new names and phrases, and the facts that it changes.
+
+import { samePerson } from '../../evaluation/person.ts';
+import { isVisitor } from '../../extractors/annotators/profile/roles.ts';
+import type { FactSummary } from '../../schemas/edits/correction.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
-import type { Effect, Lesson, PreviewedDocument } from '../../schemas/learning/teaching.ts';
+import type { Effect, Lesson, Preview, PreviewedDocument } from '../../schemas/learning/teaching.ts';
 
 const plainLists = ['organizations', 'bodies', 'locations', 'roster', 'attachmentNames', 'notHeadings'] as const;
 
@@ -37,4 +41,25 @@ export function effectsIn(documents: readonly PreviewedDocument[]): Effect[] {
     }
     return effect;
   });
+}
+
+/** The changes that alter who sat on which body. A score over the examples cannot show them. */
+export function identityChanges(documents: readonly PreviewedDocument[]): Pick<Preview, 'newMembers' | 'renamed'> {
+  const membersIn = (facts: readonly FactSummary[]): string[] =>
+    facts.flatMap(({ values: { name, role } }) => (name && role && !isVisitor(role) ? name : []));
+  const newMembers = documents.flatMap(({ added, removed }) =>
+    membersIn(added).filter((name) => !membersIn(removed).some((other) => samePerson(name, other))),
+  );
+  const renamed = documents.flatMap(({ added, removed }) =>
+    removed
+      .filter(({ role }) => role === 'organization' || role === 'body')
+      .map(({ role, values }) => ({
+        from: values.value ?? '',
+        to: added.find((fact) => fact.role === role)?.values.value ?? null,
+      })),
+  );
+  return {
+    newMembers: [...new Set(newMembers)],
+    renamed: [...new Map(renamed.map((each) => [`${each.from} ${each.to}`, each])).values()],
+  };
 }

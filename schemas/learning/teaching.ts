@@ -66,6 +66,11 @@ const preview = z.strictObject({
   documents: z.array(previewedDocument).describe('those of a sample of them whose facts change'),
   unchanged: z.int().describe('the other documents of the sample'),
   effects: z.array(effect).describe('facts in the sample, by role'),
+  newMembers: z.array(z.string()).optional().describe('people in the sample who become members, and were none before'),
+  renamed: z
+    .array(z.strictObject({ from: z.string(), to: z.string().nullable() }))
+    .optional()
+    .describe('organisations and bodies in the sample'),
   lessons: z.array(lesson).describe('names and phrases that the profile did not have before'),
   turnedOff: z.array(profileGroup).describe('groups of facts that learning made worse, and that it leaves alone'),
   learnedFrom: z.array(document),

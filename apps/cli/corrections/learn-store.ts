@@ -106,6 +106,7 @@ async function update(
 
 function previewText(preview: Preview): string {
   const { name, examples, score, affected, documents, unchanged, lessons, turnedOff, leftOut } = preview;
+  const { newMembers = [], renamed = [] } = preview;
   const percent = (share: number | null): string => (100 * (share ?? 0)).toFixed(1);
   const lines = (sign: string, facts: readonly FactSummary[]): string[] => [
     ...facts.slice(0, maxLines).map(({ role, values }) => `  ${sign} ${role} ${valuesText(values)}`),
@@ -123,6 +124,8 @@ function previewText(preview: Preview): string {
     ...(turnedOff.length > 0 ? [`It is turned off for: ${turnedOff.join(', ')}.`] : []),
     ...leftOut.map(({ id, name: file }) => `Left out: ${id.slice(0, shownDigits)}  ${oneLine(file)}`),
     `It applies to ${counted(affected, 'other document')}, and changes ${documents.length} of the ${documents.length + unchanged} previewed.`,
+    ...(newMembers.length > 0 ? [`Check that these people are members: ${oneLine(newMembers.join(', '), 600)}`] : []),
+    ...renamed.map(({ from, to }) => `Check this change of name: ${oneLine(from)} → ${oneLine(to ?? '(none)')}`),
     ...documents.flatMap(({ id, name: file, removed, added }) => [
       `\n${id.slice(0, shownDigits)}  ${oneLine(file)}`,
       ...lines('-', removed),

@@ -33,6 +33,8 @@ export const lessonMessages = defineMessages({
       votes: 'votes',
       attachments: 'attachments',
     },
+    newMembers: (names: string) => `It reads these people as members in more meetings. Check that they are: ${names}`,
+    renamed: (names: string) => `It changes the name of an organisation or body, which can break saved links: ${names}`,
     effects: 'Its effect on the previewed documents',
     roles: {
       heading: 'Headings',
@@ -76,6 +78,8 @@ export const lessonMessages = defineMessages({
       votes: 'afstemninger',
       attachments: 'bilag',
     },
+    newMembers: (names) => `Disse personer læses som medlemmer i flere møder. Kontrollér, at de er det: ${names}`,
+    renamed: (names) => `Navnet på en organisation eller et organ ændres, så gemte links måske ikke virker: ${names}`,
     effects: 'Virkningen på dokumenterne i forhåndsvisningen',
     roles: {
       heading: 'Overskrifter',

@@ -9,7 +9,9 @@ import { lessonMessages } from './lesson-messages.ts';
 /** Phrases quoted per lesson. A roster can have hundreds. */
 const maxPhrases = 8;
 
-export function Lessons({ preview: { lessons, effects, turnedOff } }: { readonly preview: Preview }): ReactNode {
+export function Lessons({ preview }: { readonly preview: Preview }): ReactNode {
+  const { lessons, effects, turnedOff, newMembers = [], renamed = [] } = preview;
+  const names = renamed.map(({ from, to }) => `${from} → ${to ?? '–'}`);
   const t = useMessages(lessonMessages);
   const term = useTerm();
   const { kinds } = useMessages(factMessages);
@@ -24,6 +26,8 @@ export function Lessons({ preview: { lessons, effects, turnedOff } }: { readonly
   return (
     <section className="card stack">
       <h2>{t.title}</h2>
+      {newMembers.length > 0 && <p className="notice warning">{t.newMembers(newMembers.join(', '))}</p>}
+      {names.length > 0 && <p className="notice warning">{t.renamed(names.join('; '))}</p>}
       <ul className="teach-lessons">
         <li>{t.appearance}</li>
         {lessons.map((lesson) => (

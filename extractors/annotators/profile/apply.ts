@@ -21,6 +21,7 @@ import { withTagged } from '../tagger.ts';
 import { disagreement } from './disagreement.ts';
 import { listedAttendees, listedFields, withLabelled, withListedHeadings, withListedOutcomes } from './edits.ts';
 import { type Adapted, adaptedAnnotations } from './residual/annotate.ts';
+import { keepingRoles } from './roles.ts';
 import { withVocabulary } from './vocabulary.ts';
 
 const source = 'profile';
@@ -81,7 +82,7 @@ function factAnnotations(draft: Draft, profile: Profile, adapted: Adapted, dates
   const ruled = <R extends Role>(role: R) => ruleAnnotations(input.annotations, role).map(asOwn);
   // The resolutions that an agenda prints are drafts.
   const decided: Adapted = (role) => (draft.kind === 'agenda' ? undefined : adapted(role));
-  const attendees = adapted('attendee') ?? standing(input, 'attendee');
+  const attendees = keepingRoles(adapted('attendee') ?? standing(input, 'attendee'), draft, profile);
   const attachments = adapted('attachment') ?? standing(input, 'attachment');
   const found = decided('decision') ?? standing(input, 'decision');
   const labelled = withLabelled(found, ruled('decision'), labels.decision, segmented);

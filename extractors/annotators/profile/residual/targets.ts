@@ -55,9 +55,12 @@ export const targets: readonly Target[] = rolesOf.flatMap(([group, own]) =>
   ]),
 );
 
-/** Those that the profile has a model for, and has not turned off. */
+/** Those that the profile has a model for, and has neither turned off nor left to the tagger. */
 export function targetsOf(profile: Profile): Target[] {
-  return targets.filter(({ model, group }) => learnedIn(profile)?.models[model] && !profile.useRules?.includes(group));
+  return targets.filter(
+    ({ model, group, role }) =>
+      learnedIn(profile)?.models[model] && !isConfirmed(profile, role) && !profile.useRules?.includes(group),
+  );
 }
 
 /** The feature whose value is the network's own score. A negative weight damps it. */
@@ -66,4 +69,9 @@ export const networkScore = 'network score';
 /** The names of the constraints that the profile waives. They are stored as a model, which earlier releases ignore. */
 export function waivedIn({ learned }: Profile): string[] {
   return Object.keys(learned?.models.constraints?.weights ?? {});
+}
+
+/** Whether the examples agreed with the tagger on a field, on all `roles`, or on its `visitors`. Stored like the waivers. */
+export function isConfirmed(profile: Profile, subject: Role | 'roles' | 'visitors'): boolean {
+  return learnedIn(profile)?.models.confirmed?.weights[subject] !== undefined;
 }

@@ -134,11 +134,14 @@ it.each([
     score: { rules: 0.9, profile },
     affected: 2,
     unchanged: 2,
+    newMembers: ['Ida Lund'],
+    renamed: [{ from: 'Elm', to: 'Oak' }],
   };
   await page.route(`**/v1/learning/${profile}`, (route) => route.fulfill({ json: { state: 'ready', preview } }));
   await page.evaluate((url) => history.pushState(null, '', url), `/teach?job=${profile}`);
   await page.getByRole('heading', { name: preview.name }).waitFor();
   expect(await page.getByText('not recommended').count()).toBe(warnings);
   expect(await page.locator('main .primary').allTextContents()).toEqual([primary]);
+  expect(await page.locator('.notice.warning', { hasText: /Ida Lund|Elm → Oak/ }).count()).toBe(2);
   await inspect(`advice-${profile}`);
 });
