@@ -1,7 +1,9 @@
 // Words the tallies, opponents and amounts of a search result, for the CLI, the website and the review app.
+
 import { adopted } from '../catalogue/outcomes.ts';
 import type { DecisionSummary, ItemSummary } from '../schemas/decision-summary.ts';
 import { amountLabels, outcomeLabels, resultLabels } from './labels.ts';
+import { moneyText } from './money.ts';
 
 export interface ResultLine {
   /** Which decision or vote the facts belong to. Empty for an item's only decision. */
@@ -27,6 +29,7 @@ const words = {
     dissent: 'Dissent',
     mentioned: 'Amounts mentioned',
     more: 'more',
+    quoted: 'quoted above',
     other: 'Vote under this item',
     consent: 'Consent vote on several items',
     further: 'Other decisions and votes',
@@ -46,6 +49,7 @@ const words = {
     dissent: 'Mindretal',
     mentioned: 'Nævnte beløb',
     more: 'mere',
+    quoted: 'citeret ovenfor',
     other: 'Afstemning under punktet',
     consent: 'Samlet afstemning om flere punkter',
     further: 'Andre beslutninger og afstemninger',
@@ -54,8 +58,8 @@ const words = {
 type Language = keyof typeof words;
 
 /** Of many lines, those that match the query are kept, and then the last decisions, which settle the item. */
-export function resultLines(summary: ItemSummary, language: Language): ResultLine[] {
-  const all = subjectsOf(summary, language)
+export function resultLines(summary: ItemSummary, language: Language, snippet = ''): ResultLine[] {
+  const all = subjectsOf(summary, language, snippet)
     .map((subject) => ({
       ...subject,
       facts: Object.values(factsOf(subject, language, shown))
@@ -90,14 +94,31 @@ interface Subject extends Pick<DecisionSummary, 'outcome' | 'vote' | 'dissent' |
   readonly rank: number;
 }
 
-function subjectsOf({ decisions, otherVotes }: ItemSummary, language: Language): Subject[] {
-  const decided = decisions.map(({ text, matched, ...rest }) => {
+/** Characters at the start of a snippet by which it is recognised in a decision. */
+const snippetOpening = 40;
+
+/** Either may be shortened. */
+function isQuoted(text: string, snippet: string): boolean {
+  const [own = '', quote = ''] = [text, snippet].map((each) => each.replaceAll(/[…\s]+/gu, ' ').trim());
+  return quote.includes(own) || (quote.length >= snippetOpening && own.includes(quote.slice(0, snippetOpening)));
+}
+
+/** A decision or motion that the result's snippet quotes is not printed again, unless another one opens alike. */
+function subjectsOf({ decisions, otherVotes }: ItemSummary, language: Language, snippet = ''): Subject[] {
+  const once = (text: string, all: readonly (string | null)[]): string => {
+    const quoted = all.filter((each) => each && isQuoted(each, snippet));
+    return quoted.length === 1 && quoted[0] === text ? words[language].quoted : text;
+  };
+  const [texts, motions] = [decisions.map(({ text }) => text), otherVotes.map(({ motion }) => motion)];
+  const decided = decisions.map(({ matched, ...rest }) => {
+    const text = once(rest.text, texts);
     const about = rest.outcome === 'unknown' ? text : `${outcomeLabels[language][rest.outcome]}: ${text}`;
     return { ...rest, about: decisions.length > 1 ? about : '', rank: matched ? 2 : 1 };
   });
   const voted = otherVotes.map((vote): Subject => {
     const kind = words[language][vote.consent ? 'consent' : 'other'];
-    const about = [kind, vote.result && resultLabels[language][vote.result], vote.motion].filter(Boolean).join(' · ');
+    const motion = vote.motion && once(vote.motion, motions);
+    const about = [kind, vote.result && resultLabels[language][vote.result], motion].filter(Boolean).join(' · ');
     return { outcome: 'unknown', vote, dissent: [], amounts: [], about, rank: 0 };
   });
   return [...decided, ...voted];
@@ -121,10 +142,7 @@ function factsOf(
     ({ kind }) => (isAdopted && kind) || 'other',
   );
   const sums = (['expenditure', 'income', 'fee', 'other'] as const).map((kind) => {
-    const texts = (byKind.get(kind) ?? []).map(({ value, currency }) => {
-      const minimumFractionDigits = Number.isInteger(value) ? 0 : 2;
-      return `${value.toLocaleString(language, { minimumFractionDigits })} ${currency ?? ''}`.trim();
-    });
+    const texts = (byKind.get(kind) ?? []).map(({ value, currency }) => moneyText(value, currency, language));
     return [kind === 'other' ? t.mentioned : amountLabels[language][kind], list(texts, limits.amounts)] as const;
   });
   // A matter is rejected by a motion that fails, or by passing a motion to refuse it.

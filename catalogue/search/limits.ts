@@ -49,3 +49,6 @@ export const searchLimits = {
 
 /** BM25 weights: titles count most, then decisions, then other text. */
 export const columnWeights = { title: 8, decisions: 4, text: 1 } as const;
+
+/** Multiplies the score of an item with a decision. BM25 alone favours short items, such as "No update". */
+export const decisionBoost = 2;

@@ -5,12 +5,13 @@ import type { ItemSummary } from '../../schemas/decision-summary.ts';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
+import { decided, ineffective } from '../outcomes.ts';
 import { organizationName } from '../tables/views.ts';
 import { summaryReader } from './decision-summaries.ts';
 import { isPassages, passagesSuffix } from './definitions.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
-import { columnWeights, searchLimits } from './limits.ts';
+import { columnWeights, decisionBoost, searchLimits } from './limits.ts';
 import { parseQuery } from './query-syntax.ts';
 import { type Marked, marked, type Snippet, snippetOf } from './snippet.ts';
 import { suggestionFor } from './suggestions.ts';
@@ -121,7 +122,9 @@ interface Ranking {
   readonly total: number;
 }
 
-const rank = `bm25(search_index, ${columnWeights.title}, ${columnWeights.decisions}, ${columnWeights.text})`;
+const hasDecision = [...decided, ...ineffective].map((outcome) => `instr(outcomes, ' ${outcome} ')`).join(' OR ');
+const rank = `bm25(search_index, ${columnWeights.title}, ${columnWeights.decisions}, ${columnWeights.text})
+  * (SELECT iif(${hasDecision}, ${decisionBoost}, 1) FROM search_items WHERE key = f.rowid)`;
 
 /**
  * The top items. With very many matches, only title matches are ranked if there are enough: titles weigh

@@ -1,15 +1,17 @@
 // "What was decided, who voted against, and how much money?" in search results, totals and the workbook.
+
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { foundText } from '../../apps/cli/views/search-view.ts';
 import { search } from '../../catalogue/search/search.ts';
 import { exportLimits } from '../../exports/limits.ts';
+import { moneyText } from '../../exports/money.ts';
 import { resultCells, resultLines } from '../../exports/result-lines.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '../../schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from '../catalogue/archive.ts';
-import { ballot, decision, inventedRecord, item, on, person, storeOf, vote } from '../catalogue/invented.ts';
+import { ballot, decision, inventedRecord, item, on, person, section, storeOf, vote } from '../catalogue/invented.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { exported, removeFolders } from './exporting.ts';
 
@@ -224,4 +226,31 @@ it('counts equal rows of two tables that are approved in the same words', async 
   expect(await totalOf([spending(text, 1, 50, printedAt(50, 200)), spending(text, 2, 50, printedAt(50, 400))])).toEqual(
     [100],
   );
+});
+
+it('ranks an item with a decision above a shorter one without', async () => {
+  const sections = [section('Formanden gennemgik de tre tilbud, som var kommet siden sidste møde. '.repeat(5))];
+  const items = [
+    item(1, 'Havnen', { sections: [section('Intet nyt.')] }),
+    item(2, 'Havnen', { sections, decisions: [decision(2, 'Godkendt.', { outcome: 'adopted' })] }),
+  ];
+  expect((await found(inventedRecord({ name: 'ranked', items }))).hits).toMatchObject([{ outcomes: ['adopted'] }]);
+});
+
+it('prints the decision that matches once', async () => {
+  const decisions = ['Broen males.', 'Molen forlænges.'].map((text, i) =>
+    decision(1, text, { id: `i1.d${i + 1}`, outcome: 'adopted', amounts: [sum(9, 'expenditure')] }),
+  );
+  expect(foundText(await found(meeting(decisions, []), 'broen')).match(/males|forlænges/g)).toEqual([
+    'males',
+    'forlænges',
+  ]);
+});
+
+it('writes money with both decimals', () => {
+  expect([moneyText(330.1, 'GBP', 'en'), moneyText(1200.5, 'DKK', 'da'), moneyText(40, null, 'en')]).toEqual([
+    '330.10 GBP',
+    '1.200,50 DKK',
+    '40',
+  ]);
 });

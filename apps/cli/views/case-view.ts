@@ -1,7 +1,9 @@
 // The thread of a case into text for people.
+
 import pc from 'picocolors';
 import type { OpenMatter } from '../../../catalogue/browse/open-matters.ts';
 import type { CaseThread, Step, StepAmount, Way } from '../../../catalogue/case-thread.ts';
+import { moneyText } from '../../../exports/money.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
@@ -46,7 +48,7 @@ function decisionLines({ outcome, text, operative }: Pick<OpenMatter, 'outcome' 
 
 function amountText({ value, currency, kind, counted: isCounted }: StepAmount): string {
   const note = kind === 'expenditure' && !isCounted ? 'expenditure, not counted in sums' : (kind ?? '');
-  return `      ${value.toLocaleString('en')} ${oneLine(currency ?? '(unknown currency)')} ${pc.dim(note)}`.trimEnd();
+  return `      ${moneyText(value, oneLine(currency ?? '(unknown currency)'), 'en')} ${pc.dim(note)}`.trimEnd();
 }
 
 function stepText(step: Step): string {

@@ -1,5 +1,7 @@
 // An item of a record into readable text: heading, decisions, votes, attachments, where it goes next.
+
 import pc from 'picocolors';
+import { moneyText } from '../../../exports/money.ts';
 import type {
   Action,
   Attachment,
@@ -113,9 +115,7 @@ function detailLines({ operative = [], amounts, dissent, elected = [] }: Decisio
     ...operative.flatMap(({ text }) => line('operative', [text])),
     ...line(
       'amounts',
-      amounts.map(({ value, currency, kind }) =>
-        withNote(`${value.toLocaleString('en')} ${currency ?? ''}`.trim(), kind),
-      ),
+      amounts.map(({ value, currency, kind }) => withNote(moneyText(value, currency, 'en'), kind)),
     ),
     ...line(
       'dissent',

@@ -39,7 +39,7 @@ function hitText(hit: Hit): string {
     ...(snippet === null
       ? []
       : [wrapped(`${pc.dim(`${oneLine(snippet.label ?? snippet.kind)}:`)} ${markedText(snippet)}`, 2)]),
-    ...resultLines(hit, 'en').flatMap(factLines),
+    ...resultLines(hit, 'en', snippet?.text).flatMap(factLines),
     `  ${pc.dim(evidence)}`,
   ].join('\n');
 }

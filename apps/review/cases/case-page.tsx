@@ -111,7 +111,7 @@ function Decision({ outcome, text, operative, amounts }: CaseStep['decisions'][n
   const format = useFormat();
   const kinds: Readonly<Record<string, string>> = t.kinds;
   const labels = amounts.map(({ value, currency, kind, counted }) => {
-    const sum = [kinds[kind ?? 'other'], format.number(value), currency].filter(Boolean).join(' ');
+    const sum = [kinds[kind ?? 'other'], format.money(value, currency)].filter(Boolean).join(' ');
     return kind === 'expenditure' && !counted ? `${sum} (${t.notCounted})` : sum;
   });
   return (

@@ -1,4 +1,5 @@
 // Formats dates and numbers in the interface language.
+import { moneyText } from '../../../exports/money.ts';
 import { useMessages } from './language.tsx';
 
 export interface Format {
@@ -9,6 +10,7 @@ export interface Format {
   /** Takes an ISO timestamp and shows local time. */
   dateTime(timestamp: string): string;
   number(value: number): string;
+  money(value: number, currency: string | null, inColumn?: boolean): string;
   percent(ratio: number): string;
 }
 
@@ -22,6 +24,7 @@ function formatFor(locale: string): Format {
     meeting: (name, date) => (date ? `${formatted(dates, date)} · ${name}` : name),
     dateTime: (timestamp) => formatted(times, timestamp),
     number: new Intl.NumberFormat(locale).format,
+    money: (value, currency, inColumn) => moneyText(value, currency, locale, inColumn),
     percent: new Intl.NumberFormat(locale, { style: 'percent' }).format,
   };
 }

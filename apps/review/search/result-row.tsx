@@ -49,12 +49,12 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
         {isOutside && <Badge>{t.outside}</Badge>}
         {result.closed && <Badge tone="warning">{t.closed}</Badge>}
       </div>
-      {snippet?.text && (
+      {snippet?.text && snippet.text !== title.text && (
         <Link className="search-snippet" href={evidence}>
           <Highlighted {...snippet} />
         </Link>
       )}
-      {resultLines(result, language).map(({ about, facts }, position) => (
+      {resultLines(result, language, snippet?.text).map(({ about, facts }, position) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two decisions may read the same, and the lines have no state.
         <p key={position} className="search-facts">
           {about && <small className="muted">{about}</small>}

@@ -40,8 +40,7 @@ export function useValueNames(): ValueNames {
     if ('office' in entry) return noted(entry.name, entry.office);
     if ('person' in entry) return noted(entry.person ?? entry.group ?? entry.text ?? '', entry.person && entry.group);
     if ('text' in entry) return entry.text;
-    const sum = `${format.number(entry.value)} ${entry.currency ?? ''}`.trim();
-    return noted(sum, entry.kind && nameOf('kind', entry.kind).toLowerCase());
+    return noted(format.money(entry.value, entry.currency), entry.kind && nameOf('kind', entry.kind).toLowerCase());
   };
   const textOf = (field: Field, value: FactValues[Field]): string =>
     Array.isArray(value)
