@@ -1,8 +1,13 @@
 // Gives each body's spending by year, and lists the amounts behind a figure.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { rowsOf } from '../check-up/rows.ts';
+import { lineReader } from '../links/amount-lines.ts';
+import { aroundAmount } from '../look-alikes/wording.ts';
 import { currentBodyId } from '../lookup.ts';
 import { adopted, sqlList } from '../outcomes.ts';
+import { isHeld } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 
 const currency = optionalText.describe('ISO 4217; null if the minutes do not show which currency it is');
@@ -19,7 +24,18 @@ const spendingYear = z.object({
 });
 export type SpendingYear = z.infer<typeof spendingYear>;
 
-export const spendingYears = z.object({ years: z.array(spendingYear).describe('by body, currency and year') });
+const coverage = spendingYear.pick({ bodyId: true, body: true, organization: true, year: true }).extend({
+  meetings: z.int(),
+  withAmounts: z.int().describe('meetings with a counted or unknown amount, in any currency'),
+  read: z.int().describe('meetings that a person has reviewed or, outside the public view, a model has read'),
+});
+export type Coverage = z.infer<typeof coverage>;
+
+export const spendingYears = z.object({
+  years: z.array(spendingYear).describe('by body, currency and year'),
+  coverage: z.array(coverage).describe('by body and year, including those without amounts'),
+  unread: z.int().describe('documents that have not been read, or only in part'),
+});
 export type SpendingYears = z.infer<typeof spendingYears>;
 
 export function listSpending(db: DatabaseSync): SpendingYears {
@@ -28,7 +44,17 @@ export function listSpending(db: DatabaseSync): SpendingYears {
         unknown_total AS unknownTotal
       FROM expenditure_totals ORDER BY organization, body_name, body_id, currency NULLS LAST, year NULLS LAST`,
   );
-  return spendingYears.parse({ years: years.all() });
+  const meetings = db.prepare(
+    `SELECT bodyId, b.name AS body, b.organization, year, count(*) AS meetings, sum(spends) AS withAmounts, sum(read) AS read
+      FROM (SELECT m.body_id AS bodyId, substr(m.date, 1, 4) AS year,
+          max(m.id IN (SELECT meeting FROM decision_amounts WHERE counted OR unknown)) AS spends,
+          min(d.review IS 'reviewed' OR d.read_by NOT NULL) AS read
+        FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred
+        GROUP BY bodyId, year, m.meeting_key HAVING spends OR max(${isHeld('d')}))
+      LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year ORDER BY b.organization, body, bodyId, year NULLS LAST`,
+  );
+  const unread = db.prepare(`SELECT count(*) AS unread FROM documents WHERE status <> 'read'`).get();
+  return spendingYears.parse({ years: years.all(), coverage: meetings.all(), ...unread });
 }
 
 const status = z.enum(['counted', 'unknown', 'left-out']);
@@ -41,6 +67,7 @@ export const amountsQuery = z.strictObject({
   status: status.default('counted'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(100),
+  unit: z.enum(['amount', 'decision']).optional().describe('what `limit` counts; default: amount'),
 });
 
 const listedAmount = z.object({
@@ -57,6 +84,8 @@ const listedAmount = z.object({
   value: z.number(),
   currency,
   verbatim: z.string(),
+  line: z.string().describe('its table row or the words around it, which usually name the payee'),
+  decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
   page: z.int().nullable(),
   start: z.int().nullable().describe('offset into the canonical text'),
@@ -68,17 +97,43 @@ export const amountPage = z.object({ amounts: z.array(listedAmount).describe('ol
 export type AmountPage = z.infer<typeof amountPage>;
 
 /** The amounts of decisions that were not adopted are in no list. */
+const listed = `SELECT x.*, a.id, a.position, x.meeting AS document, x.item_number AS number, a.text_start AS start,
+    a.text_end AS "end", CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
+    (SELECT round(total(value), 2) FROM amounts WHERE decision = a.decision AND counted AND currency IS a.currency) AS decisionTotal,
+    (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
+    (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
+  FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.outcome IN ${sqlList([...adopted, 'unknown'])}`;
+const oldestFirst = 'ORDER BY x.date, x.meeting, a.rowid';
+
+type AmountRow = ListedAmount & Record<string, string | number | null>;
+
 export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery>): AmountPage {
-  const { body = null, year = null, cursor, limit } = query;
-  const rows = db
-    .prepare(
-      `SELECT x.*, a.id, a.position, x.meeting AS document, x.item_number AS number, a.text_start AS start, a.text_end AS "end"
-        FROM decision_amounts x JOIN amounts a ON a.id = x.amount
-        WHERE x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ?
-          AND x.outcome IN ${sqlList([...adopted, 'unknown'])}
-          AND CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END = ?
-        ORDER BY x.date, x.meeting, a.rowid LIMIT ? OFFSET ?`,
-    )
-    .all(body && currentBodyId(db, body), year, query.currency ?? null, query.status, limit + 1, cursor);
-  return amountPage.parse({ amounts: rows.slice(0, limit), next: rows.length > limit ? String(cursor + limit) : null });
+  const { body = null, year = null, cursor, limit, unit = 'amount' } = query;
+  const sql = `${listed} AND x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
+  const rows = rowsOf<AmountRow>(db, sql, body && currentBodyId(db, body), year, query.currency ?? null, query.status);
+  const units = [...Map.groupBy(rows, (row) => row[unit]).values()];
+  const end = cursor + limit;
+  const amounts = withLines(db, units.slice(cursor, end).flat());
+  return amountPage.parse({ amounts, next: units.length > end ? String(end) : null });
+}
+
+const csvColumns =
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id';
+
+/** The amounts of all lists, after a row of column names. */
+export function amountTable(db: DatabaseSync): (string | number | null)[][] {
+  const columns = csvColumns.split(' ');
+  const rows = withLines(db, rowsOf<AmountRow>(db, `${listed} ${oldestFirst}`));
+  return [columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))];
+}
+
+/** Characters of a paragraph that are shown on either side of an amount. */
+const lineReach = 140;
+
+function withLines(db: DatabaseSync, rows: readonly AmountRow[]): AmountRow[] {
+  const lineOf = lineReader(db, lineReach);
+  return rows.map((row) => {
+    const line = lineOf(row.id) || aroundAmount([row.text, row.operative, row.title].join('\n'), row.verbatim);
+    return { ...row, line: line.replaceAll('\t', ' · ') };
+  });
 }

@@ -1,6 +1,7 @@
 // Marks the amounts of a scope that count as adopted expenditure.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
+import { lineReader } from './amount-lines.ts';
 import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { chequesAmong } from './cheques.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
@@ -28,27 +29,14 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
   const lineOf = lineReader(db);
   const single = grants.filter(({ id }) => !repeated.has(id));
   for (const equal of Map.groupBy(single, ({ sum, item }) => `${sum} ${item.meeting}`).values())
-    for (const { id } of chequesAmong(equal, lineOf)) repeated.set(id, 'another decision of the item states it');
+    for (const { id } of chequesAmong(equal, (grant) => lineOf(grant.id)))
+      repeated.set(id, 'another decision of the item states it');
   const update = db.prepare('UPDATE amounts SET counted = ?, count_reason = ? WHERE id = ?');
   for (const { id, excluded, count_reason } of rows) {
     const exclusion = textOrNull(excluded) ?? repeated.get(String(id));
     const reason = exclusion ?? 'adopted expenditure';
     if (count_reason !== reason) update.run(Number(exclusion === undefined), reason, String(id));
   }
-}
-
-/** The paragraph in which a sum is printed; empty if its offset does not lead to it. */
-function lineReader(db: DatabaseSync): (grant: Grant) => string {
-  const sections = db.prepare(
-    `SELECT s.text, a.text_start - s.text_start AS at, a.verbatim FROM amounts a, sections s
-      WHERE a.id = ? AND s.item = ? AND s.text_start <= a.text_start ORDER BY at LIMIT 1`,
-  );
-  return ({ id, item }) => {
-    const row = sections.get(id, item.id);
-    const text = String(row?.text ?? '');
-    const [line = ''] = text.slice(text.lastIndexOf('\n', Number(row?.at)) + 1).split('\n', 1);
-    return line.replaceAll('\t', ' ').includes(String(row?.verbatim)) ? line : '';
-  };
 }
 
 function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {

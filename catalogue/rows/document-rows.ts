@@ -50,6 +50,7 @@ const unknown = {
   withheld: null,
   transcribed_by: null,
   withheld_items: null,
+  read_by: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -98,6 +99,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     withheld: isWithheld(record) ? 1 : 0,
     transcribed_by: transcribedBy(record),
     withheld_items: withheldItems,
+    read_by: extraction.model?.name ?? null,
   };
 }
 

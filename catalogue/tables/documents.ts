@@ -55,6 +55,7 @@ export const documents = table({
     withheld: optional('integer', '1 if the public gets nothing of it, even if it is cleared, else 0'),
     transcribed_by: optional('text', 'the language models that transcribed any of its pages, separated by commas'),
     withheld_items: optional('integer', 'in public output, the number of items that are left out; otherwise 0'),
+    read_by: optional('text', 'the language model whose answer gave its facts; null in public output'),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

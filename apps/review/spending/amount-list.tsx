@@ -3,7 +3,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { AmountPage, ListedAmount, SpendingYear } from '../../../catalogue/browse/spending.ts';
+import type { AmountPage, Coverage, ListedAmount, SpendingYears } from '../../../catalogue/browse/spending.ts';
 import type { CorrectionState } from '../../../schemas/edits/correction.ts';
 import { Operative } from '../cases/operative.tsx';
 import { useCataloguePages } from '../frame/catalogue.ts';
@@ -16,31 +16,35 @@ import { useOffer } from '../look-alikes/offer.ts';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
-import { amountsLink, Money } from './figures.tsx';
+import { amountsLink, CoverageNotice, Money } from './figures.tsx';
 import { messages } from './messages.ts';
 import { saveKind } from './save-kind.ts';
 
-interface AmountListProps {
+interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status', string>>;
-  readonly years: readonly SpendingYear[];
 }
 
-export function AmountList({ filters, years }: AmountListProps): ReactNode {
+export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
   const t = useMessages(messages);
-  const format = useFormat();
-  const query = useCataloguePages('/v1/spending/amounts', filters, (page: AmountPage) => page.amounts);
+  const parameters = { ...filters, unit: 'decision' };
+  const query = useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
   const [saved, setSaved] = useState<CorrectionState | null>(null);
   const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
   const chosen = { bodyId: filters.body || null, year: filters.year || null, currency: filters.currency || null };
-  const own = years.filter(({ bodyId }) => bodyId === chosen.bodyId);
-  const row = own.find(({ year, currency }) => year === chosen.year && currency === chosen.currency);
+  const isChosen = ({ bodyId, year }: Pick<Coverage, 'bodyId' | 'year'>): boolean =>
+    bodyId === chosen.bodyId && year === chosen.year;
+  const meetings = coverage.find(isChosen);
+  const back = <Link href="/spending">{t.allYears}</Link>;
+  if (!meetings) return <EmptyState title={t.outdatedLink}>{back}</EmptyState>;
+  const row = years.find((each) => isChosen(each) && each.currency === chosen.currency);
   const sums = { counted: row?.total ?? 0, unknown: row?.unknownTotal ?? 0, 'left-out': null };
   return (
     <>
       <div>
-        <Link href="/spending">{t.allYears}</Link>
-        <h1>{[own[0]?.body ?? t.spending, chosen.year ?? t.noYear].join(', ')}</h1>
+        {back}
+        <h1>{[meetings.body ?? t.spending, chosen.year ?? t.noYear].join(', ')}</h1>
       </div>
+      <CoverageNotice coverage={[meetings]} unread={unread} />
       <nav className="row spending-lists" aria-label={t.spending}>
         {(['counted', 'unknown', 'left-out'] as const).map((status) => (
           <Link
@@ -56,70 +60,80 @@ export function AmountList({ filters, years }: AmountListProps): ReactNode {
       <LookAlikeNotice offer={offer} />
       <PagedList query={query} empty={<EmptyState title={t.noAmounts} />}>
         {(amounts) =>
-          [...Map.groupBy(amounts, ({ decision }) => decision)].map(([id, [first, ...rest]]) =>
-            first ? (
-              <section key={id} className="card stack spending-decision">
-                <h2>
-                  {first.number} {first.title} <small className="muted">{format.date(first.date)}</small>
-                </h2>
-                <p>{first.text}</p>
-                <Operative text={first.operative} />
-                <table className="table">
-                  <tbody>
-                    {[first, ...rest].map((amount) => (
-                      <AmountRow key={amount.id} amount={amount} status={filters.status} onSaved={setSaved} />
-                    ))}
-                  </tbody>
-                </table>
-              </section>
-            ) : null,
-          )
+          [...Map.groupBy(amounts, ({ decision }) => decision)].map(([id, own]) => (
+            <DecisionCard key={id} amounts={own} status={filters.status} onSaved={setSaved} />
+          ))
         }
       </PagedList>
     </>
   );
 }
 
-interface AmountRowProps {
-  readonly amount: ListedAmount;
+interface DecisionCardProps {
+  readonly amounts: readonly ListedAmount[];
   readonly status: string;
   onSaved(state: CorrectionState): void;
 }
 
-function AmountRow({ amount, status, onSaved }: AmountRowProps): ReactNode {
-  const { document, start, end, kind, outcome } = amount;
+function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNode {
+  const [first] = amounts;
   const t = useMessages(messages);
+  const format = useFormat();
   const client = useQueryClient();
   const canReview = useCan('review');
   const { mutate, isPending, error } = useMutation({
-    scope: { id: document },
-    mutationFn: (wanted: 'expenditure' | 'other') => saveKind(amount, wanted),
+    scope: { id: first?.document ?? '' },
+    mutationFn: (change: Parameters<typeof saveKind>) => saveKind(...change),
     onSuccess: (state) => onSaved(state),
     onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
   });
-  const isRepeated = status === 'left-out' && kind === 'expenditure';
-  const obstacle = outcome === 'unknown' ? t.unknownOutcome : isRepeated && t.repeated;
-  const button = (label: string, wanted: 'expenditure' | 'other'): ReactNode => (
-    <Button small disabled={isPending} onClick={() => mutate(wanted)}>
-      {label}
-    </Button>
+  if (!first) return null;
+  const { document, title, text, outcome, currency, decisionTotal } = first;
+  const isRepeated = ({ kind }: ListedAmount): boolean => status === 'left-out' && kind === 'expenditure';
+  const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
+    const labels = chosen.length > 1 ? t.all : t;
+    const button = (label: string, kind: 'expenditure' | 'other'): ReactNode => (
+      <Button small disabled={isPending} onClick={() => mutate([chosen, kind])}>
+        {label}
+      </Button>
+    );
+    const canCount = status !== 'counted' && outcome !== 'unknown' && !chosen.some(isRepeated);
+    return (
+      <tr key={chosen[0]?.id}>
+        <th scope="row" className="numeric">
+          <Money value={chosen.reduce((sum, { value }) => sum + value, 0)} currency={currency} />
+        </th>
+        <td>
+          {description} {chosen.every(isRepeated) && <small className="muted">{t.repeated}</small>}
+        </td>
+        <td className="numeric nowrap">
+          {canReview && canCount && button(labels.count, 'expenditure')}{' '}
+          {canReview && status !== 'left-out' && button(labels.leaveOut, 'other')}
+        </td>
+      </tr>
+    );
+  };
+  const link = ({ start, end, line, page }: ListedAmount): ReactNode => (
+    <Link href={withQuery(links.document(document), { start: start?.toString(), end: end?.toString() })}>
+      {t.printed(line, page)}
+    </Link>
   );
   return (
-    <tr>
-      <th scope="row" className="numeric">
-        <Money value={amount.value} currency={amount.currency} />
-      </th>
-      <td>
-        <Link href={withQuery(links.document(document), { start: start?.toString(), end: end?.toString() })}>
-          {t.printed(amount.verbatim, amount.page)}
-        </Link>{' '}
-        <small className="muted">{obstacle}</small>
-        {error && <p role="alert">{t.notSaved(error.message)}</p>}
-      </td>
-      <td className="numeric nowrap">
-        {canReview && status !== 'counted' && !obstacle && button(t.count, 'expenditure')}{' '}
-        {canReview && status !== 'left-out' && button(t.leaveOut, 'other')}
-      </td>
-    </tr>
+    <section className="card stack spending-decision">
+      <h2>
+        {first.number} {title} <small className="muted">{format.date(first.date)}</small>
+      </h2>
+      {!amounts.some(({ line }) => line.includes(text)) && <p>{text}</p>}
+      <Operative text={amounts.some(({ line }) => line === first.operative) ? null : first.operative} />
+      <table className="table">
+        <tbody>{amounts.map((amount) => row([amount], link(amount)))}</tbody>
+        {amounts.length > 1 && <tfoot>{row(amounts, t.all.sum(amounts.length))}</tfoot>}
+      </table>
+      {outcome === 'unknown' && <small className="muted">{t.unknownOutcome}</small>}
+      {status !== 'counted' && decisionTotal !== 0 && (
+        <small className="muted">{t.alreadyCounted(format.money(decisionTotal, currency))}</small>
+      )}
+      {error && <p role="alert">{t.notSaved(error.message)}</p>}
+    </section>
   );
 }

@@ -2,7 +2,7 @@
 import './spending.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { AmountStatus, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending.ts';
+import type { AmountStatus, Coverage, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
@@ -11,7 +11,7 @@ import { useTitle } from '../frame/title.ts';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
-import { amountsLink, Money } from './figures.tsx';
+import { amountsLink, CoverageNotice, Money } from './figures.tsx';
 import { messages } from './messages.ts';
 
 export function SpendingPage(): ReactNode {
@@ -22,28 +22,43 @@ export function SpendingPage(): ReactNode {
   return (
     <div className="page stack spending-page">
       <QueryState query={query}>
-        {({ years }) => (values.status ? <AmountList filters={values} years={years} /> : <Bodies years={years} />)}
+        {(spending) => (values.status ? <AmountList filters={values} {...spending} /> : <Bodies {...spending} />)}
       </QueryState>
     </div>
   );
 }
 
 interface Years {
-  readonly years: readonly SpendingYear[];
+  readonly years: readonly (SpendingYear & Coverage)[];
 }
 
-function Bodies({ years }: Years): ReactNode {
+/** One table for each body and currency. It has every year in which the body met, so that a gap shows. */
+function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
+  const busiestFirst = years.toSorted((a, b) => b.decisions - a.decisions);
+  return Array.from(Map.groupBy(busiestFirst, ({ bodyId, currency }) => `${bodyId} ${currency}`).values(), (own) => {
+    const nothing = { currency: own[0]?.currency ?? null, total: 0, decisions: 0, unknownTotal: 0 };
+    return coverage
+      .filter(({ bodyId }) => bodyId === own[0]?.bodyId)
+      .map((row) => ({ ...row, ...(own.find(({ year }) => year === row.year) ?? nothing) }));
+  });
+}
+
+function Bodies(spending: SpendingYears): ReactNode {
   const t = useMessages(messages);
-  const groups = Map.groupBy(years, ({ bodyId, currency }) => `${bodyId} ${currency}`);
+  const { years } = spending;
   return (
     <>
-      <div>
+      <div className="row spread">
         <h1>{t.spending}</h1>
-        <p className="muted">{t.help}</p>
+        <a className="button small" href="/v1/spending.csv" download>
+          {t.download}
+        </a>
       </div>
+      <p className="muted">{t.help}</p>
+      <CoverageNotice {...spending} />
       {years.length === 0 && <EmptyState title={t.none} />}
-      {[...groups].map(([key, own]) => (
-        <section key={key} className="card stack">
+      {tablesOf(spending).map((own) => (
+        <section key={`${own[0]?.bodyId} ${own[0]?.currency}`} className="card stack">
           <h2>
             <BodyLabel
               body={own[0]?.body ?? t.noBody}
@@ -99,7 +114,7 @@ function Table({ years }: Years): ReactNode {
   const figure = (row: SpendingYear, status: AmountStatus, value: number): ReactNode => (
     <td className="numeric">
       <Link href={amountsLink(row, status)}>
-        <Money value={value} currency={row.currency} />
+        {value === 0 ? t.noneFound : <Money value={value} currency={row.currency} />}
       </Link>
     </td>
   );
@@ -108,7 +123,7 @@ function Table({ years }: Years): ReactNode {
       <thead>
         <tr>
           <th>{t.year}</th>
-          {[t.statuses.counted, t.decisions, t.statuses.unknown, t.unknownShare].map((heading) => (
+          {[t.statuses.counted, t.decisions, t.statuses.unknown, t.withAmounts, t.readColumn].map((heading) => (
             <th key={heading} className="numeric">
               {heading}
             </th>
@@ -122,7 +137,8 @@ function Table({ years }: Years): ReactNode {
             {figure(row, 'counted', row.total)}
             <td className="numeric">{format.number(row.decisions)}</td>
             {figure(row, 'unknown', row.unknownTotal)}
-            <td className="numeric">{format.percent(row.unknownTotal / (row.total + row.unknownTotal || 1))}</td>
+            <td className="numeric">{t.share(row.withAmounts, row.meetings)}</td>
+            <td className="numeric">{t.share(row.read, row.meetings)}</td>
           </tr>
         ))}
       </tbody>

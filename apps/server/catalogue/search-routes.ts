@@ -13,6 +13,7 @@ import { listSimilar, similarList, similarQuery } from '../../../catalogue/brows
 import {
   amountPage,
   amountsQuery,
+  amountTable,
   listAmounts,
   listSpending,
   spendingYears,
@@ -111,6 +112,20 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
     run: listAmounts,
   });
   addDownload(app.withTypeProvider(), catalogue);
+  addSpendingDownload(app.withTypeProvider(), catalogue);
+}
+
+function addSpendingDownload(app: PlainApp, catalogue: LiveCatalogue): void {
+  const summary = 'Download all counted, unknown and left-out amounts as CSV';
+  const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
+  const schema = { summary, querystring: z.strictObject({}), response };
+  app.get('/v1/spending.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
+    const rows = await catalogue.read(isPublicRequest(request), amountTable);
+    return reply
+      .header('content-disposition', 'attachment; filename="minutebook-spending.csv"')
+      .type('text/csv; charset=utf-8')
+      .send(`\uFEFF${rows.map(csvLine).join('')}`);
+  });
 }
 
 function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {

@@ -128,6 +128,7 @@ describe('under serve', () => {
       '/v1/people',
       '/v1/cases/open',
       '/v1/spending',
+      '/v1/spending.csv',
     ];
     for (const { item, caseId } of results)
       urls.push(`/v1/search/similar?item=${item}`, `/v1/case?id=${encodeURIComponent(caseId)}`);

@@ -21,7 +21,12 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   const folder = await fs.mkdtemp(path.join(scratchFolder(), 'spending-'));
   const store = path.join(folder, 'store');
   const business = {
-    2023: ['2. Bench', 'Resolved to buy a bench for £600.'],
+    2023: [
+      '2. Payments',
+      'Resolved that the following payments be made:',
+      'Elm Joinery, bench £600.00',
+      'Oak Ltd, mowing £330.10',
+    ],
     2024: [
       '2. Footbridge',
       'Resolved to accept the quotation of £5,800 for a new deck.',
@@ -45,11 +50,11 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await link('Spending').click();
   await link('6,000.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['0.00 GBP', '0', '1,500.00 GBP', '100%']);
+  expect(await yearCells('2025')).toEqual(['None found', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
   await link('6,000.00 GBP').click();
-  await link('“£5,800” on page 2').waitFor();
+  await link('£5,800 for a new deck.” on page 2').waitFor();
   expect(await axeFindings(page, 'spending-amounts')).toEqual([]);
   await page.getByRole('row', { name: '£200' }).getByRole('button', { name: 'Leave out' }).click();
   await link('Counted 5,800.00 GBP').waitFor();
@@ -63,10 +68,30 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await page.goto('/spending');
   await link('5,800.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', '1', '0.00 GBP', '0%']);
+  expect(await yearCells('2025')).toEqual(['1,500.00 GBP', '1', 'None found', '1 of 1', '0 of 1']);
   await link('5,800.00 GBP').click();
-  await link('“£5,800” on page 2').click();
+  await link('£5,800 for a new deck.” on page 2').click();
   await page.locator('[data-page="2"] canvas').waitFor();
   await expect.poll(() => page.locator('.page-number').inputValue(), { timeout: 30_000 }).toBe('2');
   expect(await axeFindings(page, 'spending-minutes')).toEqual([]);
+
+  await page.goto('/spending?body=renamed&year=2023&currency=GBP&status=counted');
+  await page.getByText('The body may have been renamed').waitFor();
+  await link('All bodies and years').click();
+  await page.getByText('A model or a person has read 0 of 3 meetings.').waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), link('Download CSV').click()]);
+  expect(await fs.readFile(await download.path(), 'utf8')).toContain('left-out,200,GBP,Resolved to grant £200');
+
+  await link('930.10 GBP').click();
+  await page.getByRole('button', { name: 'Leave all out' }).click();
+  await page.getByText('No such amounts').waitFor();
+  await link('Left out').click();
+  await page.getByRole('button', { name: 'Count all' }).click();
+  await link('Counted 930.10 GBP').click();
+  await link('Oak Ltd, mowing £330.10').last().click();
+  await page.locator('.fact', { hasText: '330.10 GBP' }).waitFor();
+  const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';
+  expect(await minutebook(['corrections', 'review', id, '--store', store])).toMatchObject({ code: 0 });
+  await link('Spending').click();
+  await page.getByText('has read 1 of 3 meetings.').waitFor();
 });

@@ -96,6 +96,7 @@ describe('the OpenAPI document', () => {
       '/v1/session',
       '/v1/site-settings',
       '/v1/spending',
+      '/v1/spending.csv',
       '/v1/spending/amounts',
       '/v1/uploads',
       '/v1/uploads/{upload}/complete',

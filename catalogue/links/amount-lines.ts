@@ -1,0 +1,34 @@
+// Finds the paragraph or table row in which an amount is printed.
+import type { DatabaseSync } from 'node:sqlite';
+import { excerpt } from '../search/texts.ts';
+
+/** Characters. A longer line is prose. */
+const maxCell = 160;
+
+/** Takes the id of an amount, and keeps `reach` characters on either side. Empty if its offset does not lead to it. */
+export function lineReader(db: DatabaseSync, reach = Infinity): (amount: string) => string {
+  const sections = db.prepare(
+    `SELECT s.text, a.text_start - s.text_start AS at, a.verbatim FROM amounts a JOIN decisions x ON x.id = a.decision
+      JOIN items own ON own.id = x.item CROSS JOIN items i ON i.meeting = own.meeting CROSS JOIN sections s ON s.item = i.id
+      WHERE a.id = ? AND s.text_start <= a.text_start ORDER BY at LIMIT 1`,
+  );
+  return (amount) => {
+    const row = sections.get(amount);
+    const [text, at] = [String(row?.text ?? ''), Number(row?.at)];
+    const above = text.slice(0, at).split('\n');
+    const [before = '', after = ''] = [above.pop(), text.slice(at).split('\n', 1)[0]];
+    const line = before + after;
+    if (after === '' || !line.replaceAll('\t', ' ').includes(String(row?.verbatim))) return '';
+    if (!/\p{L}{4}/u.test(line)) return [...wrappedCells(above), line].join('\t');
+    const lead = before.length > reach ? before.slice(-reach).replace(/^\S*/u, '…') : before;
+    return lead + excerpt(after, reach);
+  };
+}
+
+/** A sum in a line of its own follows its payee and purpose. A line that ends with a sum or a colon is neither. */
+function wrappedCells(above: readonly string[]): string[] {
+  const cells = above.slice(above.at(-1)?.includes('\t') ? -1 : -2);
+  const isOther = (cell: string): boolean =>
+    cell.length > maxCell || /(?:\p{Sc} ?[\d.,]{1,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?|:)$/u.test(cell);
+  return cells.slice(cells.findLastIndex(isOther) + 1);
+}
