@@ -9,7 +9,10 @@ import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts'
 
 export const peopleQuery = z.strictObject({
   q: typedText.default('').describe('words in any spelling of the name'),
-  sort: z.enum(['name', 'office', 'term', 'attendance']).default('name').describe('people without a value come last'),
+  sort: z
+    .enum(['name', 'office', 'term', 'attendance', 'meetings'])
+    .default('name')
+    .describe('people without a value come last'),
   order: z.enum(['ascending', 'descending']).default('ascending'),
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(50),
@@ -31,6 +34,7 @@ const personRow = listedPerson.extend({
     .pick({ office: true, role: true, firstDate: true, lastDate: true })
     .nullable()
     .describe('the latest term as chair, vice-chair or treasurer, otherwise in any office'),
+  meetingCount: z.int().describe('meetings that list the person, as present or not'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
 });
 
@@ -88,6 +92,8 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
   db.function('has_words', wordMatcher(q));
   const keys = {
     name: 'p.name',
+    meetings: `(SELECT count(DISTINCT m.meeting_key) FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
+      WHERE a.person = p.id)`,
     office: 'coalesce(t.office, t.role) COLLATE NOCASE',
     term: 't.first_date',
     attendance: attendancePercent,
@@ -97,7 +103,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
   const rows = db
     .prepare(
       `SELECT p.id, p.name, p.parties, b.organization, coalesce(b.name, '') AS body, p.ambiguous, p.first_date AS firstDate,
-        p.last_date AS lastDate, ${attendancePercent} AS attendancePercent, iif(t.id IS NULL, 'null',
+        p.last_date AS lastDate, ${keys.meetings} AS meetingCount, ${attendancePercent} AS attendancePercent, iif(t.id IS NULL, 'null',
           json_object('office', t.office, 'role', t.role, 'firstDate', t.first_date, 'lastDate', t.last_date)) AS office
         FROM people p LEFT JOIN bodies b ON b.id = p.body_id LEFT JOIN ${shownTerm}
         WHERE p.id IN (SELECT p.id FROM people p LEFT JOIN ${shownTerm} WHERE has_words(p.names) ${sorting} LIMIT ? OFFSET ?)

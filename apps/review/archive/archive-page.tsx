@@ -39,7 +39,7 @@ export function ArchivePage(): ReactNode {
           <h1>{t.title}</h1>
           {query.data && <Counts overview={query.data} />}
           {!!query.data?.documents && <MergeButton subject="body" />}
-          {!!query.data?.documents && <CheckUpLink />}
+          {!!query.data?.documents && <CheckUpLink changedAt={query.dataUpdatedAt} />}
           {hasFiles && canReview && (
             <ModelRunButton filters={filters.values} isOpen={showsModel} setOpen={setShowsModel} />
           )}

@@ -1,11 +1,11 @@
 // The page that says what was understood of the archive, and lets a reviewer settle the doubts.
 import './check-up.css';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
 import type { DoubtRequest } from '../../server/catalogue/check-up-routes.ts';
-import { request } from '../frame/api.ts';
+import { api, request } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -15,17 +15,35 @@ import { useTitle } from '../frame/title.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
+import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 import { BatchList, RecurringCard } from './recurring.tsx';
 
-export function CheckUpLink(): ReactNode {
+/** The check-up reads the whole catalogue, so it is not repeated while an import keeps changing that. */
+const quietMilliseconds = 2_000;
+
+/** `changedAt` is when the archive was last seen to change. */
+export function CheckUpLink({ changedAt }: { readonly changedAt: number }): ReactNode {
   const t = useMessages(messages);
-  if (!useCan('read')) return null;
+  const enabled = useCan('read');
+  const { data: count } = useQuery({
+    queryKey: ['check-up-count', changedAt],
+    queryFn: async ({ signal }) => {
+      await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
+      const found = await api<CheckUp>('/v1/check-up', { signal });
+      const listed = [...found.doubts, ...found.officeDoubts, ...found.recurringDoubts];
+      return listed.length + found.moreDoubts + (found.lookAlikes ? 1 : 0);
+    },
+    initialData: 0,
+    refetchOnWindowFocus: false,
+    enabled,
+  });
+  if (!enabled) return null;
   return (
     <Link href="/check-up" className="button small">
-      {t.title}
+      {t.title} {count > 0 && <Badge tone="warning">{count}</Badge>}
     </Link>
   );
 }

@@ -4,6 +4,8 @@ import { defineMessages } from '../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     title: 'People',
+    help: 'The list includes staff and guests, and unreviewed minutes can give wrong names and offices. A term is the period for which these minutes show the office, so the real one may be longer.',
+    meetings: 'Meetings',
     filter: 'Filter by name',
     name: 'Name',
     party: 'Party',
@@ -43,6 +45,8 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Personer',
+    help: 'Listen omfatter også ansatte og gæster, og referater, der ikke er gennemgået, kan give forkerte navne og hverv. En periode er den tid, hvor disse referater viser hvervet, så den virkelige kan være længere.',
+    meetings: 'Møder',
     filter: 'Filtrér på navn',
     name: 'Navn',
     party: 'Parti',

@@ -21,8 +21,10 @@ import { messages } from './messages.ts';
 export function PeopleList(): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const filters = useFilters(['q', 'sort', 'order']);
-  const { values, set } = filters;
+  const { values: chosen, set } = useFilters(['q', 'sort', 'order']);
+  // Regular attendees come first, before guests and misread names.
+  const values = chosen.sort ? chosen : { ...chosen, sort: 'meetings', order: 'descending' };
+  const filters = { values, set };
   const term = useTerm();
   const query = useCataloguePages('/v1/people', values, (page: PeoplePage) => page.people);
   useTitle(t.title);
@@ -33,6 +35,7 @@ export function PeopleList(): ReactNode {
         <h1>{t.title}</h1>
         <MergeButton subject="person" />
       </div>
+      <p className="muted">{t.help}</p>
       <div className="card stack">
         <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
         <PagedList query={query} empty={<EmptyState title={t.nobody}>{t.nobodyHelp}</EmptyState>}>
@@ -45,6 +48,7 @@ export function PeopleList(): ReactNode {
                   <th>{t.body}</th>
                   <SortHeading column="office" filters={filters} />
                   <SortHeading column="term" filters={filters} />
+                  <SortHeading column="meetings" filters={filters} />
                   <SortHeading column="attendance" filters={filters} />
                   <th>{t.first}</th>
                   <th>{t.last}</th>
@@ -61,6 +65,7 @@ export function PeopleList(): ReactNode {
                     firstDate,
                     lastDate,
                     ambiguous,
+                    meetingCount,
                     office,
                     attendancePercent,
                   }) => (
@@ -79,6 +84,7 @@ export function PeopleList(): ReactNode {
                       <td className="nowrap">
                         {office && [...new Set([office.firstDate, office.lastDate])].map(format.date).join(' – ')}
                       </td>
+                      <td>{format.number(meetingCount)}</td>
                       <td>{attendancePercent !== null && format.percent(attendancePercent / 100)}</td>
                       <td className="nowrap">{format.date(firstDate)}</td>
                       <td className="nowrap">{format.date(lastDate)}</td>
@@ -95,14 +101,14 @@ export function PeopleList(): ReactNode {
 }
 
 interface SortHeadingProps {
-  readonly column: 'name' | 'office' | 'term' | 'attendance';
-  readonly filters: Filters<'sort' | 'order'>;
+  readonly column: 'name' | 'office' | 'term' | 'meetings' | 'attendance';
+  readonly filters: Pick<Filters<'sort' | 'order'>, 'values' | 'set'>;
 }
 
 /** A second click reverses the order. */
 function SortHeading({ column, filters: { values, set } }: SortHeadingProps): ReactNode {
   const t = useMessages(messages);
-  const isSorted = (values.sort || 'name') === column;
+  const isSorted = values.sort === column;
   const order = values.order === 'descending' ? 'descending' : 'ascending';
   const next = isSorted && order === 'ascending' ? 'descending' : '';
   return (

@@ -29,7 +29,14 @@ export function useTerm(): (kind: Kind, value: string) => string {
   return (kind, value) => names[kind][value] ?? value;
 }
 
-export function TermBadge({ kind, value }: { readonly kind: Kind; readonly value: string }): ReactNode {
+interface TermBadgeProps {
+  readonly kind: Kind;
+  readonly value: string;
+  readonly isSuggested?: boolean;
+}
+
+export function TermBadge({ kind, value, isSuggested }: TermBadgeProps): ReactNode {
   const term = useTerm();
+  if (isSuggested) return <Badge>{term(kind, value)}?</Badge>;
   return <Badge tone={tones[kind]?.[value] ?? 'neutral'}>{term(kind, value)}</Badge>;
 }

@@ -42,7 +42,7 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  await page.getByRole('link', { name: 'Check-up' }).click();
+  await page.getByRole('link', { name: 'Check-up 3', exact: true }).click();
   const duplicate = page.getByRole('form', { name: /may be one person/ });
   await duplicate.waitFor();
   expect(await axeFindings(page, 'check-up')).toEqual([]);

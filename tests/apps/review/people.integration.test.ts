@@ -29,7 +29,8 @@ it('sorts people by office, term and attendance, and keeps the order in the addr
       .toEqual(expect.arrayContaining(cells));
 
   await page.getByRole('link', { name: 'People' }).click();
-  await leads('Ada Finch');
+  await leads('Ada Finch', '4');
+  expect(await page.getByRole('columnheader', { name: 'Meetings' }).getAttribute('aria-sort')).toBe('descending');
   await sort('Office');
   await leads('Eve Marsh', 'Chair', '10 Jan 2020 – 10 Apr 2020', '100%');
   expect(await axeFindings(page, 'people-by-office')).toEqual([]);

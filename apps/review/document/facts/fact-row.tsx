@@ -111,7 +111,8 @@ function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowP
   );
 }
 
-function FactText({ fact: { kind, text, title, values = {} }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
+function FactText({ fact, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
+  const { kind, text, title, values = {}, suggestion } = fact;
   const t = useMessages(factMessages);
   const format = useFormat();
   const { nameOf, describe } = useValueNames();
@@ -119,7 +120,8 @@ function FactText({ fact: { kind, text, title, values = {} }, quote }: Omit<Fact
   if (kind === 'vote')
     return (
       <>
-        {result && <TermBadge kind="result" value={result} />} {describe({ yes, no, abstain }) || quote || text}
+        {result && <TermBadge kind="result" value={result} isSuggested={!!suggestion} />}{' '}
+        {describe({ yes, no, abstain }) || quote || text}
       </>
     );
   if (text === '') return <i className="muted">{t.notFound}</i>;
@@ -133,7 +135,7 @@ function FactText({ fact: { kind, text, title, values = {} }, quote }: Omit<Fact
   const notes = [isNamed ? title : office, party, caseNumber, values.responsible, values.body];
   return (
     <>
-      {outcome && <TermBadge kind="outcome" value={outcome} />}{' '}
+      {outcome && <TermBadge kind="outcome" value={outcome} isSuggested={!!suggestion} />}{' '}
       {number && number !== text && <span className="fact-number">{number}</span>} {text}{' '}
       <small className="muted">{notes.filter(Boolean).join(' · ')}</small>
     </>

@@ -113,6 +113,8 @@ it('settles every doubt, corrects several facts and a decision’s details, and 
   await inspect('suggestion');
   await correct(page, 'x');
   await expectSelected(/Green light.*Suggested/);
+  expect(await page.locator('.fact.suggested .badge.neutral').allTextContents()).toContain('Adopted?');
+  expect(await page.locator('.fact.suggested .badge.success').count()).toBe(0);
   await correct(page, 'y');
   await press(page, 'n');
   await stepTo('n', /An item number is skipped/);
