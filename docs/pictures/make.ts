@@ -90,12 +90,15 @@ async function publish(): Promise<void> {
   await site.close();
 }
 
-async function search(): Promise<void> {
+async function askQuestions(): Promise<void> {
   await goTo('Search');
   await page.getByRole('searchbox').fill('footbridge');
   await page.keyboard.press('Enter');
   await page.getByText('3 items').waitFor();
   await take('search');
+  await goTo('Spending');
+  await page.getByRole('table').first().waitFor();
+  await take('spending');
 }
 
 /** OpenAI is only shown in the picture. The scripted model gets the requests. */
@@ -132,6 +135,6 @@ async function transcribe(): Promise<void> {
 
 await reviewMeeting();
 await publish();
-await search();
+await askQuestions();
 await connect(cleanup.use(await startScriptedModel(readExample)).url);
 await transcribe();
