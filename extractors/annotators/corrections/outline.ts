@@ -1,9 +1,12 @@
 // Turns corrections of headings into annotations. Facts follow their text, and the rules may find more in changed items.
+
 import { passagesOf, reject } from '../../annotations/annotation.ts';
 import { merge } from '../../annotations/merge.ts';
-import { firstOffset, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
+import { firstOffset, hull, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
+import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
+import type { Span } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { readFurther, standing } from '../reread.ts';
 import { type Batch, editAnnotations } from './edits.ts';
@@ -25,13 +28,14 @@ export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
     ({ evidence, under = firstOffset(evidence) }) =>
       under !== null && itemIndexAt(draft.segmented, under) >= 0 && itemIndexAt(segmented, under) < 0,
   );
+  const titles = facts.filter((fact) => isMisreadTitle(fact, added, draft));
   // What the rules found before and is missing now was rejected by another source.
   const ruled = standing(draft.input)
     .map((annotation) => ({ annotation, evidence: passagesOf(annotation) }))
     .filter((fact) => !runsIntoHeading(fact));
   const readWithout = (cut: readonly Target[]): Annotated => {
     const judged = [...facts.filter((fact) => !cut.includes(fact)), ...ruled];
-    const rejections = [...withoutItem, ...cut].map(({ annotation }) => reject(annotation, 'correction'));
+    const rejections = [...withoutItem, ...titles, ...cut].map(({ annotation }) => reject(annotation, 'correction'));
     return readFurther(
       draft.segmented,
       { ...outlined, annotations: [...outlined.annotations, ...rejections] },
@@ -43,6 +47,19 @@ export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   const reread = readWithout(cut);
   const shortened = cut.filter((fact) => isFoundAgain(fact, reread));
   return shortened.length === cut.length ? reread : readWithout(shortened);
+}
+
+/** A decision that is nothing but the words of a heading, none of which decides anything: "Sale of the slipway". */
+function isMisreadTitle(
+  { annotation, evidence, values }: Target,
+  headings: readonly Span[],
+  { segmented }: Draft,
+): boolean {
+  if (annotation.role !== 'decision' || annotation.source === 'correction' || annotation.source === 'model')
+    return false;
+  if (annotation.motion || values.amounts?.length) return false;
+  const isInHeading = evidence.every((span) => sharedLength([span], headings) === span.end - span.start);
+  return isInHeading && !outcomeIn(segmented, [hull(evidence)]) && !isOperative(segmented, [hull(evidence)]);
 }
 
 function isFoundAgain({ annotation, evidence, values }: Target, { annotations }: Annotated): boolean {
