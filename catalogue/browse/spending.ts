@@ -72,6 +72,7 @@ export const amountsQuery = z.strictObject({
 
 const listedAmount = z.object({
   id: z.string(),
+  bodyId: optionalText,
   document: z.string(),
   decision: z.string(),
   position: z.int().describe('among the amounts of the decision, from 1'),
@@ -97,8 +98,8 @@ export const amountPage = z.object({ amounts: z.array(listedAmount).describe('ol
 export type AmountPage = z.infer<typeof amountPage>;
 
 /** The amounts of decisions that were not adopted are in no list. */
-const listed = `SELECT x.*, a.id, a.position, x.meeting AS document, x.item_number AS number, a.text_start AS start,
-    a.text_end AS "end", CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
+const listed = `SELECT x.*, a.id, a.position, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number,
+    a.text_start AS start, a.text_end AS "end", CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
     (SELECT round(total(value), 2) FROM amounts WHERE decision = a.decision AND counted AND currency IS a.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by

@@ -21,6 +21,8 @@ import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 import { BatchList, RecurringCard } from './recurring.tsx';
 
+const doubtsIn = (checkUp: CheckUp): Doubt[] => [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
+
 /** The check-up reads the whole catalogue, so it is not repeated while an import keeps changing that. */
 const quietMilliseconds = 2_000;
 
@@ -33,8 +35,7 @@ export function CheckUpLink({ changedAt }: { readonly changedAt: number }): Reac
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
       const found = await api<CheckUp>('/v1/check-up', { signal });
-      const listed = [...found.doubts, ...found.officeDoubts, ...found.recurringDoubts];
-      return listed.length + found.moreDoubts + (found.lookAlikes ? 1 : 0);
+      return doubtsIn(found).length + found.recurringDoubts.length + found.moreDoubts + (found.lookAlikes ? 1 : 0);
     },
     initialData: 0,
     refetchOnWindowFocus: false,
@@ -59,7 +60,7 @@ export function CheckUpPage(): ReactNode {
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
-  const doubts = query.data ? [...query.data.doubts, ...query.data.officeDoubts, ...query.data.chairDoubts] : [];
+  const doubts = query.data ? doubtsIn(query.data) : [];
   useTitle(t.title);
   return (
     <div className="page stack">

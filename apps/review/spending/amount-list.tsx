@@ -30,12 +30,14 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
   const query = useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
   const [saved, setSaved] = useState<CorrectionState | null>(null);
   const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
-  const chosen = { bodyId: filters.body || null, year: filters.year || null, currency: filters.currency || null };
+  // A saved link may have an earlier id of the body.
+  const body = query.data?.[0]?.bodyId ?? filters.body;
+  const chosen = { bodyId: body || null, year: filters.year || null, currency: filters.currency || null };
   const isChosen = ({ bodyId, year }: Pick<Coverage, 'bodyId' | 'year'>): boolean =>
     bodyId === chosen.bodyId && year === chosen.year;
   const meetings = coverage.find(isChosen);
   const back = <Link href="/spending">{t.allYears}</Link>;
-  if (!meetings) return <EmptyState title={t.outdatedLink}>{back}</EmptyState>;
+  if (!meetings) return query.isPending ? null : <EmptyState title={t.outdatedLink}>{back}</EmptyState>;
   const row = years.find((each) => isChosen(each) && each.currency === chosen.currency);
   const sums = { counted: row?.total ?? 0, unknown: row?.unknownTotal ?? 0, 'left-out': null };
   return (
