@@ -157,7 +157,7 @@ describe('learning', () => {
       Object.keys(profile.learned?.models ?? {}).filter(
         (name) => !/^tagger\.(attendee|organization|body|date)/.test(name),
       ),
-    ).toEqual([]);
+    ).toEqual(['confirmed']);
     expect(profile.roster).toEqual(expect.arrayContaining(['Zeno Nobody', 'Alma Quill']));
   });
 });

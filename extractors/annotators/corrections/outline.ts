@@ -5,7 +5,7 @@ import { merge } from '../../annotations/merge.ts';
 import { firstOffset, hull, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { outlineOf } from '../../assemble/outline.ts';
-import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Span } from '../../text/span.ts';
 import { withSource } from '../contribution.ts';
 import { readFurther, standing } from '../reread.ts';
@@ -49,7 +49,7 @@ export function withCorrectedOutline(draft: Draft, batch: Batch): Annotated {
   return shortened.length === cut.length ? reread : readWithout(shortened);
 }
 
-/** A decision that is nothing but the words of a heading, none of which decides anything: "Sale of the slipway". */
+/** A decision that is only the words of a heading, with no outcome, sum or full stop: "Sale of the slipway". */
 function isMisreadTitle(
   { annotation, evidence, values }: Target,
   headings: readonly Span[],
@@ -59,7 +59,7 @@ function isMisreadTitle(
     return false;
   if (annotation.motion || values.amounts?.length) return false;
   const isInHeading = evidence.every((span) => sharedLength([span], headings) === span.end - span.start);
-  return isInHeading && !outcomeIn(segmented, [hull(evidence)]) && !isOperative(segmented, [hull(evidence)]);
+  return isInHeading && !values.text?.endsWith('.') && !outcomeIn(segmented, [hull(evidence)]);
 }
 
 function isFoundAgain({ annotation, evidence, values }: Target, { annotations }: Annotated): boolean {
