@@ -5,6 +5,7 @@ const mebibyte = 2 ** 20;
 /** Every value may be changed by the caller; the unit is part of the name. */
 export interface ServerLimits {
   readonly filesPerUpload: number;
+  readonly partsPerUpload: number;
   readonly uploadBytes: number;
   readonly uploadsAtOnce: number;
   readonly jsonBytes: number;
@@ -23,12 +24,15 @@ export interface ServerLimits {
   readonly heartbeatSeconds: number;
   readonly recheckSeconds: number;
   readonly presignedSeconds: number;
+  readonly notificationSeconds: number;
   readonly graceSeconds: number;
 }
 
 export const serverLimits: ServerLimits = {
   // A folder of a small archive; more is easier to resume as several uploads.
   filesPerUpload: 1_000,
+  // Some clients send a field with each file. A field is held in memory, and has at most a mebibyte.
+  partsPerUpload: 2_100,
   // Eight files of the largest size that is read at all.
   uploadBytes: 8 * 1024 * mebibyte,
   // Each may fill a file of `fileBytes` on the disk for temporary files.
@@ -65,6 +69,8 @@ export const serverLimits: ServerLimits = {
   recheckSeconds: 30,
   // Time to begin an upload to an address that was handed out.
   presignedSeconds: 3_600,
+  // EventBridge waits 5 seconds for a response, and saving the notification for later takes some of them.
+  notificationSeconds: 3,
   // First for uploads, then for documents in hand: containers are killed 30 seconds after they were told to stop.
   graceSeconds: 12,
 };

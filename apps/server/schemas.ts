@@ -47,6 +47,9 @@ export const metadataReport = z.strictObject({
 
 export const flag = z.enum(['true', 'false']).default('false');
 
+const ignoredPart = z.strictObject({ name: z.string(), reason: z.string() });
+export type IgnoredPart = z.infer<typeof ignoredPart>;
+
 export const uploadResponse = z.strictObject({
   batch: batchId,
   documents: z.array(fileResult).describe('in upload order'),
@@ -59,6 +62,7 @@ export const uploadResponse = z.strictObject({
     .optional()
     .describe('other files in ZIP files'),
   metadata: metadataReport.optional(),
+  ignored: z.array(ignoredPart).optional().describe('fields and query parameters that were not used'),
   returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z
     .array(replacement)

@@ -1,10 +1,10 @@
-// Rejects an upload that is too slow or too large.
+// Rejects an upload that is too slow, too large or malformed.
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { HttpError } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
 
 export interface UploadMonitor {
-  /** Waits for something the client has to send. Rejects with `too_slow`. */
+  /** Waits for something the client has to send. Rejects with `too_slow`, or `bad_args` for a malformed body. */
   wait<Value>(awaited: Promise<Value>): Promise<Value>;
   /** Yields the chunks of a stream. It stays open when the reader stops, because more parts may follow. */
   chunks(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array>;
@@ -24,7 +24,7 @@ export function monitorUpload(limits: ServerLimits): UploadMonitor {
   const wait = async <Value>(awaited: Promise<Value>): Promise<Value> => {
     const began = performance.now();
     const value = await withTimeout(awaited, limits.stallSeconds).catch((error: unknown) => {
-      throw error instanceof HttpError ? fail(error) : error;
+      throw fail(clientError(error));
     });
     waited += (performance.now() - began) / 1000;
     if (waited > limits.paceSeconds && bytes / waited < limits.leastBytesPerSecond) throw fail(tooSlow());
@@ -54,6 +54,14 @@ async function withTimeout<Value>(awaited: Promise<Value>, seconds: number): Pro
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** The multipart parser reports a malformed body as a plain error, which would count as ours. */
+function clientError(error: unknown): Error {
+  if (error instanceof HttpError || (error instanceof Error && 'statusCode' in error)) return error;
+  const advice = 'Let your HTTP client set the Content-Type header with its boundary.';
+  const message = `The multipart body is malformed or incomplete (${Object(error).message}). ${advice}`;
+  return new MinutebookError('bad_args', message, { cause: error });
 }
 
 function tooSlow(): HttpError {

@@ -1,8 +1,6 @@
 // Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
-import type { FindingAid, MetadataOptions } from '../edits/metadata/finding-aid.ts';
-import { openFindingAid } from '../edits/metadata/open.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { MinutebookError } from '../errors.ts';
 import { hasExtension, mayBeText } from '../formats/file-kind.ts';
@@ -16,6 +14,7 @@ import type { ListingOptions } from './files/listing.ts';
 import { supplyLooseFiles } from './files/loose-files.ts';
 import type { Intake } from './intake.ts';
 import { saveUpload, type Upload } from './upload.ts';
+import { UploadMetadata } from './upload-metadata.ts';
 
 export interface UploadedFile {
   readonly path: string;
@@ -45,11 +44,9 @@ export class UploadBatch {
   readonly skipped: Skipped[] = [];
   readonly replacements: Replacement[] = [];
   readonly returned: ReturnedFile[] = [];
-  aid: FindingAid | undefined;
+  readonly metadata = new UploadMetadata();
   readonly #id: string;
   readonly #context: UploadContext;
-  readonly #metadata: MetadataOptions = {};
-  #hasLateMetadata = false;
   readonly #accepted: StoredFile[] = [];
   /** They wait until their images and PDFs have arrived. */
   readonly #transcriptions = new Map<UploadedFile, Upload>();
@@ -60,13 +57,8 @@ export class UploadBatch {
     this.#context = context;
   }
 
-  addMetadata(options: MetadataOptions): void {
-    Object.assign(this.#metadata, options);
-    this.#hasLateMetadata = this.files.length > 0;
-  }
-
   async addFile(file: StreamedFile): Promise<void> {
-    this.aid ??= await openFindingAid(this.#metadata);
+    this.metadata.nextFile();
     const { listing, limits } = this.#context;
     const zip = { ...listing, folder: file.path.includes('/') ? file.path : '', maxBytes: limits.uploadBytes };
     const uploaded = (source: Source): Source => ({ ...source, isUpload: true });
@@ -78,8 +70,13 @@ export class UploadBatch {
 
   /** Applies the metadata and transcriptions that were sent as separate parts. Call it after the last part. */
   async finish(): Promise<void> {
-    if (this.#hasLateMetadata) await this.#supplyMetadata();
+    await this.#supplyLateMetadata({ isComplete: true });
     if (this.#transcriptions.size > 0) await this.#supplyTranscriptions();
+  }
+
+  /** Call instead of `finish` if the upload fails. The files that are stored already still get their restrictions. */
+  abort(): Promise<void> {
+    return this.#supplyLateMetadata({ isComplete: false });
   }
 
   async close(): Promise<void> {
@@ -92,13 +89,13 @@ export class UploadBatch {
     // A whole archive should not delay single uploads.
     const priority = files.length > limits.filesPerUpload ? 'bulk' : 'interactive';
     for (const file of skipped) this.skipped.push(file);
-    this.aid?.match(files);
+    this.metadata.aid?.match(files);
     const onReturn = (returned: ReturnedFile): void => void this.returned.push(returned);
     const onReplacement = (replacement: Replacement): void => void this.replacements.push(replacement);
     for (const file of files) {
       const { path, relative } = file;
       const receipt = await intake
-        .accept(file, { priority, batch: this.#id, aid: this.aid, onReplacement, onReturn })
+        .accept(file, { priority, batch: this.#id, aid: this.metadata.aid, onReplacement, onReturn })
         .catch(asValue);
       if (receipt instanceof NotJoined && 'singles' in file && file.singles) {
         await this.#accept(file.singles, []);
@@ -122,12 +119,14 @@ export class UploadBatch {
   }
 
   /** Files that came before their metadata may have a record already. */
-  async #supplyMetadata(): Promise<void> {
+  async #supplyLateMetadata(upload: { readonly isComplete: boolean }): Promise<void> {
+    if (!this.metadata.isLate) return;
     const { store, rebuilder } = this.#context;
-    this.aid = await openFindingAid(this.#metadata);
-    this.aid?.match(this.#accepted);
+    await this.metadata.reopen(upload);
+    const { aid } = this.metadata;
+    aid?.match(this.#accepted);
     for (const file of this.#accepted)
-      if (await supplyAtIntake(store, this.aid, file, file.id)) await rebuildExtracted(store, rebuilder, file.id);
+      if (await supplyAtIntake(store, aid, file, file.id)) await rebuildExtracted(store, rebuilder, file.id);
   }
 
   async #supplyTranscriptions(): Promise<void> {

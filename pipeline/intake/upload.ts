@@ -39,7 +39,9 @@ export async function saveUpload(
     if (head.includes('%PDF')) return 'pdf';
     throw notPdfError(head.toString('latin1'));
   };
-  const folder = await mkdtemp(temporaryPrefix('minutebook-upload-'));
+  const folder = await mkdtemp(temporaryPrefix('minutebook-upload-')).catch((error: unknown) => {
+    throw storeFault(error, 'Taking the upload');
+  });
   const release = (): Promise<void> => rm(folder, { recursive: true, force: true });
   try {
     const file = path.join(folder, 'upload.pdf');

@@ -12,11 +12,12 @@ import { isPublicRequest } from '../auth/hook.ts';
 import type { UploadSlots } from '../backpressure.ts';
 import { fileResultOf } from '../file-results.ts';
 import type { ServerLimits } from '../limits.ts';
+import { metadataParts } from '../metadata-values.ts';
+import { partsOf, readMetadataPart } from '../multipart.ts';
 import { sendProblem } from '../problems.ts';
 import { errorResponses } from '../responses.ts';
-import { flag, uploadResponse } from '../schemas.ts';
+import { flag, type IgnoredPart, uploadResponse } from '../schemas.ts';
 import { monitorUpload } from '../upload-monitor.ts';
-import { metadataParts, monitoredParts, readMetadataPart } from './metadata.ts';
 
 const files = metadataParts.extend({
   files: z
@@ -32,6 +33,12 @@ const uploadQuery = z.object({
 });
 
 const maxPathLength = 1_000;
+
+const ignoredBecause = {
+  field: 'The field is unknown. Send files in "files", and values as a JSON object in "metadata".',
+  parameter: 'The query parameter is unknown.',
+  unreadable: 'The part has no valid header Content-Disposition: form-data; name="…".',
+} as const;
 
 export function addUploads(app: App, context: ServerContext, slots: UploadSlots): void {
   app.post(
@@ -55,7 +62,7 @@ export function addUploads(app: App, context: ServerContext, slots: UploadSlots)
       using _slot = await slots.acquire();
       const response = await acceptUpload(request, context);
       const [first, second] = response.documents;
-      if (!first && !response.skipped) throw new MinutebookError('bad_args', 'The upload contains no file.');
+      if (!first && !response.skipped) throw noFile(response.ignored ?? []);
       if (!first || first.result === 'taken' || second !== undefined) return reply.code(202).send(response);
       return sendProblem(reply, first.problem);
     },
@@ -73,8 +80,12 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
     request.log.info({ document, name: oneLine(file.name), batch, result: file.result }, 'upload');
   };
   const upload = new UploadBatch(batch, { ...context, listing, onFile });
-  await readParts(request, upload, context.limits).finally(() => upload.close());
-  const { files, skipped, aid, replacements, returned } = upload;
+  const ignored = await readParts(request, upload, context.limits)
+    .catch((error: unknown) => abort(upload, error))
+    .finally(() => upload.close());
+  for (const name of Object.keys(Object(request.query)))
+    if (!Object.hasOwn(query, name)) ignored.push({ name, reason: ignoredBecause.parameter });
+  const { files, skipped, metadata, replacements, returned } = upload;
   const duplicates = files.flatMap(({ duplicate }, index) => (duplicate ? [index] : []));
   return {
     batch,
@@ -84,17 +95,24 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
     ...(replacements.length > 0 && !isPublicRequest(request) && { replacements }),
     ...(returned.length > 0 && { returned }),
     ...(skipped.length > 0 && { skipped }),
-    ...(aid && { metadata: aid.report() }),
+    ...(metadata.aid && { metadata: metadata.aid.report() }),
+    ...(ignored.length > 0 && { ignored }),
   };
 }
 
-async function readParts(request: FastifyRequest, upload: UploadBatch, limits: ServerLimits): Promise<void> {
-  const parts = request.parts({ preservePath: true, limits: { files: limits.filesPerUpload, fileSize: Infinity } });
+/** Returns the parts that were not used. */
+async function readParts(request: FastifyRequest, upload: UploadBatch, limits: ServerLimits): Promise<IgnoredPart[]> {
   const monitor = monitorUpload(limits);
-  for await (const part of monitoredParts(parts, monitor)) {
-    const metadata = await readMetadataPart(part, monitor);
-    if (metadata !== null) upload.addMetadata(metadata);
+  const ignored: IgnoredPart[] = [];
+  let fileCount = 0;
+  for await (const part of partsOf(request, monitor, limits.partsPerUpload)) {
+    const metadata = part.type === 'unreadable' ? null : await readMetadataPart(part, monitor);
+    if (metadata !== null) await upload.metadata.add(metadata);
+    else if (part.type === 'unreadable') ignored.push({ name: '', reason: ignoredBecause.unreadable });
+    else if (part.type === 'field') ignored.push({ name: part.fieldname ?? '', reason: ignoredBecause.field });
     if (metadata !== null || part.type !== 'file') continue;
+    if (++fileCount > limits.filesPerUpload)
+      throw new MinutebookError('limit', `The upload has more than ${limits.filesPerUpload} files. Split it.`);
     const path = relativePath(part.filename ?? '');
     await upload.addFile({ path, relative: path, open: () => monitor.chunks(part.file) });
     const error = monitor.error();
@@ -103,6 +121,22 @@ async function readParts(request: FastifyRequest, upload: UploadBatch, limits: S
     if (upload.files.at(-1)?.result instanceof Error) for await (const _ of monitor.chunks(part.file));
   }
   await upload.finish();
+  return ignored;
+}
+
+/** Files are stored as they arrive, so the error says how many were. */
+async function abort(upload: UploadBatch, error: unknown): Promise<never> {
+  await upload.abort();
+  const stored = upload.files.filter(({ result }) => typeof result === 'string');
+  const last = stored.at(-1);
+  if (last === undefined || !(error instanceof MinutebookError)) throw error;
+  const note = `Files stored before this error: ${stored.length}, up to ${labelOf(last.path)}.`;
+  throw new MinutebookError(error.code, `${error.message} ${note}`, { cause: error });
+}
+
+function noFile(ignored: readonly IgnoredPart[]): MinutebookError {
+  const notes = ignored.map(({ name, reason }) => (name ? ` "${name}": ${reason}` : ` ${reason}`));
+  return new MinutebookError('bad_args', `The upload contains no file.${notes.join('')}`);
 }
 
 /** A path on the client's machine is reduced to the name. */

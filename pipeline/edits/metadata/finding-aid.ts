@@ -10,8 +10,8 @@ import type { SheetFile, SheetRow } from './sheet.ts';
 import { cellFor, valuesOf, type Warn } from './values.ts';
 
 export interface MetadataOptions {
-  /** The sheet, or its path. */
-  readonly metadata?: string | SheetFile | undefined;
+  /** The sheet, its path, or several sheets. */
+  readonly metadata?: string | SheetFile | SheetFile[] | undefined;
   readonly pathPattern?: string | undefined;
   readonly dateOrder?: DateOrder | undefined;
   /** For every file. A sheet overrides them. */
@@ -42,7 +42,7 @@ export async function findingAidFrom(options: MetadataOptions): Promise<FindingA
   const warnings = new Set<string>();
   const warn: Warn = (message) => void warnings.add(message);
   const readPaths = pathReader(options, warn);
-  const rows = rowMatcher(await rowsOf(options, warn), warn);
+  const rows = rowMatcher(await sheetsOf(options, warn), warn);
   const byFile = new Map<NamedFile, Description>();
   const byId = new Map<string, Description>();
   return {
@@ -86,10 +86,11 @@ function unmatchedWarning({ place, file, values }: SheetRow): string {
   return `${place}: "${file}" matches no file${values.restricted ? ', so its restriction was not applied' : ''}.`;
 }
 
-async function rowsOf({ metadata, dateOrder }: MetadataOptions, warn: Warn): Promise<SheetRow[]> {
-  if (metadata === undefined) return [];
-  const sheet = typeof metadata === 'string' ? { name: metadata, open: () => createReadStream(metadata) } : metadata;
-  return (await import('./sheet.ts')).readSheet(sheet, dateOrder, warn);
+function sheetsOf({ metadata = [], dateOrder }: MetadataOptions, warn: Warn): Promise<SheetRow[][]> {
+  const sheets = typeof metadata === 'string' ? { name: metadata, open: () => createReadStream(metadata) } : metadata;
+  return Array.fromAsync([sheets].flat(), async (sheet) =>
+    (await import('./sheet.ts')).readSheet(sheet, dateOrder, warn),
+  );
 }
 
 function pathReader(

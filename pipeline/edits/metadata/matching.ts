@@ -40,16 +40,17 @@ const partsOf = (path: string): string[] => unzippedSegments(cleanText(path).toL
 /** `c.pdf`, `b/c.pdf`, `a/b/c.pdf` */
 const endsOf = (parts: readonly string[]): string[] => parts.map((_, index) => parts.slice(-index - 1).join('/'));
 
-export function rowMatcher(rows: readonly SheetRow[], warn: Warn): RowMatcher {
-  const matchesOf = indexRows(rows);
-  const unmatched = new Set(rows);
+/** A file gets the rows that fit it best from each of the sheets. */
+export function rowMatcher(sheets: readonly (readonly SheetRow[])[], warn: Warn): RowMatcher {
+  const indexes = sheets.map(indexRows);
+  const unmatched = new Set(sheets.flat());
   return {
     unmatched: () => [...unmatched],
     match(files) {
       const byRow = Map.groupBy(
         files.flatMap((file) =>
           [file, ...(file.pages ?? []), ...(file.folder ? [file.folder] : [])]
-            .flatMap((part) => best(matchesOf(part)))
+            .flatMap((part) => indexes.flatMap((matchesOf) => best(matchesOf(part))))
             .map((match) => ({ ...match, file })),
         ),
         ({ row }) => row,
