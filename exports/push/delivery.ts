@@ -1,8 +1,10 @@
 // Sends batches in order while the next one is built, and saves each cursor once everything before it is confirmed.
+
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { CursorBatch } from './batches.ts';
 import { pushLimits } from './limits.ts';
-import type { Confirm, SearchIndex } from './search-index.ts';
+import { RequestTooLarge } from './retry.ts';
+import type { Batch, Confirm, SearchIndex } from './search-index.ts';
 import type { PushState } from './state.ts';
 
 export interface Delivered {
@@ -23,7 +25,7 @@ export async function deliver(
   try {
     for await (const batch of batches) {
       await sending;
-      sending = awaitedLater(index.send(batch));
+      sending = awaitedLater(sendSplitting(index, batch));
       await checkpoints.add(sending, batch.cursor);
       counts.upserted += batch.upserts.length;
       counts.deleted += batch.deletions.length;
@@ -32,6 +34,24 @@ export async function deliver(
     await checkpoints.finish();
   }
   return counts;
+}
+
+/** Halves a batch until its requests are small enough. A single item that is too large counts as rejected. */
+async function sendSplitting(index: SearchIndex, { upserts, deletions }: Batch): Promise<Confirm> {
+  try {
+    return await index.send({ upserts, deletions });
+  } catch (error) {
+    if (!(error instanceof RequestTooLarge)) throw error;
+  }
+  const half = Math.floor((deletions.length + upserts.length) / 2);
+  if (half === 0) {
+    const id = deletions[0] ?? /"_?id":"(\w{1,100})"/.exec(upserts.join())?.[1];
+    return async () => [`${id} is too large (413). Raise the request size limit of the engine or its proxy.`];
+  }
+  const cut = Math.max(0, half - deletions.length);
+  const first = await sendSplitting(index, { deletions: deletions.slice(0, half), upserts: upserts.slice(0, cut) });
+  const second = await sendSplitting(index, { deletions: deletions.slice(half), upserts: upserts.slice(cut) });
+  return async () => [...(await first()), ...(await second())];
 }
 
 interface Checkpoints {

@@ -13,4 +13,6 @@ export const pushLimits = {
   retry: { retries: 5, minTimeout: 500, maxTimeout: 30_000, randomize: true },
   /** Milliseconds between checks of a Meilisearch task. The wait doubles, so a small task is confirmed quickly. */
   taskPoll: { first: 25, max: 500 },
+  /** Meilisearch indexes among which the state of a swapped index is looked for: more than a server has. */
+  listedIndexes: 100_000,
 } as const;

@@ -1,4 +1,5 @@
 // A Meilisearch index as the target of `push`. An index has no metadata, so the state is in a second one, `<index>-state`.
+import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type EnqueuedTask, Meilisearch, MeilisearchApiError, MeilisearchRequestError } from 'meilisearch';
 import * as z from 'zod';
@@ -12,14 +13,27 @@ import type { IndexAddress, SearchIndex } from './search-index.ts';
 const primaryKey = 'id';
 const stateId = 'state';
 const description = z.object({ createdAt: z.string() });
+const savedState = z.object({
+  state: z.looseObject({ identity: z.string().optional() }),
+  savedAt: z.number().default(0),
+});
+type SavedState = z.infer<typeof savedState>;
+
+/** The id under which the state of an index is kept after another index has taken its name. */
+const formerStateId = (identity = ''): string => hash('sha256', identity);
 
 export function openIndex({ url, index: name, environment }: IndexAddress, attempt: Attempt): SearchIndex {
   const apiKey = environment.MINUTEBOOK_MEILISEARCH_KEY;
-  const client = new Meilisearch({ host: url.href, timeout: pushLimits.requestTimeout, ...(apiKey && { apiKey }) });
+  const client = new Meilisearch({
+    host: url.href,
+    httpClient,
+    timeout: pushLimits.requestTimeout,
+    ...(apiKey && { apiKey }),
+  });
   const index = client.index(name);
   const states = client.index(`${name}-state`);
   const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
-    attempt(request, (error) => explain(error, url));
+    attempt(request, (error) => explain(unwrapped(error), url));
   /** Writes are only queued. Each check is its own attempt, so that the wait survives a restart and can be aborted. */
   const errorsOf = async ({ taskUid }: EnqueuedTask): Promise<string[]> => {
     for (let wait: number = pushLimits.taskPoll.first; ; wait *= 2) {
@@ -35,13 +49,36 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
     if (error) throw new MinutebookError('index_unavailable', `Meilisearch at ${url.host} failed ${error}`);
   };
   const exists = async (): Promise<boolean> => (await call(() => index.getRawInfo().catch(nullIfMissing))) !== null;
+  const identify = (): Promise<string> => call(async () => description.parse(await index.getRawInfo()).createdAt);
+  const readState = async (uid: string, id: string): Promise<SavedState | undefined> =>
+    savedState.safeParse(await call(() => client.index(uid).getDocument(id).catch(nullIfMissing))).data;
+  /** `/swap-indexes` renames an index with its creation time, but leaves its state under the earlier name. */
+  const findState = async (identity: string): Promise<SavedState | undefined> => {
+    const { results } = await call(() => client.getRawIndexes({ limit: pushLimits.listedIndexes }));
+    let latest: SavedState | undefined;
+    for (const { uid } of results.filter((each) => each.uid.endsWith('-state')))
+      for (const id of [stateId, formerStateId(identity)]) {
+        const saved = await readState(uid, id);
+        if (saved?.state.identity === identity && saved.savedAt >= (latest?.savedAt ?? 0)) latest = saved;
+      }
+    return latest;
+  };
+  const write = (id: string, saved: object): Promise<void> =>
+    complete(() => states.addDocuments([{ id, ...saved }], { primaryKey }));
+  let opened: string | undefined;
   return {
     name,
+    missingStateAdvice: 'After a swap, push must be able to read the -state index of its earlier name.',
     async open() {
       if (!(await exists())) await complete(() => client.createIndex(name, { primaryKey }));
-      const { createdAt } = await call(async () => description.parse(await index.getRawInfo()));
-      const saved = await call(() => states.getDocument(stateId).catch(nullIfMissing));
-      return { identity: createdAt, state: saved?.state };
+      const identity = await identify();
+      opened = identity;
+      const own = await readState(states.uid, stateId);
+      if (own?.state.identity === identity) return { identity, state: own.state };
+      const found = await findState(identity);
+      if (own) await write(formerStateId(own.state.identity), own);
+      if (found) await write(stateId, found);
+      return { identity, state: (found ?? own)?.state };
     },
     isEmpty: async () => (await call(() => index.getDocuments({ limit: 0 }))).total === 0,
     async configure() {
@@ -65,19 +102,41 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
       // No closure here may capture `upserts`, which would keep every unconfirmed batch in memory.
       return async () => (await Promise.all(tasks.map(errorsOf))).flat();
     },
-    saveState: (state) => complete(() => states.addDocuments([{ id: stateId, state }], { primaryKey })),
+    async saveState(state) {
+      if (opened !== undefined && (await identify()) !== opened)
+        throw new MinutebookError('index_unavailable', `The index ${name} was swapped during the push. Push again.`);
+      await write(stateId, { state, savedAt: Date.now() });
+    },
   };
 }
 
+/** The client's own requests lose the status of an error page that is not JSON, such as a proxy's 413. */
+async function httpClient(...request: Parameters<typeof fetch>): Promise<unknown> {
+  const response = await fetch(...request);
+  const text = await response.text();
+  // A 404 page must not pass for a missing index.
+  const isErrorPage = !response.ok && response.status !== 404 && !text.startsWith('{');
+  const body = text === '' || isErrorPage ? undefined : JSON.parse(text);
+  if (!response.ok) throw new MeilisearchApiError(response, body);
+  return body;
+}
+
+/** The client wraps whatever `httpClient` throws. */
+function unwrapped(error: unknown): unknown {
+  const cause = error instanceof MeilisearchRequestError ? error.cause : null;
+  return cause instanceof MeilisearchApiError || cause instanceof SyntaxError ? cause : error;
+}
+
 function nullIfMissing(error: unknown): null {
-  if (error instanceof MeilisearchApiError && error.response.status === 404) return null;
+  const cause = unwrapped(error);
+  if (cause instanceof MeilisearchApiError && cause.response.status === 404) return null;
   throw error;
 }
 
-function explain(error: Error, { host }: URL): RequestFailure {
+function explain(error: unknown, { host }: URL): RequestFailure {
   if (error instanceof MeilisearchRequestError)
     return { status: null, message: `Meilisearch at ${host} ${describeNetworkError(error)}.` };
-  // The client throws a SyntaxError for a proxy's HTML error page, which is worth a retry.
+  // A SyntaxError may come from a proxy's own page, which is worth a retry.
   if (!(error instanceof MeilisearchApiError))
     return {
       status: error instanceof SyntaxError ? null : 200,

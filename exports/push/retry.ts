@@ -14,6 +14,9 @@ export type Attempt = <Result>(
   explain: (error: Error) => RequestFailure,
 ) => Promise<Result>;
 
+/** The engine, or a proxy before it, responded with 413. */
+export class RequestTooLarge extends MinutebookError {}
+
 export function isTransientStatus(status: number | null): boolean {
   return status === null || status === 408 || status === 429 || (status >= 500 && status !== 501);
 }
@@ -32,7 +35,8 @@ export function withBackoff(policy: Options, onRetry: (message: string) => void)
     } catch (error) {
       if (policy.signal?.aborted || !(error instanceof Error)) throw error;
       // No `cause`: the clients' errors hold the request with its credentials.
-      throw new MinutebookError('index_unavailable', explain(error).message);
+      const { status, message } = explain(error);
+      throw new (status === 413 ? RequestTooLarge : MinutebookError)('index_unavailable', message);
     }
   };
 }

@@ -28,6 +28,8 @@ export type Confirm = () => Promise<readonly string[]>;
 
 export interface SearchIndex {
   readonly name: string;
+  /** Added to the error for an index that has documents but no state. */
+  readonly missingStateAdvice?: string;
   /** Creates the index if it is missing. */
   open(): Promise<IndexInfo>;
   isEmpty(): Promise<boolean>;

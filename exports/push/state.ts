@@ -42,10 +42,11 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
   const { data } = pushState.safeParse(state);
   const saved = data?.identity === identity ? data : null;
   const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, audience);
+  const advice = saved === null && index.missingStateAdvice ? ` ${index.missingStateAdvice}` : '';
   if (conflict !== null && (saved !== null || !(await index.isEmpty())))
     throw new MinutebookError(
       'bad_args',
-      `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.`,
+      `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.${advice}`,
     );
   const version = `${packageFile.version}-${catalogueVersion(true)}`;
   if (saved?.version === version && saved.public === onlyPublic && !!saved.cleared === onlyCleared) return saved;

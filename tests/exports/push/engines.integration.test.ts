@@ -95,6 +95,37 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     expect(await search()).toHaveLength(1);
   });
 
+  it('splits a batch that a proxy finds too large, and names an item that never fits', async () => {
+    const store = await storeOf([inventedRecord('a'), inventedRecord('b')]);
+    let maxItems = 0;
+    const proxy = await startMock((request) =>
+      isUpload(request) && request.body.split('"pageStart":').length - 1 > maxItems
+        ? { status: 413, headers: { 'content-type': 'text/html' }, body: '<h1>Request Entity Too Large</h1>' }
+        : forward(request),
+    );
+    const push = await order(store, 'split', proxy.url);
+    await expect(pushChanges(push)).rejects.toThrow(/_i\d is too large \(413\)/);
+    maxItems = 1;
+    await pushChanges(push);
+    expect(await expectFullExport(store, 'split')).toBeGreaterThan(1);
+  });
+
+  if (engine === 'meilisearch')
+    it('follows both indexes through a swap and back', async () => {
+      const store = await storeOf([inventedRecord('a')]);
+      const names = ['live', 'next'];
+      for (const name of names) await pushChanges(await order(store, name));
+      for (const added of ['b', 'c']) {
+        const { taskUid } = await callEngine('POST', `${url}/swap-indexes`, JSON.stringify([{ indexes: names }]));
+        await until(async () => (await callEngine('GET', `${url}/tasks/${taskUid}`)).status === 'succeeded');
+        await keep(store, inventedRecord(added));
+        for (const name of names) {
+          expect(await pushChanges(await order(store, name))).toMatchObject({ documents: 1 });
+          await expectFullExport(store, name);
+        }
+      }
+    });
+
   if (engine === 'opensearch') {
     const create = (index: string, definition: object) =>
       callEngine('PUT', `${url}/${index}`, JSON.stringify(definition));
