@@ -82,10 +82,14 @@ function scanFor({ q, body }: DocumentsQuery): Scan {
   return { tables, date: "coalesce(m.date, '')", id: 'm.id' };
 }
 
-/** Only documents with a record are listed, so the public catalogue does not reveal withheld ones. */
-export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): DocumentPage {
+/**
+ * Only documents with a record are listed, so the public catalogue does not reveal withheld ones. With `until`, a
+ * cursor, no later row is read.
+ */
+export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?: string): DocumentPage {
   const scan = scanFor(query);
   const conditions = [...conditionsOf(db, query, scan), ...(query.q ? textConditions(db, query.q) : [])];
+  if (until) conditions.unshift(cursorCondition(until, query.order === 'newest' ? '>=' : '<=', scan));
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
   const rows = db
     .prepare(
@@ -108,6 +112,36 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery): Docum
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }
 
+/** The cursor of the row that a query reaches after it has read `rows` others. Undefined if it ends before. */
+export function cursorAfter(
+  db: DatabaseSync,
+  { body, year, order, cursor, limit }: DocumentsQuery,
+  rows: number,
+): string | undefined {
+  const indexed = { body, year, order, cursor, limit };
+  const scan = scanFor(indexed);
+  const conditions = conditionsOf(db, indexed, scan);
+  const direction = order === 'newest' ? 'DESC' : 'ASC';
+  const row = db
+    .prepare(
+      `SELECT ${scan.date} AS day, m.id FROM ${scan.tables}
+        WHERE ${conditions.map(([sql]) => sql).join(' AND ') || 'true'}
+        ORDER BY ${scan.date} ${direction}, m.id ${direction} LIMIT 1 OFFSET ?`,
+    )
+    .get(...conditions.flatMap(([, ...values]) => values), rows);
+  return row && `${row.day}_${row.id}`;
+}
+
+function cursorCondition(
+  cursor: string,
+  operator: '<' | '>' | '<=' | '>=',
+  { date, id }: Omit<Scan, 'tables'>,
+): Condition {
+  const [day = '', last = ''] = cursor.split('_');
+  // SQLite does not seek in an expression index for a row value alone.
+  return [`${date} ${operator[0]}= ? AND (${date}, ${id}) ${operator} (?, ?)`, day, day, last];
+}
+
 export function countPublication(db: DatabaseSync): Record<PublicationStatus, number> {
   const rows = db
     .prepare(`SELECT ${publicationOf} AS name, count(*) AS n FROM documents d JOIN meetings USING (id) GROUP BY 1`)
@@ -121,12 +155,7 @@ function conditionsOf(
   { date, id }: Scan,
 ): Condition[] {
   const conditions: Condition[] = [];
-  if (cursor) {
-    const [day = '', last = ''] = cursor.split('_');
-    const after = order === 'newest' ? '<' : '>';
-    // SQLite does not seek in an expression index for a row value alone.
-    conditions.push([`${date} ${after}= ? AND (${date}, ${id}) ${after} (?, ?)`, day, day, last]);
-  }
+  if (cursor) conditions.push(cursorCondition(cursor, order === 'newest' ? '<' : '>', { date, id }));
   if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : currentBodyId(db, body)]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);

@@ -1,13 +1,8 @@
 // Routes that list documents and failures, count them, and retry a failure.
+
 import * as z from 'zod';
 import { recurrences, recurrencesOf, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
-import {
-  documentPage,
-  documentsQuery,
-  listDocumentPage,
-  meetingDates,
-  meetingDatesOf,
-} from '../../../catalogue/browse/documents.ts';
+import { documentPage, documentsQuery, meetingDates, meetingDatesOf } from '../../../catalogue/browse/documents.ts';
 import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
 import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
@@ -16,6 +11,7 @@ import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { listInSteps } from './document-list.ts';
 import { catalogueStatus } from './live-catalogue.ts';
 import { addQueryRoute } from './query-route.ts';
 
@@ -23,14 +19,14 @@ const config = { scope: 'read', hasPublicView: true } as const;
 
 export function addArchiveRoutes(app: App, context: ServerContext): void {
   const { catalogue } = context;
-  addQueryRoute(app, catalogue, {
-    url: '/v1/documents',
+  const schema = {
     summary: 'List documents by meeting date',
-    query: documentsQuery,
-    response: documentPage,
-    hasPublicView: true,
-    run: listDocumentPage,
-  });
+    querystring: documentsQuery,
+    response: { 200: documentPage, ...errorResponses },
+  };
+  app.get('/v1/documents', { config, schema }, (request) =>
+    listInSteps((use) => catalogue.read(isPublicRequest(request), use), request.query),
+  );
   addQueryRoute(app, catalogue, {
     url: '/v1/meeting-dates',
     summary: "The dates of a file's meetings",

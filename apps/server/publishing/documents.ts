@@ -6,7 +6,6 @@ import {
   countPublication,
   documentPage,
   documentsQuery,
-  listDocumentPage,
   publicationStatus,
 } from '../../../catalogue/browse/documents.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -21,6 +20,7 @@ import { documentState, readText } from '../../../pipeline/store/records/reposit
 import { orCorruption } from '../../../pipeline/system-errors.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
+import { listInSteps } from '../catalogue/document-list.ts';
 import { content, errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';
@@ -67,17 +67,15 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
     async ({ query }) => {
       // The archivist must be able to see this list whatever is wrong with the archive.
       const checked = (await context.protect().catch(() => null))?.checked;
-      const page = await catalogue.read(false, (db) => ({
-        ...listDocumentPage(db, query),
-        counts: countPublication(db),
-      }));
+      const page = await listInSteps((use) => catalogue.read(false, use), query);
+      const counts = await catalogue.read(false, countPublication);
       const documents = await Array.fromAsync(page.documents, async (row) => ({
         ...row,
         ...(await publicationDetails(store, row.id).catch(unreadable)),
         ...(checked?.[row.id]?.hold === 'damaged' && { damaged: true as const }),
       }));
       const masks = await orCorruption(readArchiveMasks(store));
-      return { ...page, documents, ...(masks instanceof Error && { damagedMasks: masks.message }) };
+      return { ...page, counts, documents, ...(masks instanceof Error && { damagedMasks: masks.message }) };
     },
   );
   const previews = new PQueue({ concurrency: 1 });
