@@ -13,8 +13,10 @@ export function fileResultOf(path: string, result: string | MinutebookError): Fi
   return { result: 'refused', name, problem: problemFor(result.code, result.message) };
 }
 
-/** Accepts an object of the import bucket. Rejects only with transient and internal errors. */
+/** Accepts an object of the import bucket. Rejects if the file is not at fault, so that it is kept and sent again. */
 export async function acceptObject(intake: Intake, body: AsyncIterable<Uint8Array>, path: string): Promise<FileResult> {
   const file = { path, relative: labelOf(path), open: () => body };
-  return fileResultOf(path, await intake.accept(file, { priority: 'interactive' }).then(({ id }) => id, asValue));
+  const result = await intake.accept(file, { priority: 'interactive' }).then(({ id }) => id, asValue);
+  if (typeof result !== 'string' && result.row.httpStatus >= 500) throw result;
+  return fileResultOf(path, result);
 }

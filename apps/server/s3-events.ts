@@ -3,7 +3,10 @@ import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 
 const name = z.string().max(1_024);
-const location = z.object({ bucket: z.object({ name }), object: z.object({ key: z.string().max(4_096) }) });
+const location = z.object({
+  bucket: z.object({ name }),
+  object: z.object({ key: z.string().max(4_096), versionId: name.nullish(), 'version-id': name.nullish() }),
+});
 
 const record = z.object({ eventName: name, s3: location.extend({ configurationId: name.nullish() }) });
 const unwrapped = z.union([
@@ -25,15 +28,17 @@ export const s3Notification = z.union([...unwrapped.options, snsMessage], {
   error: 'Expected an S3 notification, an EventBridge event or an SNS message',
 });
 
+export type S3Notification = z.infer<typeof s3Notification>;
+
 export type S3Event =
   /** `keys` are the possible readings of the object's key, the likeliest first. */
-  | { readonly kind: 'created'; readonly bucket: string; readonly keys: readonly string[] }
+  | { readonly kind: 'created'; readonly bucket: string; readonly keys: readonly string[]; readonly versionId?: string }
   | { readonly kind: 'ignored'; readonly reason: string; readonly key?: string; readonly details?: object };
 
 /** Versity S3 Gateway sends this configuration id, and does not encode keys. */
 const versityWebhook = 'webhook-global';
 
-export function eventsOf(body: z.infer<typeof s3Notification>): S3Event[] {
+export function eventsOf(body: S3Notification): S3Event[] {
   if ('Records' in body)
     return body.Records.map(({ eventName, s3 }) =>
       objectEvent(/^(?:s3:)?ObjectCreated:/.test(eventName), s3, s3.configurationId !== versityWebhook),
@@ -50,7 +55,8 @@ function objectEvent(isCreation: boolean, { bucket, object }: z.infer<typeof loc
   const decoded = formDecoded(object.key);
   const keys = isEncoded ? ([decoded, object.key] as const) : ([object.key, decoded] as const);
   if (!isCreation) return { kind: 'ignored', reason: 'The event is not an object creation.', key: keys[0] };
-  return { kind: 'created', bucket: bucket.name, keys: [...new Set(keys)] };
+  const versionId = object.versionId ?? object['version-id'];
+  return { kind: 'created', bucket: bucket.name, keys: [...new Set(keys)], ...(versionId && { versionId }) };
 }
 
 /** A key that cannot be decoded, such as `100% final.pdf`, was not encoded. */

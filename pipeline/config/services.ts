@@ -56,7 +56,10 @@ export async function configuredServices(environment: NodeJS.ProcessEnv = proces
       role: environment.MINUTEBOOK_S3_ROLE ?? written.s3.role,
       region: environment.MINUTEBOOK_S3_REGION ?? written.s3.region,
     }),
-    redis: redis === undefined ? null : urlFrom(redis, ['redis:', 'rediss:'], 'MINUTEBOOK_REDIS_URL'),
+    redis:
+      redis === undefined
+        ? null
+        : urlFrom(withEncodedPassword(redis.trim()), ['redis:', 'rediss:'], 'MINUTEBOOK_REDIS_URL'),
   };
 }
 
@@ -100,6 +103,26 @@ function credentialsFrom({ accessKey, secretKey, sessionToken, role }: ServicesF
       'The S3 endpoint has no credentials: set MINUTEBOOK_S3_ACCESS_KEY and MINUTEBOOK_S3_SECRET_KEY, or MINUTEBOOK_S3_ROLE.',
     );
   return { accessKey, secretKey, ...(sessionToken && { sessionToken }) };
+}
+
+/** Encodes a user and password that were pasted into the address as they are. Valid encodings stay unchanged. */
+function withEncodedPassword(address: string): string {
+  const [start, end] = [address.indexOf('://') + 3, address.lastIndexOf('@')];
+  // The last @ may instead be in an option, as in `redis://host?password=a@b`.
+  const options = URL.parse(address)?.searchParams;
+  if (end < start || ['username', 'password', 'connectionName'].some((name) => options?.has(name))) return address;
+  const [user = '', ...password] = address.slice(start, end).split(':');
+  const encoded = [user, password.join(':')].map((part) => (isEncoded(part) ? part : encodeURIComponent(part)));
+  return address.slice(0, start) + encoded.join(':') + address.slice(end);
+}
+
+function isEncoded(text: string): boolean {
+  try {
+    decodeURIComponent(text);
+    return !/[/?#]/.test(text);
+  } catch {
+    return false;
+  }
 }
 
 /** The text itself may hold a password, so a message never repeats it. */

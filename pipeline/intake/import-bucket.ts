@@ -2,15 +2,17 @@
 import { randomUUID } from 'node:crypto';
 import type { S3Service } from '../config/services.ts';
 import { MinutebookError } from '../errors.ts';
-import { s3AddressOf } from '../store/objects/s3/address.ts';
-import { openObject } from '../store/objects/s3/bucket.ts';
-import { openRequests } from '../store/objects/s3/requests.ts';
+import { s3AddressOf, withoutBucket } from '../store/objects/s3/address.ts';
+import { openObject } from '../store/objects/s3/download.ts';
+import { openRequests, type S3Requests } from '../store/objects/s3/requests.ts';
 
 export interface ImportBucket {
+  /** `s3://bucket/prefix/`. */
+  readonly place: string;
   /** True if an S3 event notification may import this object. That excludes the store itself and presigned uploads. */
   mayImport(bucket: string, key: string): boolean;
   /** The bytes of an object; null if it is not there. */
-  open(bucket: string, key: string): Promise<AsyncIterable<Uint8Array> | null>;
+  open(bucket: string, key: string, versionId?: string): Promise<AsyncIterable<Uint8Array> | null>;
   /** A new URL to which anyone may PUT one object until it expires. */
   presign(): Promise<{ readonly upload: string; readonly url: string; readonly expires: string }>;
   /** The uploaded bytes; null if there are none. */
@@ -34,16 +36,19 @@ export function openImportBucket(
   presignedSeconds: number,
 ): ImportBucket {
   const { bucket: own, prefix } = s3AddressOf(address);
-  if (`s3://${own}/${prefix}`.startsWith(`${storePlace}/`))
+  const place = `s3://${own}/${prefix}`;
+  if (place.startsWith(`${storePlace}/`))
     throw new MinutebookError('bad_args', 'The --take-from location must be outside the store.');
-  const requests = openRequests(service);
+  const connect = (endpoint: URL): S3Requests =>
+    openRequests(withoutBucket({ ...service, endpoint }, address, storePlace));
+  const requests = connect(service.endpoint);
   const { client, attempt } = requests;
-  const signer = publicEndpoint === null ? client : openRequests({ ...service, endpoint: publicEndpoint }).client;
+  const signer = publicEndpoint === null ? client : connect(publicEndpoint).client;
   const uploads = `${prefix}uploads/`;
   const keyOf = (upload: string): string => `${uploads}${upload}.pdf`;
-  const open = (bucket: string, key: string): Promise<AsyncIterable<Uint8Array> | null> =>
-    openObject(requests, bucket, key);
+  const open: ImportBucket['open'] = (bucket, key, versionId) => openObject(requests, bucket, key, { versionId });
   return {
+    place,
     mayImport: (bucket, key) =>
       bucket === own &&
       key.startsWith(prefix) &&

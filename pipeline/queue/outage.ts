@@ -1,7 +1,6 @@
 // A fault of the world into a pause: no document is begun while the store is away, and all go on as soon as it is back.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { MinutebookError } from '../errors.ts';
-import { keys } from '../store/objects/keys.ts';
+import { isReachable } from '../store/objects/probe.ts';
 import type { Store } from '../store/objects/store.ts';
 import { queueLimits } from './limits.ts';
 
@@ -23,8 +22,9 @@ export function watchForOutage(store: Store, work: Pausable, onChange: (state: '
   const wait = async (): Promise<void> => {
     onChange('away');
     await work.pause();
+    // A full disk is reachable too. Then the next document begins another pause.
     do await sleep(queueLimits.probeMilliseconds, undefined, { signal: closing.signal });
-    while (!(await isBack(store)));
+    while (!(await isReachable(store)));
     lasts = false;
     await work.resume();
     onChange('back');
@@ -40,18 +40,4 @@ export function watchForOutage(store: Store, work: Pausable, onChange: (state: '
     },
     close: () => closing.abort(),
   };
-}
-
-/** Of no document: looked up to see whether the store answers. */
-const nobody = '0'.repeat(64);
-
-/** A full disk answers too: then the next document finds out, and begins the next pause. */
-async function isBack(store: Store): Promise<boolean> {
-  try {
-    await store.stat(keys.original(nobody));
-    return true;
-  } catch (error) {
-    if (error instanceof MinutebookError) return false;
-    throw error;
-  }
 }

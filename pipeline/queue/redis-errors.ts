@@ -5,7 +5,7 @@ const clusterMode = 'the queue server runs in cluster mode, which is not support
 
 /** By the error code of the Redis protocol. */
 const explanations: Readonly<Record<string, string>> = {
-  WRONGPASS: 'the user name or password in MINUTEBOOK_REDIS_URL is wrong',
+  WRONGPASS: 'the user name or password in MINUTEBOOK_REDIS_URL is wrong; if it has a percent sign, encode that as %25',
   NOAUTH: 'the queue server needs a password; set MINUTEBOOK_REDIS_URL to redis://:PASSWORD@HOST',
   NOPERM: 'the Redis user lacks a permission; grant `~minutebook-* +@all -@dangerous +info`',
   OOM: 'the queue server is out of memory; raise its `maxmemory`',

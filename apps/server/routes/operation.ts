@@ -1,7 +1,7 @@
 // Questions of those who run the server: is it alive, can it work, what does it do.
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { isReachable } from '../../../pipeline/store/objects/probe.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import type { Metrics } from '../metrics.ts';
 import { content, errorResponses } from '../responses.ts';
@@ -30,14 +30,11 @@ export function addHealth(app: App, context: ServerContext): void {
   );
 }
 
-/** Of no document: looked up to see whether the store answers. */
-const nobody = '0'.repeat(64);
-
 async function answers({ store, intake, closing }: ServerContext): Promise<boolean> {
   if (closing.aborted) return false;
   try {
-    await Promise.all([store.stat(keys.original(nobody)), intake.queue.depth(), intake.queue.checkWritable?.()]);
-    return true;
+    const [hasStore] = await Promise.all([isReachable(store), intake.queue.depth(), intake.queue.checkWritable?.()]);
+    return hasStore;
   } catch (error) {
     if (error instanceof MinutebookError) return false;
     throw error;

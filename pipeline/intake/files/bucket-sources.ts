@@ -1,10 +1,13 @@
 // Lists the PDFs, scans and ZIP files below `s3://bucket/prefix` as streams.
+
 import { buffer } from 'node:stream/consumers';
 import { demandS3 } from '../../config/services.ts';
 import { MinutebookError } from '../../errors.ts';
 import { headBytes, kindByName, kindOf } from '../../formats/file-kind.ts';
 import { pathSegments, type Skipped } from '../../formats/source.ts';
-import { bucketExists, listObjects, openObject, unlessMissing } from '../../store/objects/s3/bucket.ts';
+import { withoutBucket } from '../../store/objects/s3/address.ts';
+import { bucketExists, listObjects, unlessMissing } from '../../store/objects/s3/bucket.ts';
+import { openObject } from '../../store/objects/s3/download.ts';
 import { openRequests, type S3Requests } from '../../store/objects/s3/requests.ts';
 import type { StoredObject } from '../../store/objects/store.ts';
 import type { StreamedFile } from './input-files.ts';
@@ -17,7 +20,7 @@ const scheme = 's3://';
 export async function* eachInBucket(address: string, except: string): AsyncIterable<BucketFind> {
   const [bucket = '', ...rest] = address.slice(scheme.length).split('/');
   const prefix = rest.join('/');
-  const requests = openRequests(await demandS3());
+  const requests = openRequests(withoutBucket(await demandS3(), address, except));
   if (!(await bucketExists(requests, bucket, prefix)))
     throw new MinutebookError('bad_args', `There is no bucket ${bucket}.`);
   for await (const object of listObjects(requests, bucket, prefix)) {

@@ -1,8 +1,10 @@
-// Tests that a store can be written safely.
+// Tests that a store is there, and can be written safely.
+
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, open, rm } from 'node:fs/promises';
+import { access, mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { noConditionalWrites, storeFault } from '../../system-errors.ts';
+import { keys } from './keys.ts';
 import type { Store } from './store.ts';
 
 /** Rejects with `store_unavailable` or `disk_full` if a folder cannot hold a store. Leaves nothing behind. */
@@ -12,6 +14,19 @@ export async function probeStore(folder: string): Promise<void> {
     await write(path.join(probe, 'one')).finally(() => rm(probe, { recursive: true }));
   } catch (error) {
     throw storeFault(error, `Writing to ${folder}`);
+  }
+}
+
+/** False if the store does not answer, or its bucket or folder is gone. */
+export async function isReachable(store: Store): Promise<boolean> {
+  const missing = keys.original('0'.repeat(64));
+  try {
+    if (store.filePath(missing) !== null) await access(store.place);
+    // On S3, only a GET tells a missing object from a missing bucket or a proxy's own 404.
+    await store.get(missing);
+    return true;
+  } catch {
+    return false;
   }
 }
 

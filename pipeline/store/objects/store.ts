@@ -28,6 +28,8 @@ export interface StoredObject {
 export interface Store {
   /** Where it is, in words for people. */
   readonly place: string;
+  /** Tells apart the stores that have the same `place` on different servers, whatever address leads to them. */
+  identity?(): Promise<string | null>;
   /**
    * Writes the object whole and for good, or leaves the one that is there.
    * Of several writers at once, in one process or many, exactly one gets `written`.

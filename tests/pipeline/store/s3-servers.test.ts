@@ -90,3 +90,13 @@ it('resumes a listing after an error without gaps or repeats', async () => {
   expect(await Array.fromAsync(store.list('text/'), ({ key }) => key)).toEqual(keys);
   expect(failures).toBeGreaterThan(0);
 });
+
+it.each([
+  ['/storage/s3/', '/storage/s3/minutes/text/a'],
+  ['/minutes', '/minutes/text/a'],
+])('sends the requests for an endpoint with the path %s to %s', async (path, expected) => {
+  const { url, requests } = await startMock(() => ({}));
+  const service = { endpoint: new URL(url + path), accessKey: 'key', secretKey: 'secret', region: 'us-east-1' };
+  await (await openS3Store('s3://minutes', service, { create: false })).get('text/a');
+  expect(requests.at(-1)?.url.pathname).toBe(expected);
+});

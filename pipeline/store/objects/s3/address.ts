@@ -1,4 +1,5 @@
 // Parses `s3://bucket/prefix`.
+import type { S3Service } from '../../../config/services.ts';
 import { MinutebookError } from '../../../errors.ts';
 
 export interface S3Address {
@@ -25,4 +26,13 @@ export function s3AddressOf(address: string): S3Address {
   if (!bucketName.test(bucket) || !parts.every((part) => prefixPart.test(part)))
     throw new MinutebookError('bad_args', `${JSON.stringify(address)} is not an address like s3://bucket/prefix.`);
   return { bucket, prefix: parts.map((part) => `${part}/`).join('') };
+}
+
+/** Some providers show an endpoint that ends with the bucket. Requests add the bucket themselves, so it is removed. */
+export function withoutBucket(service: S3Service, ...addresses: readonly string[]): S3Service {
+  const endpoint = new URL(service.endpoint);
+  const names = endpoint.pathname.split('/').filter(Boolean);
+  if (addresses.some((address) => `${address}/`.startsWith(`${scheme}${names.at(-1)}/`))) names.pop();
+  endpoint.pathname = names.join('/');
+  return { ...service, endpoint };
 }

@@ -49,7 +49,7 @@ export async function bucketExists(requests: S3Requests, bucket: string, prefix:
   }
 }
 
-/** The result of a request for an object, or null if there is no such object. */
+/** The result of a request for an object, or null if S3 says that it is missing. A proxy's own 404 is an error. */
 export async function unlessMissing<Result>(
   requests: S3Requests,
   bucket: string,
@@ -60,20 +60,9 @@ export async function unlessMissing<Result>(
     return await request;
   } catch (error) {
     const code = errnoOf(error);
-    if (code === 'NoSuchKey' || code === 'NotFound') return null;
+    if (code === 'NoSuchKey' || code === 'NoSuchVersion') return null;
     // Without permission to list the whole bucket, a missing object can give 403 instead of 404.
     if (code === 'AccessDenied' && (await listObjects(requests, bucket, key).next()).value?.key !== key) return null;
     throw error;
   }
-}
-
-/** Streams an object outside the store, or returns null if it is missing. */
-export function openObject(
-  requests: S3Requests,
-  bucket: string,
-  key: string,
-): Promise<AsyncIterable<Uint8Array> | null> {
-  return requests.attempt(`Reading s3://${bucket}/${key}`, () =>
-    unlessMissing(requests, bucket, key, requests.client.getObject(bucket, key)),
-  );
 }

@@ -1,13 +1,17 @@
 // Conditional writes, checksummed reads and ordered listings of a bucket.
+
 import { randomUUID } from 'node:crypto';
-import { IncomingMessage } from 'node:http';
+import type { IncomingHttpHeaders } from 'node:http';
+import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { MinutebookError } from '../../../errors.ts';
+import { errnoOf } from '../../../system-errors.ts';
 import { type Checksum, checkBytes, checkedPieces, checksumOfKey } from '../checked-pieces.ts';
 import { inHand, type Spooled, spool } from '../spool.ts';
 import type { Body, ByteRange, StoredObject } from '../store.ts';
 import type { S3Address } from './address.ts';
 import { listObjects, unlessMissing } from './bucket.ts';
+import { openObject, responseHeaders } from './download.ts';
 import { s3Limits } from './limits.ts';
 import type { S3Requests } from './requests.ts';
 
@@ -19,6 +23,8 @@ export interface S3Objects {
   get(key: string): Promise<Uint8Array | null>;
   open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
+  /** Identifies the write that made an object. A copy of the object has another stamp. Null if it is missing. */
+  stamp(key: string): Promise<string | null>;
   list(prefix: string): AsyncIterable<StoredObject>;
   delete(key: string): Promise<void>;
 }
@@ -44,19 +50,34 @@ const presentStatus = new Set([304, 409, 412]);
 /** AWS says this also when a rival gave up in the middle: then the object is not there, and another try may write it. */
 const conflictStatus = 409;
 
+/** XML is left out: a transcription is untrusted, and a browser would run the scripts in it. */
+const contentTypes: Readonly<Record<string, string>> = {
+  '.json': 'application/json',
+  '.ndjson': 'application/x-ndjson',
+  '.txt': 'text/plain; charset=utf-8',
+  '.pdf': 'application/pdf',
+  '.gz': 'application/gzip',
+};
+
+/** A numbered piece of a run log has the type of the log. */
+const contentTypeOf = (key: string): string =>
+  contentTypes[path.posix.extname(key.replace(/\/\d{5}$/, ''))] ?? 'application/octet-stream';
+
 /** The objects of one bucket below one prefix. */
 export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address): S3Objects {
   const { client, attempt } = requests;
   const lookUp = <Result>(key: string, request: (name: string) => Promise<Result>): Promise<Result | null> =>
     unlessMissing(requests, bucket, prefix + key, request(prefix + key));
   const head = async (key: string): Promise<IncomingHead | null> => {
-    const found = await lookUp(key, (name) => client.statObject(bucket, name));
-    return found && { size: found.size, sha256: found.metaData.sha256 ?? null, write: found.metaData.write ?? null };
+    const found = await lookUp(key, (name) => client.statObject(bucket, name).catch(nullIfNotFound));
+    if (found === null) return null;
+    const { sha256 = null, write = null } = found.metaData;
+    return { size: found.size, sha256, write, time: found.lastModified.getTime() };
   };
   // The one internal method of minio in use. `putObject` buffers up to 64 MB, and above that starts a multipart upload,
   // whose completion carries no condition.
   const send = async (key: string, body: Spooled, condition: Record<string, string>): Promise<Sent> => {
-    const headers = { ...condition, ...headersOf(body) };
+    const headers = { ...condition, ...headersOf(body), 'Content-Type': contentTypeOf(key) };
     const signed = client.enableSHA256 ? body.sha256 : '';
     const accepted = [200, ...presentStatus];
     const request = { method: 'PUT', bucketName: bucket, objectName: prefix + key, headers };
@@ -77,8 +98,6 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
     return 'written';
   };
   const fetch = (key: string): Promise<Readable | null> => lookUp(key, (name) => client.getObject(bucket, name));
-  const fetchRange = (key: string, { start, end }: ByteRange): Promise<Readable | null> =>
-    lookUp(key, (name) => client.getPartialObject(bucket, name, start, end - start + 1));
   return {
     async putIfAbsent(key, body) {
       const what = `Writing ${key}`;
@@ -93,13 +112,17 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
     },
     get: (key) => attempt(`Reading ${key}`, async () => gathered(await fetch(key), key)),
     async open(key, range) {
-      if (range) return attempt(`Reading ${key}`, () => fetchRange(key, range));
-      const response = await attempt(`Reading ${key}`, () => fetch(key));
-      return response && piecesOf(response, key);
+      const download = await openObject(requests, bucket, prefix + key, { range });
+      const checksum = download && !range && checksumOf(download.headers, key);
+      return checksum ? checkedPieces(download, checksum, key) : download;
     },
     async stat(key) {
       const found = await attempt(`Looking up ${key}`, () => head(key));
       return found && { key, size: found.size };
+    },
+    async stamp(key) {
+      const found = await attempt(`Looking up ${key}`, () => head(key));
+      return found && `${found.write} ${found.time}`;
     },
     async *list(wanted) {
       for await (const { key, size } of listObjects(requests, bucket, prefix + wanted))
@@ -126,6 +149,7 @@ interface IncomingHead {
   readonly size: number;
   readonly sha256: string | null;
   readonly write: string | null;
+  readonly time: number;
 }
 
 /** The server compares the bytes it gets with both digests, so half an object can never get its name. */
@@ -147,9 +171,8 @@ async function demandArrived(head: IncomingHead | null, body: Spooled, key: stri
 }
 
 /** From the key, the object's metadata or its ETag. Null for a copy by another program whose ETag is not an MD5. */
-function checksumOf(response: Readable, key: string): Checksum | null {
-  if (!(response instanceof IncomingMessage)) throw new TypeError('The S3 client returned no response headers.');
-  const { [digestHeader]: digest, 'x-amz-server-side-encryption': encryption, etag = '' } = response.headers;
+function checksumOf(headers: IncomingHttpHeaders, key: string): Checksum | null {
+  const { [digestHeader]: digest, 'x-amz-server-side-encryption': encryption, etag = '' } = headers;
   const own = checksumOfKey(key) ?? (typeof digest === 'string' ? { algorithm: 'sha256', digest } : null);
   // With KMS encryption, the ETag looks like an MD5 but is not one.
   if (own !== null || String(encryption).startsWith('aws:kms')) return own;
@@ -159,19 +182,15 @@ function checksumOf(response: Readable, key: string): Checksum | null {
 
 async function gathered(response: Readable | null, key: string): Promise<Uint8Array | null> {
   if (response === null) return null;
-  const checksum = checksumOf(response, key);
+  const checksum = checksumOf(responseHeaders(response), key);
   const pieces: Uint8Array[] = [];
   for await (const piece of response) pieces.push(piece);
   const bytes = new Uint8Array(Buffer.concat(pieces));
   return checksum === null ? bytes : checkBytes(bytes, checksum, key);
 }
 
-async function* piecesOf(response: Readable, key: string): AsyncIterable<Uint8Array> {
-  try {
-    const checksum = checksumOf(response, key);
-    yield* checksum === null ? response : checkedPieces(response, checksum, key);
-  } catch (error) {
-    if (error instanceof MinutebookError) throw error;
-    throw new MinutebookError('store_unavailable', `Reading ${key} broke off.`, { cause: error });
-  }
+/** The response to HEAD has no body that could name the error. */
+function nullIfNotFound(error: unknown): null {
+  if (errnoOf(error) === 'NotFound') return null;
+  throw error;
 }

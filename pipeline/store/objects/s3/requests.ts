@@ -47,7 +47,7 @@ export interface RequestPolicy {
 export function openRequests(service: S3Service, policy: RequestPolicy = s3Limits): S3Requests {
   const { endpoint, region, ...credentials } = service;
   const secure = endpoint.protocol === 'https:';
-  const client = new Client({
+  const client = new PrefixedClient({
     endPoint: endpoint.hostname.replace(/^\[(.{2,45})\]$/, '$1'),
     ...(endpoint.port === '' ? {} : { port: Number(endpoint.port) }),
     useSSL: secure,
@@ -58,13 +58,31 @@ export function openRequests(service: S3Service, policy: RequestPolicy = s3Limit
     // The client's own retries would send a stream a second time that is read to its end, and write to the console.
     retryOptions: { disableRetry: true },
   });
-  return { client, attempt: (what, request) => attempt(what, request, policy) };
+  client.basePath = endpoint.pathname.replace(/\/$/, '');
+  const attempt: S3Requests['attempt'] = (what, request) =>
+    pRetry(() => request(), { ...policy.retry, shouldRetry: ({ error }) => !isFinal(error) }).catch(
+      (error: unknown) => {
+        throw faultOf(error, what + pathNote(service));
+      },
+    );
+  return { client, attempt };
 }
 
-function attempt<Result>(what: string, request: () => Promise<Result>, { retry }: RequestPolicy): Promise<Result> {
-  return pRetry(() => request(), { ...retry, shouldRetry: ({ error }) => !isFinal(error) }).catch((error: unknown) => {
-    throw faultOf(error, what);
-  });
+/** minio has no option for an endpoint with a path. It signs requests and URLs after this method. */
+class PrefixedClient extends Client {
+  basePath = '';
+
+  protected override getRequestOptions(
+    request: Parameters<Client['getRequestOptions']>[0],
+  ): ReturnType<Client['getRequestOptions']> {
+    const options = super.getRequestOptions(request);
+    return { ...options, path: this.basePath + options.path };
+  }
+}
+
+/** For messages, because a wrong path looks like a missing bucket or a wrong secret. */
+export function pathNote({ endpoint: { pathname } }: S3Service): string {
+  return pathname === '/' ? '' : ` under the S3 endpoint's path ${pathname}`;
 }
 
 /** Errors that another try would meet again. All else is the network or a server in trouble. */

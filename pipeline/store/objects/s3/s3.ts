@@ -2,24 +2,25 @@
 
 import type { S3Service } from '../../../config/services.ts';
 import { MinutebookError } from '../../../errors.ts';
-import { errnoOf, noConditionalWrites } from '../../../system-errors.ts';
+import { errnoOf, ignoreReadOnly, noConditionalWrites } from '../../../system-errors.ts';
 import { checkKey } from '../keys.ts';
 import type { Store } from '../store.ts';
-import { type S3Address, s3AddressOf } from './address.ts';
+import { type S3Address, s3AddressOf, withoutBucket } from './address.ts';
 import { bucketExists } from './bucket.ts';
 import { isLogKey, openLogs } from './log.ts';
 import { openObjects, probeKey, type S3Objects } from './objects.ts';
-import { openRequests, type S3Requests } from './requests.ts';
+import { openRequests, pathNote, type S3Requests } from './requests.ts';
 
 /**
  * Opens the store at `s3://bucket/prefix`, making the bucket if `create` says so.
  *
  * Throws `bad_args` when there is no such bucket, `store_unavailable` when the server cannot be reached or refuses.
  */
-export async function openS3Store(address: string, service: S3Service, options: { create: boolean }): Promise<Store> {
+export async function openS3Store(address: string, given: S3Service, options: { create: boolean }): Promise<Store> {
   const { bucket, prefix } = s3AddressOf(address);
+  const service = withoutBucket(given, address);
   const requests = openRequests(service);
-  await makeBucket(requests, { bucket, prefix }, service.region, options.create);
+  await makeBucket(requests, { bucket, prefix }, service, options.create);
   const objects = openObjects(requests, { bucket, prefix });
   let probe: Promise<void> | null = null;
   /** Runs before the first write, so reading works on any server. */
@@ -42,6 +43,10 @@ export async function openS3Store(address: string, service: S3Service, options: 
   };
   return {
     place: `s3://${bucket}/${prefix}`.replace(/\/$/, ''),
+    async identity() {
+      if ((await objects.stamp(probeKey)) === null) await probeOnce().catch(ignoreReadOnly);
+      return objects.stamp(probeKey);
+    },
     async putIfAbsent(key, body) {
       checkKey(key);
       await probeOnce();
@@ -64,15 +69,18 @@ export async function openS3Store(address: string, service: S3Service, options: 
 async function makeBucket(
   requests: S3Requests,
   { bucket, prefix }: S3Address,
-  region: string,
+  service: S3Service,
   create: boolean,
 ): Promise<void> {
   const exists = (): Promise<boolean> => bucketExists(requests, bucket, `${prefix}format/`);
   if (await exists()) return;
   if (!create)
-    throw new MinutebookError('bad_args', `There is no bucket ${bucket}. \`minutebook import\` creates one.`);
+    throw new MinutebookError(
+      'bad_args',
+      `There is no bucket ${bucket}${pathNote(service)}. \`minutebook import\` creates one.`,
+    );
   try {
-    await requests.attempt(`Creating the bucket ${bucket}`, () => requests.client.makeBucket(bucket, region));
+    await requests.attempt(`Creating the bucket ${bucket}`, () => requests.client.makeBucket(bucket, service.region));
   } catch (error) {
     // Another process may have created it first.
     if (!(await exists())) throw error;
