@@ -27,8 +27,10 @@ import { readInputs } from './store/edits/repository.ts';
 /** From a stored PDF to its pages, each with a judgement of its text layer. */
 export const reading = startWith(read).to(judge);
 
+const recognition = startWith(withCorrectedLines(ocr));
+
 /** From a stored PDF to its pages, with OCR where they need it. */
-export const pageReading = reading.to(withCorrectedLines(ocr));
+export const pageReading = reading.join(recognition);
 
 const laidOut = reusedForUpdates(pageReading.to(layout), async ({ sha256 }, { store }) =>
   transcriptionKey(await readInputs(store, sha256)),
@@ -48,6 +50,9 @@ export const factExtraction = pageReading.to(layout).join(facts);
 
 /** From a stored PDF to the record and canonical text of each meeting. */
 export const extraction = laidOut.to(split).join(eachMeeting(meeting));
+
+/** The part of `extraction` that follows `reading`. */
+export const afterReading = recognition.to(layout).to(split).join(eachMeeting(meeting));
 
 /** From a file to its stored records. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -15,7 +15,7 @@ const policy =
 
 export interface BoardAddress {
   readonly redis: URL;
-  /** `store.place`. */
+  /** From `queuePlaceOf`. */
   readonly place: string;
   readonly version: string;
 }

@@ -8,6 +8,7 @@ import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type ImportBucket, openImportBucket } from '../../pipeline/intake/import-bucket.ts';
 import { openIntake } from '../../pipeline/intake/intake.ts';
+import { queuePlaceOf } from '../../pipeline/queue/jobs.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { errnoOf } from '../../pipeline/system-errors.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
@@ -98,7 +99,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     limits,
     closing: closing.signal,
   };
-  const board = redis === null ? null : { redis, place: store.place, version };
+  const board = redis === null ? null : { redis, place: await queuePlaceOf(store), version };
   const app: App = await buildServer({
     context,
     board,

@@ -1,7 +1,7 @@
 // Coordinates the nodes of a cluster that use the language model: one request rate, and one node on the stored jobs.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { prefixOf } from '../../pipeline/queue/jobs.ts';
+import { prefixOf, queuePlaceOf } from '../../pipeline/queue/jobs.ts';
 import { connectRedis, queueAnswer } from '../../pipeline/queue/redis.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 
@@ -19,11 +19,14 @@ const turnInterval = 50;
 /** Losing the lock cancels paid requests, so it outlasts a busy event loop and a failover. */
 const lockMilliseconds = 60_000;
 
-export function openCoordination(url: URL, { place }: Store): Coordination {
+export function openCoordination(url: URL, store: Store): Coordination {
   const redis = connectRedis(url, { patient: false });
-  const [prefix, token] = [prefixOf(place, 'assist-1'), randomUUID()];
-  const take = (name: string, milliseconds: number): Promise<string | null> =>
-    queueAnswer(redis, 'Taking turns', () => redis.set(`${prefix}:${name}`, token, 'PX', milliseconds, 'NX'));
+  const token = randomUUID();
+  let prefix: string | undefined;
+  const take = async (name: string, milliseconds: number): Promise<string | null> => {
+    prefix ??= prefixOf(await queuePlaceOf(store), 'assist-1');
+    return queueAnswer(redis, 'Taking turns', () => redis.set(`${prefix}:${name}`, token, 'PX', milliseconds, 'NX'));
+  };
   const expire = (milliseconds: number): Promise<unknown> =>
     redis.eval(expireIfOwn, 1, `${prefix}:lock`, token, milliseconds).catch(() => 'unknown');
   return {

@@ -9,7 +9,7 @@ import { readLimits } from '../limits.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import { addProfiles } from '../profiles/repository.ts';
 import { type JobQueue, openRedisQueue } from '../queue/job-queue.ts';
-import type { Priority, QueueName } from '../queue/jobs.ts';
+import { type Priority, type QueueName, queuePlaceOf } from '../queue/jobs.ts';
 import { type LocalWorkers, openLocalQueue } from '../queue/local-queue.ts';
 import { demandFitRedis } from '../queue/redis.ts';
 import type { WatchEvent } from '../queue/watch.ts';
@@ -108,7 +108,7 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
   };
   const queue =
     options.queue instanceof URL
-      ? openRedisQueue({ redis: options.queue, place: store.place, version: build.version }, emit)
+      ? openRedisQueue({ redis: options.queue, place: await queuePlaceOf(store), version: build.version }, emit)
       : await openLocalQueue({ ...options.queue, store, build, configuration, log: logs.of(undefined), emit });
   const intake: Intake = {
     build,

@@ -18,6 +18,7 @@ import {
   jobData,
   prefixOf,
   type QueueName,
+  reportsOf,
   stalledReason,
   taskOf,
 } from './jobs.ts';
@@ -30,6 +31,8 @@ import { describeRedisError, isReplyError } from './redis-errors.ts';
 export interface ConsumerOptions {
   readonly redis: URL;
   readonly store: Store;
+  /** From `queuePlaceOf`. */
+  readonly place: string;
   readonly build: Build;
   /** The queues that are served here. */
   readonly stages: readonly QueueName[];
@@ -82,13 +85,13 @@ export function openConsumer(options: ConsumerOptions): Consumer {
 }
 
 function openWorker(queue: QueueName, connection: Redis, context: ConsumerContext): Worker<JobData, JobResult> {
-  const { store, build, pool } = context;
+  const { place, build, pool } = context;
   const worker = new BackoffWorker<JobData, JobResult>(
     queue,
     (job, token, signal) => processJob(queue, job, token, signal, context),
     {
       connection,
-      prefix: prefixOf(store.place, build.version),
+      prefix: prefixOf(place, build.version),
       concurrency: pool.size,
       lockDuration: queueLimits.lockMilliseconds,
       stalledInterval: queueLimits.stalledMilliseconds,
@@ -126,7 +129,7 @@ async function processJob(
   context: ConsumerContext,
 ): Promise<JobResult> {
   const data = jobData.parse(job.data);
-  const task = taskOf(queue, data);
+  const task = taskOf(queue, data, context.stages.includes('extract') && context.stages.includes('emit'));
   const signals = [context.closing, ...(lost === undefined ? [] : [lost])];
   const result = await settleCrash(task, await context.pool.run(task, AbortSignal.any(signals)), job, context);
   if (result.status === 'stopped') return requeue(job, token, result, context);
@@ -135,7 +138,8 @@ async function processJob(
     throw new UnrecoverableError(result.fault?.code ?? 'internal');
   }
   await advance(queue, data, result, context);
-  context.onEvent({ kind: 'done', queue, data, result });
+  for (const report of reportsOf(queue, result, result.summary !== null))
+    context.onEvent({ kind: 'done', data, ...report });
   const { id, batch } = data;
   const pages = result.summary?.pages ?? null;
   return { id, batch, status: result.status, pages, passages: [...result.passages] };
@@ -177,9 +181,9 @@ async function requeue(
 /** Queues the next stage of a document, or logs that it is finished. */
 async function advance(queue: QueueName, data: JobData, result: Result, context: ConsumerContext): Promise<void> {
   const next: JobData = { ...data, passages: [...data.passages, ...result.passages] };
-  if (queue === 'read') await context.queues.addWithPages(next, rangesOf(result.ocrPages ?? []));
+  if (result.summary !== null) logDone(next, { ...result, passages: next.passages }, context);
+  else if (queue === 'read') await context.queues.addWithPages(next, rangesOf(result.ocrPages ?? []));
   else if (queue === 'extract') await context.queues.add('emit', [next]);
-  else if (queue === 'emit') logDone(next, { ...result, passages: next.passages }, context);
 }
 
 function rangesOf(pages: readonly number[]): number[][] {

@@ -1,10 +1,12 @@
 // Documents into jobs and back: names, numbers and what a job carries. What is worked on stays in the store.
+
 import { createHash } from 'node:crypto';
 import type { JobsOptions } from 'bullmq';
 import * as z from 'zod';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
 import { isTransient } from '../faults.ts';
-import type { Part, Task } from '../workers/result.ts';
+import type { Store } from '../store/objects/store.ts';
+import type { Part, Passage, Task } from '../workers/result.ts';
 import { queueLimits } from './limits.ts';
 
 /** The queues, in the order in which a document passes them. */
@@ -48,6 +50,24 @@ export const jobResult = z.strictObject({
 });
 export type JobResult = z.infer<typeof jobResult>;
 
+/**
+ * What to report for a job. A `read` job that has finished its document also counts for the queues that it skipped,
+ * so that logs and watchers see the same events for every document. The last of them has the stage times.
+ */
+export function reportsOf<Outcome extends { readonly passages: readonly Passage[] }>(
+  queue: QueueName,
+  result: Outcome,
+  isFinished: boolean,
+): { queue: QueueName; result: Outcome }[] {
+  if (queue !== 'read' || !isFinished) return [{ queue, result }];
+  const untimed = { ...result, passages: [] };
+  return [
+    { queue, result: untimed },
+    { queue: 'extract', result: untimed },
+    { queue: 'emit', result },
+  ];
+}
+
 /** One document and version is one job in each queue, however often it is added. */
 export function jobIdOf(id: string, version: string): string {
   return `d-${id}-${version}`;
@@ -61,8 +81,11 @@ export function pagesJobIdOf(id: string, version: string, pages: readonly number
 /**
  * What a worker is to do for a job. The bytes are fetched from the store when they are needed.
  */
-export function taskOf(queue: QueueName, { id, name, size, attemptsBefore, pages }: JobData): Task {
-  const part: Part = queue === 'ocr' ? { kind: 'ocr', pages: pages ?? [] } : { kind: queue };
+export function taskOf(queue: QueueName, { id, name, size, attemptsBefore, pages }: JobData, mayFinish = false): Task {
+  const part: Part =
+    queue === 'ocr'
+      ? { kind: 'ocr', pages: pages ?? [] }
+      : { kind: queue, ...(queue === 'read' && mayFinish && { mayFinish }) };
   return { original: { path: '', name, sha256: id, size, stored: true }, attemptsBefore, deliver: false, part };
 }
 
@@ -95,6 +118,12 @@ export const stalledReason = 'job stalled more than allowable limit';
 export function documentErrorIn(reason: string | undefined): ErrorCode | null {
   const code = reason === stalledReason ? 'internal' : errorCode.safeParse(reason).data;
   return code === undefined || isTransient(code) ? null : code;
+}
+
+/** Names a store in Redis, which stores on several S3 servers may share. */
+export async function queuePlaceOf(store: Store): Promise<string> {
+  const identity = await store.identity?.();
+  return identity ? `${store.place} ${identity}` : store.place;
 }
 
 /** What the keys of a queue begin with: stores and versions of the pipeline share a server without meeting. */

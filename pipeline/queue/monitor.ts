@@ -6,7 +6,7 @@ import { openWatch, type Watch, type WatchEvent } from './watch.ts';
 
 export interface MonitorAddress {
   readonly redis: URL;
-  /** `store.place`. */
+  /** From `queuePlaceOf`. */
   readonly place: string;
   /** Jobs of other pipeline versions are ignored: after an upgrade, no worker will take them. */
   readonly pipelineVersion: string;

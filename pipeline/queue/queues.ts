@@ -35,7 +35,7 @@ export interface Queues {
 
 export interface QueuesOptions {
   readonly redis: URL;
-  /** `store.place`. */
+  /** From `queuePlaceOf`. */
   readonly place: string;
   readonly version: string;
   /** Waits through an outage of the server instead of failing. */

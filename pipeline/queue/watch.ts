@@ -2,7 +2,15 @@
 import * as z from 'zod';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import { openEventStreams, type StreamEvent } from './event-streams.ts';
-import { documentErrorIn, eventsKeyOf, type JobResult, jobResult, type QueueName, queueNames } from './jobs.ts';
+import {
+  documentErrorIn,
+  eventsKeyOf,
+  type JobResult,
+  jobResult,
+  type QueueName,
+  queueNames,
+  reportsOf,
+} from './jobs.ts';
 
 export type WatchEvent =
   /** A part of the way is done; in the queue `emit` it was the last. */
@@ -17,7 +25,7 @@ export interface Watch {
 
 export interface WatchAddress {
   readonly redis: URL;
-  /** `store.place`. */
+  /** From `queuePlaceOf`. */
   readonly place: string;
   readonly version: string;
 }
@@ -41,7 +49,10 @@ export function openWatch({ redis, place, version }: WatchAddress, listener: (ev
   return openEventStreams(redis, [...queueAt.keys()], (key, event) => {
     const queue = queueAt.get(key);
     const word = queue === undefined ? null : wordOf(queue, event);
-    if (word !== null) listener(word);
+    if (word?.kind === 'failed') listener(word);
+    else if (word)
+      for (const report of reportsOf(word.queue, word.result, word.result.pages !== null))
+        listener({ kind: 'done', ...report });
   });
 }
 

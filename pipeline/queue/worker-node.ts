@@ -8,7 +8,7 @@ import { openRunLog } from '../store/records/run-log.ts';
 import { checkModelFiles } from '../tagger/model-files.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import { type ConsumerEvent, openConsumer } from './consumer.ts';
-import type { QueueName } from './jobs.ts';
+import { type QueueName, queuePlaceOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
 import { openQueues } from './queues.ts';
 import { demandFitRedis } from './redis.ts';
@@ -38,14 +38,15 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   checkModelFiles();
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: true });
+  const place = await queuePlaceOf(store);
   const build = buildWith(configuration);
   const log = openRunLog(store);
   log.write({ event: 'started', command: 'work', version: build.version, jobs, documents: 0 });
-  const queues = openQueues({ redis, place: store.place, version: build.version, patient: true });
+  const queues = openQueues({ redis, place, version: build.version, patient: true });
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
   const settings = { store: options.store, configuration, ocrProcesses };
   const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
-  const consumer = openConsumer({ redis, store, build, stages, pool, queues, log, onEvent });
+  const consumer = openConsumer({ redis, store, place, build, stages, pool, queues, log, onEvent });
   const heartbeat = periodically(queueLimits.heartbeatMilliseconds, onEvent, queues.heartbeat.send);
   const sweeping = periodically(queueLimits.sweepLookMilliseconds, onEvent, async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;

@@ -4,11 +4,13 @@ import * as z from 'zod';
 import { suggestionsOf } from '../../extractors/explain/suggestions.ts';
 import type { Suggestion } from '../../schemas/edits/correction.ts';
 import { minutesRecord } from '../../schemas/record.ts';
+import { mayBeVolume } from '../config/worker-limits.ts';
 import { type Fault, faultOf, isTransient } from '../faults.ts';
-import { extraction, pipeline, reading } from '../pipeline.ts';
+import { afterReading, extraction, pipeline, reading } from '../pipeline.ts';
 import { currentProfiles } from '../profiles/repository.ts';
-import { type Extracted, emit } from '../stages/emit.ts';
+import { type Emitted, type Extracted, emit } from '../stages/emit.ts';
 import { ocrAndCache, pagesNeedingOcr } from '../stages/ocr.ts';
+import { isWhole } from '../stages/read.ts';
 import type { Context } from '../stages/stage.ts';
 import { readCache } from '../store/objects/cache.ts';
 import { keys } from '../store/objects/keys.ts';
@@ -55,7 +57,7 @@ async function warmUp(original: Original, context: Context, enter: Enter): Promi
 /** Runs one part. Never rejects: whatever happens is in the result. */
 export function processPart(task: Task, part: Part, context: Omit<Context, 'note'>): Promise<Result> {
   return runTask(task, context, (original, shared, enter) => {
-    if (part.kind === 'read') return readPart(original, shared, enter);
+    if (part.kind === 'read') return readPart(task, original, shared, enter);
     if (part.kind === 'ocr') return ocrPart(original, part.pages, shared, enter);
     if (part.kind === 'extract') return extractPart(original, shared, enter);
     return emitPart(task, original, shared, enter);
@@ -63,10 +65,17 @@ export function processPart(task: Task, part: Part, context: Omit<Context, 'note
 }
 
 /** Reads and caches the pages, and reports which of them need OCR. */
-async function readPart(original: Original, context: Context, enter: Enter): Promise<Success> {
-  const { content } = await reading.run(original, context, enter);
-  await stagePages(original, content.document, context);
-  return { ...partDone, ocrPages: pagesNeedingOcr(content, context.configuration) };
+async function readPart(task: Task, original: Original, context: Context, enter: Enter): Promise<Success> {
+  const read = await reading.run(original, context, enter);
+  const { document } = read.content;
+  const ocrPages = pagesNeedingOcr(read.content, context.configuration);
+  const mayFinish = task.part?.kind === 'read' && task.part.mayFinish && !mayBeVolume(original.size);
+  if (mayFinish && ocrPages.length === 0 && isWhole(document)) {
+    const emitted = await afterReading.to(emit).run(read, context, enter);
+    if (!(await isStale(task, emitted, context))) return delivered(task, emitted, context);
+  }
+  await stagePages(original, document, context);
+  return { ...partDone, ocrPages };
 }
 
 async function ocrPart(original: Original, pages: readonly number[], shared: Context, enter: Enter): Promise<Success> {
@@ -112,10 +121,20 @@ async function emitPart(task: Task, original: Original, context: Context, enter:
   enter('emit');
   const emitted = await emit.run(carried, context);
   await store.delete(key);
-  // A request with another profile may have arrived since the extraction. The queue drops it as a duplicate of this job.
-  const mayBeStale =
-    (content !== null && (await currentProfiles(store)).revision > 0) || (await hasNewInputs(task, emitted, context));
-  if (mayBeStale && !(await finishedRecord(store, original.sha256, build.version)))
+  if (await isStale(task, emitted, context, { checkProfiles: content !== null }))
     return emitPart(task, original, context, enter);
   return delivered(task, emitted, context);
+}
+
+/** A request with another profile or input may have arrived meanwhile. The queue drops it as a duplicate of this job. */
+async function isStale(
+  task: Task,
+  emitted: Emitted,
+  context: Context,
+  { checkProfiles } = { checkProfiles: true },
+): Promise<boolean> {
+  const { store, build } = context;
+  const mayBeStale =
+    (checkProfiles && (await currentProfiles(store)).revision > 0) || (await hasNewInputs(task, emitted, context));
+  return mayBeStale && !(await finishedRecord(store, task.original.sha256, build.version));
 }

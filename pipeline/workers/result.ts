@@ -22,7 +22,9 @@ export interface Task extends DocumentOptions {
 
 /** The stages that one cluster job runs. Their output is stored for the next job. */
 export type Part =
-  | { readonly kind: 'read' | 'extract' | 'emit' }
+  /** With `mayFinish`, a short document that needs no OCR passes all stages in this job, and its result has a summary. */
+  | { readonly kind: 'read'; readonly mayFinish?: boolean }
+  | { readonly kind: 'extract' | 'emit' }
   /** Runs OCR on these page numbers. */
   | { readonly kind: 'ocr'; readonly pages: readonly number[] };
 

@@ -47,6 +47,15 @@ describe('the parts of the way', () => {
     expect(await rooms(parts)).toEqual(await rooms(whole));
   });
 
+  it('are one job for a short document, if the worker may finish it', async () => {
+    const [short, whole] = [await storeWithOriginal(), await storeWithOriginal()];
+    const part = { kind: 'read', mayFinish: true } as const;
+    expect(await processPart({ ...task, part }, part, contextOf(short))).toMatchObject({ summary: { pages: 1 } });
+    await processDocument(task, pipeline, contextOf(whole));
+    expect(await textAt(short, keys.record(id, version))).toBe(await textAt(whole, keys.record(id, version)));
+    expect(await rooms(short)).toEqual(await rooms(whole));
+  });
+
   it('hand on what was read of a document of which a page failed, which is not kept', async () => {
     const store = await storeWithOriginal();
     const [page] = sampleDocument(text).pages;

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
+import { queuePlaceOf } from '../../../../pipeline/queue/jobs.ts';
 import { openQueues } from '../../../../pipeline/queue/queues.ts';
 import { demandFitRedis } from '../../../../pipeline/queue/redis.ts';
 import { sweep } from '../../../../pipeline/queue/sweep.ts';
@@ -33,7 +34,7 @@ async function sweepStore(options: OcrOptions & { readonly store: string }, comm
   await demandFitRedis(redis);
   const store = await openStore(options.store, { create: false });
   const build = buildWith(configurationOf(options));
-  const queues = openQueues({ redis, place: store.place, version: build.version, patient: false });
+  const queues = openQueues({ redis, place: await queuePlaceOf(store), version: build.version, patient: false });
   try {
     const swept = await sweep(store, build, queues);
     const { originals, unfinished, queued } = swept;

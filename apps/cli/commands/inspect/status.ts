@@ -7,6 +7,7 @@ import { defaultConfiguration } from '../../../../pipeline/config/configuration.
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
 import { demandRedis } from '../../../../pipeline/config/services.ts';
 import { statusOfBatch } from '../../../../pipeline/intake/batch-status.ts';
+import { queuePlaceOf } from '../../../../pipeline/queue/jobs.ts';
 import { watchProgress } from '../../../../pipeline/queue/progress.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../../pipeline/store/objects/store.ts';
@@ -58,7 +59,7 @@ interface StatusOptions {
 async function watchQueue(store: Store, json: boolean): Promise<void> {
   const redis = await demandRedis();
   const { pipelineVersion } = buildWith(defaultConfiguration);
-  const watch = watchProgress({ redis, place: store.place, pipelineVersion });
+  const watch = watchProgress({ redis, place: await queuePlaceOf(store), pipelineVersion });
   try {
     await showPulse(
       async () => ({ ...(await watch.now()), modelJobs: await allJobs(store) }),
