@@ -1,4 +1,4 @@
-// Starts a private S3 server, MinIO or SeaweedFS, for a test.
+// Starts a private S3 server, MinIO, SeaweedFS or Versity, for a test.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -15,7 +15,7 @@ export interface S3Server extends Server {
   readonly folder: string;
 }
 
-export type S3Vendor = 'minio' | 'seaweedfs';
+export type S3Vendor = 'minio' | 'seaweedfs' | 'versity';
 
 const accessKey = 'tests-only';
 const secretKey = 'not-a-secret-of-anyone';
@@ -75,7 +75,17 @@ async function seaweedfs(port: number, folder: string): Promise<Program> {
   };
 }
 
-const programs = { minio, seaweedfs };
+/** With the options of compose.yaml. */
+async function versity(port: number, folder: string): Promise<Program> {
+  return {
+    file: requireProgram('versitygw'),
+    port,
+    args: ['--port', `127.0.0.1:${port}`, '--health', '/health', '--keep-alive', '--quiet', 'posix', folder],
+    env: { ROOT_ACCESS_KEY: accessKey, ROOT_SECRET_KEY: secretKey },
+  };
+}
+
+const programs = { minio, seaweedfs, versity };
 
 /** A server takes connections before it can do anything. */
 async function isReady(service: S3Service): Promise<void> {

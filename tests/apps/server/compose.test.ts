@@ -83,6 +83,11 @@ describe('compose.yaml', () => {
     expect(compose.networks.inside).toEqual({ internal: true });
   });
 
+  it('uses the version of the S3 server that the tests run', () => {
+    const tested = /^version=(.+)$/m.exec(read('.ci/versity'))?.[1];
+    expect(compose.services.s3?.image).toBe(`ghcr.io/versity/versitygw:${tested}`);
+  });
+
   it('starts Valkey through the entrypoint that drops root', () => {
     expect(compose.services.redis?.command.at(-1)).toMatch(/^exec docker-entrypoint\.sh valkey-server /);
   });

@@ -5,6 +5,7 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
+import { probeConcurrentWrites } from '../../../pipeline/store/objects/probe.ts';
 import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
 import { openS3Store } from '../../../pipeline/store/objects/s3/s3.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -15,7 +16,7 @@ const id = 'a'.repeat(64);
 const record = `records/${id}/1.json`;
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
+describe.each<S3Vendor>(['minio', 'seaweedfs', 'versity'])('S3 on %s', (vendor) => {
   let server: S3Server;
   let opened = 0;
   const open = (): Promise<Store> => {
@@ -81,6 +82,30 @@ describe.each<S3Vendor>(['minio', 'seaweedfs'])('S3 on %s', (vendor) => {
     await client.putObject('minutes', `test-${opened}/${record}`, Buffer.from('{}'));
     expect(Buffer.from((await store.get(record)) ?? []).toString()).toBe('{}');
   });
+
+  it('stores objects with their content types', async () => {
+    const store = await open();
+    const { client } = openRequests(server.service);
+    const types = await Array.fromAsync([record, `text/${id}/1.txt`, `originals/${id}.pdf`], async (key) => {
+      await store.putIfAbsent(key, bytes('{}'));
+      return (await client.statObject('minutes', `test-${opened}/${key}`)).metaData['content-type'];
+    });
+    expect(types).toEqual(['application/json', 'text/plain; charset=utf-8', 'application/pdf']);
+  });
+
+  it('keeps its identity when it is opened again', async () => {
+    const [store, other] = [await open(), await open()];
+    const identity = await store.identity?.();
+    expect(await (await openS3Store(store.place, server.service, { create: true })).identity?.()).toBe(identity);
+    expect(await other.identity?.()).not.toBe(identity);
+  });
+
+  // Its conditional writes could race up to version 1.7.
+  if (vendor === 'versity')
+    it('lets only one of several writers win, in every round', async () => {
+      const store = await open();
+      for (let round = 0; round < 20; round++) await expect(probeConcurrentWrites(store)).resolves.toBeUndefined();
+    });
 
   it('lists more than one page of objects, in order', async () => {
     const store = await open();
