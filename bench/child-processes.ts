@@ -17,7 +17,8 @@ export function childCpuSeconds(): number {
   return processorSeconds(treeOf(process.pid)) - (user + system) / 1e6;
 }
 
-function treeOf(pid: number): number[] {
+/** A process and all its descendants. */
+export function treeOf(pid: number): number[] {
   return [pid, ...childrenOf(pid).flatMap(treeOf)];
 }
 
