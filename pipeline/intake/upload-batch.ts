@@ -125,8 +125,10 @@ export class UploadBatch {
     await this.metadata.reopen(upload);
     const { aid } = this.metadata;
     aid?.match(this.#accepted);
-    for (const file of this.#accepted)
-      if (await supplyAtIntake(store, aid, file, file.id)) await rebuildExtracted(store, rebuilder, file.id);
+    // All restrictions are stored first, so that a failed rebuild loses none.
+    const changed = new Set<string>();
+    for (const file of this.#accepted) if (await supplyAtIntake(store, aid, file, file.id)) changed.add(file.id);
+    for (const id of changed) await rebuildExtracted(store, rebuilder, id);
   }
 
   async #supplyTranscriptions(): Promise<void> {
