@@ -26,6 +26,7 @@ describe('outside pipeline/store/records', () => {
       'apps/cli/corrections/reports.ts',
       'apps/cli/masks/inheritance.ts',
       'apps/server/model/remembered.ts',
+      'apps/server/pending-notifications.ts',
       'apps/server/publishing/settings.ts',
       'apps/server/routes/documents.ts',
       'assist/reading/repository.ts',
@@ -49,6 +50,7 @@ describe('outside pipeline/store/records', () => {
       'pipeline/store/edits/recent.ts',
       'pipeline/store/edits/repository.ts',
       'pipeline/store/objects/cache.ts',
+      'pipeline/store/objects/probe.ts',
       'pipeline/store/originals/original.ts',
       'pipeline/store/originals/stored-path.ts',
     ]);
