@@ -92,8 +92,10 @@ function isRestated(one: Grant, other: Grant): boolean {
   // Equal rows of two tables are two payments.
   if (one.isApart && other.isApart && one.offset !== other.offset) return false;
   if (one.item.parent === other.item.id || other.item.parent === one.item.id) return true;
-  if (one.item !== other.item || one.decision === other.decision) return false;
+  if (one.decision === other.decision) return false;
+  // A reviewer may have counted a table that a decision in another item approves.
   if (one.offset !== null && one.offset === other.offset) return true;
+  if (one.item !== other.item) return false;
   if (one.isOperative !== other.isOperative || one.wording === other.wording) return true;
   return !(one.isVoted && other.isVoted) && restates(one.wording, other.wording, lexiconFor(one.item.language));
 }

@@ -47,7 +47,7 @@ export function amountsOf(
     for (const sum of sums) {
       const owners = neighbours.filter((_, i) => sharedLength([sum], claims[i] ?? []) > 0);
       const isInText = owners.length > 0;
-      if (!isInText && (totals.has(sum) || taken.has(sum.start))) continue;
+      if (taken.has(sum.start) || (!isInText && totals.has(sum))) continue;
       const nearest = isInText || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, sums, neighbours);
       // A refusal spends none of the sums in its report.
       if (nearest?.place.decision.outcome === 'rejected') continue;

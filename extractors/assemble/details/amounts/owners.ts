@@ -2,9 +2,10 @@
 import type { DecisionPart } from '../../../../schemas/record.ts';
 import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
 import { hull, sharedLength } from '../../../annotations/spans.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { memoised } from '../../../text/memoised.ts';
-import type { Span } from '../../../text/span.ts';
-import { type Place, passagesOf } from '../place.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
+import { type Place, paragraphsOf, passagesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import type { PrintedSum } from './sums.ts';
 
@@ -35,6 +36,20 @@ export const speaksOfPaying = memoised((reading: Reading): boolean => {
     namesPayments(reading) || ownSpans(reading).some((span) => hasCue(detailWords(lexicon).payments, folded, span))
   );
 });
+
+/** The tagger may take a table by itself for a decision: each line ends in a figure, and no word or vote approves it. */
+export function isBareTable({ place, marked, isAdded }: Reading): boolean {
+  const { decision, passages, segmented } = place;
+  if (marked || isAdded || decision.votes.length > 0 || decision.typed) return false;
+  const { outcomes } = decisionMatchers(segmented.lexicon);
+  return passages
+    .flatMap((span) => paragraphsOf(place, span))
+    .every(
+      (line) =>
+        /\d\P{L}{0,3}(?:\p{L}{2,3}\.?)?$/u.test(sliceOf(segmented.folded, line)) &&
+        !hasCue(outcomes, segmented.folded, line),
+    );
+}
 
 const spanOf = ({ place }: Reading): Span => hull(place.passages);
 

@@ -6,13 +6,12 @@
 //   Resolved to make the payments.
 import { sureKind } from '../../../../schemas/decision.ts';
 import { hull } from '../../../annotations/spans.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { mayCount } from './kinds.ts';
 import { chooseOffer, listsOffers } from './offer-tables.ts';
-import { namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
+import { isBareTable, namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
 import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
 import { wordingIn } from './wording.ts';
 
@@ -52,7 +51,7 @@ export function alignRows(sums: readonly Sum[], reading: Reading): void {
 
 /** Otherwise the decision only stands near the table, as one on a £50 voucher may. `stated` are its own sums. */
 function isAbout(table: readonly Sum[], stated: readonly Sum[], reading: Reading): boolean {
-  if (table.some(({ isOwn }) => isOwn)) return table[0]?.head === undefined || statesApproval(table, reading);
+  if (table.some(({ isOwn }) => isOwn)) return table[0]?.head === undefined || !isBareTable(reading);
   if (namesPayments(reading)) return true;
   if (statesOtherSum(stated, table)) return false;
   const { segmented, item, decision } = reading.place;
@@ -65,18 +64,6 @@ function isAbout(table: readonly Sum[], stated: readonly Sum[], reading: Reading
   // "The council agreed with its committee", after the committee has recommended the payments.
   const ratifies = item.decisions[item.decisions.indexOf(decision) - 1]?.outcome === 'recommended';
   return refers || spends || ratifies || speaksOfPaying(reading) || isBareApproval(table, reading);
-}
-
-/** The tagger may take a table by itself for a decision. */
-function statesApproval(table: readonly Sum[], { place: { decision, passages, segmented } }: Reading): boolean {
-  const [span, rows] = [hull(passages), hull(table.map(({ line }) => line))];
-  const { outcomes } = decisionMatchers(segmented.lexicon);
-  return (
-    span.start < rows.start ||
-    span.end > rows.end ||
-    decision.votes.length > 0 ||
-    hasCue(outcomes, segmented.folded, span)
-  );
 }
 
 /** "… be paid, except cheque 12" */

@@ -11,7 +11,7 @@ import type { ItemSegment, Segmented } from '../../../outline/model.ts';
 import { runsOf } from '../../../text/runs.ts';
 import type { Span } from '../../../text/span.ts';
 import { isCarried } from '../place.ts';
-import { namesPayments, type Reading, speaksOfPaying } from './owners.ts';
+import { isBareTable, namesPayments, type Reading, speaksOfPaying } from './owners.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
 
 /** Items without a decision, such as the balances and the receipts, that may stand between the two. */
@@ -27,7 +27,7 @@ export function separateTables(
   const found = new Map<Reading, PrintedSum[]>();
   const taken = new Set<number>();
   const isUndecided = (at: number): boolean =>
-    readings[at]?.every(({ place }) => place.decision.outcome === 'noted') ?? false;
+    readings[at]?.every((each) => each.place.decision.outcome === 'noted' || isBareTable(each)) ?? false;
   for (const [at, own] of readings.entries()) {
     const approval = own.find((each) => !each.marked && isCarried(each.place.decision.outcome) && namesPayments(each));
     if (!approval) continue;
