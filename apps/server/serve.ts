@@ -10,6 +10,8 @@ import { type ImportBucket, openImportBucket } from '../../pipeline/intake/impor
 import { openIntake } from '../../pipeline/intake/intake.ts';
 import { queuePlaceOf } from '../../pipeline/queue/jobs.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
+import { withoutUnusedPath } from '../../pipeline/store/objects/s3/endpoint.ts';
 import { errnoOf } from '../../pipeline/system-errors.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
 import { clearTemporaryFolders } from '../../pipeline/temporary-folders.ts';
@@ -137,10 +139,8 @@ async function importBucketOf(
   limits: ServerLimits,
 ): Promise<ImportBucket | null> {
   if (takeFrom === null) return null;
-  return openImportBucket(
-    { address: takeFrom, service: await demandS3(), publicEndpoint, storePlace },
-    limits.presignedSeconds,
-  );
+  const service = await withoutUnusedPath(await demandS3(), isS3Address(storePlace) ? storePlace : takeFrom);
+  return openImportBucket({ address: takeFrom, service, publicEndpoint, storePlace }, limits.presignedSeconds);
 }
 
 async function listen(

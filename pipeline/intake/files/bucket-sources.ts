@@ -8,6 +8,7 @@ import { pathSegments, type Skipped } from '../../formats/source.ts';
 import { withoutBucket } from '../../store/objects/s3/address.ts';
 import { bucketExists, listObjects, unlessMissing } from '../../store/objects/s3/bucket.ts';
 import { openObject } from '../../store/objects/s3/download.ts';
+import { withoutUnusedPath } from '../../store/objects/s3/endpoint.ts';
 import { openRequests, type S3Requests } from '../../store/objects/s3/requests.ts';
 import type { StoredObject } from '../../store/objects/store.ts';
 import type { StreamedFile } from './input-files.ts';
@@ -20,7 +21,7 @@ const scheme = 's3://';
 export async function* eachInBucket(address: string, except: string): AsyncIterable<BucketFind> {
   const [bucket = '', ...rest] = address.slice(scheme.length).split('/');
   const prefix = rest.join('/');
-  const requests = openRequests(withoutBucket(await demandS3(), address, except));
+  const requests = openRequests(await withoutUnusedPath(withoutBucket(await demandS3(), address, except), address));
   if (!(await bucketExists(requests, bucket, prefix)))
     throw new MinutebookError('bad_args', `There is no bucket ${bucket}.`);
   for await (const object of listObjects(requests, bucket, prefix)) {

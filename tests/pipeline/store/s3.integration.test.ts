@@ -43,6 +43,13 @@ describe.each<S3Vendor>(['minio', 'seaweedfs', 'versity'])('S3 on %s', (vendor) 
 
   storeConformance(vendor, open);
 
+  it('still opens a store through an endpoint whose path the server does not use', async () => {
+    await (await open()).putIfAbsent(record, bytes('{}'));
+    const service = { ...server.service, endpoint: new URL('/console', server.service.endpoint) };
+    const store = await openS3Store(`s3://minutes/test-${opened}`, service, { create: false });
+    expect(await store.stat(record)).toMatchObject({ size: 2 });
+  });
+
   it('says store_corrupt when the bytes of a record are not those that were written', async () => {
     const store = await open();
     await store.putIfAbsent(record, bytes('{"motion":"carried"}'));

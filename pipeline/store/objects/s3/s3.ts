@@ -7,6 +7,7 @@ import { checkKey } from '../keys.ts';
 import type { Store } from '../store.ts';
 import { type S3Address, s3AddressOf, withoutBucket } from './address.ts';
 import { bucketExists } from './bucket.ts';
+import { withoutUnusedPath } from './endpoint.ts';
 import { isLogKey, openLogs } from './log.ts';
 import { openObjects, probeKey, type S3Objects } from './objects.ts';
 import { openRequests, pathNote, type S3Requests } from './requests.ts';
@@ -18,7 +19,7 @@ import { openRequests, pathNote, type S3Requests } from './requests.ts';
  */
 export async function openS3Store(address: string, given: S3Service, options: { create: boolean }): Promise<Store> {
   const { bucket, prefix } = s3AddressOf(address);
-  const service = withoutBucket(given, address);
+  const service = await withoutUnusedPath(withoutBucket(given, address), address);
   const requests = openRequests(service);
   await makeBucket(requests, { bucket, prefix }, service, options.create);
   const objects = openObjects(requests, { bucket, prefix });
