@@ -1,5 +1,5 @@
 // Decides which amounts belong in a sum of expenditure, so that money that is printed several times counts once.
-import { detailWords, hasCue } from '../../extractors/assemble/details/words.ts';
+import { cuesIn, detailWords, hasCue } from '../../extractors/assemble/details/words.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
 import { restates } from '../../extractors/parse/decisions/restatement.ts';
 import { fold } from '../../extractors/text/folding.ts';
@@ -71,7 +71,7 @@ export function repeatedGrants(grants: readonly Grant[], items: readonly MoneyIt
     const isBudgeted = !others.includes(grant) && others.length > 0;
     if (isBudgeted || after(others.length > 0 ? others : equal).some((other) => isRestated(grant, other)))
       reasons.set(id, 'another decision of the item states it');
-    else if (after(byCase.get(`${sum} ${item.caseId ?? item.id}`)).some((other) => isNextStep(item, other.item)))
+    else if (after(byCase.get(`${sum} ${item.caseId ?? item.id}`)).some((other) => isNextStep(grant, other.item)))
       reasons.set(id, 'a later meeting grants the same sum in this case');
     else if (
       withTitle(item).some((other) => decidesAfter(item, other) && isSameMatter(grant, other, sumsOf.get(other)))
@@ -100,9 +100,13 @@ function isRestated(one: Grant, other: Grant): boolean {
   return !(one.isVoted && other.isVoted) && restates(one.wording, other.wording, lexiconFor(one.item.language));
 }
 
-/** One body may file unrelated grants under one case number, so there the titles must agree too. */
-function isNextStep(item: MoneyItem, later: MoneyItem): boolean {
-  return isSoonAfter(item, later) && (item.bodyId !== later.bodyId || titleMatch(item, later) > 0);
+/** One body may file unrelated grants under one case number, so there the titles must agree too. Its bills recur each month. */
+function isNextStep({ item, wording }: Grant, later: MoneyItem): boolean {
+  if (!isSoonAfter(item, later)) return false;
+  const text = fold(`${item.title}. ${wording}`);
+  const cues = cuesIn(detailWords(lexiconFor(item.language)).tables, text, { start: 0, end: text.length });
+  const paysBills = cues.some(({ meaning }) => meaning === 'payments');
+  return item.bodyId !== later.bodyId || (titleMatch(item, later) > 0 && !paysBills);
 }
 
 /** A committee's approval yields to the council's own sum, or to its refusal. */

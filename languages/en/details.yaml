@@ -61,7 +61,7 @@ refusing: [refus(e|es|ed|ing), den(y|ies|ied), declin(e|es|ed), reject, rejects,
   'no (grant|donation|contribution|funding|award) [of] … [be|is|was] (made|given|awarded|granted)', unsuccessful]
 asked: ['(requested|requesting|requests|request|asked|asking|applied|applying|application) [for|of] [a] [grant|donation|contribution|sum] [of]']
 contracts: [contract, contracts, bid, tender, agreement with, change order]
-cover: [budget (amendment|adjustment), amend* … budget, appropriat(e|ion|ing)]
+cover: [maximum expenditure, budget (amendment|adjustment), amend* … budget, appropriat(e|ion|ing)]
 accounts: ['(revenue*|income) of … and (expenditure*|expenses)', 'budget with … (revenue*|income|expenditure*|expenses)', 'amend* … budget (from|by)',
   to balance the budget, annual (accounts|return), financial statements,
   accounts for the year]

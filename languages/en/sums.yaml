@@ -25,5 +25,6 @@ spending: [(for|at) a fee,
   task order, additional funding, expend]
 bids: [bid, offer, tender, bidder]
 sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]
-unpaid: [claim* back,
+unpaid: [claim* back, (temporary|improvement|anticipation|obligation|promissory) notes, interest cost,
+  'offer of (£|$|€)* … (grant|funding)',
   earmark*, '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, guarantee*, investment of, '(move|invest) (£|$|€)*']

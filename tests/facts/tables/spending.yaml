@@ -516,3 +516,19 @@
       counted: "100 | 62.48 | 11"
     - en: Resolved to issue notes of $36,200,000 million.
       amounts: "-"
+- topic: Large sums that are not spent
+  cases:
+    - en: Resolved to award the purchase of the temporary notes in the amount of $36,000,000 to Elm Bank at a net interest cost of $3,500,000.
+      counted: "-"
+    - en: Resolved to authorize an $8,000,000 construction contract with Ek Paving, and to authorize a maximum expenditure of $8,800,000.
+      counted: "8000000"
+    - en: Resolved that the District accept the State Water Infrastructure Fund (SWIF) offer of $250,000 grant.
+      counted: "-"
+    - en: |-
+        Payments:
+        Mowing £700.00
+        Telephone £65.00 (whole bill £115.00)
+        Printing £240.00
+        Bank charges £7.10 £312.10
+        Resolved that the payments be approved.
+      counted: "700 | 65 | 240 | 7.1"

@@ -26,7 +26,7 @@ export function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[
       rows[i + 1]?.[0]?.list !== last.list && 2 * above.filter(({ length }) => length > 1).length < above.length;
     const listed = totalOf([...above.flat(), ...row.slice(0, -1)]);
     const isTotal = endsList
-      ? last.value >= minTotalShare * listed
+      ? last.value >= Math.min(minTotalShare * listed, 2 * totalOf(row.slice(0, -1)))
       : above.length > 0 && Math.abs(last.value - listed) < tolerance;
     const gross = row.find(({ value }) => row.length > 2 && Math.abs(2 * value - totalOf(row)) < tolerance);
     // Beside a payment stands its tax, and beside a grant what was asked for.

@@ -17,6 +17,8 @@ import { wordingIn } from './wording.ts';
 
 /** Words of a decision that only approves, such as "Proposed by Ek, seconded by Lund, and all approved". */
 const maxBareWords = 20;
+/** Characters of a remark in brackets. */
+const maxRemarkLength = 80;
 
 /** Given a decision's sums, sets `spent` for the rows of its tables. */
 export function alignRows(sums: readonly Sum[], reading: Reading): void {
@@ -44,7 +46,7 @@ export function alignRows(sums: readonly Sum[], reading: Reading): void {
         mayBeOther(row) || !mayCount(row, reading) ? Math.min(level, undecided) : level,
       );
       const isExcluded = row.head === 'receipts' || (level > 0 && !rows.includes(row));
-      row.spent = isExcluded ? 0 : isUnsure ? Math.min(spent, undecided) : spent;
+      row.spent = isExcluded ? 0 : isUnsure || isInRemark(row, reading) ? Math.min(spent, undecided) : spent;
     }
   }
 }
@@ -97,4 +99,11 @@ function isNoPayment({ wording, line }: Sum, { place: { segmented } }: Reading):
 
 function mayBeOther({ wording, value }: Sum): boolean {
   return wording === 'income' || wording === 'other' || value < 0;
+}
+
+/** "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)" */
+function isInRemark({ start, end, head }: Sum, { place: { segmented } }: Reading): boolean {
+  const before = segmented.folded.slice(Math.max(0, start - maxRemarkLength), start);
+  const after = segmented.folded.slice(end, end + maxRemarkLength);
+  return head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(before) && /^[^(]{0,80}\)/u.test(after);
 }

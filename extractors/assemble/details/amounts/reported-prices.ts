@@ -18,6 +18,8 @@ export function admitReportedPrices(sums: readonly Sum[], reading: Reading): voi
   const { segment, segmented } = reading.place;
   if (sums.length === 0 || sums.some((sum) => sum.isOwn || isSure(sum))) return;
   if (![[segment.title], ownSpans(reading)].some((spans) => wordingIn(spans, segmented) === 'spending')) return;
+  // The report on a loan or on the accounts has no prices.
+  if (isAgainst(wordingIn([segment.title], segmented))) return;
   for (const sum of sums) if (sum.hasSign && sum.head !== 'receipts' && !isAgainst(sum.wording)) sum.spent = undecided;
   const [price, other] = sums.filter(isPossible);
   const isLikely = price?.wording === 'spending' && (price.tagged?.expenditure ?? 0) >= minOnlyPrice;

@@ -63,7 +63,7 @@ function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented
     const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
     const isTotal = label === 'total' ? isLarge || (isLast && isBare) : label === 'none' && isLarge && isLast;
     const isClosing = side === 'above' && rows > 0 && isTotal;
-    const count = exact > 0 && !isChance ? exact : isClosing ? rows : 0;
+    const count = exact > 0 && !isChance ? exact : isClosing ? rowsUnder(sum, groups, rows) : 0;
     const parts = count > 0 ? groups.splice(-count) : [];
     const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
     // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.
@@ -80,6 +80,14 @@ function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented
     groups.push({ value: sum.value, list: sum.list, members });
   }
   return groups.flatMap(({ members }) => members);
+}
+
+/** A page break may have divided the table, so a total closes all rows above it if they come closer to it than its own. */
+function rowsUnder(total: Sum, groups: readonly Group[], own: number): number {
+  const all =
+    groups.length - 1 - groups.findLastIndex(({ list, members }) => list === undefined || !members.some(isPossible));
+  const error = (count: number): number => Math.abs(totalOf(groups.slice(-count)) - total.value);
+  return all > own && error(all) < error(own) ? all : own;
 }
 
 /** What the words before a sum make of it. `none` is a row without words. */
