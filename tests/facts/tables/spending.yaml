@@ -446,6 +446,15 @@
         Bestyrelsen godkendte regningerne.
       counted: "400 | 90"
       unknownAmounts: "-"
+    - en: |-
+        Income
+        Allotments £60.00
+        Hall hire £120.00
+        Expenditure
+        Mowing £400.00
+        Printing £95.00
+        Resolved that the payments be approved.
+      counted: "400 | 95"
 - topic: Changes to a contract
   cases:
     - en: Resolved to approve change order 2 with Ek Paving in the amount of $6,000, for a revised contract amount of $96,000.

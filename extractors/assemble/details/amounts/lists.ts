@@ -57,6 +57,7 @@ export function rowsAmong(lines: readonly Line[], place: Place): Map<Span, Liste
     const isEntry: boolean = isShort
       ? all.length > 0
       : runsOn(each, place) && (named ?? (isNewText ? undefined : head)) !== undefined;
+    if (head === 'receipts' && !named && endsReceipts(each, place)) [head, skipped] = [undefined, Infinity];
     if ((named && named !== head) || (!isShort && all.length === 0)) skipped = Infinity;
     // The columns of a table of payments may include the balance.
     const isColumn: boolean = named === 'receipts' && head === 'payments' && isColumnHead(each, lines[i - 1], place);
@@ -90,6 +91,14 @@ function isWrappedCell(line: Span, nextRow: Span, place: Place): boolean {
   if (/:-?$/u.test(text)) return false;
   const [cue] = cuesIn(detailWords(place.segmented.lexicon).tables, place.segmented.folded, line);
   return !/\p{L}{4}/u.test(row) || wordsIn(place, { ...line, end: cue?.start ?? line.end }) > maxLeadWords;
+}
+
+/** "Expenditure", "It was agreed to pay:" */
+function endsReceipts({ line, all }: Line, place: Place): boolean {
+  if (all.length > 0) return false;
+  const wording = wordingIn([line], place.segmented);
+  const announces = /:-?$/u.test(sliceOf(place.segmented.folded, line));
+  return wording === 'spending' && (announces || wordsIn(place, line) <= maxLeadWords);
 }
 
 function isColumnHead({ line }: Line, above: Line | undefined, { segmented }: Place): boolean {

@@ -32,7 +32,7 @@ export function chooseOffer(table: readonly Sum[], stated: readonly Sum[], readi
     return bidder !== undefined && text.includes(bidder);
   });
   const isChosen = named.length === 1 && stated.length === 0;
-  const spends = !reading.marked && wordingIn(ownSpans(reading), segmented) === 'spending';
+  const spends = wordingIn(ownSpans(reading), segmented) === 'spending';
   for (const row of table) {
     if (repeatsRow(stated, table) || (isChosen && !named.includes(row))) row.spent = 0;
     else row.spent = isChosen && spends && isPossible(row) && mayCount(row, reading) ? sureKind : undecided;

@@ -26,7 +26,7 @@ export function alignRows(sums: readonly Sum[], reading: Reading): void {
   const tables = [...Map.groupBy(sums.filter(isListed), ({ list }) => list).values()];
   const stated = sums.filter((sum) => sum.isOwn && !isListed(sum));
   for (const table of tables) {
-    if (listsOffers(table, stated, reading)) {
+    if (!reading.marked && listsOffers(table, stated, reading)) {
       chooseOffer(table, stated, reading);
       continue;
     }
@@ -94,7 +94,12 @@ function isNoPayment({ wording, line }: Sum, { place: { segmented } }: Reading):
   if (wording === 'transfer') return true;
   const [cue] = cuesIn(detailWords(segmented.lexicon).tables, segmented.folded, line);
   const lead = segmented.layout.text.slice(line.start, cue?.start);
-  return cue?.meaning === 'receipts' && wording !== 'spending' && /^\P{L}{0,20}(?:\p{L}{1,20} ){0,2}$/u.test(lead);
+  return (
+    cue?.meaning === 'receipts' &&
+    wording !== 'spending' &&
+    wording !== 'mixed' &&
+    /^\P{L}{0,20}(?:\p{L}{1,20} ){0,2}$/u.test(lead)
+  );
 }
 
 function mayBeOther({ wording, value }: Sum): boolean {
