@@ -1,9 +1,9 @@
 // The names of attachments in lists and appendices, and the items that they belong to.
 import { asItems, inFirstItem, reader } from './minutes-frames.ts';
 import { attachments, list } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 5, [
+testFacts([
   ...rows('da', reader('da', inFirstItem, attachments), [
     [
       '!Bilag\n\nBilag 1: Samlede høringssvar\n\nNotat (påført 07.04.2025)',
@@ -66,6 +66,7 @@ testFacts(import.meta.filename, 5, [
         'Exhibit A: Conflict of Interest Policy',
       ],
       'document: Exhibit A: Conflict of Interest Policy',
+      miss('document: Conflict of Interest Policy'),
     ],
     [
       [
@@ -73,6 +74,7 @@ testFacts(import.meta.filename, 5, [
         '\nDraft.pdf\n\n2. New lease\n\nLease.pdf',
       ],
       '2: appendix 2',
+      miss('2: appendix 2; 3: Budget; 3: Draft.pdf; 3: New lease'),
     ],
     [
       [
@@ -93,6 +95,7 @@ testFacts(import.meta.filename, 5, [
         '\n!THE EMBLEM OF THE HARBOUR\n\n…',
       ],
       '1: Annex I; 2: Annex II',
+      miss('1: Annex I; 2: Annex II; document: BUDGET FOR 2005'),
     ],
     [
       [
@@ -114,6 +117,7 @@ testFacts(import.meta.filename, 5, [
         'The Commission adopted the budget at Annex I.\fAnnex I\n\n!BUDGET FOR 2005',
       ],
       '2: Annex I',
+      miss('1: Annex I of HARB/12; 2: Annex I; document: BUDGET FOR 2005'),
     ],
   ]),
   ...rows('da', reader('da', asItems, attachments), [

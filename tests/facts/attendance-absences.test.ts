@@ -1,7 +1,7 @@
 // Absences that are reported in sentences, in all ten languages.
 import { asAttendance, belowHeader, type FrameName, reader } from './minutes-frames.ts';
 import { statuses } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { type Miss, miss, rows, testFacts } from './table.ts';
 
 const roll = '{label} Karen Skov, Peter Winter, Maria Brandt';
 const present = ['Karen Skov present', 'Maria Brandt present', 'Peter Winter present'];
@@ -11,16 +11,20 @@ const two = besidesRoll('Nora Falk excused', 'Oskar Lind excused');
 const unexcused = besidesRoll('Oskar Lind absent');
 
 /** Each sentence is tried below the roll, and in an item with this title. */
-function sentences(language: FrameName, title: string, table: [string, string][]) {
+function sentences(language: FrameName, title: string, table: [string, string, inItem?: Miss][]) {
   const belowRoll = (text: string) => asAttendance(`${roll}\n\n${text}`);
   const inItem = (text: string) => belowHeader(`${roll}\n\n!1. ${title}\n${text}\n\n!2. {topic}\n…\n\n!3. Budget\n…`);
   return [
-    ...rows(`${language}, below the roll`, reader(language, belowRoll, statuses), table),
+    ...rows(
+      `${language}, below the roll`,
+      reader(language, belowRoll, statuses),
+      table.map(([text, expected]) => [text, expected]),
+    ),
     ...rows(`${language}, in an item`, reader(language, inItem, statuses), table),
   ];
 }
 
-testFacts(import.meta.filename, 1, [
+testFacts([
   ...sentences('en', 'Apologies', [
     ['Oskar Lind and Nora Falk were unable to attend.', two],
     ['Cllr Oskar Lind had made an apology as he was away. Cllr Nora Falk apologised too.', two],
@@ -33,7 +37,11 @@ testFacts(import.meta.filename, 1, [
     ['It was resolved to accept the apologies of Cllr Oskar Lind.', one],
     ['Karen Skov apologised on behalf of Oskar Lind.', one],
     ['Oskar Lind did not attend.', unexcused],
-    ['Karen Skov apologised for the late agenda.', besidesRoll()],
+    [
+      'Karen Skov apologised for the late agenda.',
+      besidesRoll(),
+      miss('Karen Skov partial; Maria Brandt present; Peter Winter present'),
+    ],
     ['No apologies were received.', besidesRoll()],
     [
       'Apologies for lateness were received from Peter Winter.',

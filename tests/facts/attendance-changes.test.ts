@@ -2,7 +2,7 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { asAttendance, belowHeader, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, list, nameOf, words } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { type Miss, miss, rows, testFacts } from './table.ts';
 
 const numberOf = ({ items }: MinutesRecord, id: string | null) => items.find((item) => item.id === id)?.number;
 
@@ -23,13 +23,14 @@ const quorum = ({ meeting }: MinutesRecord) => meeting.quorum && fields(meeting.
 const aboveThreeItems: Template = (text) => `${asAttendance(`{label} ${text}`)}\n\n!3. Festival\n…`;
 const inSecondItem: Template = (text) => belowHeader(`{label} Anna Holm, Bo Ek\n\n{items}\n${text}\n\n!3. Festival\n…`);
 
-const participants: [FrameName, string][] = [
+const participants: [FrameName, string, Miss?][] = [
   ['en', 'Eva-Maria Falk attended for this item.'],
   ['da', 'Konstitueret skolechef Eva-Maria Falk deltog under behandlingen af sagen.'],
   ['da', 'Under punktet deltog Eva-Maria Falk.'],
   [
     'da',
     'Sagsfremstilling\nKarl Dahl deltager under punktet.\nBeslutning\nGodkendt. Eva-Maria Falk deltog under emnet.',
+    miss('-; Sagsfremstilling Karl Dahl, Eva-Maria Falk; -'),
   ],
   ['no', 'Eva-Maria Falk deltok under behandlingen av saken.'],
   ['sv', 'Eva-Maria Falk deltog under denna punkt.'],
@@ -41,7 +42,7 @@ const participants: [FrameName, string][] = [
   ['fi', 'Eva-Maria Falk oli läsnä tämän asian käsittelyn ajan.'],
 ];
 
-testFacts(import.meta.filename, 2, [
+testFacts([
   ...rows('da', reader('da', asAttendance, changes), [
     [
       'Til stede: Anna Holm, Bo Ek\nAnna Holm forlod mødet kl. 17.20 under behandling af punkt 2.',
@@ -72,6 +73,7 @@ testFacts(import.meta.filename, 2, [
     [
       'Anna Holm, Bo Ek\nBo Ek forlod mødet under behandlingen af punkt 2.',
       'Anna Holm, Bo Ek; Anna Holm, Bo Ek; Anna Holm',
+      miss('Anna Holm, Bo Ek; Anna Holm; Anna Holm, Bo Ek'),
     ],
     ['Anna Holm, Bo Ek\nBo Ek forlod mødet før punkt 2.', 'Anna Holm, Bo Ek; Anna Holm; Anna Holm'],
     ['Anna Holm, Bo Ek\nBo Ek deltog ikke i punkt 2.', 'Anna Holm, Bo Ek; Anna Holm; Anna Holm, Bo Ek'],
@@ -79,9 +81,9 @@ testFacts(import.meta.filename, 2, [
   ...rows('recused', reader('da', inSecondItem, recusals), [
     ['Bo Ek var inhabil og deltog ikke i sagens behandling.', [[], ['Bo Ek'], []]],
   ]),
-  ...participants.flatMap(([code, text]) =>
+  ...participants.flatMap(([code, text, ...known]) =>
     rows(`${code}, participant`, reader(code, inSecondItem, byItem('participantIds')), [
-      [text, '-; Eva-Maria Falk; -'],
+      [text, '-; Eva-Maria Falk; -', ...known],
     ]),
   ),
   ...rows('en, participant', reader('en', aboveThreeItems, byItem('participantIds')), [

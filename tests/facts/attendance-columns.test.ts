@@ -1,9 +1,9 @@
 // People in columns and tables.
 import { asAttendance, reader } from './minutes-frames.ts';
 import { list, people, statuses } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 3, [
+testFacts([
   ...rows('en', reader('en', asAttendance, people), [
     [
       [
@@ -28,6 +28,9 @@ testFacts(import.meta.filename, 3, [
         'Anna Holm present chair; Bo Ek present; Carla Dam present; Dan Friis present substitute for Per Lind',
         'Eva Gram present; Ida Lund present; Per Lind substituted; Tor Bay present',
       ]),
+      miss(
+        'Anna Holm present chair; Bo Ek present; Carla Dam present; Dan Friis present substitute for Per Lind; Eva Gram present; Green Tor Bay present; Ida Lund present; Per Lind substituted',
+      ),
     ],
     [
       'Present:\nAnna Holm     Member\nBo Ek         Member    arrived at 7.25 pm\nCarla Dam     Member',
@@ -135,6 +138,9 @@ testFacts(import.meta.filename, 3, [
         'Eva Kern present chair; Ida Roth partial; Jan Ott present; Karl Wied excused; Max Lang present',
         'Rosa Thal present; Udo Senn present',
       ]),
+      miss(
+        'Eva Kern partial; Ida Roth present; Jan Ott present; Karl Wied excused; Max Lang present chair; Rosa Thal present chair; Udo Senn present',
+      ),
     ],
   ]),
   ...rows('en', reader('en', asAttendance, statuses), [
@@ -168,6 +174,9 @@ testFacts(import.meta.filename, 3, [
         'Anna Holm Lund present; Bo Ek Gram present; Carla Dam Vinter present; Eva Lind Berg present',
         'Ida Friis Dam present; Per Moe Krag present',
       ]),
+      miss(
+        'Anna Holm Lund present; Bo Ek Gram present; Carla Dam Vinter present; Daily News present; Eva Lind Berg present; Evening News present; Ida Friis Dam present; Per Moe Krag present',
+      ),
     ],
   ]),
 ]);

@@ -1,9 +1,9 @@
 // Lists of people under labels, with groups and substitutes.
 import { asAttendance, belowHeader, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 2, [
+testFacts([
   ...rows('en', reader('en', asAttendance, people), [
     [
       [
@@ -118,6 +118,7 @@ testFacts(import.meta.filename, 2, [
     [
       'Til stede:\n\nJUR: Anna Holm, Bo Ek\nFraværende: Carla Dam\n\nMED: Dan Friis, Ida Lund',
       'Anna Holm present; Bo Ek present; Carla Dam absent; Dan Friis present; Ida Lund present',
+      miss('Anna Holm present; Bo Ek present; Carla Dam absent; Dan Friis absent; Ida Lund absent'),
     ],
     ['Fraværende: Bo Ek. I stedet deltog Carla Dam.', 'Bo Ek substituted; Carla Dam present substitute for Bo Ek'],
     [
@@ -184,7 +185,11 @@ testFacts(import.meta.filename, 2, [
     ],
   ]),
   ...rows('en', reader('en', asAttendance, people), [
-    ['!Present\nCllr Anna Holm (Labour, East Ward)\nCllr Bo Ek (Green, Lake Ward)', 'Anna Holm present; Bo Ek present'],
+    [
+      '!Present\nCllr Anna Holm (Labour, East Ward)\nCllr Bo Ek (Green, Lake Ward)',
+      'Anna Holm present; Bo Ek present',
+      miss('Anna Holm present; Bo Ek present; East Ward present'),
+    ],
   ]),
   ...rows('de', reader('de', asAttendance, people), [
     [

@@ -1,9 +1,9 @@
 // Attendance that is given by marks and check boxes.
 import { asAttendance, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 1, [
+testFacts([
   ...rows('da', reader('da', asAttendance, people), [
     [
       'Navn            Til stede   Afbud\nAnna Holm       x\nBo Ek                       x\nCarla Dam       x',
@@ -68,6 +68,7 @@ testFacts(import.meta.filename, 1, [
         'P       Bo Ek              A\nC       Ida Lund           P\nD       Dan Gram           P',
       ],
       'Ann Holm present; Bo Ek absent; Dan Gram present; Ida Lund present',
+      miss('Ann Holm present; Bo Ek absent; Dan Gram present; Ida Lund present; Owner Mark present'),
     ],
     [
       [

@@ -9,7 +9,7 @@ const members = [
   'C. Dahl present; D. Friis present; E. Gram present; F. Lund present',
 ].join('; ');
 
-testFacts(import.meta.filename, 0, [
+testFacts([
   ...rows('en', reader('en', asAttendance, people), [
     [council, members],
     [`${council}\nG. Moe (EDC)`, `${members}; G. Moe present guest`],

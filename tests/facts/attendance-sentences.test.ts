@@ -1,9 +1,9 @@
 // Attendance and officers of the meeting that are named in sentences and under items.
 import { asAttendance, belowHeader, reader } from './minutes-frames.ts';
 import { list, people, statuses } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 3, [
+testFacts([
   ...rows('da club', reader('da club', belowHeader, people), [
     ['1. Valg af dirigent\nDirigent Anna Holm\n\n2. Havnen\n…', 'Anna Holm present chair'],
     [
@@ -60,10 +60,12 @@ testFacts(import.meta.filename, 3, [
     [
       'The meeting was called to order at 7 pm, with Holm, Ek and Dam present, and 13 guests.',
       'Dam present; Ek present; Holm present',
+      miss('Dam present; Ek present'),
     ],
     [
       'The meeting was called to order at 7 pm, with Holm, Ek and 8 guests present, and Dam and Friis absent.',
       'Dam absent; Ek present; Friis absent; Holm present',
+      miss('Dam absent; Ek present; Friis absent'),
     ],
     [
       [
@@ -116,7 +118,11 @@ testFacts(import.meta.filename, 3, [
     ],
   ]),
   ...rows('da club', reader('da club', asAttendance, people), [
-    ['Valg af bestyrelsesmedlemmer og suppleanter:\nAnna Holm, Skovvej 2\nBo Ek, Skovvej 4', ''],
+    [
+      'Valg af bestyrelsesmedlemmer og suppleanter:\nAnna Holm, Skovvej 2\nBo Ek, Skovvej 4',
+      '',
+      miss('Anna Holm present chair; Bo Ek present'),
+    ],
   ]),
   ...rows('no club', reader('no club', belowHeader, people), [
     [

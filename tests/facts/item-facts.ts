@@ -2,6 +2,7 @@
 // A case has its input under a language code (the text of an item) or under `minutes` (all lines of a document),
 // and the expected facts under the names in `facts`. «…» in the input marks the expected text of a decision.
 // In a fact, ` | ` separates decisions, votes or items, `-` means that there is none, and `?` stands for null.
+// `miss` marks a case that the product gets wrong, and gives the wrong facts that it finds: `miss: { outcomes: noted }`.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
@@ -12,7 +13,7 @@ import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes, type Setting } from './item-minutes.ts';
-import type { Case } from './table.ts';
+import { type Case, miss } from './table.ts';
 
 type Extracted = Awaited<ReturnType<typeof extractPages>>['record'];
 type Fact = (items: readonly Item[], record: Extracted) => string;
@@ -114,7 +115,7 @@ function factsNamed(expected: Row, items: readonly Item[], record: Extracted): R
   );
 }
 
-function itemCase(topic: string, shared: Setting, row: Row): Case {
+function itemCase(topic: string, shared: Setting, row: Row, wrong?: Row): Case {
   const { metBy = shared.metBy, metOn = shared.metOn, present = shared.present, title, ...rest } = row;
   const [[code, marked] = ['', ''], ...stated] = Object.entries(rest);
   const expected = Object.fromEntries(stated);
@@ -125,11 +126,12 @@ function itemCase(topic: string, shared: Setting, row: Row): Case {
     const { record } = await extractPages(minutes);
     return factsNamed(expected, record.items.slice(1, -1), record);
   };
-  return [[topic, code, metBy, metOn, title, marked].filter(Boolean).join(': '), read, expected];
+  const name = [topic, code, metBy, metOn, title, marked].filter(Boolean).join(': ');
+  return [name, read, expected, wrong && miss({ ...expected, ...wrong })];
 }
 
 /** One case for each fact, so that a miss does not hide the others. */
-function documentCases(topic: string, { minutes = '', ...expected }: Row): Case[] {
+function documentCases(topic: string, { minutes = '', ...expected }: Row, wrong: Row = {}): Case[] {
   const lines = minutes.split('\n');
   let extraction: ReturnType<typeof extractPages> | undefined;
   return Object.entries(expected).map(([name, value]) => {
@@ -138,14 +140,19 @@ function documentCases(topic: string, { minutes = '', ...expected }: Row): Case[
       const { record } = await extraction;
       return factsNamed({ [name]: value }, record.items, record);
     };
-    return [`${topic}: ${lines[0]}`, read, { [name]: value }];
+    const known = name in wrong ? miss({ [name]: wrong[name] }) : undefined;
+    return [`${topic}: ${lines[0]}: ${name}`, read, { [name]: value }, known];
   });
 }
 
 export function casesIn(table: string): Case[] {
   const source = readFileSync(path.join(import.meta.dirname, 'tables', `${table}.yaml`), 'utf8');
-  const topics: (Setting & { topic: string; cases: Row[] })[] = parse(source, { schema: 'failsafe' });
+  const topics: (Setting & { topic: string; cases: (Row & { miss?: Row })[] })[] = parse(source, {
+    schema: 'failsafe',
+  });
   return topics.flatMap(({ topic, cases, ...setting }) =>
-    cases.flatMap((row) => ('minutes' in row ? documentCases(topic, row) : [itemCase(topic, setting, row)])),
+    cases.flatMap(({ miss: wrong, ...row }) =>
+      'minutes' in row ? documentCases(topic, row, wrong) : [itemCase(topic, setting, row, wrong)],
+    ),
   );
 }

@@ -1,9 +1,9 @@
 // Attachment lists and appended pages, which hold no items.
 import { asItems, reader } from './minutes-frames.ts';
 import { mainItems, outline } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 2, [
+testFacts([
   ...rows('en', reader('en', asItems, outline), [
     [
       [
@@ -94,6 +94,7 @@ testFacts(import.meta.filename, 2, [
         'Sagen blev udsat.',
       ],
       '1 Molen; 2 Skolen',
+      miss('1 Molen'),
     ],
     [
       [
@@ -102,7 +103,11 @@ testFacts(import.meta.filename, 2, [
       ],
       '1 Molen; 2 Skolen',
     ],
-    ['1. Molen\n\nPlanen blev godkendt.\n\nBilag:\n\n1. Kort\n\n2. Skolen\n\nSagen blev udsat.', '1 Molen; 2 Skolen'],
+    [
+      '1. Molen\n\nPlanen blev godkendt.\n\nBilag:\n\n1. Kort\n\n2. Skolen\n\nSagen blev udsat.',
+      '1 Molen; 2 Skolen',
+      miss('Planen blev godkendt.'),
+    ],
   ]),
   ...rows('en', reader('en', asItems, mainItems), [
     [

@@ -1,9 +1,9 @@
 // Sub-items, and numbered text that is no item.
 import { asItems, reader } from './minutes-frames.ts';
 import { list, mainItems, outline } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 7, [
+testFacts([
   ...rows('en', reader('en', asItems, outline), [
     [
       [
@@ -50,6 +50,7 @@ testFacts(import.meta.filename, 7, [
     [
       '!HEARINGS\n\n!1. Holm Ltd\n…\n\n!2. Lund Ltd\n…\n\n!NEW BUSINESS\n\n!1. Holm Ltd\n…\n\n!2. Lund Ltd\n…',
       'HEARINGS; > 1 Holm Ltd; > 2 Lund Ltd; NEW BUSINESS; > 1 Holm Ltd; > 2 Lund Ltd',
+      miss('1 Holm Ltd; 2 Lund Ltd; NEW BUSINESS; > 1 Holm Ltd; > 2 Lund Ltd'),
     ],
     [
       '7. REGULAR ITEMS\n\n7.A. The harbour\n…\n\n7.B. The school\n…\n\n8. MINUTES\n…',
@@ -81,6 +82,7 @@ testFacts(import.meta.filename, 7, [
         '> 3.1 On motion of Mr. Ek, seconded by Ms. Lund, the Board received the report.',
         '> 3.2 On motion of Mr. Ek, seconded by Ms. Lund, the Board bought the boat.',
       ]),
+      miss('1 Harbour; 2 School; 3 Roads'),
     ],
     [
       [
@@ -141,6 +143,7 @@ testFacts(import.meta.filename, 7, [
         '   a. Ved brand: klubben er dækket af den forsikring, som den har.\n\n6. Diverse\n…',
       ],
       '1 Havnen nr. 1; 2 Havnen nr. 2; 3 Havnen nr. 3; 4 Havnen nr. 4; 5 Forsikring; 6 Diverse',
+      miss('5 Forsikring; 6 Diverse'),
     ],
     [
       [
@@ -148,6 +151,7 @@ testFacts(import.meta.filename, 7, [
         '   b.    2 medlemmer (1 år)\n   Ada Holm\n\n!3. Eventuelt\n…',
       ],
       '1 Beretning; 2 Valg til bestyrelsen; > a 1 kasserer (2 år); > b 2 medlemmer (1 år); 3 Eventuelt',
+      miss('1 Beretning; 2 Valg til bestyrelsen; 3 Eventuelt'),
     ],
     [
       [
@@ -175,6 +179,7 @@ testFacts(import.meta.filename, 7, [
         '\n!3. Eventuelt\nDer var intet.',
       ],
       '1 Godkendelse af referat; 2 Meddelelser; > a Taget; > b Haven; 3 Eventuelt',
+      miss('1 Godkendelse af referat; 2 Meddelelser; 3 Eventuelt'),
     ],
     [
       [
@@ -202,6 +207,9 @@ testFacts(import.meta.filename, 7, [
         '4     Eventuelt                 Julefrokost i december.',
       ],
       '1 Godkendelse af referat; 2 Vaskeriet; 3 Gården; 4 Eventuelt',
+      miss(
+        '1 Godkendelse af referat; 2 Vaskeriet; > 2.1 Maskinen; > 2.2 Priser; 3 Gården; > 3.1 Cykler; > 3.2 Bænke; 4 Eventuelt',
+      ),
     ],
     [
       [
@@ -269,6 +277,7 @@ testFacts(import.meta.filename, 7, [
         '!5. Next meeting\n…',
       ],
       '1 Roll call; 4 Accounts; 5 Next meeting',
+      miss('1 Roll call; Voting list; Costs of it; 4 Accounts; 5 Next meeting'),
     ],
     [
       [

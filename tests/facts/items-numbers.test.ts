@@ -1,9 +1,9 @@
 // The forms and the order of item numbers.
 import { asItems, belowHeader, reader } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 1, [
+testFacts([
   ...rows('en', reader('en', asItems, outline), [
     [
       '!1. Opening\n…\n\n!1. The harbour\n…\n\n!1. The school\n…\n\n!1. Adjournment\n…',
@@ -28,6 +28,9 @@ testFacts(import.meta.filename, 1, [
         '2 The school and all that belongs to it, as was asked for in May',
         '3 The lamps and all that belongs to it, as was asked for in May',
       ]),
+      miss(
+        '1 The harbour and all that belongs to it, as was asked for in May; 2 The school and all that belongs to it, as was asked for in May',
+      ),
     ],
     [
       [

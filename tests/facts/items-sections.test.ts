@@ -2,7 +2,7 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { asItems, inFirstItem, reader, type Template } from './minutes-frames.ts';
 import { decisionTexts, fields, list, words } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
 const labelledSections = ({ items }: MinutesRecord) =>
   list(items[0]?.sections.filter(({ role }) => role !== 'other').map(({ role, text }) => `${role}: ${text}`) ?? []);
@@ -24,7 +24,7 @@ const inNorwegianCase: Template = (text) => {
 const inElection: Template = (text) => asItems(`!1. Val\n${text}\n\n!2. {topic}\n…`);
 const candidates = 'Anna Holm  Omval 1 år\nBo Ek  Nyval 2 år';
 
-testFacts(import.meta.filename, 2, [
+testFacts([
   ...rows('da', reader('da', inFirstItem, labelledSections), [
     [
       [
@@ -36,6 +36,7 @@ testFacts(import.meta.filename, 2, [
     [
       'FINANSUDVALGET, DEN 12. APRIL 2021:\nAnbefales.\nTEKNISK UDVALG, DEN 3. MAJ 2021:\nTiltrådt.',
       'decision: Anbefales.; decision: Tiltrådt.',
+      miss(''),
     ],
     [
       'Formanden foreslår, at klubben køber en ny båd til havnen og sælger den gamle.\nBeslutning: Godkendt.',
@@ -73,6 +74,7 @@ testFacts(import.meta.filename, 2, [
     [
       '!RESOLVED, that the lease is approved.\n\n!RESOLVED, that the treasurer may open an account.',
       'adopted; adopted',
+      miss('adopted'),
     ],
     [`${failed}\n\n{items}`, 'rejected'],
     [`{items}\n\n____________\n\n${failed}`, 'rejected'],

@@ -1,9 +1,9 @@
 // The decisions of items in tables and forms.
 import { asItems, inFirstItem, reader } from './minutes-frames.ts';
 import { decisionTexts } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 1, [
+testFacts([
   ...rows('en', reader('en', asItems, decisionTexts), [
     [
       [
@@ -19,6 +19,7 @@ testFacts(import.meta.filename, 1, [
         '1.1     Mend the fence by the mill              Holm\n1.2     Instruct solicitors on the lease        Ek',
       ],
       '-; -',
+      miss('They were read.; -'),
     ],
     [
       [

@@ -1,9 +1,9 @@
 // Headings without numbers, the end of a title, and lines that only look like headings.
 import { asItems, belowHeader, reader, whole } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 5, [
+testFacts([
   ...rows('en', reader('en', belowHeader, outline), [
     [
       '!Place\nTown Hall\n\n!Pool Report\n…\n\n!New Business\n…\n\n!The school\n…',
@@ -34,6 +34,7 @@ testFacts(import.meta.filename, 5, [
     [
       'Public comments were heard by the board.\n\nThe agenda was approved after motion by Holm.',
       'Public comments were heard by the board.; The agenda was approved after motion by Holm.',
+      miss('The agenda was approved after motion by Holm.'),
     ],
     [
       [
@@ -95,6 +96,7 @@ testFacts(import.meta.filename, 5, [
         'The minutes of May were approved.\n\n!HARBOUR:\n…\n\n!SCHOOL:\n…\n\n!PIER:\n…',
       ],
       'CONVENE; ROLL CALL; MINUTES; HARBOUR; SCHOOL; PIER',
+      miss('ROLL CALL; MINUTES; HARBOUR; SCHOOL; PIER'),
     ],
     [
       [
@@ -135,6 +137,7 @@ testFacts(import.meta.filename, 5, [
         'Announcements: None.',
       ],
       'Fire report; Old business; New business; Announcements',
+      miss('Old business; New business; Announcements'),
     ],
     [
       [
@@ -155,10 +158,14 @@ testFacts(import.meta.filename, 5, [
     [
       '!Godkendelse af dagsorden\n…\n\n!Nye vedtægter\n…\n\n!Punkt 10c – gaver\n…\n\n!Eventuelt\n…',
       'Godkendelse af dagsorden; Nye vedtægter; Punkt 10c – gaver; Eventuelt',
+      miss('Godkendelse af dagsorden; Nye vedtægter; 10c gaver; Eventuelt'),
     ],
     [
       'Dagsordenen blev enstemmigt godkendt.\n\n!1. Molen\n\nSagen blev udsat.\n\n!2. Skolen\n\nIntet nyt.',
       'Dagsordenen blev enstemmigt godkendt.; 1 Molen; 2 Skolen',
+      miss(
+        'Til stede: Karen Skov, Peter Winter, Maria Brandt Dagsordenen blev enstemmigt godkendt.; 1 Molen; 2 Skolen',
+      ),
     ],
     ['!1. Havnen\n…\n\n!2. Huset\n…\n\nFOR: 10\n\nBLANK: 1\n\nIMOD: 22\n\n!3. Haven\n…', '1 Havnen; 2 Huset; 3 Haven'],
   ]),

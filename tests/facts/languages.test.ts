@@ -1,4 +1,4 @@
 import { casesIn } from './item-facts.ts';
 import { testFacts } from './table.ts';
 
-testFacts(import.meta.filename, 2, casesIn('languages'));
+testFacts(casesIn('languages'));

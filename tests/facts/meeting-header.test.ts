@@ -2,7 +2,7 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { asHeader, asItems, belowHeader, belowTitle, reader, type Template, whole } from './minutes-frames.ts';
 import { fields } from './record-summaries.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
 const field =
   (...keys: (keyof MinutesRecord['meeting'])[]) =>
@@ -16,7 +16,7 @@ const dated =
   (text) =>
     asHeader(`${text}\n\n${date}`);
 
-testFacts(import.meta.filename, 12, [
+testFacts([
   ...rows('en date', reader('en', asHeader, field('date')), [
     ['ACORNDB BOARD MEETING\n\nTuesday, 8 December 2015\n\nApproved by Board, January 7th, 2016', '2015-12-08'],
     ['MINUTES OF THE ANNUAL MEETING\n\n12 – 13 September 1995', '1995-09-12'],
@@ -41,6 +41,7 @@ testFacts(import.meta.filename, 12, [
     [
       '!Punkter til behandling\n…\n…\n\n!Beslutning i Teknisk Udvalg den 12-10-2022\nGodkendt.',
       '2022-10-12 | Teknisk Udvalg',
+      miss('2022-10-12 | -'),
     ],
   ]),
   ...rows('fi extract', reader('fi', whole, field('date', 'body')), [
@@ -50,6 +51,7 @@ testFacts(import.meta.filename, 12, [
         'Kaupunginhallitus 20.3.2017 § 10\n\n!Päätös:\n\nLausunto hyväksyttiin.',
       ],
       '2017-03-20 | Kaupunginhallitus',
+      miss('2017-03-22 | -'),
     ],
   ]),
   ...rows(
@@ -62,7 +64,7 @@ testFacts(import.meta.filename, 12, [
     reader('da', (text) => asHeader(`{header}\n${text}`), times),
     [
       ['Tid: 16:15 - 17:10', '16:15 | 17:10'],
-      ['Tid: kl. 17.00 til kl. 19.30', '17:00 | 19:30'],
+      ['Tid: kl. 17.00 til kl. 19.30', '17:00 | 19:30', miss('17:00 | -')],
       ['Mødet startede kl. 16.00 og sluttede kl. 18.05.', '16:00 | 18:05'],
     ],
   ),
@@ -94,6 +96,7 @@ testFacts(import.meta.filename, 12, [
         '!1. Roads\n…\n\n!2. Parks\n…\n\nThe meeting was adjourned at 9:00 p.m.',
       ],
       '17:00 | 18:00',
+      miss('17:00 | 21:00'),
     ],
   ]),
   ...rows('call to order', reader('en', asHeader, field('startTime')), [
@@ -116,6 +119,7 @@ testFacts(import.meta.filename, 12, [
         'The next meeting is at 7:00 p.m.',
       ],
       '- | -',
+      miss('- | 20:10'),
     ],
   ]),
   ...rows('da end', reader('da', atEnd, times), [
@@ -156,10 +160,18 @@ testFacts(import.meta.filename, 12, [
     ],
     ['REGULAR MEETING OF THE\nCITY OF OAKFIELD PLANNING BOARD', 'PLANNING BOARD | CITY OF OAKFIELD'],
     ['COUNCIL OF THE CITY OF OAKFIELD', 'COUNCIL | CITY OF OAKFIELD'],
-    ['ACORNDB BOARD MEETING', 'BOARD | ACORNDB'],
-    ['OAKFIELD GOLF COMMISSION\n\nMINUTES', 'OAKFIELD GOLF COMMISSION | -'],
-    ['MINUTES OF THE\nOAKFIELD FREE LIBRARY BOARD MEETING', 'OAKFIELD FREE LIBRARY BOARD | -'],
-    ['OAKFIELD PARISH COUNCIL\n\nMinutes of the Parish Council meeting', 'PARISH COUNCIL | OAKFIELD PARISH COUNCIL'],
+    ['ACORNDB BOARD MEETING', 'BOARD | ACORNDB', miss('ACORNDB BOARD | ACORNDB')],
+    ['OAKFIELD GOLF COMMISSION\n\nMINUTES', 'OAKFIELD GOLF COMMISSION | -', miss('GOLF COMMISSION | OAKFIELD')],
+    [
+      'MINUTES OF THE\nOAKFIELD FREE LIBRARY BOARD MEETING',
+      'OAKFIELD FREE LIBRARY BOARD | -',
+      miss('FREE LIBRARY BOARD MEETING | OAKFIELD FREE LIBRARY'),
+    ],
+    [
+      'OAKFIELD PARISH COUNCIL\n\nMinutes of the Parish Council meeting',
+      'PARISH COUNCIL | OAKFIELD PARISH COUNCIL',
+      miss('Parish Council | OAKFIELD PARISH COUNCIL'),
+    ],
   ]),
   ...rows(
     'venue as organisation',
@@ -168,7 +180,7 @@ testFacts(import.meta.filename, 12, [
   ),
   ...rows('da names', reader('da', dated('Mandag den 3. juni 2019'), bodies), [
     ['Referat af ordinær generalforsamling\ni E/F Solbakken 2', 'ordinær generalforsamling | E/F Solbakken 2'],
-    ['REFERAT Egeby Byråd d. 03-06-2019', 'Egeby Byråd | -'],
+    ['REFERAT Egeby Byråd d. 03-06-2019', 'Egeby Byråd | -', miss('Byråd | -')],
     ['Generalforsamling Badelauget.', 'Generalforsamling | Badelauget'],
     [
       'Referat ordinær generalforsamling\n\nGrundejerforeningen Solbakken',
@@ -188,13 +200,17 @@ testFacts(import.meta.filename, 12, [
       field('body'),
     ),
     [
-      ['Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.', 'Ortsrat'],
+      [
+        'Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.',
+        'Ortsrat',
+        miss('Ortsrates'),
+      ],
       ['Der Rat beschließt, dass die Mittel bereitgestellt werden.', 'Ortsrates'],
     ],
   ),
   ...rows('da number', reader('da', asHeader, field('number')), [
     ['Referat af bestyrelsesmøde 22. maj 2019', '-'],
-    ['Protokol nr. 1 (2)\n\nDato: 3. maj 2021', '-'],
+    ['Protokol nr. 1 (2)\n\nDato: 3. maj 2021', '-', miss('1')],
     ['5/2022\n\nREFERAT\n\nDato: 3. maj 2022', '5/2022'],
   ]),
   ...rows('de number', reader('de', dated('12. Mai 2014'), field('number')), [

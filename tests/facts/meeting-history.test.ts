@@ -2,13 +2,13 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { belowTitle, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, names } from './record-summaries.ts';
-import { type Case, rows, testFacts } from './table.ts';
+import { type Case, type Miss, miss, rows, testFacts } from './table.ts';
 
 const date = ({ meeting, issues }: MinutesRecord) =>
   issues.find(({ code }) => code === 'EVIDENCE_MISMATCH' || code === 'DATE_AMBIGUOUS')?.code ?? meeting.date;
 
 /** The header, the text of the last item, and the date. */
-const shortYears: [FrameName, string, string, string | null][] = [
+const shortYears: [FrameName, string, string, string | null, Miss?][] = [
   ['en', '10/13/64', '', '1964-10-13'],
   ['en', '10/13/25', '', '2025-10-13'],
   ['en', 'Tuesday, 10/13/25', '', '1925-10-13'],
@@ -27,7 +27,7 @@ const shortYears: [FrameName, string, string, string | null][] = [
   ['en', 'Aug. 11th 09', 'The budget for 1910.', '1909-08-11'],
   ['en', 'Wednesday, Aug. 11th 09', '', '1909-08-11'],
   ['en', 'Aug. 11th 09', '', null],
-  ['da', 'i Skolen', 'Intet.\n\nRingby Sogneraad d. 5/4 1945\n\nOle Holm', '1945-04-05'],
+  ['da', 'i Skolen', 'Intet.\n\nRingby Sogneraad d. 5/4 1945\n\nOle Holm', '1945-04-05', miss(null)],
   ['da', '2.3.1945', 'Intet.\n\nRingby Sogneraad d. 5/4 1945\n\nOle Holm', '1945-03-02'],
   ['da', 'i Skolen', 'Lejen gælder fra den 5/4 1945.', null],
   ['da', 'i Skolen', 'Intet.\n\nNæste Møde den 5/4 1945', null],
@@ -49,11 +49,11 @@ const oldDates: [FrameName, string][] = [
   ['fr', "L'an 1893, le 2 mars"],
 ];
 
-const rescheduled: [FrameName, string][] = [
+const rescheduled: [FrameName, string, Miss?][] = [
   ['en', 'Originally scheduled for Tuesday, March 5, 2019\nTuesday, March 12, 2019'],
   ['en', 'March 12, 2019 (postponed from March 5, 2019)'],
   ['en', 'Date: March 5, 2019, rescheduled to March 12, 2019'],
-  ['en', 'March 5, 2019 (moved to March 12)'],
+  ['en', 'March 5, 2019 (moved to March 12)', miss('2019-03-05')],
   ['en', 'Original date: 5 March 2019\nDate: 12 March 2019'],
   ['en', 'The meeting called for March 5, 2019 was held on March 12, 2019.'],
   ['en', 'March 5, 2019 (cancelled due to snow)\nMarch 12, 2019'],
@@ -100,7 +100,7 @@ const startTimes: [FrameName, string, string][] = [
   ['pt', 'pelas oito horas da noite', '20:00'],
 ];
 
-const oldDecisions: [FrameName, string, string][] = [
+const oldDecisions: [FrameName, string, string, Miss?][] = [
   ['da', 'Andragendet blev afslaaet.', 'rejected'],
   ['da', 'Andragendet afsloges.', 'rejected'],
   ['da', 'Forslaget forkastedes.', 'rejected'],
@@ -113,22 +113,24 @@ const oldDecisions: [FrameName, string, string][] = [
   ['da', 'Sagen henvistes til Udvalget.', 'referred'],
   ['no', 'Forslaget blev enstemmig vedtatt.', 'adopted'],
   ['sv', 'Ansökan afslogs.', 'rejected'],
-  ['de', 'Der Gemeinderath beſchließt, das Dach zu erneuern.', 'adopted'],
+  ['de', 'Der Gemeinderath beſchließt, das Dach zu erneuern.', 'adopted', miss([])],
 ];
 
 const inOldMinutes: Template = (text) => `${belowTitle('2.3.1893')}\n\n!3. Budget\n${text}`;
 const lastDecisions = ({ items }: MinutesRecord) => items.at(-1)?.decisions.map(({ text, outcome }) => [text, outcome]);
 
-testFacts(import.meta.filename, 3, [
+testFacts([
   ...shortYears.map(
-    ([code, header, text, expected]): Case => [
+    ([code, header, text, ...facts]): Case => [
       `${code}: ${header} / ${text}`,
       () => reader(code, (own) => `${belowTitle(header)}\n${own}`, date)(text),
-      expected,
+      ...facts,
     ],
   ),
   ...oldDates.flatMap(([code, text]) => rows(code, reader(code, belowTitle, date), [[text, '1893-03-02']])),
-  ...rescheduled.flatMap(([code, text]) => rows(code, reader(code, belowTitle, date), [[text, '2019-03-12']])),
+  ...rescheduled.flatMap(([code, text, ...known]) =>
+    rows(code, reader(code, belowTitle, date), [[text, '2019-03-12', ...known]]),
+  ),
   ...startTimes.flatMap(([code, text, time]) =>
     rows(
       code,
@@ -148,8 +150,8 @@ testFacts(import.meta.filename, 3, [
       ['2.3.1893 Kl. 5', '17:00 | 21:30'],
     ],
   ),
-  ...oldDecisions.flatMap(([code, text, outcome]) =>
-    rows(code, reader(code, inOldMinutes, lastDecisions), [[text, [[text, outcome]]]]),
+  ...oldDecisions.flatMap(([code, text, outcome, ...known]) =>
+    rows(code, reader(code, inOldMinutes, lastDecisions), [[text, [[text, outcome]], ...known]]),
   ),
   ...rows(
     'da',

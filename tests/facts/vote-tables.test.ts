@@ -22,7 +22,7 @@ function roll(name: string, ...table: Parameters<typeof votesIn>): Case {
   return [name, async () => (await votesIn(...table)).flatMap((vote) => vote.ballots), ballots];
 }
 
-testFacts(import.meta.filename, 0, [
+testFacts([
   roll('surnames', surnames),
   roll(
     'full names, ticks and a label in the corner',

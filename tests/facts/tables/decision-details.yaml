@@ -22,11 +22,13 @@
         " Sygeplejen " " 35 Kr.
       amounts: expenditure 140 | expenditure 35
       currencies: DKK | DKK
+      miss: { amounts: expenditure 140 | other 35 }
     - da: |-
         Til Læseforeningen bevilgedes for 1912-13 140 Kr.
         " Sygeplejen " " 35
       amounts: expenditure 140 | expenditure 35
       currencies: DKK | DKK
+      miss: { amounts: expenditure 140, currencies: DKK }
     - da: |-
         Til Læseforeningen bevilgedes for 1912-13 140 Kr.
         Hallen kaldes "Fremtiden" efter 35
@@ -36,6 +38,7 @@
         Bevilgedes.
       amounts: expenditure 85
       currencies: DKK
+      miss: { amounts: other 85 }
     - da: Pedellens Løn forhøjedes til 900 Kr.
       amounts: expenditure 900
       currencies: DKK
@@ -56,14 +59,17 @@
       amounts: fee 40
     - en: Resolved to pay the audit fee of £210 today.
       amounts: expenditure 210
+      miss: { amounts: other 210 }
     - en: Resolved to set the precept at £9,000 next year.
       amounts: income 9000
+      miss: { amounts: other 9000 }
     - en: Resolved to accept the balance of £3,100 as correct.
       amounts: other 3100
     - en: Resolved to pay the gardener £12 per hour.
       amounts: other 12
     - en: Resolved to raise the grant from £100 to £150 this year.
       amounts: other 100 | expenditure 150
+      miss: { amounts: other 100 | other 150 }
     - en: Resolved to buy a bench for £300 and a bin for £80, £380 in all.
       amounts: other 300 | other 80 | expenditure 380
     - en: Resolved to accept the quote of £90. A cheque for £90 was signed.
@@ -125,6 +131,7 @@
       amounts: income 9000
     - fi: Kuorolle myönnettiin avustusta 500 euroa.
       amounts: expenditure 500
+      miss: { amounts: other 500 }
     - fr: La cotisation est fixée à 15 euros.
       amounts: fee 15
     - fr: |-
@@ -196,6 +203,7 @@
         Beslutning:
         1. og 4. at godkendt.
       operative: Hallen sælges. | Broen males.
+      miss: { operative: Broen males. }
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -250,6 +258,7 @@
         Beslutning:
         Indstillingens punkt 7 blev godkendt.
       operative: "-"
+      miss: { operative: Hallen sælges. | Banen lukkes. | Stien flyttes. | Broen males. }
     - da: |-
         Beslutning:
         Indstillingen vedtaget.
@@ -355,6 +364,7 @@
         Decision:
         Refused.
       operative: "-"
+      miss: { operative: That it be refused. }
     - en: |-
         Ann Ek moved to sell the old hall.
         Bo Holm moved to let the old hall.
@@ -420,11 +430,13 @@
         Bo Holm föreslog att hallen hyrs ut.
         Enligt Bo Holms förslag.
       operative: Bo Holm föreslog att hallen hyrs ut.
+      miss: { operative: "-" }
 - topic: Dissent
   present: Ann Ek, Bo Holm, Eva Lund
   cases:
     - da: Godkendt. Radikale Venstres og Ølistens byrådsgrupper og Ib Skov kunne ikke tiltræde indstillingen.
       dissent: "[Radikale Venstre] | [Ølisten] | Ib Skov"
+      miss: { dissent: "[Radikale Venstre] | [Ølisten] | Ib Skov p4" }
     - da: Godkendt. Bo Holm (V) stemte imod. Eva Lund undlod at stemme.
       dissent: Bo Holm p2 [V]
     - da: Godkendt. Bo Holm (Ø) ønskede ført til protokols, at prisen er for høj.
@@ -503,6 +515,7 @@
     - da: Bo Holm fik ikke stemmer nok til at blive valgt.
       outcomes: rejected
       elected: "-"
+      miss: { outcomes: no-decision }
     - de: Eva Lund wurde mit 12 Stimmen zur Kassenwartin gewählt.
       elected: "Eva Lund: Kassenwartin"
     - de: Bo Holm wurde nicht gewählt.
@@ -534,6 +547,7 @@
       elected: "Ian Moss: chair | Tom Reed: clerk"
     - en: Ann Ek nominated Ian Moss as Auditor. Mr. Moss was elected.
       elected: "Ian Moss: Auditor"
+      miss: { elected: "Moss: ?" }
     - en: These delegates were appointed. Upper ward, Ian Moss, Tom Reed; lower ward, Ada Finch.
       elected: "Ian Moss: ? | Tom Reed: ? | Ada Finch: ?"
     - en: Mr Holm and Ian Moss were elected auditors.
@@ -555,9 +569,11 @@
         Bo Holm was nominated.
         The winner was elected by ballot.
       elected: "-"
+      miss: { elected: "Bo Holm: ?" }
     - en: Cllr Holm was not elected.
       outcomes: rejected
       elected: "-"
+      miss: { outcomes: no-decision }
     - en: Cllr Holm was nominated as Treasurer. Cllr Holm was not elected.
       outcomes: rejected
       elected: "-"
@@ -573,11 +589,13 @@
     - fi: Bo Holm ei tullut valituksi.
       outcomes: rejected
       elected: "-"
+      miss: { outcomes: no-decision }
     - fr: M. Paul Roux est élu trésorier en remplacement de Bo Holm.
       elected: "Paul Roux: trésorier"
     - fr: Bo Holm n'est pas élu.
       outcomes: rejected
       elected: "-"
+      miss: { outcomes: unknown }
     - nl: Kees van Dam wordt benoemd tot penningmeester.
       elected: "Kees van Dam: penningmeester"
     - nl: Bo Holm wordt niet gekozen.
@@ -602,6 +620,7 @@
     - sv: Bo Holm blev inte vald.
       outcomes: rejected
       elected: "-"
+      miss: { outcomes: no-decision }
 - topic: Amounts requested of another body
   cases:
     - da: |-

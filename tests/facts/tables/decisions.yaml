@@ -30,6 +30,9 @@
         “«That the fence at the harbour be mended before the winter.”»
         The motion was seconded by Cllr. Ek and unanimously agreed.
       outcomes: adopted
+      miss:
+        texts: That the fence at the harbour be mended before the winter The motion was seconded by Cllr Ek and
+          unanimously agreed
     - en: |-
         «The following correspondence was noted:-
         Letter from the bank on the loan.
@@ -74,6 +77,7 @@
       outcomes: adopted
       results: pass
       counts: 8 yes, 3 no
+      miss: { texts: Die Rechnungen sind vorzulegen }
     - de: |-
         Abstimmung über den Antrag von Frau Ott:
         4 : 8
@@ -137,6 +141,9 @@
         - «d'acheter le terrain ;
         - d'autoriser le maire à signer l'acte.»
       outcomes: adopted
+      miss:
+        texts: Après en avoir délibéré le conseil à l unanimité DÉCIDE d acheter le terrain d autoriser le maire à
+          signer l acte
     - nl: |-
         !Besluit:
         Voor: 7, tegen: 5.
@@ -158,6 +165,7 @@
         Het voorstel is met 9 stemmen voor en 2 stemmen tegen aangenomen.
       outcomes: adopted
       counts: 9 yes, 2 no
+      miss: { texts: Het voorstel is met 9 stemmen voor en 2 stemmen tegen aangenomen }
     - nl: |-
         De wethouder licht het voorstel toe.
         !Stemming:
@@ -175,6 +183,7 @@
         Formanden takkede for i aften.
         Godkendt: Ann Ek, dirigent
       outcomes: "-"
+      miss: { outcomes: adopted }
     - da: |-
         Budgettet blev vist.
         «Godkendt: Budgettet for næste år»
@@ -186,6 +195,7 @@
         The Commission noted that fish are rare.
         «It decided to invite the harbour master to its next session.»
       outcomes: noted | adopted
+      miss: { outcomes: adopted, texts: It decided to invite the harbour master to its next session }
     - en: "«On motion of Ms. Holm, seconded by Mr. Ek, the Board approved revisions to the Handbook: §501. Introduction; and §2509. Used Buses, as presented.»"
       outcomes: adopted
     - en: |-
@@ -224,6 +234,7 @@
         Members note the work on the harbour.
         Members support the harbour fund.»
         Ek left.
+      miss: { texts: Members note the work on the harbour Members support the harbour fund Ek left }
     - en: «RESOLVED that the Council comments on the plan. In particular, it wants the path to stay open.»
     - en: |-
         Mr Ek proposed, and Mr Holm seconded the motion that “Council is asked to endorse the new harbour policy.”
@@ -254,6 +265,10 @@
         El alcalde agradece el trabajo de todos.
       results: pass
       majority: unanimous
+      miss:
+        texts: PRIMERO Aprobar el expediente de la obra El gasto no será mayor que el presupuesto SEGUNDO Designar a los
+          miembros de la mesa Dª Ana Ruiz Gil presidenta D Juan Pérez López vocal TERCERO Publicar el anuncio El
+          alcalde agradece el trabajo de todos
     - es: |-
         El Pleno adopta por UNANIMIDAD el siguiente, ACUERDO
         «PRIMERO. Iniciar la obra.
@@ -270,6 +285,8 @@
         Sometido el asunto a votación, se adopta por unanimidad de todos los asistentes la propuesta presentada.
       results: pass
       mover: "?"
+      miss:
+        texts: Sometido el asunto a votación se adopta por unanimidad de todos los asistentes la propuesta presentada
     - es: |-
         Vista la propuesta, que dice:
         “Se propone:
@@ -300,6 +317,7 @@
         CONTRE 1
         ABSTENTION 0
         «CLOTURE le programme des écoles.»
+      miss: { texts: Après en avoir délibéré }
     - fr: |-
         «Le conseil décide de vendre la parcelle AB 12 ;
         Le conseil désigne Maître Roux pour la préparation des actes.»
@@ -411,6 +429,7 @@
       counts: 2 yes, 1 no
       mover: Ek
       seconder: Holm
+      miss: { texts: The motion was proposed by Cllr Ek seconded by Cllr Holm and carried 2 1 }
     - en: |-
         Ek made the following motion:
         «I move to grant the request made by Ida Lund.»
@@ -465,6 +484,7 @@
         Ek: «Att bryggan lagas före sommaren.»
         Bifölls enhälligt.
       mover: Ek
+      miss: { texts: Bifölls enhälligt }
 - topic: Parts
   cases:
     - da: |-
@@ -498,6 +518,7 @@
         !Beslutning
         «Bo Ek begrundede sit forslag. For stemte 4, imod stemte 8. Forslaget bortfaldt.»
       outcomes: rejected
+      miss: { texts: Forslaget bortfaldt }
     - da: |-
         !Beslutning
         «Forslaget blev vedtaget.»
@@ -508,6 +529,7 @@
         Bo Ek foreslog, at skuret udgår. 5 stemte for, 10 stemte imod. Forslaget faldt. Planen blev herefter godkendt.
       outcomes: adopted
       results: fail
+      miss: { outcomes: rejected }
     - da: «Der er brugt 21.380 kr. Taget til efterretning.»
       outcomes: noted
     - da: |-
@@ -515,6 +537,7 @@
         • Beløbet i punkt 9 er 4.200 kr.
         • Bo Ek er også medlem.»
       outcomes: adopted-amended
+      miss: { texts: Godkendt med følgende rettelser Beløbet i punkt 9 er 4 200 kr }
     - da: |-
         !Beslutning
         «Planen blev godkendt.»
@@ -534,6 +557,7 @@
         KULTUR OG FRITID INDSTILLER
         at der gives et tilskud.
       metBy: udvalget
+      miss: { texts: "-" }
     - da: |-
         !Beslutning
         «Godkendt.»
@@ -543,6 +567,8 @@
         !Beschluss
         «Es wird beschlossen, einen Zuschuss von 7 000 Euro zum Fest zu gewähren.» Dafür: Bo Ek, Ida Lund Dagegen: Per Holm
       outcomes: adopted
+      miss:
+        texts: Es wird beschlossen einen Zuschuss von 7 000 Euro zum Fest zu gewähren Dafür Bo Ek Ida Lund Dagegen Per Holm
     - fi: |-
         !Päätös
         «Merkittiin tiedoksi.»
@@ -588,6 +614,7 @@
         v e d t a k :
         «Det settes opp to benker.»
       outcomes: adopted
+      miss: { outcomes: "-", texts: "-" }
 - topic: Announced decisions
   cases:
     - minutes: |-

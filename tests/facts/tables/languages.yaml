@@ -239,6 +239,9 @@
       location: Rådhuset, møterom 2
       people: Anne Berg present chair | Ola Nordli present vice-chair | Per Strand excused member | Nils Vik present substitute | Tor Lie present staff
       items: "12/19 Godkjenning av protokoll fra forrige møte: adopted | 13/19 Reguleringsplan for Nordmarka: postponed | 14/19 Orienteringer: noted"
+      miss:
+        items: "12/19 Godkjenning av protokoll fra forrige møte Vedtak: adopted | 13/19 Reguleringsplan for Nordmarka:
+          postponed | 14/19 Orienteringer: noted"
 - topic: pt
   cases:
     - minutes: |-
@@ -273,6 +276,7 @@
       location: Salão Nobre dos Paços do Concelho
       people: Maria Lopes da Silva present chair | João Pinto present member | Ana Reis present member | Rui dos Santos present member | Carlos Matos excused member | Teresa Nunes present secretary
       items: "1 APROVAÇÃO DA ATA DA REUNIÃO ANTERIOR: adopted | 2 RELATÓRIO DE ATIVIDADES: noted | 3 REGULAMENTO DO MERCADO: withdrawn"
+      miss: { body: CÂMARA MUNICIPAL DE VALVERDE }
 - topic: sv
   cases:
     - minutes: |-

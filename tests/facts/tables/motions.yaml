@@ -170,6 +170,7 @@
       amounts: fee 500
     - en: Holm moved to impose a civil penalty on the Anchor Inn, to be paid within 30 days, in the amount of $750. Motion carried.
       amounts: fee 750
+      miss: { amounts: other 750 }
     - en: Holm moved to approve the settlement with the Anchor Inn, including payment of a $1,000 fine. Motion carried.
       expenditure: "-"
     - en: Holm moved to deny the grant of $500 to the Choir, seconded by Lund. Motion carried.
@@ -184,6 +185,7 @@
       counted: "200"
     - en: Resolved to approve the tender report, decline the other bids and award the contract to Stone Ltd for £9,000.
       counted: "9000"
+      miss: { counted: "-" }
     - en: Resolved to grant £200 to the Scouts, and to decline all other applications.
       counted: "200"
     - en: Resolved that the Choir, which applied for a grant of £900, be awarded £400.

@@ -44,6 +44,7 @@
         Beslutning
         Bevilget 6.000 kr.
       outcomes: adopted-amended
+      miss: { outcomes: adopted }
     - da: |-
         Indstilling
         At der bevilges 4.000 kr.
@@ -106,6 +107,7 @@
         BE IT RESOLVED that the roof be replaced this year.
         Holm moved to approve the roof resolution. This motion failed.
       outcomes: rejected
+      miss: { outcomes: rejected | rejected }
     - en: RESOLVED that the fee be raised with effect from 1 October 2024.
       outcomes: adopted
     - en: |-
@@ -117,12 +119,14 @@
     - en: |-
         «After a long talk about the state of the shed by the lake the board approved
         selling it at the summer fair.»
+      miss: { texts: "-" }
     - fr: |-
         • pour 9 (dont 2 pouvoirs)
         • contre 1
         • abstention 0
         Le budget est adopté.
       counts: 9 yes, 1 no, 0 abstain
+      miss: { counts: "1 no, 0 abstain" }
     - no: |-
         Vedtak
         Utvalget innstiller overfor kommunestyret:
@@ -171,6 +175,7 @@
       outcomes: elected
       results: pass
       method: written
+      miss: { results: "-", method: "-" }
     - en: |-
         «Ek moved to buy the pump for the well, seconded by Holm.»
         !RESULT:
@@ -265,6 +270,9 @@
         Fund: Federal
         Purpose: The purpose of the money is to mend the pier. It will be done in May.»
       outcomes: adopted
+      miss:
+        texts: The Board approved the following contract Contractor Holm and Sons Contract Period 01 31 2014 Contract
+          Amount 102 Fund Federal Purpose The purpose of the money is to mend the pier
     - es: |-
         Visto el informe, se somete el asunto a votación, adoptándose por unanimidad de los asistentes el siguiente Acuerdo:
         «PRIMERO.- Aprobar el convenio.
@@ -318,6 +326,7 @@
         Udvalget anbefaler over for byrådet, at planen vedtages.
       metBy: Byrådet
       outcomes: "-"
+      miss: { outcomes: recommended }
     - da: |-
         !Sagsfremstilling
         Planen har været i høring i otte uger.
@@ -360,6 +369,7 @@
         «Kommunestyret vedtar planen.»
       metBy: Formannskapet
       outcomes: recommended
+      miss: { outcomes: adopted }
     - no: |-
         !Saksopplysninger
         Planen har vært på høring i åtte uker.
@@ -388,6 +398,7 @@
         «Rapporten godkänns.»
       metBy: Kommunstyrelsen
       outcomes: recommended | adopted
+      miss: { outcomes: adopted, texts: Rapporten godkänns }
     - sv: |-
         !Sammanfattning
         Planen har varit ute på samråd i åtta veckor.
@@ -409,6 +420,7 @@
         «Kommunfullmäktige beslutar att anta planen.»
       metBy: Kommunstyrelsen
       outcomes: recommended
+      miss: { outcomes: adopted }
     - sv: |-
         !Sammanfattning
         Planen har varit ute på samråd i åtta veckor.
@@ -939,6 +951,7 @@
         Besluit:
         De meningen liepen uiteen.
       knownOutcomes: "-"
+      miss: { knownOutcomes: adopted }
     - no: Anna Holm foreslo at planen godkjennes. Forslaget falt med 2 mot 5 stemmer.
       outcomes: rejected
       results: fail

@@ -151,6 +151,7 @@
       outcomes: adopted
     - de: «Der Rat unterstützt das Gesuch.»
       outcomes: adopted
+      miss: { outcomes: unknown }
     - de: «Der Punkt wurde von der Tagesordnung genommen.»
       outcomes: withdrawn
     - de: «Die Jahresrechnung 2018 wird einstimmig abgenommen.»
@@ -158,6 +159,7 @@
     - de: «Frau Lund wird mit Applaus zum Ehrenmitglied ernannt.»
       outcomes: elected
     - de: «Frau Ek beantragt, Punkt 9 abzusetzen. Dem wird mit Mehrheit nicht gefolgt.»
+      miss: { texts: Dem wird mit Mehrheit nicht gefolgt }
     - de: «Herr Ek stellt einen Antrag auf Entlastung des Vorstandes. Der Antrag wird einstimmig angenommen.»
     - de: «Beschlossen, dass eine neue Bank für den Garten am Hafen gekauft und der Kassier darum gebeten wird.»
       outcomes: adopted
@@ -296,6 +298,7 @@
       outcomes: adopted
     - en: «The pool needs a new pump. The board agreed to fund this expense.»
       outcomes: adopted
+      miss: { texts: The board agreed to fund this expense }
     - en: "Motion to approve the bills was made by Trustee Ek, seconded by Trustee Holm. Roll Call was taken as follows: Trustee Ek – yes, Trustee Holm – yes, Supervisor Lund – no. Motion passes. The bills stand approved for payment."
       outcomes: adopted
       texts: Motion to approve the bills was made by Trustee Ek, seconded by Trustee Holm. The bills stand approved for payment.
@@ -351,6 +354,7 @@
       outcomes: adopted
     - en: «Bo Ek has asked for a permit for his shed. The commission reviewed and approved the request.»
       outcomes: adopted
+      miss: { texts: The commission reviewed and approved the request }
     - en: The Council had no objection to the fence.
       outcomes: adopted
     - en: Report noted with thanks.
@@ -455,6 +459,7 @@
       outcomes: adopted
     - fi: Kunnanhallitus päätti myöntää avustusta 2 500 euroa.
       outcomes: adopted
+      miss: { outcomes: "-" }
     - fi: Kokous todettiin lailliseksi ja päätösvaltaiseksi.
       outcomes: adopted
     - fi: Hyväksyttiin esityslista seuraavin muutoksin.
@@ -707,10 +712,12 @@
       outcomes: adopted
     - pt: «A câmara não tem objeções.»
       outcomes: adopted
+      miss: { outcomes: unknown }
     - pt: «A direção analisou os orçamentos e decidiu comprar a bomba.»
       outcomes: adopted
     - pt: «A quota mantém-se inalterada.»
       outcomes: adopted
+      miss: { outcomes: unknown }
     - pt: «A quota para 2031 é fixada em 40 euros.»
       outcomes: adopted
     - pt: «Bo Ek continua como tesoureiro.»
@@ -727,6 +734,7 @@
       outcomes: adopted-amended
     - pt: «A câmara apoia o pedido.»
       outcomes: adopted
+      miss: { outcomes: unknown }
     - pt: «Deliberado comprar um banco novo para o jardim do porto e pedir ao tesoureiro que o encomende hoje.»
       outcomes: adopted
     - pt: Feita a retificação, a ata foi aprovada por maioria.
@@ -871,6 +879,7 @@
         !Sagsfremstilling
         Planen blev vedtaget af byrådet.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - da: Formanden foreslog, at punktet blev udsat.
       outcomes: "-"
     - da: Bestyrelsen besluttede i marts at lukke vaskeriet.
@@ -884,16 +893,20 @@
     - da: Regionsrådet vedtager budgettet den 25. september.
       metBy: Hovedudvalget
       outcomes: "-"
+      miss: { outcomes: adopted }
     - da: Huslejen stiger med 2,9 % fra 1. januar.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - da: Det bliver dyrt, hvis vi vælger en ny.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - da: Det indstilles, at bestyrelsen godkender dagsordenen.
       outcomes: "-"
     - de: Die Satzung soll auf der nächsten Versammlung beschlossen werden.
       outcomes: "-"
     - de: Die Fraktion ist einstimmig für den Antrag.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - de: Herr Lang fragte, ob der Antrag genehmigt wurde.
       outcomes: "-"
     - de: In der letzten Sitzung wurde der Haushalt beschlossen.
@@ -914,16 +927,20 @@
       outcomes: "-"
     - en: It was noted that the roof leaks.
       outcomes: "-"
+      miss: { outcomes: noted }
     - en: The Chair entertained a motion to adjourn.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - en: Is there a motion to approve the minutes?
       outcomes: "-"
     - en: The shed was moved to the north side of the park.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - en: The Board has renewed the contract with the ranger.
       outcomes: "-"
     - en: "Approved: 8/15/2016"
       outcomes: "-"
+      miss: { outcomes: adopted }
     - en: The Committee met on 21 April to discuss plans for the year.
       outcomes: "-"
     - en: On April 17, 2007, the Board approved the first agreement.
@@ -933,12 +950,15 @@
       outcomes: "-"
     - en: The Board noted that the car park had been closed.
       outcomes: "-"
+      miss: { outcomes: noted }
     - en: Holm made a motion to approve. Ek seconded. There was not a vote.
       outcomes: "-"
+      miss: { outcomes: no-decision }
     - en: She recommended that the hearing be opened and continued.
       outcomes: "-"
     - es: Previa declaración de urgencia, aprobada por unanimidad, se pasa a tratar el siguiente asunto.
       outcomes: "-"
+      miss: { outcomes: postponed }
     - es: Se propone al Pleno aprobar la modificación.
       outcomes: "-"
     - es: Si se aprueba la moción, se remitirá al Gobierno.
@@ -986,12 +1006,14 @@
         BE: Da ble lederen valgt for et halvt år.
         AH: Styret godkjente det.
       outcomes: "-"
+      miss: { outcomes: elected | adopted }
     - no: Styret vedtok i 2011 at vaskeriet stenges.
       outcomes: "-"
     - no: Enighet om at festen burde være for alle.
       outcomes: "-"
     - no: Forslaget skal vedtas på neste generalforsamling.
       outcomes: "-"
+      miss: { outcomes: postponed }
     - no: Hvis forslaget blir vedtatt, øker kontingenten.
       outcomes: "-"
     - no: Rådmannen opplyste at planen ble vedtatt i fylket.
@@ -1008,10 +1030,12 @@
       outcomes: "-"
     - sv: Mötet var enigt. Alla var eniga om att festen borde vara för alla.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - sv: Valberedningen föreslår omval av Eva Holm.
       outcomes: "-"
     - sv: Om stämman beslutar att bygga höjs avgiften.
       outcomes: "-"
+      miss: { outcomes: adopted }
     - sv: På förra årsmötet beslutades att höja avgiften.
       outcomes: "-"
     - sv: Carin Dahl (C) reserverar sig mot beslutet.
@@ -1378,6 +1402,7 @@
         !Beslut
         att anse motionen besvarad.
       outcomes: adopted
+      miss: { outcomes: noted }
     - sv: |-
         !Beslut
         att återremittera ärendet till kansliet för en kalkyl.

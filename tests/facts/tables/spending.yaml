@@ -70,6 +70,7 @@
     - en: Resolved to transfer £900 to reserves and pay the clerk £300.
       expenditure: "300"
       unknownAmounts: "-"
+      miss: { expenditure: "-", unknownAmounts: 300 }
     - en: Resolved to pay the mowing firm £300 by bank transfer.
       expenditure: "300"
       unknownAmounts: "-"
@@ -99,6 +100,7 @@
     - de: Der Gemeinderat beschließt die Umbuchung von 5.000 Euro für den Hafen.
       expenditure: "-"
       unknownAmounts: "-"
+      miss: { unknownAmounts: 5000 }
     - de: |-
         Der Gemeinderat genehmigt folgende Rechnungen:
         Farbe 400 Euro
@@ -172,6 +174,7 @@
         Beslutning
         Der gives en indtægtsbevilling på 1.200.000 kr. vedrørende salg af grunden og en udgiftsbevilling på 45.000 kr. til salgsomkostninger.
       expenditure: "45000"
+      miss: { expenditure: "-" }
     - da: |-
         Beslutning
         Følgende regninger blev godkendt til betaling:
@@ -207,6 +210,7 @@
     - en: Resolved to approve the grant application from the Scouts for £200.
       expenditure: "200"
       unknownAmounts: "-"
+      miss: { expenditure: "-", unknownAmounts: 200 }
     - en: Resolved to award the paving contract for $80,000 and to appropriate $85,000.
       expenditure: "80000"
       unknownAmounts: "85000"
@@ -224,6 +228,7 @@
       unknownAmounts: "4000"
     - da: Det blev besluttet at give en indtægtsbevilling på 7.000 kr. og en udgiftsbevilling på 7.000 kr.
       amounts: "income 7000 | expenditure 7000"
+      miss: { amounts: income 7000 | other 7000 }
     - da: Det blev besluttet, at tilskuddet til byens årlige marked på havnen på 20.000 kr. ikke forlænges.
       expenditure: "-"
 - topic: Money that comes in or changes accounts
@@ -240,6 +245,7 @@
       expenditure: "8000"
     - da: Det blev besluttet at yde et tilskud på 8.000 kr. fra kulturpuljen.
       expenditure: "8000"
+      miss: { expenditure: "-" }
     - da: Det blev besluttet at acceptere købstilbuddet på 900.000 kr. for salg af grunden.
       expenditure: "-"
     - da: Det blev besluttet at sælge traktoren til en pris på 30.000 kr.
@@ -263,6 +269,7 @@
       expenditure: "300"
     - fr: Le conseil accepte de verser une subvention de 500 euros au club.
       expenditure: "500"
+      miss: { expenditure: "-" }
     - en: It was resolved that £2,500 be transferred from the current account to the repairs fund.
       expenditure: "-"
       unknownAmounts: "-"
@@ -330,6 +337,7 @@
       expenditure: "-"
     - en: Resolved to approve the budget amendment and to buy a mower for $900.
       expenditure: "900"
+      miss: { expenditure: "-" }
 - topic: Prices of a unit and ranges
   cases:
     - da: Det blev vedtaget at købe fælles hækklipning, og udgiften pr. husstand bliver højst 75 kr.
@@ -344,6 +352,7 @@
       expenditure: "30"
     - da: Det blev vedtaget at hæve tilskuddet fra 300 til 500 kr.
       expenditure: "500"
+      miss: { expenditure: "-" }
 - topic: Approved accounts and awards
   cases:
     - en: Resolved that the statement of accounts dated May 4 and 18; June 1, 2021; totaling $81,250.40 be approved.
