@@ -40,4 +40,4 @@ effects:
   - rejected: [indeferir, rejeitar]
   - recommended: [recomendar]
   - referred: [remeter (a|à|ao)]
-unopposed: [(sem|nenhuma) (objeção|objeções|oposição), nada a opor]
+unopposed: [(sem|nenhuma|não tem|não há|não houve) (objeção|objeções|oposição), nada a opor]

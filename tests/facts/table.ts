@@ -6,7 +6,7 @@ export interface Miss {
 }
 
 /** `read` runs the pipeline, tagger included, and gives the part of the record that the case is about. */
-export type Case = readonly [name: string, read: () => Promise<unknown>, expected: unknown, miss?: Miss];
+export type Case = readonly [name: string, read: () => Promise<unknown>, expected: unknown, miss?: Miss | undefined];
 
 /** Marks a case as a known miss. `found` is the product's wrong result, so that a miss cannot get worse unnoticed. */
 export function miss(found: unknown): Miss {

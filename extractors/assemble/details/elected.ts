@@ -39,7 +39,7 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
   const own = candidatesIn(rowsOf(labelled, place), place);
   const referred = operative.flatMap(({ evidence }) => passagesOf(segmented.layout, evidence));
   const named = own.length > 0 ? own : candidatesIn(rowsOf(referred, place), place);
-  const candidates = named.length > 0 || !elects(place) ? named : nearby(place);
+  const candidates = elects(place) ? withNominees(named, place) : named;
   if (candidates.length === 0) return [];
   const choice = {
     titles: [place.segment.title],
@@ -174,6 +174,18 @@ function isEntry(sentence: Span, found: readonly Candidate[], place: Place): boo
   const people = found.filter(({ name }) => layout.text.slice(name.from, name.end).includes(' ')).length;
   const isList = people > 1 || found.some(({ office }) => office);
   return others.length <= (isList ? Math.max(maxOtherWords, people) : 1);
+}
+
+/** "Ek nominated Ian Moss as auditor. Mr. Moss was elected.": the nomination gives what the decision leaves out. */
+function withNominees(named: readonly Candidate[], place: Place): Candidate[] {
+  if (named.length === 0) return nearby(place);
+  const surnames = named.map(({ name }) => name.text).filter((name) => !name.includes(' '));
+  const nominees = surnames.length > 0 ? nearby(place) : [];
+  const completed = surnames.flatMap((surname) => {
+    const own = nominees.filter(({ name }) => name.text.endsWith(` ${surname}`));
+    return own.length === 1 ? own : [];
+  });
+  return [...completed, ...named];
 }
 
 /** "Both were elected.": the list that follows, or the only nomination since the previous decision. */

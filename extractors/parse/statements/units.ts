@@ -112,10 +112,11 @@ function paragraphNumber(text: string, at: number): number {
   return /^\d{1,2}(?:\.\d{1,2}){1,2}\.?[ \t]{1,6}(?=["“„«]?\p{Lu})/u.exec(text.slice(at, at + 20))?.[0].length ?? 0;
 }
 
-/** "28. januar …" begins with a day, "M. Dupont …" with a form of address. */
-function isWord(printed: string, { abbreviations, calendar }: Lexicon): boolean {
+/** "28. januar …" begins with a day, "M. Dupont …" with a form of address, and "1. og 4. …" with two points. */
+function isWord(printed: string, { abbreviations, calendar, language }: Lexicon): boolean {
   const [, mark = '', next = ''] =
     /^\(?([\p{L}\d]{1,4})[.)]{1,2}\s{1,6}(\p{L}{0,20})/u.exec(printed.toLowerCase()) ?? [];
+  if (language.general.and.includes(next) && /^\S{1,5} \S{1,5} \d/u.test(printed)) return true;
   return /^\d/u.test(mark) ? calendar.months.has(next) : mark.length === 1 && abbreviations.has(mark);
 }
 

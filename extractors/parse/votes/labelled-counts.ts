@@ -135,7 +135,9 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
   const isYear = !isSigned && !isPhrase && number.value > 999;
   // "For one year" has no count.
   if (isYear || (isLabelFirst && !isDigits && !isClosed)) return null;
-  const isStated = isLabelFirst && isLong && (sign !== '' || (isDigits && label.start === 0));
+  const opensRow = isDigits && label.start === 0;
+  // "pour 9" is a count only if nothing follows, because its label is also an ordinary word.
+  const isStated = isLabelFirst && (isLong ? sign !== '' || opensRow : opensRow && number.end === text.length);
   return {
     start: first.start,
     end: second.end,

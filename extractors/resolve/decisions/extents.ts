@@ -28,6 +28,8 @@ import { dropped, likelyOutcome } from './outcomes.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */
 const maxResultLength = 80;
+/** Characters of a sentence that only names what the next one decides on. */
+const maxSubjectLength = 80;
 /** Characters before the words of a motion in which it is said to be moved. */
 const moverReach = 30;
 /** Characters of punctuation between two passages. */
@@ -39,7 +41,7 @@ const sureEdges = 0.65;
 /** The probability from which a passage continues the decision before it. */
 const minFurther = 0.6;
 
-/** The text under a label is one decision, and none breaks off after "(a) …;". */
+/** The text under a label is one decision, and none breaks off after "(a) …;" or within its own list. */
 export function rulesGiveEdges(decisions: readonly Decision[], { rules }: DecisionContext): Decision[] {
   const { text } = rules.segmented.layout;
   let end = 0;
@@ -50,13 +52,19 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
     const breaksOff =
       agreement > 0 &&
       decision.end < (verdict?.end ?? 0) &&
-      /[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1));
+      (/[;,:]/u.test(text.slice(decision.end - 1, decision.end + 1)) || endsWithinList(decision, text));
     const span = (candidate && (isWhole || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
     const own = span.start < end ? decision : span;
     if (own.start < end) return [];
     end = own.end;
     return sameSpan(own, decision) ? decision : { ...decision, start: own.start, end };
   });
+}
+
+/** It opens a list, and the next line has the same bullet. */
+function endsWithinList({ start, end }: Span, text: string): boolean {
+  const [, bullet] = /:(\n[^\p{L}\p{N}\s])\s/u.exec(text.slice(start, end)) ?? [];
+  return bullet !== undefined && text.startsWith(bullet, end);
 }
 
 /** "On motion of Ek, the board sold the boat.": a decision is the whole sentence, if the rules read that as one. */
@@ -131,12 +139,19 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
       decisions[i - 1]?.end ?? 0,
       context.headings[indexAfter(context.headings, decision.start) - 1]?.end ?? 0,
     );
-    if (!verdict || !agreement || isFormal(decision) || verdict.start < from || verdict.end > decision.end + 1)
-      return decision;
+    if (!verdict || verdict.start < from || verdict.end > decision.end + 1) return decision;
     const addsSentence = /[.\n]/u.test(context.rules.segmented.layout.text.slice(verdict.start, decision.start));
     const words = sliceOf(folded, decision);
-    const isOfProposal = words.length <= maxResultLength && openingOf(decisionMatchers(lexicon).proposed, words);
-    return addsSentence && (isOfProposal || lacksSubject(words, lexicon))
+    const { proposed, leaning } = decisionMatchers(lexicon);
+    // "A gift to the fire brigade. Motion by Ek, seconded by Holm."
+    const isMoverAlone =
+      agreement &&
+      verdict.rule === 'decision-motion' &&
+      !isMoved({ ...verdict, end: decision.start }, context.rules.segmented);
+    // Before "This matter was referred.", a long sentence is more often the end of a debate than its subject.
+    const isBrief = decision.start - verdict.start <= maxSubjectLength;
+    const refersBack = openingOf(proposed, words) || (isBrief && (hasPhrase(leaning, words) || isMoverAlone));
+    return addsSentence && ((refersBack && words.length <= maxResultLength) || lacksSubject(words, lexicon))
       ? { ...decision, ...verdict.entry, passages: verdict.passages }
       : decision;
   });

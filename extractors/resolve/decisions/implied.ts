@@ -1,7 +1,7 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
 
 import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { byStart, hull, overlap, spansIn } from '../../annotations/spans.ts';
+import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isResultLine } from '../../parse/decisions/result-lines.ts';
@@ -13,7 +13,7 @@ import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
+import { type Decision, type DecisionContext, isFormal, itemAround, reportedOutcome } from './context.ts';
 import { decisionAt } from './outcomes.ts';
 
 /** The network must give this probability to some decision there: "Action:" also labels tasks. */
@@ -48,6 +48,7 @@ function withLabelled(decisions: readonly Decision[], context: DecisionContext):
   const labelled = accepted(context, 'decision', ({ rule }) => rule === 'decision-label');
   const isPlausible = (each: Candidate): boolean =>
     each.touched >= minTouched ||
+    reportedOutcome(each, context.rules.segmented) !== undefined ||
     spansIn(context.rules.segmented.layout.blocks, each).every(
       ({ cell, lines }) => cell?.column && lines.at(-1)?.text.endsWith('.'),
     );
@@ -136,6 +137,11 @@ export function votedMotionCounts(decisions: readonly Decision[], context: Decis
   const candidates = context.candidates.filter(({ role, touched }) => role === 'decision' && touched >= surelyTouched);
   const found = [...decisions];
   for (const [i, vote] of context.votes.entries()) {
+    const main = mainMotionOf(vote, found, context);
+    if (main) {
+      found.push(decisionAt(main, segmented));
+      continue;
+    }
     const paragraph = hull(spansIn(layout.blocks, vote));
     const since = Math.max(context.votes[i - 1]?.end ?? 0, itemAround(vote, context).start);
     // With another vote in the paragraph, the text after this one belongs to the next motion.
@@ -154,6 +160,26 @@ export function votedMotionCounts(decisions: readonly Decision[], context: Decis
     if (isMain && !lacksSubject(sliceOf(folded, best), lexicon)) found.push(decisionAt(best, segmented));
   }
   return found;
+}
+
+/** The motion that the rules link to a won vote, if its item would otherwise show only the defeat of a later motion. */
+function mainMotionOf(
+  vote: VoteAnnotation,
+  found: readonly Decision[],
+  context: DecisionContext,
+): Candidate | undefined {
+  const item = itemAround(vote, context);
+  const others = found.filter((each) => overlap(each, item) > 0);
+  if (vote.result !== 'pass' || others.length === 0) return undefined;
+  return context.candidates.find(
+    ({ verdict, agreement, touched, start, end }) =>
+      verdict?.rule === 'decision-motion' &&
+      agreement > 0 &&
+      touched >= minTouched &&
+      start >= item.start &&
+      sharedLength(verdict.related ?? [], [vote]) > 0 &&
+      others.every((each) => each.outcome === 'rejected' && each.start >= end && each.end <= vote.start),
+  );
 }
 
 /** Adds the likeliest candidate, if possible one of the rules', to each item that has one of the `grounds` but no decision. */

@@ -79,6 +79,6 @@ export function noAction(decision: Decision, setting: Setting): Finding {
 
 /** "Bo Holm was not elected." */
 export function lostElection(decision: Decision, setting: Setting): Finding {
-  const isWon = decision.outcome === 'elected' || decision.outcome === 'adopted';
-  return isWon && isLostElection(passagesOf(decision), setting) ? { outcome: 'rejected' } : null;
+  const isOpen = ['elected', 'adopted', 'no-decision', 'unknown'].includes(decision.outcome ?? 'unknown');
+  return isOpen && isLostElection(passagesOf(decision), setting) ? { outcome: 'rejected' } : null;
 }

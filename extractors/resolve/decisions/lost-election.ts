@@ -16,13 +16,9 @@ const maxDistance = 200;
 /** True if the passages elect nobody, and they or the next sentence say that their candidate lost. */
 export function isLostElection(passages: readonly Span[], scope: Scope): boolean {
   const { layout, folded, lexicon } = scope.segmented;
-  const { defeated, electing, nominating } = detailWords(lexicon);
+  const { defeated, nominating } = detailWords(lexicon);
   const own = hull(passages);
-  const electsNobody = (span: Span): boolean => {
-    const others = [defeated, nominating].flatMap((matcher) => cuesIn(matcher, folded, span));
-    return cuesIn(electing, folded, span).every((cue) => sharedLength(others, [cue]) > 0);
-  };
-  if (!electsNobody(own)) return false;
+  if (!electsNobody(own, scope.segmented)) return false;
   const sentences = sentencesOf(scope, passages);
   // Beside the loser's sentence, a bare name may be the winner's.
   if (hasCue(defeated, folded, own))
@@ -30,9 +26,21 @@ export function isLostElection(passages: readonly Span[], scope: Scope): boolean
   if (!hasCue(nominating, folded, own)) return false;
   const after = { start: own.end, end: Math.min(own.end + maxDistance, layout.bodyEnd) };
   const next = sentencesOf(scope, [after]).find(({ start, end }) => end - start > 1);
-  if (!next || !hasCue(defeated, folded, next) || !electsNobody(next)) return false;
+  if (!next || !hasCue(defeated, folded, next) || !electsNobody(next, scope.segmented)) return false;
   const losers = capitalisedWords(next, scope);
   return losers.length === 0 || capitalisedWords(own, scope).some((word) => losers.includes(word));
+}
+
+export function onlyNominates(sentence: Span, segmented: Scope['segmented']): boolean {
+  return (
+    hasCue(detailWords(segmented.lexicon).nominating, segmented.folded, sentence) && electsNobody(sentence, segmented)
+  );
+}
+
+function electsNobody(span: Span, { folded, lexicon }: Scope['segmented']): boolean {
+  const { defeated, electing, nominating } = detailWords(lexicon);
+  const others = [defeated, nominating].flatMap((matcher) => cuesIn(matcher, folded, span));
+  return cuesIn(electing, folded, span).every((cue) => sharedLength(others, [cue]) > 0);
 }
 
 function capitalisedWords(span: Span, { segmented: { layout, lexicon } }: Scope): string[] {

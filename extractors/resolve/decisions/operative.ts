@@ -1,6 +1,7 @@
 // Gives each decision the operative text that the network has marked for it.
 import type { DecisionAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
 import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
 
 /** A recommendation or motion belongs to the next decision of its item, or else to the last. */
@@ -20,6 +21,11 @@ export function withOperative(
   });
   return decisions.map((decision) => {
     const operative = owned.get(decision)?.map(({ start, end }) => ({ start, end }));
-    return operative && !decision.operative ? { ...decision, operative } : decision;
+    // With "That it be refused." as its matter, "Refused." would say the opposite.
+    const isFollowed =
+      operative &&
+      decision.outcome === 'rejected' &&
+      outcomeIn(tagging.rules.segmented, operative)?.outcome === 'rejected';
+    return operative && !isFollowed && !decision.operative ? { ...decision, operative } : decision;
   });
 }

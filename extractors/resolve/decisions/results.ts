@@ -84,7 +84,9 @@ export function laterResult(decision: Decision, setting: Setting): Finding {
         ? approves([last], segmented) && !isMoved(last, segmented)
         : carried.has(reportedOutcome(last, segmented)));
     const rival = { start: ruled.start, end: Math.max(ruled.start, last.start) };
-    if (isApprovedLater && carried.has(decision.outcome)) return { outcome: decision.outcome, rival };
+    const reported = isMoved(rival, segmented) ? reportedOutcome(last, segmented) : undefined;
+    const approval = [decision.outcome, reported].find((each) => carried.has(each));
+    if (isApprovedLater && approval) return { outcome: approval, rival };
     return wonVote({ ...decision, outcome }, setting) ?? { outcome };
   }
   if (outcome !== 'withdrawn' && outcome !== 'postponed') return null;

@@ -1,7 +1,7 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { SectionSegment } from '../../outline/model.ts';
+import type { SectionSegment, Segmented } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
@@ -12,7 +12,8 @@ import { unitsIn } from '../../parse/statements/units.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import {
   type Decision,
@@ -23,6 +24,7 @@ import {
   itemAround,
   votesOn,
 } from './context.ts';
+import { onlyNominates } from './lost-election.ts';
 import { carried } from './outcomes.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
@@ -30,6 +32,9 @@ const maxReportWords = 20;
 
 /** From this confidence, a postponement stands although it is worded as a plan. */
 const sureDelay = 0.7;
+
+/** From this confidence, a decision stands although it opens the background of its case. */
+const sureInBackground = 0.7;
 
 /** Words of a stamp without its date: "Approved and signed", "Approved by the Board". */
 const maxStampWords = 4;
@@ -57,8 +62,9 @@ export function recommendationIsNotDecided(decisions: readonly Decision[], conte
   const { layout, folded, lexicon } = context.rules.segmented;
   return decisions.filter((decision, i) => {
     const section = sectionOf(decision, context);
-    if (section?.role !== 'recommendation' && section?.role !== 'proposal') return true;
-    // A section runs on to the next label, so only its first paragraph is surely the recommendation.
+    const isBackground = section?.role === 'background' && decision.confidence < sureInBackground;
+    if (!section || !(isBackground || section.role === 'recommendation' || section.role === 'proposal')) return true;
+    // A section runs on to the next label, so only its first paragraph is surely the recommendation or background.
     const opens = !layout.text.slice(section.body.start, decision.start).includes('\n');
     const next = decisions[i + 1];
     const lastLine = layout.text.lastIndexOf('\n', decision.end - 1) + 1;
@@ -98,21 +104,47 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     if (isOwn()) return true;
     if (decision.outcome === 'elected' && listsNothing(sliceOf(folded, hull(spansIn(layout.blocks, unit))), lexicon))
       return false;
-    // "No apologies were received."
-    if (decision.outcome === 'noted' && !unit.folded.includes(',') && openingOf(nothing(lexicon), unit.folded))
-      return false;
+    if (decision.outcome === 'noted' && notesNothing(unit.folded, lexicon)) return false;
     // "It will be tabled for now." is as good as done, unlike "Ek proposed to table it."
     const isPlanned = !hasPhrase(proposing, unit.folded);
     if (decision.outcome === 'postponed' && decision.confidence >= sureDelay && isPlanned) return true;
+    if ((decision.outcome === 'adopted' || decision.outcome === 'unknown') && isConditional(decision, segmented))
+      return false;
     if (decision.outcome === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
       return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
+    // "Holm was nominated.", before the sentence that says who won.
+    if (isFollowed && decision.outcome === 'elected' && next.outcome === 'elected' && onlyNominates(unit, segmented))
+      return false;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
   });
 }
 
-/** "Should the hall be sold?" and the stamp "These minutes were approved on ______", on a later day or after the close. */
+/** "If the meeting resolves to build, the fee rises." The network may leave the "if" out, so the whole sentence is read. */
+function isConditional(decision: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const { formal, void: exclusions } = decisionMatchers(lexicon);
+  const sentences = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, decision)), lexicon), decision);
+  const words = sliceOf(folded, hull([decision, ...sentences]));
+  const [deciding, excluded] = [findPhrases(formal, words), findPhrases(exclusions, words)];
+  const opensClause = ({ start }: Span): boolean => start === 0 || words[start - 2] === ',';
+  return (
+    deciding.length > 0 &&
+    deciding.every((each) => excluded.some((span) => opensClause(span) && overlap(span, each) > 0))
+  );
+}
+
+/** "No apologies were received." and the remark "It was noted that the roof leaks." take note of no report. */
+function notesNothing(folded: string, lexicon: Lexicon): boolean {
+  const isEmpty = !folded.includes(',') && openingOf(nothing(lexicon), folded) !== null;
+  const isRemark = findPhrases(decisionMatchers(lexicon).outcomes, folded).some(
+    ({ meaning, end }) =>
+      meaning === 'noted' && lexicon.language.general.that.some((word) => folded.startsWith(` ${word} `, end)),
+  );
+  return isEmpty || isRemark;
+}
+
+/** "Should the hall be sold?" and the stamp "These minutes were approved on ______", on a later day, in a field or after the close. */
 export function openTextIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
   const { folded, lexicon } = segmented;
@@ -120,16 +152,19 @@ export function openTextIsNotDecided(decisions: readonly Decision[], context: De
   const { outcomes, closings } = decisionMatchers(lexicon);
   return decisions.filter((decision) => {
     if (isFormal(decision) || votesOn(decision, undefined, context).some(({ end }) => end > decision.end)) return true;
-    const words = sliceOf(folded, decision);
+    const isLabel = folded[decision.end] === ':';
+    const words = sliceOf(folded, isLabel ? hull(spansIn(segmented.layout.blocks, decision)) : decision);
     if (words.endsWith('?')) return false;
-    const later = findDates(words, lexicon.calendar).find(({ iso }) => iso && meetingDate && iso > meetingDate);
-    const lead = words.slice(0, later?.start);
+    const stamped = findDates(words, lexicon.calendar).find(
+      ({ iso, start }) => (iso && meetingDate && iso > meetingDate) || /^\p{L}{1,20}: $/u.test(words.slice(0, start)),
+    );
+    const lead = words.slice(0, stamped?.start);
     const isOfMinutes = hasPhrase(minutesWords(lexicon), lead);
     const isShort = wordCount(lead) <= maxStampWords && openingOf(outcomes, lead) !== null;
     const above = { start: itemAround(decision, context).start, end: decision.start };
     const isAfterClose =
       hasPhrase(closings, sliceOf(folded, above)) && segmented.layout.text[decision.start - 1] === '\n';
-    const isStamp = later ? later.end >= words.length - 1 && (isOfMinutes || isShort) : isShort && isAfterClose;
+    const isStamp = stamped ? stamped.end >= words.length - 1 && (isOfMinutes || isShort) : isShort && isAfterClose;
     // The layout stage drops a ruled blank, which leaves the sentence unfinished.
     const hasBlank =
       /\.{8}/u.test(words) || lexicon.language.general.functionWords.includes(words.split(' ').at(-1) ?? '');

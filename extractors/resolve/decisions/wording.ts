@@ -9,6 +9,7 @@ import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { resultMatchers } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
+import { isForAnother } from '../../parse/statements/own-recommendations.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -136,7 +137,10 @@ export function advice(decision: Decision, setting: Setting): Finding {
     const [lead = ''] = /^[^:]{1,80}:/u.exec(sliceOf(folded, decision)) ?? [];
     const advises =
       firstPhrase(resolutions, lead)?.start === 0 && firstPhrase(recommendations, lead)?.end === lead.length;
-    return advises ? { outcome: 'recommended' } : null;
+    // "The council adopts the plan.", as the decision of one of its committees.
+    const isDraft =
+      decision.candidate.verdict?.outcome === 'recommended' && isForAnother([decision], segmented, setting.context);
+    return advises || isDraft ? { outcome: 'recommended' } : null;
   }
   if (decision.outcome !== 'recommended' && decision.outcome !== 'unknown') return null;
   const [first, ...rest] = sentencesOf(setting, [decision]);

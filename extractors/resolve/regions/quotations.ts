@@ -28,6 +28,8 @@ const verbReach = 80;
 /** Characters before a date that opens a sentence: "At its meeting on". */
 const openingReach = 30;
 
+const year = /\b(?:19|20)\d{2}\b/u;
+
 export function quotationRegions(survey: Survey): Region[] {
   const told = survey.outline.items.flatMap((item) => [
     ...quotedVotes(item.body, survey),
@@ -42,13 +44,36 @@ function tagged(survey: Survey): Span[] {
     ({ values }) => bestValue(attributes.status.values, values.status).value !== 'present',
   );
   return accepted(survey, 'earlierDecision').flatMap((earlier) => {
-    if (isOwnResolution(earlier, survey)) return [];
+    if (isOwnResolution(earlier, survey) || lacksSource(earlier, survey)) return [];
     const rivals = [...spansIn(survey.decisions, earlier), ...spansIn(survey.votes, earlier)];
     const below = { start: earlier.end, end: earlier.end + labelReach };
     const names = spansIn(survey.decisions, below).length > 0 ? [] : spansIn(absent, below);
     const surer = united(rivals.filter(({ network }) => network >= earlier.probability));
     return outside(hull([earlier, ...names]), surer, survey.outline.layout.text);
   });
+}
+
+/**
+ * The rules read a tally or a labelled decision there, and no other body or time is named since the item's heading, or
+ * since a line that ends with this meeting's date.
+ */
+function lacksSource(span: Span, survey: Survey): boolean {
+  const { outline, meeting, candidates } = survey;
+  const { layout, folded, lexicon, items } = outline;
+  const item = items[itemIndexAt(outline, span.start)];
+  const isRead = candidates.some(
+    ({ verdict }) =>
+      verdict &&
+      overlap(verdict, span) > 0 &&
+      (verdict.vote ? verdict.vote.counts.yes !== null : verdict.rule === 'decision-label'),
+  );
+  if (!item || !isRead || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
+  const { start } = item.heading;
+  const ownHead = findDates(folded.slice(start, span.start), lexicon.calendar).findLast(
+    ({ iso, end }) => iso === meeting.meetingDate && layout.text[start + end] === '\n',
+  );
+  const lead = { start: start + (ownHead?.end ?? 0), end: span.end };
+  return !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead)) && bodiesIn(outline, lead).length === 0;
 }
 
 /** "The council unanimously resolves to buy a plough.": the body that meets votes, names no other time, and decides nothing else. */
@@ -63,7 +88,7 @@ function isOwnResolution(span: Span, survey: Survey): boolean {
   const at = Math.min(...meeting.bodies.map((name) => words.indexOf(fold(name))).filter((index) => index >= 0));
   if (at === Infinity || !hasPhrase(voteMatchers(lexicon).majorities, words)) return false;
   const lead = { start: sentence.start, end: Math.min(sentence.end, sentence.start + at + verbReach) };
-  return !isOfOtherTime(lead, survey) && !/\b(?:19|20)\d{2}\b/u.test(sliceOf(folded, lead));
+  return !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
 }
 
 /** The offset of the first date before the meeting's. */

@@ -203,7 +203,6 @@
         Beslutning:
         1. og 4. at godkendt.
       operative: Hallen sælges. | Broen males.
-      miss: { operative: Broen males. }
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -364,7 +363,6 @@
         Decision:
         Refused.
       operative: "-"
-      miss: { operative: That it be refused. }
     - en: |-
         Ann Ek moved to sell the old hall.
         Bo Holm moved to let the old hall.
@@ -515,7 +513,6 @@
     - da: Bo Holm fik ikke stemmer nok til at blive valgt.
       outcomes: rejected
       elected: "-"
-      miss: { outcomes: no-decision }
     - de: Eva Lund wurde mit 12 Stimmen zur Kassenwartin gewählt.
       elected: "Eva Lund: Kassenwartin"
     - de: Bo Holm wurde nicht gewählt.
@@ -547,7 +544,6 @@
       elected: "Ian Moss: chair | Tom Reed: clerk"
     - en: Ann Ek nominated Ian Moss as Auditor. Mr. Moss was elected.
       elected: "Ian Moss: Auditor"
-      miss: { elected: "Moss: ?" }
     - en: These delegates were appointed. Upper ward, Ian Moss, Tom Reed; lower ward, Ada Finch.
       elected: "Ian Moss: ? | Tom Reed: ? | Ada Finch: ?"
     - en: Mr Holm and Ian Moss were elected auditors.
@@ -569,11 +565,9 @@
         Bo Holm was nominated.
         The winner was elected by ballot.
       elected: "-"
-      miss: { elected: "Bo Holm: ?" }
     - en: Cllr Holm was not elected.
       outcomes: rejected
       elected: "-"
-      miss: { outcomes: no-decision }
     - en: Cllr Holm was nominated as Treasurer. Cllr Holm was not elected.
       outcomes: rejected
       elected: "-"
@@ -589,13 +583,11 @@
     - fi: Bo Holm ei tullut valituksi.
       outcomes: rejected
       elected: "-"
-      miss: { outcomes: no-decision }
     - fr: M. Paul Roux est élu trésorier en remplacement de Bo Holm.
       elected: "Paul Roux: trésorier"
     - fr: Bo Holm n'est pas élu.
       outcomes: rejected
       elected: "-"
-      miss: { outcomes: unknown }
     - nl: Kees van Dam wordt benoemd tot penningmeester.
       elected: "Kees van Dam: penningmeester"
     - nl: Bo Holm wordt niet gekozen.
@@ -620,7 +612,6 @@
     - sv: Bo Holm blev inte vald.
       outcomes: rejected
       elected: "-"
-      miss: { outcomes: no-decision }
 - topic: Amounts requested of another body
   cases:
     - da: |-

@@ -165,7 +165,6 @@
         Het voorstel is met 9 stemmen voor en 2 stemmen tegen aangenomen.
       outcomes: adopted
       counts: 9 yes, 2 no
-      miss: { texts: Het voorstel is met 9 stemmen voor en 2 stemmen tegen aangenomen }
     - nl: |-
         De wethouder licht het voorstel toe.
         !Stemming:
@@ -429,7 +428,6 @@
       counts: 2 yes, 1 no
       mover: Ek
       seconder: Holm
-      miss: { texts: The motion was proposed by Cllr Ek seconded by Cllr Holm and carried 2 1 }
     - en: |-
         Ek made the following motion:
         «I move to grant the request made by Ida Lund.»
@@ -484,7 +482,6 @@
         Ek: «Att bryggan lagas före sommaren.»
         Bifölls enhälligt.
       mover: Ek
-      miss: { texts: Bifölls enhälligt }
 - topic: Parts
   cases:
     - da: |-
@@ -518,7 +515,6 @@
         !Beslutning
         «Bo Ek begrundede sit forslag. For stemte 4, imod stemte 8. Forslaget bortfaldt.»
       outcomes: rejected
-      miss: { texts: Forslaget bortfaldt }
     - da: |-
         !Beslutning
         «Forslaget blev vedtaget.»
@@ -529,7 +525,6 @@
         Bo Ek foreslog, at skuret udgår. 5 stemte for, 10 stemte imod. Forslaget faldt. Planen blev herefter godkendt.
       outcomes: adopted
       results: fail
-      miss: { outcomes: rejected }
     - da: «Der er brugt 21.380 kr. Taget til efterretning.»
       outcomes: noted
     - da: |-
@@ -537,7 +532,6 @@
         • Beløbet i punkt 9 er 4.200 kr.
         • Bo Ek er også medlem.»
       outcomes: adopted-amended
-      miss: { texts: Godkendt med følgende rettelser Beløbet i punkt 9 er 4 200 kr }
     - da: |-
         !Beslutning
         «Planen blev godkendt.»
@@ -557,7 +551,6 @@
         KULTUR OG FRITID INDSTILLER
         at der gives et tilskud.
       metBy: udvalget
-      miss: { texts: "-" }
     - da: |-
         !Beslutning
         «Godkendt.»

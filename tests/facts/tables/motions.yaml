@@ -185,7 +185,6 @@
       counted: "200"
     - en: Resolved to approve the tender report, decline the other bids and award the contract to Stone Ltd for £9,000.
       counted: "9000"
-      miss: { counted: "-" }
     - en: Resolved to grant £200 to the Scouts, and to decline all other applications.
       counted: "200"
     - en: Resolved that the Choir, which applied for a grant of £900, be awarded £400.

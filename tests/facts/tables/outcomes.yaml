@@ -126,7 +126,6 @@
         • abstention 0
         Le budget est adopté.
       counts: 9 yes, 1 no, 0 abstain
-      miss: { counts: "1 no, 0 abstain" }
     - no: |-
         Vedtak
         Utvalget innstiller overfor kommunestyret:
@@ -369,7 +368,6 @@
         «Kommunestyret vedtar planen.»
       metBy: Formannskapet
       outcomes: recommended
-      miss: { outcomes: adopted }
     - no: |-
         !Saksopplysninger
         Planen har vært på høring i åtte uker.
@@ -420,7 +418,6 @@
         «Kommunfullmäktige beslutar att anta planen.»
       metBy: Kommunstyrelsen
       outcomes: recommended
-      miss: { outcomes: adopted }
     - sv: |-
         !Sammanfattning
         Planen har varit ute på samråd i åtta veckor.

@@ -159,7 +159,6 @@
     - de: «Frau Lund wird mit Applaus zum Ehrenmitglied ernannt.»
       outcomes: elected
     - de: «Frau Ek beantragt, Punkt 9 abzusetzen. Dem wird mit Mehrheit nicht gefolgt.»
-      miss: { texts: Dem wird mit Mehrheit nicht gefolgt }
     - de: «Herr Ek stellt einen Antrag auf Entlastung des Vorstandes. Der Antrag wird einstimmig angenommen.»
     - de: «Beschlossen, dass eine neue Bank für den Garten am Hafen gekauft und der Kassier darum gebeten wird.»
       outcomes: adopted
@@ -298,7 +297,6 @@
       outcomes: adopted
     - en: «The pool needs a new pump. The board agreed to fund this expense.»
       outcomes: adopted
-      miss: { texts: The board agreed to fund this expense }
     - en: "Motion to approve the bills was made by Trustee Ek, seconded by Trustee Holm. Roll Call was taken as follows: Trustee Ek – yes, Trustee Holm – yes, Supervisor Lund – no. Motion passes. The bills stand approved for payment."
       outcomes: adopted
       texts: Motion to approve the bills was made by Trustee Ek, seconded by Trustee Holm. The bills stand approved for payment.
@@ -354,7 +352,6 @@
       outcomes: adopted
     - en: «Bo Ek has asked for a permit for his shed. The commission reviewed and approved the request.»
       outcomes: adopted
-      miss: { texts: The commission reviewed and approved the request }
     - en: The Council had no objection to the fence.
       outcomes: adopted
     - en: Report noted with thanks.
@@ -712,7 +709,6 @@
       outcomes: adopted
     - pt: «A câmara não tem objeções.»
       outcomes: adopted
-      miss: { outcomes: unknown }
     - pt: «A direção analisou os orçamentos e decidiu comprar a bomba.»
       outcomes: adopted
     - pt: «A quota mantém-se inalterada.»
@@ -879,7 +875,6 @@
         !Sagsfremstilling
         Planen blev vedtaget af byrådet.
       outcomes: "-"
-      miss: { outcomes: adopted }
     - da: Formanden foreslog, at punktet blev udsat.
       outcomes: "-"
     - da: Bestyrelsen besluttede i marts at lukke vaskeriet.
@@ -927,7 +922,6 @@
       outcomes: "-"
     - en: It was noted that the roof leaks.
       outcomes: "-"
-      miss: { outcomes: noted }
     - en: The Chair entertained a motion to adjourn.
       outcomes: "-"
       miss: { outcomes: adopted }
@@ -940,7 +934,6 @@
       outcomes: "-"
     - en: "Approved: 8/15/2016"
       outcomes: "-"
-      miss: { outcomes: adopted }
     - en: The Committee met on 21 April to discuss plans for the year.
       outcomes: "-"
     - en: On April 17, 2007, the Board approved the first agreement.
@@ -950,7 +943,6 @@
       outcomes: "-"
     - en: The Board noted that the car park had been closed.
       outcomes: "-"
-      miss: { outcomes: noted }
     - en: Holm made a motion to approve. Ek seconded. There was not a vote.
       outcomes: "-"
       miss: { outcomes: no-decision }
@@ -1035,7 +1027,6 @@
       outcomes: "-"
     - sv: Om stämman beslutar att bygga höjs avgiften.
       outcomes: "-"
-      miss: { outcomes: adopted }
     - sv: På förra årsmötet beslutades att höja avgiften.
       outcomes: "-"
     - sv: Carin Dahl (C) reserverar sig mot beslutet.
@@ -1407,3 +1398,23 @@
         !Beslut
         att återremittera ärendet till kansliet för en kalkyl.
       outcomes: referred
+- topic: Remarks, conditions and stamps
+  cases:
+    - en: Members noted that the hedge had been cut.
+      outcomes: "-"
+    - en: The report on the hedge was noted.
+      outcomes: noted
+    - en: It was noted that the roof leaks, and it was agreed to have it repaired.
+      outcomes: adopted
+    - sv: Om styrelsen beslutar att sälja båten sänks avgiften.
+      outcomes: "-"
+    - sv: Styrelsen beslutar att sälja båten om priset är bra.
+      outcomes: adopted
+    - da: "Godkendt: 2. marts 2021"
+      outcomes: "-"
+    - en: Ida Berg was not re-elected.
+      outcomes: rejected
+    - da: |-
+        !Sagsfremstilling
+        Udvalget besluttede at købe to bænke.
+      outcomes: adopted

@@ -100,7 +100,6 @@
     - de: Der Gemeinderat beschließt die Umbuchung von 5.000 Euro für den Hafen.
       expenditure: "-"
       unknownAmounts: "-"
-      miss: { unknownAmounts: 5000 }
     - de: |-
         Der Gemeinderat genehmigt folgende Rechnungen:
         Farbe 400 Euro
@@ -550,3 +549,9 @@
         Bank charges £7.10 £312.10
         Resolved that the payments be approved.
       counted: "700 | 65 | 240 | 7.1"
+- topic: A refusal beside a sum
+  cases:
+    - en: Resolved to refuse to buy and install a bench for £900.
+      expenditure: "-"
+    - en: Resolved not to accept the quote and award a contract for £900.
+      expenditure: "-"

@@ -264,7 +264,6 @@
         Holm made a motion to adopt the policy. Ek seconded the motion. Dahl made a subsidiary motion to delete section 5. The motion was seconded by Lund.
         The subsidiary motion was defeated by a vote of 31 for and 38 against. The main motion was approved.
       outcomes: adopted | rejected
-      miss: { outcomes: rejected }
     - en: |-
         The Board approved the project.
         The meeting adjourned with no objections.
@@ -548,7 +547,6 @@
       outcomes: postponed
       results: pass
       counts: 7 yes, 2 no
-      miss: { results: "-", counts: "-" }
     - sv: |-
         Bo Ek yrkade återremiss. Votering begärdes. Fem ledamöter röstade ja och två röstade nej.
         !Styrelsen beslöt
@@ -580,16 +578,13 @@
       seconder: Holm
     - en: «A gift of $100 to the fire brigade. Motion by Trustee Ek, seconded by Trustee Holm.» Motion carried.
       outcomes: adopted
-      miss: { texts: Motion by Trustee Ek seconded by Trustee Holm }
     - en: "«A gift of $100 to the fire brigade. Motion to approve: Trustee Ek, seconded by Trustee Holm.» Motion carried."
       outcomes: adopted
-      miss: { texts: Motion to approve Trustee Ek seconded by Trustee Holm }
     - en: «The chair asked for a motion to pay the bills. Member Ek so moved; Member Holm seconded.» Motion carried.
       outcomes: adopted
       miss: { texts: The chair asked for a motion to pay the bills }
     - en: «The minutes of May were presented. Member Ek moved to accept, Member Holm seconded.» Motion carried.
       outcomes: adopted
-      miss: { texts: Member Ek moved to accept Member Holm seconded }
     - en: "A gift to the fire brigade. Motion by: Trustee Ek – yes, seconded by Trustee Holm. Roll call as follows: Trustee Ek – yes, Trustee Holm – yes, Trustee Lund – yes."
       counts: 3 yes
     - en: The minutes were approved as presented. M/S Holm/Ek.
@@ -970,7 +965,6 @@
         Planen vedtas.
       outcomes: adopted
       decidingCounts: 7 yes, 2 no
-      miss: { decidingCounts: "-" }
     - no: |-
         !Vedtak
         Forslaget fra Ek fikk 2 stemmer (Ek, Holm) og falt.
@@ -1025,7 +1019,6 @@
     - fi: Hankkeen puolesta annettiin 3 402 ääntä ja vastaan 1 518 ääntä. Päätettiin toteuttaa hanke.
       results: pass
       counts: 3402 yes, 1518 no
-      miss: { results: "-", counts: "-" }
     - fi: |-
         !Käsittely
         Äänestyksessä annettiin 2 JAA-ääntä (Ek, Holm) ja 1 EI-ääntä (Lund).
@@ -1045,7 +1038,6 @@
         Planen vedtas.
       results: fail | pass
       counts: 3 yes | 6 yes, 3 no
-      miss: { results: pass, counts: "6 yes, 3 no" }
     - no: |-
         !Enstemmig vedtak:
         Planen vedtas.
@@ -1256,3 +1248,17 @@
         Imod stemte: Midten.
       counts: "?"
       mismatch: "-"
+- topic: A tally that no words give to another meeting
+  cases:
+    - no: |-
+        !Votering:
+        Rådmannens forslag ble vedtatt med 11 mot 4 stemmer.
+        !Vedtak:
+        Kaia bygges ut.
+      decidingCounts: 11 yes, 4 no
+    - no: |-
+        !Saksopplysninger
+        Kommunestyret vedtok planen med 11 mot 4 stemmer i 2019.
+        !Vedtak:
+        Kaia bygges ut.
+      counts: "-"

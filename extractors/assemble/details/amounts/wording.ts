@@ -109,9 +109,14 @@ function wordingOf(sum: Span, clause: Span, sentence: Span, segmented: Segmented
     cuesIn(words.unspent, folded, sentence).length > 0
   )
     return 'doubtful';
+  // "to decline the other bids and award the contract" refuses something else, unlike "to refuse to buy and install".
+  const isOfAnother = (refusal: Span): boolean => {
+    const next = cues.find(({ end }) => end > refusal.start);
+    return cuesIn(words.and, folded, before).some(({ end }) => end + 1 === next?.start);
+  };
   const isQualified =
     cuesIn(words.former, folded, before).some(({ end }) => sum.start - end <= adjacent) ||
-    cuesIn(words.refusing, folded, clause).length > 0 ||
+    cuesIn(words.refusing, folded, clause).some((refusal) => !isOfAnother(refusal)) ||
     (clause.start > sentence.start && cuesIn(words.breakdown, folded, before).length > 0);
   return isQualified ? 'mixed' : wording;
 }
@@ -121,7 +126,10 @@ function governing(cues: readonly Cue<Wording>[], sum: Span): Wording {
   const count = Math.max(1, cues.filter(({ start }) => start < sum.start).length);
   // "to pay £900 into the savings account", "payment of a £900 fine"
   const counts = ({ meaning, start }: Cue<Wording>, i: number): boolean =>
-    i < count || meaning === 'transfer' || meaning === 'income' || start - sum.end <= adjacent;
+    i < count ||
+    meaning === 'transfer' ||
+    meaning === 'income' ||
+    (meaning !== 'spending' && start - sum.end <= adjacent);
   return combined(cues.filter(counts).map(({ meaning }) => meaning));
 }
 
