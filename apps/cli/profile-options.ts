@@ -2,7 +2,8 @@
 import { Option } from 'commander';
 import { offerOf, type ProfileOffer } from '../../pipeline/profiles/offer.ts';
 import { hasOutdatedWeights } from '../../schemas/learning/profile.ts';
-import { notice, oneLine } from './terminal.ts';
+import { ignoredWeightsText } from './profile-upgrade.ts';
+import { notice } from './terminal.ts';
 
 export interface ProfileOptions {
   readonly profile?: readonly string[];
@@ -25,8 +26,7 @@ export async function readOffer({ profile = [], forceProfile }: ProfileOptions):
   );
   for (const { name } of profiles.filter(hasOutdatedWeights))
     notice(
-      `An earlier version learned the profile "${oneLine(name)}", so only its word lists are used. ` +
-        'Learn it again with `minutebook learn --gold FOLDER --from FILE`.',
+      `${ignoredWeightsText(name)} Learn it again with \`minutebook learn --gold FOLDER --from FILE --out FILE\`.`,
     );
   return offerOf(profiles, forceProfile);
 }

@@ -16,6 +16,7 @@ import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { showReplacements, showReturned } from './intake/replacements.ts';
 import { type Interruption, listenForInterruption } from './interruption.ts';
 import { engineTip } from './ocr-options.ts';
+import { warnOfIgnoredWeights } from './profile-upgrade.ts';
 import { startProgress } from './progress.ts';
 import type { Settings } from './settings.ts';
 import { notice, oneLine, print, printJson } from './terminal.ts';
@@ -77,6 +78,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     await writeReport(run.reportFile, rowsOfRun(run.sources ?? [], end.outcomes), run.skipped, store);
   }
   if (checked !== null && !settings.json) await showCheckUp(checked, end, interruption.signal);
+  if (checked !== null) await warnOfIgnoredWeights(checked, settings);
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
   showReturned(end.report.returned);

@@ -3,7 +3,7 @@ import { fingerprintSimilarity } from '../../extractors/annotators/profile/templ
 import { worthReviewing } from '../../extractors/annotators/profile/template/review.ts';
 import { profileHash } from '../../pipeline/profiles/offer.ts';
 import { type Member, mostFrequent, reviewSample } from '../../pipeline/profiles/templates.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
+import { hasOutdatedWeights, type Profile } from '../../schemas/learning/profile.ts';
 import type { QueuedDocument, QueuedTemplate } from '../../schemas/learning/teaching.ts';
 
 /** Documents listed per template and list. */
@@ -26,6 +26,7 @@ export function rankTemplates(
       next: nextToReview(members, reviewed.slice(0, reviewSample)).map(listed),
       examples: reviewed.slice(0, listLength).map(listed),
       profile: profile ? { name: profile.name, hash: profileHash(profile) } : null,
+      ...(profile && hasOutdatedWeights(profile) && { weightsIgnored: true }),
     };
   });
 }

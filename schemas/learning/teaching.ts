@@ -20,6 +20,7 @@ const queuedTemplate = z.strictObject({
   reviewed: z.int(),
   examples: z.array(queuedDocument).describe('the latest reviewed documents'),
   profile: z.strictObject({ name: z.string(), hash: z.string() }).nullable(),
+  weightsIgnored: z.literal(true).optional().describe('set if an earlier version learned the profile; learn it again'),
 });
 export type QueuedTemplate = z.infer<typeof queuedTemplate>;
 

@@ -2,8 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { openLearner } from '../../learning/store/learner.ts';
+import { openStore } from '../../pipeline/store/objects/address.ts';
 import { hashesBelow } from '../apps/command.ts';
-import { cliFor, ids, newFolder } from './frozen-store.ts';
+import { cliFor, ids, newFolder, pdfOf } from './frozen-store.ts';
 
 const release = path.join(import.meta.dirname, '..', '..', 'fixtures', 'stores', '0.2.0');
 const frozen = path.join(release, 'store');
@@ -46,4 +48,27 @@ it('serves a store of 0.2.0, and still selects and forces its profile, which it 
   expect(await json('profiles', 'list', '--all')).toEqual(profiles);
   expect(await json('verify')).toMatchObject({ faults: [], unverified: [] });
   expect(hashesBelow(store)).toMatchObject(hashesBelow(frozen, (file) => !file.startsWith('catalogue')));
+});
+
+it('says that old weights are ignored and what to do, until the profile is replaced', async () => {
+  const { store, json, run } = cliFor(newFolder());
+  fs.cpSync(frozen, store, { recursive: true });
+  const warnedTemplates = async () => {
+    const { templates } = await openLearner(await openStore(store, { create: false })).queue(10);
+    return templates.filter(({ weightsIgnored }) => weightsIgnored).map(({ profile }) => profile?.name);
+  };
+  const warned = { code: 0, stderr: expect.stringMatching(/"parish".*weights are ignored.*minutebook retry/) };
+  for (const command of [['status'], ['profiles', 'list'], ['import', pdfOf(ids.council), '--jobs', '1']])
+    expect(await run(...command), command[0]).toMatchObject(warned);
+  expect((await run('status', '--json')).stderr).toBe('');
+  expect(await warnedTemplates()).toContain('parish');
+
+  const [file, old] = [path.join(newFolder(), 'parish.json'), await json('profiles', 'show', 'parish')];
+  fs.writeFileSync(file, JSON.stringify(old));
+  expect((await run('profiles', 'add', file)).stderr).toMatch(/weights are ignored.*--from FILE --out FILE/);
+
+  fs.writeFileSync(file, JSON.stringify({ ...old, learned: undefined }));
+  await json('profiles', 'add', file);
+  expect((await run('status')).stderr).toBe('');
+  expect(await warnedTemplates()).toEqual([]);
 });

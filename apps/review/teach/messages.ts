@@ -29,6 +29,8 @@ export const messages = defineMessages({
     noneReviewed: 'None yet.',
     started: 'Started',
     learned: 'Learned',
+    weightsIgnored:
+      'An earlier version learned this template. What it learned is now ignored, except for its lists of words and names. When two documents are reviewed, choose Learn again.',
     learn: 'Learn this template',
     learnAgain: 'Learn again',
     learnedFrom: (count: number) => `Learned from ${documents(count)}.`,
@@ -91,6 +93,8 @@ export const messages = defineMessages({
     noneReviewed: 'Ingen endnu.',
     started: 'Påbegyndt',
     learned: 'Lært',
+    weightsIgnored:
+      'En tidligere version har lært denne skabelon. Det lærte bruges ikke længere, bortset fra listerne med ord og navne. Vælg Lær igen, når to dokumenter er gennemgået.',
     learn: 'Lær skabelonen',
     learnAgain: 'Lær igen',
     learnedFrom: (count) => `Lært af ${dokumenter(count)}.`,

@@ -57,7 +57,7 @@ export function Queue(): ReactNode {
 function Template({ template }: { readonly template: QueuedTemplate }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const { name, size, quality, reviewed, next, examples, profile } = template;
+  const { name, size, quality, reviewed, next, examples, profile, weightsIgnored } = template;
   return (
     <section className="card stack">
       <div className="row spread">
@@ -71,7 +71,7 @@ function Template({ template }: { readonly template: QueuedTemplate }): ReactNod
         <div className="row">
           {profile && (
             <>
-              <Badge tone="success">{t.learned}</Badge>
+              {!weightsIgnored && <Badge tone="success">{t.learned}</Badge>}
               <RollBack profile={profile} />
             </>
           )}
@@ -82,6 +82,7 @@ function Template({ template }: { readonly template: QueuedTemplate }): ReactNod
           )}
         </div>
       </div>
+      {weightsIgnored && <p className="notice warning">{t.weightsIgnored}</p>}
       <div className="teach-columns">
         <Documents title={t.next} empty={t.allReviewed} documents={next} />
         <Documents title={t.reviewed} empty={t.noneReviewed} documents={examples} />

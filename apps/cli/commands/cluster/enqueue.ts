@@ -29,6 +29,7 @@ import { type Interruption, listenForInterruption } from '../../interruption.ts'
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption } from '../../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption, readOffer } from '../../profile-options.ts';
+import { warnOfIgnoredWeights } from '../../profile-upgrade.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 import { awaitBatch, batchText } from '../../views/batch-view.ts';
@@ -80,10 +81,7 @@ export function addEnqueue(program: Command): void {
   );
   addExamples(command, [
     ['enqueue minutes/ --store s3://minutes', 'queues every PDF under minutes/'],
-    [
-      'enqueue minutes/ --model-reads sample --price 3,15 --max-cost 20',
-      'lets the workers teach the tagger with their model',
-    ],
+    ['enqueue minutes/ --model-reads all --price 3,15 --max-cost 20', "lets the workers' model read every meeting"],
     ['enqueue s3://scans/2024/ --store s3://minutes', 'queues the PDFs of another bucket'],
     [
       'enqueue urgent.pdf --store s3://minutes --priority interactive --wait',
@@ -143,6 +141,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
   await checkReportFile(options.report);
   const redis = await demandRedis();
   const store = await openStore(options.store, { create: true });
+  await warnOfIgnoredWeights(store, settings);
   const intake = await openIntake({
     store,
     queue: redis,

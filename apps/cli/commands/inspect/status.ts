@@ -17,6 +17,7 @@ import { addExamples } from '../../examples.ts';
 import { showReplacements, showReturned } from '../../intake/replacements.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
+import { warnOfIgnoredWeights } from '../../profile-upgrade.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { batchText } from '../../views/batch-view.ts';
@@ -42,6 +43,7 @@ export function addStatus(program: Command): void {
       const modelJobs = await allJobs(store);
       if (settingsOf(self).json) printJson({ ...status, modelJobs });
       else print(statusText(store.place, status, modelJobs));
+      await warnOfIgnoredWeights(store, settingsOf(self));
     });
   addExamples(command, [
     ['status', 'summarises ./minutes-store'],

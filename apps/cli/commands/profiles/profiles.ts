@@ -21,6 +21,7 @@ import type { Profile } from '../../../../schemas/learning/profile.ts';
 import { addExamples } from '../../examples.ts';
 import { storeOption } from '../../options.ts';
 import { readOffer } from '../../profile-options.ts';
+import { warnOfIgnoredWeights } from '../../profile-upgrade.ts';
 import { settingsOf } from '../../settings.ts';
 import { notice, oneLine, print, printJson } from '../../terminal.ts';
 import { tableText } from '../../views/table-view.ts';
@@ -75,6 +76,7 @@ async function list(_options: object, command: Command): Promise<void> {
   print(tableText(['name', 'hash', 'status', 'documents'], rows));
   if (listed.some(({ active, documents }) => !active && documents > 0))
     print('\nSome records still use an inactive profile. `minutebook reextract --apply` updates them.');
+  await warnOfIgnoredWeights(store, settingsOf(command));
 }
 
 async function add(files: string[], _options: object, command: Command): Promise<void> {

@@ -145,3 +145,12 @@ it.each([
   expect(await page.locator('.notice.warning', { hasText: /Ida Lund|Elm → Oak/ }).count()).toBe(2);
   await inspect(`advice-${profile}`);
 });
+
+it('warns of a template whose old weights are ignored, instead of calling it learned', async () => {
+  const template = { name: 'Old club', size: 2, quality: 0.8, reviewed: 0, examples: [], next: [] };
+  const templates = [{ ...template, profile: { name: 'club', hash: '0'.repeat(64) }, weightsIgnored: true }];
+  await page.route('**/v1/review-queue*', (route) => route.fulfill({ json: { templates, total: 1 } }));
+  await page.goto(new URL('/teach', page.url()).href);
+  expect(await page.locator('.card .notice.warning').textContent()).toMatch(/is now ignored.*Learn again/);
+  expect(await page.getByText('Learned', { exact: true }).count()).toBe(0);
+});
