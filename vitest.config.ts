@@ -1,4 +1,4 @@
-// The test projects, selected by file name; see docs/architecture.md#tests.
+// The test projects, selected by file name; see CONTRIBUTING.md#tests.
 import { defineConfig } from 'vitest/config';
 import { compilerFlags } from './pipeline/config/compiler-flags.ts';
 

@@ -1,4 +1,4 @@
-// Measures what folding, stems and compounds are worth on invented titles and questions; see docs/architecture.md.
+// Measures what folding, stems and compounds are worth on invented titles and questions; see CONTRIBUTING.md.
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
