@@ -12,7 +12,7 @@ export const strictOption = (): Option => new Option('--strict', 'exit with 8 if
 export const noSplitOption = (): Option => new Option('--no-split', 'keep a file with several meetings as one record');
 
 export const noTaggerOption = (): Option =>
-  new Option('--no-tagger', 'extract without the trained tagger, to compare with the rules alone');
+  new Option('--no-tagger', "use only the offline reader's rules, for comparison");
 
 export function wholeNumber(min: number, max: number): (text: string) => number {
   return (text) => {

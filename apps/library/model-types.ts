@@ -30,12 +30,12 @@ export interface ModelOptions {
 
 export interface ModelReport {
   readonly selected: number;
-  /** Documents that `modelReads` left to the tagger. */
+  /** Documents that `modelReads` left to the offline reader. */
   readonly notSent: number;
   readonly documents: Readonly<
     Partial<Record<'applied' | 'unchanged' | 'rejected' | 'failed' | 'withheld' | 'waiting', number>>
   >;
-  /** Facts on which the model and the tagger differ, and that nobody has decided. */
+  /** Facts on which the model and the offline reader differ, and that nobody has decided. */
   readonly disputes: number;
   /** Only with `transcribe`. */
   readonly pages?: Readonly<Record<'transcribed' | 'refused' | 'withheld' | 'waiting', number>>;

@@ -106,7 +106,7 @@ export const disputes = table({
     fact: optional('text', 'id of the row of that fact, if it has one'),
     text: optional('text', 'as printed'),
     model: optional('json', "the model's values; null if it omits the fact"),
-    tagger: optional('json', "the tagger's values"),
+    tagger: optional('json', "the offline reader's values"),
     decided: column('flag', '1 if a correction, a review or supplied metadata decided it'),
     ...place,
     recurrence: optional('text', 'a key that is the same for all disputes with the same readings of the same wording'),

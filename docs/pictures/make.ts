@@ -112,7 +112,7 @@ async function connect(modelUrl: string): Promise<void> {
   await button('Show the models').click();
   await page.getByRole('radio', { name: 'scripted' }).check();
   await button('Test and connect').click();
-  await page.getByRole('radio', { name: 'A sample' }).check();
+  await page.getByRole('radio', { name: 'Every meeting' }).check();
   await page.getByLabel('Input price').fill('3');
   await page.getByLabel('Output price').fill('15');
   await button('Estimate').click();

@@ -7,7 +7,7 @@ import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overri
 
 const glob = (...patterns: string[]) => fs.globSync(patterns, { cwd: packageRoot });
 const pages = glob(
-  'README.md',
+  '{README,CONTRIBUTING,SECURITY}.md',
   'docs/*.md',
   'docs/handbook/*.md',
   '{fixtures,models}/*/README.md',
@@ -48,6 +48,24 @@ it.each(pages)('%s gives no option a value in single quotes, which the Windows c
   expect(read(page).match(/(?:minutebook [a-z]+ [^`'"\n]*|`)--[a-z-]+ '.*/g)).toBeNull();
 });
 
+const userPages = glob('{README,SECURITY}.md', 'docs/**/*.md').filter((page) => !page.endsWith('architecture.md'));
+
+/** Flags, paths and values keep the word, as in `--no-tagger`, `models/tagger`, `tagger` and `<model|tagger>`. */
+const taggerAsWord = /(?<![-/|`"])\btaggers?\b(?![-/`"])/i;
+
+it.each(userPages)('%s says "offline reader" instead of "tagger"', (page) => {
+  expect(
+    read(page)
+      .split('\n')
+      .filter((line) => taggerAsWord.test(line)),
+  ).toEqual([]);
+});
+
+it('tells the word "tagger" from flags and values', () => {
+  const texts = ["the tagger's values", '--no-tagger', '`tagger`', 'tagger_unavailable', '<model|tagger>'];
+  expect(texts.filter((text) => taggerAsWord.test(text))).toEqual(["the tagger's values"]);
+});
+
 it('detects a missing file and a missing anchor', () => {
   const links = ['docs/missing.md', 'docs/installation.md#missing', '#missing', '#limits'];
   expect(links.filter((link) => resolves('README.md', link))).toEqual(['#limits']);
@@ -62,7 +80,10 @@ it('has every page that source code, schemas, scripts and help refer to', () => 
     '{*.ts,Dockerfile,compose.yaml,package.json}',
   ).filter((file) => path.resolve(packageRoot, file) !== import.meta.filename);
   const references = [...sources, ...pages].flatMap((file) =>
-    Array.from(read(file).matchAll(/\bdocs\/(?:handbook\/)?[\w-]+\.md(?:#[\w-]+)?/g), ([link]) => ({ file, link })),
+    Array.from(read(file).matchAll(/\b(?:docs\/(?:handbook\/)?[\w-]+|CONTRIBUTING)\.md(?:#[\w-]+)?/g), ([link]) => ({
+      file,
+      link,
+    })),
   );
   expect(references).toContainEqual({ file: 'index.ts', link: 'docs/library.md' });
   expect(references.filter(({ link }) => !resolves('README.md', link))).toEqual([]);

@@ -43,7 +43,8 @@ export function addAssist(program: Command): void {
     .description(
       'Sends the text of stored documents to a language model, worst first, and updates their records ' +
         'with the facts that it points at. Closed items and identity numbers are withheld. Answers are stored, so repeating ' +
-        'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY.',
+        'the command resumes. There is no default endpoint; a key is read from MINUTEBOOK_MODEL_KEY. ' +
+        'A typical meeting takes about 7,000 input and 1,200 output tokens.',
     )
     .addOption(new Option('--all', 'select every document that is not reviewed').conflicts('where'))
     .option('--where <condition>', 'select documents by an SQL condition, as in reextract')
@@ -71,8 +72,8 @@ export function addAssist(program: Command): void {
   ).action(assist);
   addExamples(command, [
     ['assist --model NAME --model-reads all --dry-run --price 3,15', 'estimates the cost of all documents'],
-    ['assist --provider ollama --model NAME', 'sends the doubtful ones to Ollama on this machine'],
-    ['assist --model NAME --model-reads sample', 'learns a profile for each template that has none'],
+    ['assist --provider ollama --model NAME --model-reads all', 'sends them to Ollama on this machine'],
+    ['assist --model NAME --model-reads sample', 'sends only a few of a large, uniform series, for a small budget'],
     ['assist --model NAME --all --requests requests.jsonl', 'writes a batch file for all documents'],
     ['assist --responses results.jsonl', 'applies the results of that batch'],
   ]);

@@ -42,7 +42,7 @@ export function choiceOptions(byDefault: string, dryRun: string): Option[] {
   return [
     new Option(
       '--model-reads <which>',
-      `every document, a sample that teaches the tagger, or those graded fair or poor; default: ${byDefault}`,
+      `all (recommended), a sample of each template, or those graded fair or poor; default: ${byDefault}`,
     ).choices(modelReads.options),
     new Option(
       '--transcribe <pages>',

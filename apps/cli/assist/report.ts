@@ -69,7 +69,7 @@ function summaryText(report: AssistReport, choice: ModelChoice): string {
     ...(taught?.templates ?? []).map(templateText),
     taught?.rebuilt && `Updated ${counted(taught.rebuilt, 'record')} with profiles.`,
     disputes &&
-      `The model and the tagger differ on ${counted(disputes, 'fact')}. \`minutebook review\` shows both readings, and \`minutebook corrections disputes\` those that recur.`,
+      `The model and the offline reader differ on ${counted(disputes, 'fact')}. \`minutebook review\` shows both readings, and \`minutebook corrections disputes\` those that recur.`,
   ]
     .filter(Boolean)
     .join('\n');
@@ -88,7 +88,7 @@ export function estimateText(report: AssistReport, { modelReads, price }: ModelC
   const isEstimate = mode === 'dry-run' && usage.requests > 0;
   return [
     usageText(report),
-    isEstimate && modelReads === 'sample' && 'A sample stops sooner where the tagger no longer improves.',
+    isEstimate && modelReads === 'sample' && 'A sample stops sooner where the offline reader no longer improves.',
     isEstimate && !price && 'Add --price IN,OUT for the cost.',
     pages?.waiting &&
       `${counted(pages.waiting, 'page')} will leave this machine as images, which cannot be filtered for closed business. ` +

@@ -39,7 +39,7 @@ export function addDoctor(program: Command): void {
     .command('doctor')
     .summary('check this machine and the store')
     .description(
-      'Runs the PDF reader, the tagger and OCR on a test page. Reports the sandbox protections of this machine, the OCR languages, ' +
+      'Runs the PDF reader, the offline reader and OCR on a test page. Reports the sandbox protections of this machine, the OCR languages, ' +
         'whether the store is writable, a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
         'Exits with 10 if an import or a worker would fail.',
     )

@@ -61,7 +61,7 @@ const editCommands: readonly (readonly [
   ['accept <id> <fact...>', 'confirm facts as they are', (facts) => facts.map((fact) => ({ op: 'accept', fact }))],
   [
     'decide <id> <model|tagger> <dispute...>',
-    "decide disputes for the model's or the tagger's reading",
+    'decide disputes for the model or the offline reader',
     ([reading, ...disputes]) => disputes.map((dispute) => ({ op: 'decide', dispute, reading })),
   ],
   [
@@ -145,7 +145,7 @@ export function addCorrections(program: Command): void {
   command
     .command('disputes [id]')
     .description(
-      'list the undecided disputes between a language model and the tagger; without an id, list those of all documents in groups',
+      'list the undecided disputes between a language model and the offline reader; without an id, list those of all documents in groups',
     )
     .action((id: string | undefined) => (id === undefined ? listRecurring(command) : listDisputes(id, command)));
   command

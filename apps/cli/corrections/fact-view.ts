@@ -45,6 +45,6 @@ export function correctionText(entry: CorrectionEntry): string {
 
 export function disputeText({ id, role, readings, evidence }: Dispute): string {
   const { text = '', model, tagger = {} } = readings ?? {};
-  const both = `model: ${model ? valuesText(model) : 'omits it'}; tagger: ${valuesText(tagger)}`;
+  const both = `model: ${model ? valuesText(model) : 'omits it'}; offline reader: ${valuesText(tagger)}`;
   return `${id} ${role} "${oneLine(text, 60)}" p. ${evidence[0]?.page}: ${both}`;
 }

@@ -97,7 +97,8 @@ async function offer(
 }
 
 function lookAlikeText({ id, date, name, title, subject, op, role, text, values }: LookAlike): string {
-  const action = op === 'model' || op === 'tagger' ? `follow the ${op} on` : op;
+  const readers = { model: 'model', tagger: 'offline reader' };
+  const action = op === 'model' || op === 'tagger' ? `follow the ${readers[op]} on` : op;
   const heading = [id, date, oneLine(name), title && oneLine(title, 60)].filter(Boolean).join('  ');
   const about = subject && subject !== title ? `\n    about “${oneLine(subject, 300)}”` : '';
   return `${heading}${about}\n    ${action} ${role} “${oneLine(text, 300)}” ${valuesText(values)}`.trimEnd();

@@ -76,7 +76,7 @@ export function addCorrections(app: App, context: ServerContext): void {
     {
       config: { scope: 'review' },
       schema: {
-        summary: 'Facts that the tagger nearly found in a document',
+        summary: 'Facts that the offline reader nearly found in a document',
         params: documentPath,
         response: { 200: suggestionList, ...errorResponses },
       },

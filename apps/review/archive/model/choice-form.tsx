@@ -56,7 +56,9 @@ export function ChoiceForm({ setup, filter, last, children, onEstimate }: Props)
           </label>
         ))}
       </div>
-      <p className="muted">{t.skips}</p>
+      <p className="muted">
+        {t.typical} {t.skips}
+      </p>
       {(setup.isLocal || setup.choice.transcribe) && (
         <label className="field">
           {own.transcribe}

@@ -4,8 +4,9 @@ import { defineMessages } from '../../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     which: 'Meetings to send',
-    all: 'Every meeting: the most accurate',
-    sample: 'A sample that teaches the offline reader: the cheapest for a large archive',
+    all: 'Every meeting: the most accurate (recommended)',
+    sample: 'A sample that teaches the offline reader: for a large, uniform series on a small budget',
+    typical: 'A typical meeting takes about 7,000 input and 1,200 output tokens.',
     cost: 'Cost, about',
     pages: {
       transcribed: 'Pages transcribed',
@@ -91,8 +92,9 @@ export const messages = defineMessages({
   },
   da: {
     which: 'Møder, der skal sendes',
-    all: 'Hvert møde: det mest præcise',
-    sample: 'En stikprøve, som offline-læseren lærer af: det billigste for et stort arkiv',
+    all: 'Hvert møde: det mest præcise (anbefales)',
+    sample: 'En stikprøve, som offline-læseren lærer af: til en stor, ensartet serie og et lille budget',
+    typical: 'Et typisk møde bruger ca. 7.000 tokens til input og 1.200 til output.',
     cost: 'Pris, ca.',
     pages: {
       transcribed: 'Transskriberede sider',
