@@ -15,7 +15,7 @@ export const messages = defineMessages({
     read: (read: number, all: number) =>
       `A model or a person has read ${read} of ${all} ${all === 1 ? 'meeting' : 'meetings'}.`,
     incomplete:
-      'The offline reader can count a wrong sum, or miss payments entirely. Missed payments are not under Unknown either.',
+      'Offline reading can count a wrong sum, or miss payments entirely. Missed payments are not under Unknown either.',
     unread: (n: number) => `Documents in the archive that are unread or partly read: ${n}.`,
     noneFound: 'None found',
     download: 'Download CSV',
