@@ -20,9 +20,9 @@ export const ids = {
 export const newFolder = () => fs.mkdtempSync(path.join(scratchFolder(), 'f-'));
 export const pdfOf = (id: string) => path.join(frozen, 'originals', `${id}.pdf`);
 
-export function copyFrozen() {
+export function copyFrozen(name = '0.1.0') {
   const store = newFolder();
-  fs.cpSync(frozen, store, { recursive: true });
+  fs.cpSync(path.join(frozen, '..', '..', name, 'store'), store, { recursive: true });
   return store;
 }
 

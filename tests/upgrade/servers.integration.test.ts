@@ -163,3 +163,15 @@ it('repairs an overwritten record and original on S3', async () => {
   await json('import', pdfOf(ids.late));
   expect(await json('verify')).toEqual({ checked: 2, faults: [], unverified: [] });
 });
+
+it('imports the object of a notification that was pending in 0.11.0-confirmed', async () => {
+  const store = copyFrozen('0.11.0-confirmed');
+  const pending = () => fs.globSync('notifications/*/*.json', { cwd: store });
+  expect(pending()).toHaveLength(1);
+  const site = await openSite({ redis, store, takeFrom: 's3://inbox' });
+  onTestFinished(site.close);
+  await expect.poll(pending, { ...patiently, interval: 100 }).toEqual([]);
+  expect(fs.readFileSync(path.join(store, keys.original(ids.late)))).toEqual(pdf);
+  const answer = await site.ask(`/v1/documents/${ids.late}`, { key: site.key('read') });
+  expect(answer.json()).toMatchObject({ status: 'queued' });
+});
