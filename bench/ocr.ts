@@ -1,6 +1,7 @@
 // Accuracy, CPU time and memory of both OCR engines on synthetic scans, against the bare `tesseract` program (Linux).
 //
 //   npx node bench/ocr.ts [--seeds 2] [--only dense]      30 sparse and 3 dense pages per seed
+//   npx node bench/ocr.ts --quick                         only the Danish municipal pages: 10 sparse and 1 dense
 //   npx node bench/ocr.ts --pages 300 [--engine native]   memory during one long scan
 //   npx node bench/ocr.ts --text minutes.pdf --scan scan.pdf --language dan
 //                                                     error rates on a scan whose pages also exist as text
@@ -46,7 +47,7 @@ const wearsOf: Readonly<Record<Density, Wears>> = {
   sparse: sparseWears,
   dense: [['300 dpi, noise', { resolution: 300, noise: 8 }]],
 };
-const styles: readonly (readonly [string, OcrLanguage])[] = [
+const allStyles: readonly (readonly [string, OcrLanguage])[] = [
   ['da-municipal-a', 'dan'],
   ['da-association', 'dan'],
   ['en-council-rollcall', 'eng'],
@@ -70,6 +71,7 @@ const { values } = parseArgs({
   options: {
     pages: { type: 'string' },
     seeds: { type: 'string', default: '1' },
+    quick: { type: 'boolean', default: false },
     only: { type: 'string' },
     engine: { type: 'string', default: 'tesseract.js' },
     text: { type: 'string' },
@@ -77,6 +79,7 @@ const { values } = parseArgs({
     language: { type: 'string', default: 'eng' },
   },
 });
+const styles = values.quick ? allStyles.slice(0, 1) : allStyles;
 const cores = os.availableParallelism();
 const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-bench-'));
 try {
@@ -137,8 +140,8 @@ interface Measurement {
 async function compare(kind: Density, seeds: number): Promise<void> {
   console.log(`${kind} pages, ${nativeVersion()}`);
   const wears = wearsOf[kind];
-  // Replacing an OCR process would lose the CPU time of its children.
-  const options = { size: 1, limits: { pagesPerProcess: seeds * styles.length * wears.length } };
+  // Replacing an OCR process, even after its last page, would lose the CPU time of its children.
+  const options = { size: 1, limits: { pagesPerProcess: seeds * styles.length * wears.length + 1 } };
   const [js, native] = [await openOcrPool(options), await openOcrPool({ ...options, engine: 'native' })];
   const data = await ourLanguageData([...new Set(styles.map(([, language]) => language))]);
   const contenders: readonly Contender[] = [
