@@ -4,7 +4,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { currentRecord } from '../assist/reading/assist.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { layOut } from '../extractors/layout/lay-out.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { heightAt } from '../pipeline/formats/transcriptions/measure.ts';
 import type { Point, TranscribedPage } from '../pipeline/formats/transcriptions/model.ts';
 import { entriesOf, isTranscription, readTranscribedPage } from '../pipeline/formats/transcriptions/repository.ts';
@@ -21,7 +23,9 @@ interface Line {
   readonly baseline: readonly Point[];
 }
 
+exitOnBadInput();
 const [address = '', folder = ''] = process.argv.slice(2);
+if (!folder) throw new MinutebookError('bad_args', 'Give a store, and a folder with the true text of its pages.');
 const store = await openStore(address, { create: false });
 const rows: Record<string, Record<'characters' | 'wrong' | 'lines' | 'placed', number>> = {};
 const total = { characters: 0, wrong: 0, lines: 0, placed: 0 };

@@ -15,7 +15,9 @@ import { parseArgs } from 'node:util';
 import { compareRecord } from '../evaluation/comparison.ts';
 import { compareAmounts } from '../evaluation/details.ts';
 import { readGold } from '../evaluation/gold-set.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { f1, overall, overallGroups, pooled, sum } from '../evaluation/tally.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { goldOf } from '../pipeline/review/corrections/gold.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
 import { currentRecords, readRecord } from '../pipeline/store/records/repository.ts';
@@ -25,10 +27,14 @@ import { markdownTable, points } from '../training/score-table.ts';
 import { answerFor, savedAnswers } from './saved-answers.ts';
 
 const options = { gold: { type: 'string' }, jobs: { type: 'string', default: '1' } } as const;
+exitOnBadInput();
 const { positionals, values } = parseArgs({ allowPositionals: true, options });
 const [step, minutes = '', answers = '', stores = ''] = positionals;
 if (!stores || (step !== 'requests' && step !== 'score'))
-  throw new Error('Give `requests` or `score`, and the folders of the minutes, the answers and the stores.');
+  throw new MinutebookError(
+    'bad_args',
+    'Give `requests` or `score`, and the folders of the minutes, the answers and the stores.',
+  );
 
 type Way = 'offline' | 'sample' | 'all';
 type Records = ReadonlyMap<string, MinutesRecord>;

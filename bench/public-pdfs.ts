@@ -1,6 +1,7 @@
 // Measures the size and time of rebuilt pages for the documents of a store: npx node bench/public-pdfs.ts STORE
 
 import { localBoundary } from '../catalogue/protection/local.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { openPublicPdfs } from '../pipeline/public/pdf/public-pdf.ts';
 import { readPublicView } from '../pipeline/public/view.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
@@ -15,6 +16,7 @@ function pageKilobytes(bytes: Uint8Array): number[] {
   return parts.map(({ length }) => (length + rest / parts.length) / 1000);
 }
 
+exitOnBadInput();
 const store = await localBoundary(await openStore(process.argv[2] ?? 'minutes-store', { create: false }))();
 const pdfs = await openPublicPdfs(store);
 const measured: { kind: string; kilobytes: number; seconds: number }[] = [];

@@ -8,8 +8,10 @@ import os from 'node:os';
 import path from 'node:path';
 import pRetry from 'p-retry';
 import { newKey } from '../apps/server/access-keys.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import packageFile from '../package.json' with { type: 'json' };
 import { packageRoot } from '../pipeline/config/installation.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { noteEdit } from '../pipeline/store/edits/recent.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
 import { keep } from '../tests/catalogue/invented.ts';
@@ -17,8 +19,9 @@ import { freePort } from '../tests/servers/program.ts';
 import { inventedMeeting, inventedQuestions } from './invented-archive.ts';
 
 const meetings = 2_000;
+exitOnBadInput();
 const [, , other] = process.argv;
-if (other === undefined) throw new Error('Name the checkout to compare with.');
+if (other === undefined) throw new MinutebookError('bad_args', 'Name the checkout to compare with.');
 using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
 const store = await openStore(folder.path, { create: true });
 const records = Array.from({ length: meetings }, (_, seed) => inventedMeeting(seed)).map((record) => ({

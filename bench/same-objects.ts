@@ -2,10 +2,14 @@
 //
 //   npx node bench/same-objects.ts s3://minutes ./store
 import { createHash } from 'node:crypto';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 
+exitOnBadInput();
 const [one = '', other = ''] = process.argv.slice(2);
+if (!other) throw new MinutebookError('bad_args', 'Give the two stores to compare.');
 
 async function digests(address: string): Promise<Map<string, string>> {
   const store = await openStore(address, { create: false });

@@ -5,12 +5,14 @@
 // SERIES has one folder per organisation, with file names that sort by date. OTHERS hold further organisations.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { type Fingerprint, fingerprintOf } from '../extractors/annotators/profile/template/fingerprint.ts';
 import {
   defaultMinSimilarity,
   templateOf,
   templateSimilarity,
 } from '../extractors/annotators/profile/template/template.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 
 function fingerprintsIn(cwd: string): { folder: string; fingerprint: Fingerprint }[] {
   return globSync('**/*.txt', { cwd })
@@ -22,7 +24,13 @@ function fingerprintsIn(cwd: string): { folder: string; fingerprint: Fingerprint
 const selected = (scores: readonly number[]): string =>
   `${scores.filter((score) => score >= defaultMinSimilarity).length} of ${scores.length}`;
 
+exitOnBadInput();
 const [series = [], ...others] = process.argv.slice(2).map(fingerprintsIn);
+if (series.length === 0)
+  throw new MinutebookError(
+    'bad_args',
+    'Give a folder of texts, as `minutebook extract --text --out DIR` writes them.',
+  );
 for (const count of [1, 2]) {
   const own: number[] = [];
   const foreign: number[] = [];

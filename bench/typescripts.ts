@@ -1,27 +1,35 @@
 // Word error rate of scans against their transcriptions, in the reading order that layout gives.
 //
-//   npx node bench/typescripts.ts FOLDER [--language eng] [--show]      FOLDER holds NAME.pdf and NAME.txt
+//   npx node bench/typescripts.ts [FOLDER] [--language eng] [--show]      FOLDER holds NAME.pdf and NAME.txt
+//
+// Without FOLDER, it reads the typescripts of the real minutes.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { dataFolder, requireData } from '../evaluation/data-folder.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { judgePages } from '../extractors/judgement/judgement.ts';
 import { layOut } from '../extractors/layout/lay-out.ts';
 import { ocrLanguage } from '../pipeline/config/ocr-languages.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { openReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
 import { openOcrPool } from '../pipeline/ocr/pool.ts';
 import { mergedPage } from '../pipeline/ocr/postprocess/merged-page.ts';
 import { editDistance } from './error-rate.ts';
 
+exitOnBadInput();
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { language: { type: 'string', default: 'eng' }, show: { type: 'boolean', default: false } },
 });
-const folder = path.resolve(positionals[0] ?? '.');
+const folder = path.resolve(positionals[0] ?? requireData(dataFolder(), 'archive', 'typescripts'));
+const names = globSync('*.pdf', { cwd: folder }).sort();
+if (names.length === 0) throw new MinutebookError('bad_args', 'Give a folder with NAME.pdf and NAME.txt.');
 const languages = [ocrLanguage.parse(values.language)];
 const readers = await openReaderPool({ size: 1 });
 const pool = await openOcrPool({ size: 2, limits: { pageSeconds: 1800 } });
 try {
-  for (const line of await Promise.all(globSync('*.pdf', { cwd: folder }).sort().map(measure))) console.log(line);
+  for (const line of await Promise.all(names.map(measure))) console.log(line);
 } finally {
   await Promise.all([readers.close(), pool.close()]);
 }

@@ -1,7 +1,9 @@
 // Reports which pages of a folder need OCR, and the agreement with the model-labelled list.
 //
-//     npx node evaluation/page-judgements-run.ts ../shared/corpus
+//     npm run judge-pages -- [FOLDER]      default: `corpus` of the real minutes
+import path from 'node:path';
 import process from 'node:process';
+import { dataFolder, requireData } from './data-folder.ts';
 import {
   type Agreement,
   agreementOf,
@@ -10,8 +12,10 @@ import {
   judgeFolder,
   readLabelledPages,
 } from './page-judgements.ts';
+import { exitOnBadInput } from './script-errors.ts';
 
-const [folder = '../shared/corpus'] = process.argv.slice(2);
+exitOnBadInput();
+const folder = requireData(process.argv[2] ?? path.join(dataFolder(), 'corpus'));
 const judged = await judgeFolder(folder);
 const labelled = await readLabelledPages();
 const print = (line: string): void => void process.stdout.write(`${line}\n`);

@@ -1,8 +1,9 @@
-// The material beside the repository (labelled documents, scorer, design), for tests that are skipped where it is absent.
+// The project's real minutes, for tests that are skipped without them.
 import fs from 'node:fs';
-import path from 'node:path';
+import { configuredDataFolder, dataFolder, requireData } from '../evaluation/data-folder.ts';
 
-export const shared = path.join(import.meta.dirname, '..', '..', 'shared');
+export const shared = dataFolder();
 
-/** True when all these paths are there. */
-export const whereShared = (...paths: readonly string[]): boolean => paths.every((file) => fs.existsSync(file));
+/** True if all these paths exist. In a folder that MINUTEBOOK_DATA names, a missing one is an error. */
+export const whereShared = (...paths: readonly string[]): boolean =>
+  paths.every((file) => (configuredDataFolder() ? requireData(file) : fs.existsSync(file)));

@@ -7,23 +7,26 @@ import { maxFactsPerDocument, type Sample } from '../evaluation/calibration/fit.
 import { calibrationReport } from '../evaluation/calibration/report.ts';
 import { compareRecord } from '../evaluation/comparison.ts';
 import { readGold } from '../evaluation/gold-set.ts';
+import { exitOnBadInput } from '../evaluation/script-errors.ts';
 import { minSimilarity, tokenF1 } from '../evaluation/wording.ts';
 import { agreements } from '../extractors/assemble/agreement.ts';
 import type { AgreementCounts } from '../extractors/confidence/agreement.ts';
 import { factGroups } from '../extractors/confidence/confidence.ts';
 import { meanOf } from '../extractors/confidence/features.ts';
 import { disputesOf } from '../extractors/validation/disputes/disputes.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
 import { openStore } from '../pipeline/store/objects/address.ts';
 import { extractAnswered } from './data/answered.ts';
 import { markdownTable } from './score-table.ts';
 
+exitOnBadInput();
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: { rules: { type: 'boolean' }, write: { type: 'boolean' } },
 });
 const [address, ...folders] = positionals;
 if (address === undefined || folders.length === 0)
-  throw new Error('Give a store with answers, and folders of gold records.');
+  throw new MinutebookError('bad_args', 'Give a store with answers, and folders of gold records.');
 const store = await openStore(address, { create: false });
 const counts: AgreementCounts = {};
 const samples: Sample[] = [];
@@ -55,7 +58,8 @@ for (const document of (await Promise.all(folders.map((folder) => readGold(folde
       counts[group] = { ...counts[group], [level]: { right: Number(sum.toFixed(1)), all: all + weight } };
     }
 }
-if (samples.length === 0) throw new Error('The store has no answer for any of the labelled PDFs.');
+if (samples.length === 0)
+  throw new MinutebookError('bad_args', 'The store has no answer for any of the labelled PDFs.');
 
 const rows = factGroups.map((group) => [
   group,

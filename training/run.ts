@@ -2,7 +2,6 @@
 import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { InvalidArgumentError } from 'commander';
 import PQueue from 'p-queue';
 import { openPageReader } from '../evaluation/read-pages.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
@@ -14,7 +13,7 @@ import { listOwnGold, type OwnGold } from './data/own-gold.ts';
 import { outputLayout, writeExample } from './examples.ts';
 import { fitToTeachers } from './fitting.ts';
 import { type Fitted, installedFit, networkIn, writeFit } from './model-folder.ts';
-import { commandWithSources, runCommand, type Sources } from './options.ts';
+import { atLeast, commandWithSources, runCommand, type Sources } from './options.ts';
 import { runPython } from './python.ts';
 import { forContinuing, recipeFor } from './recipe.ts';
 import { prepareRun } from './run-folder.ts';
@@ -100,13 +99,6 @@ async function distil(run: string, documents: readonly TrainingDocument[], optio
     trainNetwork(run, 'student', options),
   ]);
   return fitted;
-}
-
-function atLeast(min: number): (text: string) => string {
-  return (text) => {
-    if (/^\d{1,9}$/u.test(text) && Number(text) >= min) return text;
-    throw new InvalidArgumentError(`It must be a whole number from ${min}.`);
-  };
 }
 
 await runCommand(

@@ -13,6 +13,8 @@ export interface Build {
   readonly stores: string;
 }
 
+export const defaultCache: string = path.join(packageRoot, '.cache', 'compare');
+
 /** Includes uncommitted changes. Deletes the stores of earlier states, whose stage versions may be the same. */
 export function buildCheckout(cache: string): Build {
   npm('run --silent build -- --if-changed', packageRoot);

@@ -48,7 +48,7 @@ export async function readArchive(
   archive: Archive,
   build: Build,
   flags: readonly string[],
-  earlier?: Build,
+  earlier?: Pick<Build, 'stores'>,
 ): Promise<ReadMeeting[]> {
   const store = path.join(build.stores, archive.key);
   const finished = `${store}.finished`;
@@ -64,7 +64,7 @@ export async function readArchive(
   return meetingsIn(store);
 }
 
-async function copyCaches(from: string, to: string): Promise<void> {
+export async function copyCaches(from: string, to: string): Promise<void> {
   await openStore(to, { create: true });
   for (const cache of ['pages', 'ocr'].filter((name) => fs.existsSync(path.join(from, name))))
     fs.cpSync(path.join(from, cache), path.join(to, cache), { recursive: true });

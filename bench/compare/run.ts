@@ -4,9 +4,8 @@ import { Command, Option } from 'commander';
 import { oneLine } from '../../apps/cli/terminal.ts';
 import { differenceLine } from '../../apps/cli/views/differences-view.ts';
 import { tableText } from '../../apps/cli/views/table-view.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { buildCheckout, buildCommit } from './builds.ts';
+import { buildCheckout, buildCommit, defaultCache } from './builds.ts';
 import { type Comparison, compareReadings, largestFirst, type Measure, measures } from './changes.ts';
 import { archivesIn, readArchive } from './readings.ts';
 
@@ -69,7 +68,7 @@ const program = new Command('npm run compare --')
   .option('--only <subfolders...>', 'compare only these subfolders')
   .option('--json', 'print the counts and all differences in full as JSON')
   .option('--jobs <n>', 'documents to process in parallel')
-  .option('--cache <folder>', 'where builds and readings are kept', path.join(packageRoot, '.cache', 'compare'))
+  .option('--cache <folder>', 'where builds and readings are kept', defaultCache)
   .showHelpAfterError()
   .action(compare);
 await program.parseAsync().catch((error: unknown) => {

@@ -7,9 +7,11 @@ import { factsOf } from '../../apps/review/document/facts/facts.ts';
 import { withGaps } from '../../apps/review/document/facts/gaps.ts';
 import { readGold } from '../../evaluation/gold-set.ts';
 import { openPageReader } from '../../evaluation/read-pages.ts';
+import { exitOnBadInput } from '../../evaluation/script-errors.ts';
 import { mean } from '../../evaluation/tally.ts';
 import { suggestionsOf } from '../../extractors/explain/suggestions.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
 import { extractAnswered } from '../../training/data/answered.ts';
@@ -23,10 +25,11 @@ const models: Readonly<Record<string, CostModel>> = {
   'with a mouse, a click or drag counts once': { typing: () => 1, pointing: 1 },
 };
 
+exitOnBadInput();
 const { positionals, values } = parseArgs({ allowPositionals: true, options: { answers: { type: 'string' } } });
 const [folder, cache] = positionals;
 const store = values.answers && (await openStore(values.answers, { create: false }));
-if (folder === undefined) throw new Error('Give a folder of PDFs and gold records.');
+if (folder === undefined) throw new MinutebookError('bad_args', 'Give a folder of PDFs and gold records.');
 const golds = await readGold(folder);
 const reader = await openPageReader(defaultConfiguration, 1);
 const figures = new Map<string, number[]>();

@@ -4,11 +4,14 @@
 import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
 import { isHeldOut } from '../../evaluation/held-out.ts';
 import { openPageReader } from '../../evaluation/read-pages.ts';
+import { exitOnBadInput } from '../../evaluation/script-errors.ts';
 import { evaluateVolumes } from '../../evaluation/volumes.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 
+exitOnBadInput();
 const [folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error('Name a folder of PDFs with gold records.');
+if (folder === undefined) throw new MinutebookError('bad_args', 'Name a folder of PDFs with gold records.');
 const setOf = (document: GoldDocument): string => (isHeldOut(document.folder) ? 'held-out' : 'development');
 const percent = (share: number | null): string => (100 * (share ?? 0)).toFixed(1);
 const reader = await openPageReader(defaultConfiguration, 2);

@@ -19,6 +19,18 @@ const acceptableScore = 0.7;
 const points = (share: number | null): string => (share === null ? '–' : (100 * share).toFixed(1));
 
 export function calibrationReport(samples: readonly Sample[]): string {
+  const { quality, confidence, outcomes } = calibrationTables(samples);
+  return [
+    'Quality and true F1 in points. Under each grade: the number of records and their mean F1.',
+    quality,
+    'Expected calibration error of confidence in points, with the number of facts.',
+    confidence,
+    'Right outcomes of all stated ones, by the confidence of their decision.',
+    outcomes,
+  ].join('\n\n');
+}
+
+export function calibrationTables(samples: readonly Sample[]): Record<'quality' | 'confidence' | 'outcomes', string> {
   const results = samples.map((sample) => {
     const { judged, tallies } = compareRecord(sample.gold, sample.record);
     return { ...sample, judged, score: overall(tallies) ?? 0 };
@@ -28,22 +40,19 @@ export function calibrationReport(samples: readonly Sample[]): string {
     [['set', ...columns], ['---', ...columns.map(() => '---')], ...sets.map(([set, own]) => [set, ...cells(own)])]
       .map((row) => `| ${row.join(' | ')} |`)
       .join('\n');
-  return [
-    'Quality and true F1 in points. Under each grade: the number of records and their mean F1.',
-    table(
+  return {
+    quality: table(
       ['mean F1', 'mean quality', 'mean absolute error', 'correlation', ...grade.options, 'excellent with F1 under 70'],
       qualityCells,
     ),
-    'Expected calibration error of confidence in points, with the number of facts.',
-    table(factGroups, (own) =>
+    confidence: table(factGroups, (own) =>
       reliability(own.flatMap(({ judged }) => judged)).map(({ error, facts }) => `${points(error)} (${facts})`),
     ),
-    'Right outcomes of all stated ones, by the confidence of their decision.',
-    table(
+    outcomes: table(
       outcomeBands.map((from) => `from ${from}`),
       outcomeCells,
     ),
-  ].join('\n\n');
+  };
 }
 
 const outcomeBands = [0, 0.2, 0.3, 0.4, 0.5, 0.7];

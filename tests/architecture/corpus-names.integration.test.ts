@@ -50,7 +50,7 @@ function namesIn(file: SourceFile, names: readonly string[]): string[] {
   });
 }
 
-describe.skipIf(!whereShared(corpus))('code and the corpus (skipped where ../shared is absent)', () => {
+describe.skipIf(!whereShared(corpus))('code and the corpus (skipped without the real minutes)', () => {
   const code = sourceFiles().filter((file) => !speakFreely.test(file.path));
 
   it('names no file of the corpus', () => {

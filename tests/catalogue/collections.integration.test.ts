@@ -9,7 +9,7 @@ import { testFolder } from './archive.ts';
 const collections = path.join(shared, 'collections');
 const scorer = path.join(shared, 'eval', 'check-archive.py');
 
-describe.skipIf(!whereShared(collections, scorer))('whole archives (skipped where ../shared is absent)', () => {
+describe.skipIf(!whereShared(collections, scorer))('whole archives (skipped without the real minutes)', () => {
   // Each floor is about three points under today's score.
   it.each([
     ['alslevnord', 97],

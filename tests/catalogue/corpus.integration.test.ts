@@ -15,7 +15,7 @@ import { dumpDigest, reading, testFolder, updated } from './archive.ts';
 
 const corpus = path.join(shared, 'corpus', 'dev');
 
-describe.skipIf(!whereShared(corpus))('the development documents (skipped where ../shared is absent)', () => {
+describe.skipIf(!whereShared(corpus))('the development documents (skipped without the real minutes)', () => {
   it('has as many rows in each table as its records have facts, and is updated to what a rebuild gives', async () => {
     const folder = testFolder();
     const address = path.join(folder, 'store');

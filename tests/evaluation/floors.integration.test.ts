@@ -20,7 +20,7 @@ import type { Profile } from '../../schemas/learning/profile.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import { shared, whereShared } from '../shared.ts';
 
-describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped where ../shared is absent)', () => {
+describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped without the real minutes)', () => {
   let reader: PageReader;
   let series: GoldDocument[];
   const cache = new Map<string, ReadDocument>();

@@ -10,7 +10,7 @@ const least = 0.98;
 /** Both are labelled readable, but have sentences in a font without a mapping, which only OCR can read. */
 const mislabelled = ['a7efb8bf6617 2', 'e86b1b38281e 4'];
 
-describe.skipIf(!whereShared(corpus))('the corpus (skipped where ../shared is absent)', () => {
+describe.skipIf(!whereShared(corpus))('the corpus (skipped without the real minutes)', () => {
   it(`agrees with the model-labelled pages: precision and recall of ${100 * least} % and more, in both halves`, async () => {
     const [labelled, judged] = await Promise.all([readLabelledPages(), judgeFolder(corpus)]);
     for (const half of ['tuning', 'held out'] as const) {

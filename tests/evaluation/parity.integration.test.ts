@@ -37,7 +37,7 @@ const outsideNames = (tallies: Tallies) =>
 const worthComparing = ({ right, wrong, missed }: Tally): boolean => right + missed > 0 && wrong + missed > 0;
 
 describe.skipIf(!whereShared(gold, scorer))(
-  'same numbers as ../shared/eval/score.mjs (skipped where it is absent)',
+  'same numbers as eval/score.mjs of the real minutes (skipped where it is absent)',
   () => {
     let work = '';
     beforeAll(async () => {

@@ -1,4 +1,4 @@
-// Small synthetic minutes in ../shared/cases, each with checks on its record in NAME.expect.json.
+// Small synthetic minutes in `cases` of the data folder, each with checks on its record in NAME.expect.json.
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -9,7 +9,7 @@ import { shared, whereShared } from '../shared.ts';
 
 const cases = path.join(shared, 'cases');
 
-describe.skipIf(!whereShared(cases))('cases (skipped where ../shared is absent)', async () => {
+describe.skipIf(!whereShared(cases))('cases (skipped without the real minutes)', async () => {
   const reader = await openPageReader(defaultConfiguration, 1);
   afterAll(() => reader.close());
 

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openReaderPool, type ReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { shared } from '../shared.ts';
+import { shared, whereShared } from '../shared.ts';
 import { misreadings } from './rereading.ts';
 
 const corpus = path.join(shared, 'corpus', 'dev');
-const present = fs.existsSync(corpus);
+const present = whereShared(corpus);
 const documents = present
   ? fs
       .readdirSync(corpus, { recursive: true, encoding: 'utf8' })
@@ -16,7 +16,7 @@ const documents = present
       .sort()
   : [];
 
-describe.skipIf(!present)('evidence of the dev documents (skipped without ../shared)', () => {
+describe.skipIf(!present)('evidence of the dev documents (skipped without the real minutes)', () => {
   let pool: ReaderPool;
   beforeAll(async () => {
     pool = await openReaderPool({ size: 1 });

@@ -7,7 +7,7 @@ import { shared, whereShared } from '../shared.ts';
 
 const sample = path.join(shared, 'corpus', 'dev', 'da', 'norddjurs-direktionen-2022.pdf');
 
-it.skipIf(!whereShared(sample))('reads the given sample exactly (skipped without ../shared)', async () => {
+it.skipIf(!whereShared(sample))('reads the given sample exactly (skipped without the real minutes)', async () => {
   const pool = await openReaderPool({ size: 1 });
   const document = await pool.read(sample).finally(() => pool.close());
   const original = { sha256: '0'.repeat(64), name: 'sample.pdf', size: 1 };

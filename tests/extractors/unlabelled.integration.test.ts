@@ -5,14 +5,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openReaderPool, type ReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
-import { shared } from '../shared.ts';
+import { shared, whereShared } from '../shared.ts';
 import { misreadings } from './rereading.ts';
 
 const corpus = path.join(shared, 'corpus', 'unlabelled');
-const present = fs.existsSync(corpus);
+const present = whereShared(corpus);
 const folders = present ? fs.readdirSync(corpus).sort() : ['every folder'];
 
-describe.skipIf(!present)('the unlabelled documents (skipped without ../shared)', () => {
+describe.skipIf(!present)('the unlabelled documents (skipped without the real minutes)', () => {
   let pool: ReaderPool;
   beforeAll(async () => {
     pool = await openReaderPool({ size: 1 });

@@ -172,6 +172,11 @@ describe('a run', () => {
 });
 
 describe('the options', () => {
+  beforeEach(() => {
+    vi.stubEnv('MINUTEBOOK_DATA', undefined);
+    return () => vi.unstubAllEnvs();
+  });
+
   const parse = (args: string[], command = commandWithSources('train', at('shared'))) =>
     command
       .exitOverride()
@@ -187,6 +192,24 @@ describe('the options', () => {
     write('shared/training/real/notes.txt', '');
     expect(parse([]).data).toBe(at('shared'));
     expect(parse(['--no-data']).data).toBe(false);
+  });
+
+  it('take the real minutes from MINUTEBOOK_DATA, unless a flag says otherwise', () => {
+    write('elsewhere/collections/notes.txt', '');
+    write('other/notes.txt', '');
+    vi.stubEnv('MINUTEBOOK_DATA', at('elsewhere'));
+    expect(parse([]).data).toBe(at('elsewhere'));
+    expect(parse(['--data', at('other')]).data).toBe(at('other'));
+    expect(parse(['--no-data']).data).toBe(false);
+  });
+
+  it.each([
+    ['absent', /MINUTEBOOK_DATA names .* does not exist/],
+    ['unrelated', /MINUTEBOOK_DATA names .* has none of the folders/],
+  ])('refuse an %s folder in MINUTEBOOK_DATA', (name, message) => {
+    write('unrelated/notes.txt', '');
+    vi.stubEnv('MINUTEBOOK_DATA', at(name));
+    expect(() => parse([])).toThrow(message);
   });
 
   it('take several folders of gold', () => {

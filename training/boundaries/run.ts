@@ -2,14 +2,15 @@
 import os from 'node:os';
 import { openPageReader } from '../../evaluation/read-pages.ts';
 import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { commandWithFolders, type Folders } from '../options.ts';
+import { commandWithFolders, type Folders, runCommand } from '../options.ts';
 import { volumeAccuracy } from './accuracy.ts';
 import { trainBoundaries } from './train.ts';
 
-await commandWithFolders('npm run train:boundaries --')
-  .option('--score', 'train nothing, and score the archive volumes')
-  .action(async (options: Folders & { score?: true }) => {
-    const reader = await openPageReader(defaultConfiguration, os.availableParallelism());
-    console.log(await (options.score ? volumeAccuracy : trainBoundaries)(options, reader).finally(reader.close));
-  })
-  .parseAsync();
+await runCommand(
+  commandWithFolders('npm run train:boundaries --')
+    .option('--score', 'train nothing, and score the archive volumes')
+    .action(async (options: Folders & { score?: true }) => {
+      const reader = await openPageReader(defaultConfiguration, os.availableParallelism());
+      console.log(await (options.score ? volumeAccuracy : trainBoundaries)(options, reader).finally(reader.close));
+    }),
+);

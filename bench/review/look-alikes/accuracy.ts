@@ -1,7 +1,7 @@
 // A simulated reviewer corrects three meetings of each archive, and accepts the ticked look-alikes without reading them.
 // The meetings are those at a quarter, half and three quarters of the dates in key.json, without those of business.json.
 //
-//   npm run build && npx node bench/review/look-alikes/accuracy.ts ../shared [--stores FOLDER] [--only ARCHIVE]
+//   npm run build && npx node bench/review/look-alikes/accuracy.ts [DATA] [--stores FOLDER] [--only ARCHIVE]
 //
 // With --stores, it copies the imported archives from that folder instead of importing them.
 import { execFileSync } from 'node:child_process';
@@ -13,6 +13,8 @@ import { parseArgs } from 'node:util';
 import { openForReading, type ReadCatalogue } from '../../../catalogue/database.ts';
 import { findOffer } from '../../../catalogue/look-alikes/offers.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
+import { dataFolder, requireData } from '../../../evaluation/data-folder.ts';
+import { exitOnBadInput } from '../../../evaluation/script-errors.ts';
 import { overlaps } from '../../../extractors/text/span.ts';
 import { correctLookAlikes } from '../../../operations/look-alikes.ts';
 import { type Archive, saveCorrection } from '../../../pipeline/review/corrections/save.ts';
@@ -30,11 +32,12 @@ const actionsPerList = 2;
 /** Ends the work on a meeting that its corrections do not bring to its labels. */
 const maxEdits = 40;
 
+exitOnBadInput();
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { stores: { type: 'string' }, only: { type: 'string' } },
 });
-const [shared = '../shared'] = positionals;
+const data = requireData(positionals[0] ?? dataFolder());
 const run = (command: string, ...args: string[]): string => execFileSync(command, args, { encoding: 'utf8' }).trim();
 
 for (const name of values.only ? [values.only] : Object.keys(labels)) {
@@ -43,7 +46,7 @@ for (const name of values.only ? [values.only] : Object.keys(labels)) {
 }
 
 async function measure(name: string, folder: string): Promise<void> {
-  const collection = path.join(shared, 'collections', name);
+  const collection = requireData(data, 'collections', name);
   if (values.stores) fs.cpSync(path.join(values.stores, name), folder, { recursive: true });
   else
     run(
@@ -57,7 +60,7 @@ async function measure(name: string, folder: string): Promise<void> {
       '1',
       '--quiet',
     );
-  const score = (): string => run('python3', path.join(shared, 'eval', 'check-business.py'), collection, folder);
+  const score = (): string => run('python3', requireData(data, 'eval', 'check-business.py'), collection, folder);
   console.log(`${name}\n  before: ${score()}`);
   const store = await openStore(folder, { create: false });
   const rebuilder = openRebuilder({ store, address: folder });

@@ -1,9 +1,9 @@
 // Scores the details of decisions against NAME.details.json, as a Markdown table of totals.
 import fs from 'node:fs';
-import { compareDetails, detailLabels } from '../evaluation/details.ts';
-import { f1, precision, recall, type Tally } from '../evaluation/tally.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
-import { markdownTable, points } from './score-table.ts';
+import { compareDetails, detailLabels } from '../../evaluation/details.ts';
+import { f1, precision, recall, type Tally } from '../../evaluation/tally.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { markdownTable, points } from '../score-table.ts';
 
 interface Detailed {
   readonly set: string;
@@ -12,18 +12,23 @@ interface Detailed {
   readonly record: MinutesRecord;
 }
 
+/** Dissent is left out, because its labels do not count everyone who voted against. */
+const shown = new Set(['operative text', 'expenditure', 'elected people', 'elected people with office']);
+
 export function detailTable(documents: readonly Detailed[]): string {
   const totals = new Map<string, Tally>();
   for (const { set, labels, record } of documents) {
     const gold = detailLabels.parse({ pdf: '', ...JSON.parse(fs.readFileSync(labels, 'utf8')) });
     const decisions = record.items.flatMap((item) => item.decisions);
     for (const [fact, own] of Object.entries(compareDetails(gold, decisions))) {
+      if (!shown.has(fact)) continue;
       const key = `${set}: ${fact}`;
       const { right = 0, wrong = 0, missed = 0 } = totals.get(key) ?? {};
       totals.set(key, { right: right + own.right, wrong: wrong + own.wrong, missed: missed + own.missed });
     }
   }
-  const rows = Array.from(totals, ([fact, each]) => [
+  const present = [...totals].filter(([, { right, wrong, missed }]) => right + wrong + missed > 0);
+  const rows = present.map(([fact, each]) => [
     fact,
     each.right + each.missed,
     each.right + each.wrong,

@@ -1,0 +1,95 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { packageRoot } from '../../pipeline/config/installation.ts';
+import { archiveTable } from '../../training/accuracy/archives.ts';
+import { type Figures, withHeadlines, writeFigures } from '../../training/accuracy/pages.ts';
+import { type Choice, planOf } from '../../training/accuracy/plan.ts';
+import { parseBusiness } from '../../training/accuracy/scorers.ts';
+import { scratchFolder } from '../scratch.ts';
+
+const pagesIn = (root: string) => ({
+  readme: fs.readFileSync(path.join(root, 'README.md'), 'utf8'),
+  page: fs.readFileSync(path.join(root, 'docs', 'accuracy.md'), 'utf8'),
+});
+
+describe('the written figures', () => {
+  const marked = (name: string, text: string) => `<!-- generated: ${name} -->\n\n${text}\n\n<!-- end generated -->\n`;
+
+  function written(figures: Figures, page: string, readme = '') {
+    const root = fs.mkdtempSync(path.join(scratchFolder(), 'pages-'));
+    fs.mkdirSync(path.join(root, 'docs'));
+    fs.writeFileSync(path.join(root, 'docs', 'accuracy.md'), page);
+    fs.writeFileSync(path.join(root, 'README.md'), readme);
+    writeFigures(figures, root);
+    return pagesIn(root);
+  }
+
+  it('replace only the text between their own markers', () => {
+    const page = (text: string) => `Before\n${marked('cities', text)}Between\n${marked('volumes', 'old')}`;
+    expect(written({ cities: 'new' }, page('old')).page).toBe(page('new'));
+  });
+
+  it.each(['', '<!-- generated: cities -->\nProse\n'])('need both markers: %j', (start) => {
+    expect(() => written({ cities: 'new' }, start + marked('volumes', 'old'))).toThrow('needs the line');
+  });
+
+  it('are rounded for the README, whose words stay', () => {
+    const results =
+      '| set | items | meeting | attendance status | decisions | votes |\n|-|\n| old | 70.4 | 90.7 | 80.0 | 63.5 | 37.5 |';
+    const head = '| minutes | date, time and place | who attended | agenda items | decisions | votes |\n|-|\n';
+    const { readme } = written({ results }, marked('results', ''), `${head}| 34 old | 1 | 2 | 3 | 4 | too few |\n`);
+    expect(readme).toBe(`${head}| 34 old | 91 | 80 | 70 | 64 | too few |\n`);
+    expect(() => written({ results }, marked('results', ''))).toThrow('README.md needs a table');
+  });
+
+  it('are the same in the README and in docs/accuracy.md', () => {
+    const { readme, page } = pagesIn(packageRoot);
+    expect(readme).toBe(withHeadlines(readme, page));
+  });
+});
+
+describe('the plan', () => {
+  const plan = (choice: Partial<Choice>) => planOf({ data: 'real', gold: [], ...choice });
+
+  it('writes the chosen parts for the installed model and the real minutes', () => {
+    expect(plan({ only: ['cities', 'regression'] })).toEqual([
+      { part: 'cities', writes: true },
+      { part: 'regression', writes: false },
+    ]);
+  });
+
+  it.each<Partial<Choice>>([{ model: 'mine' }, { gold: ['mine'] }, { data: false }])(
+    'writes nothing with %j',
+    (choice) => {
+      expect(new Set(plan(choice).map(({ writes }) => writes))).toEqual(new Set([false]));
+    },
+  );
+
+  it('refuses a part that cannot be measured', () => {
+    expect(() => plan({ data: false, only: ['archives'] })).toThrow('MINUTEBOOK_DATA');
+    expect(() => plan({ model: 'mine', only: ['archives'] })).toThrow('only the installed model');
+  });
+});
+
+describe("a scorer's output", () => {
+  it('becomes totals without any name', () => {
+    const business = parseBusiness(
+      [
+        'decisions: false | holmby.pdf | adopted | Holmby buys chairs 12',
+        'spending: half | holmby.pdf | 10.00, but the key has 20 to 20',
+        'spending: missed | holmby.pdf | 0.00, but the key has 5 to 5',
+        'spending: false | holmby.pdf | 9.00, but the key has 5 to 5',
+        'decisions 93, spending 58 - false decisions 1/40 spending 1/6 chairs 0/2 - mean 75.5\r\n',
+      ].join('\r\n'),
+    );
+    const table = archiveTable([{ name: 'holmby', files: 7, members: 97.6, ...business }]);
+    expect(table).toContain('| another archive | 7 | 98 | 93 | 1 of 40 | 3 of 6 | – |');
+    expect(table).toContain('1 too high, 1 too low with an amount marked unknown, and 1 too low without');
+    expect(table).not.toMatch(/holmby/iu);
+  });
+
+  it('is refused in an unknown form', () => {
+    expect(() => parseBusiness('decisions: 93')).toThrow('does not match');
+  });
+});

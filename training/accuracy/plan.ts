@@ -1,0 +1,44 @@
+// Chooses the parts that `npm run accuracy` measures, and whether their figures belong in the docs.
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Sources } from '../options.ts';
+
+export const parts = [
+  'validation',
+  'no-tagger',
+  'regression',
+  'volumes',
+  'closures',
+  'archives',
+  'cities',
+  'notations',
+] as const;
+export type Part = (typeof parts)[number];
+
+export interface Choice extends Pick<Sources, 'data' | 'gold'> {
+  readonly model?: string;
+  readonly only?: readonly Part[];
+}
+
+/** The other parts run the whole product, which loads only the installed model. */
+const withGoldRecords: readonly Part[] = ['validation', 'no-tagger', 'regression'];
+const withoutRealMinutes: readonly Part[] = ['validation', 'no-tagger', 'closures'];
+const onlyPrinted: readonly Part[] = ['no-tagger', 'regression'];
+
+export function planOf(choice: Choice): { part: Part; writes: boolean }[] {
+  const { data, gold, model, only } = choice;
+  const isDocumented = data !== false && model === undefined && gold.length === 0;
+  const wanted = only ?? (isDocumented ? parts : withGoldRecords.filter((part) => !obstacleTo(part, choice)));
+  return wanted.map((part) => {
+    const obstacle = obstacleTo(part, choice);
+    if (obstacle) throw new MinutebookError('bad_args', `The part "${part}" ${obstacle}`);
+    return { part, writes: isDocumented && !onlyPrinted.includes(part) };
+  });
+}
+
+function obstacleTo(part: Part, { data, model }: Choice): string | null {
+  if (data === false && !withoutRealMinutes.includes(part))
+    return "needs the project's real minutes, which are not distributed. If you have them, set MINUTEBOOK_DATA to their folder.";
+  if (model !== undefined && !withGoldRecords.includes(part))
+    return 'measures only the installed model. Install yours, and leave out --model.';
+  return null;
+}
