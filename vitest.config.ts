@@ -10,7 +10,9 @@ const windows = 'tests/**/*.windows.test.ts';
 const slowIsolated = 'tests/{architecture/built-patterns,pipeline/formats/revision}.slow.test.ts';
 
 /** Integration tests that keep one core busy with real minutes. scripts/test-all.ts gives them the time that the serial tests leave. */
-const corpus = ['tests/{evaluation/floors,extractors/evidence,extractors/unlabelled}.integration.test.ts'];
+const corpus = [
+  'tests/{evaluation/cities,evaluation/floors,extractors/evidence,extractors/unlabelled}.integration.test.ts',
+];
 
 /** Integration tests that depend on no lease or timeout, and change global state or are long enough to start first. */
 const isolated = [
