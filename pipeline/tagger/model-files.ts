@@ -22,7 +22,7 @@ export function readModelFiles(folder: string = modelFolder, expected: Checksums
   const read = (name: keyof Checksums): Buffer => {
     const file = path.join(folder, name);
     const problem = (what: string, options?: ErrorOptions): MinutebookError =>
-      new MinutebookError('tagger_unavailable', `The tagger's model file ${file} ${what}.`, options);
+      new MinutebookError('tagger_unavailable', `The offline reader's model file ${file} ${what}.`, options);
     let bytes: Buffer;
     try {
       bytes = fs.readFileSync(file);

@@ -22,7 +22,7 @@ let installed: Promise<Network> | null = null;
 export async function installedNetwork(): Promise<Network> {
   installed ??= openNetwork(readModelFiles()).catch((cause: unknown) => {
     installed = null;
-    throw new MinutebookError('tagger_unavailable', `ONNX Runtime cannot load the tagger's model: ${cause}`, { cause });
+    throw new MinutebookError('tagger_unavailable', `ONNX Runtime cannot load the offline reader: ${cause}`, { cause });
   });
   return installed;
 }
