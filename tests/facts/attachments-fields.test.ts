@@ -3,7 +3,7 @@ import type { ReadDocument } from '../../schemas/pages.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
 import { asItems, inFirstItem, reader, type Template } from './minutes-frames.ts';
 import { attachments, fields, list, outline } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 const fieldsOf =
   (...keys: (keyof Attachment)[]) =>
@@ -108,11 +108,7 @@ testFacts([
     labels.map((label) => [label, ['1 Budget; 2 Harbour', 'document 2-2']]),
   ),
   ...rows('pages of an item', reader('en', withAppendices, appended), [
-    ['!Attachments\n\n1. Lease\n2. Site map', 'item 2-3; item 4-4', miss('item 2-3; item 4-4; document 4-4')],
-    [
-      'The lease (appendix 1) and a map (appendix 2) were shown.',
-      'item 2-3; item 4-4',
-      miss('item 4-4; item 2-3; item 4-4'),
-    ],
+    ['!Attachments\n\n1. Lease\n2. Site map', 'item 2-3; item 4-4'],
+    ['The lease (appendix 1) and a map (appendix 2) were shown.', 'item 2-3; item 4-4'],
   ]),
 ]);

@@ -74,7 +74,6 @@ testFacts([
         '\nDraft.pdf\n\n2. New lease\n\nLease.pdf',
       ],
       '2: appendix 2',
-      miss('2: appendix 2; 3: Budget; 3: Draft.pdf; 3: New lease'),
     ],
     [
       [
@@ -95,7 +94,6 @@ testFacts([
         '\n!THE EMBLEM OF THE HARBOUR\n\n…',
       ],
       '1: Annex I; 2: Annex II',
-      miss('1: Annex I; 2: Annex II; document: BUDGET FOR 2005'),
     ],
     [
       [
@@ -117,7 +115,6 @@ testFacts([
         'The Commission adopted the budget at Annex I.\fAnnex I\n\n!BUDGET FOR 2005',
       ],
       '2: Annex I',
-      miss('1: Annex I of HARB/12; 2: Annex I; document: BUDGET FOR 2005'),
     ],
   ]),
   ...rows('da', reader('da', asItems, attachments), [
@@ -141,6 +138,16 @@ testFacts([
         '\nSagen blev udsat.',
       ],
       '1: Kort; 1: Notat; 1: Tilbud; 1: Tegning',
+    ],
+  ]),
+  ...rows('da, named again', reader('da', asItems, attachments), [
+    [
+      '!1. Havnen\n…\n\n!Bilag\n1. Lejeaftale\n2. Kort over molen\n\n!2. Eventuelt\n…\f!Bilag 2: Kort over molen\n\n…',
+      '1: Lejeaftale; 1: Kort over molen',
+    ],
+    [
+      '!1. Regnskab\n…\n\n!2. Ny mole\n…\n\n!3. Eventuelt\n…\n\n!Bilag\n1. Regnskab\n\nBalance.pdf\n\n2. Ny mole\n\nTilbud.pdf',
+      '',
     ],
   ]),
 ]);

@@ -9,7 +9,7 @@ testFacts([
     ['Formandsberetningen 2022 af Anna Holm, F25 er særskilt vedlagt', '1: Formandsberetningen 2022'],
     ['Beretning blev godkendt og er vedlagt som bilag.', '1: Beretning'],
     ['Anna gennemgik regnskab på mødet, som blev godkendt og er vedlagt som bilag.', '1: regnskab på mødet', miss('')],
-    ['Forslag er vedlagt referatet på side tre.', '1: Forslag', miss('1: Forslag; 1: på side tre')],
+    ['Forslag er vedlagt referatet på side tre.', '1: Forslag'],
     ['Drøftelse af nye forholdsregler (vedlagt) i området.', '1: nye forholdsregler'],
     ['Beretningen er ikke vedlagt på mødet.', ''],
     ['Dette nye budget er vedlagt.', ''],
@@ -36,13 +36,15 @@ testFacts([
       miss(''),
     ],
     ['The enclosed list, appendix 1, was adopted as the list of voters.', '1: appendix 1'],
-    [
-      'The board adopted the bylaw as laid down in Appendix 1 to Report 58/2021 (Appendix 1 to Report 58/2021).',
-      '',
-      miss('1: to Report 58/2021'),
-    ],
+    ['The board adopted the bylaw as laid down in Appendix 1 to Report 58/2021 (Appendix 1 to Report 58/2021).', ''],
     ['!Decision\nThe plan in appendix 1 was approved.', ''],
     ['Motion passed 6 to 0. Findings of Fact attached.', '1: Findings of Fact'],
     ['The by-law is attached as appendix A.', '1: appendix A'],
+  ]),
+  ...rows('de', reader('de', inFirstItem, attachments), [
+    ['Der Rat bespricht die Gebühren nach Anlage 2 zur Vorlage 14/2020.', ''],
+  ]),
+  ...rows('no', reader('no', inFirstItem, attachments), [
+    ['Årsmeldingen er vedlagt protokollen på side fire.', '1: Årsmeldingen'],
   ]),
 ]);

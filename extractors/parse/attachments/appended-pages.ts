@@ -19,7 +19,9 @@ export interface Appendix {
   readonly number: string | null;
   /** The label with the title; only the label if an item cites that. */
   readonly entry: Span;
-  /** The label with the title, folded. */
+  /** The label with the title. */
+  readonly heading: Span;
+  /** The text of the heading, folded. */
   readonly title: string;
   readonly pages: NonNullable<Attachment['appended']>;
 }
@@ -44,6 +46,7 @@ export function appendicesOf(segmented: Segmented): Appendix[] {
     return {
       number,
       entry: { start: block.start, end: ownerOf(segmented, number) ? block.end : end },
+      heading: { start: block.start, end },
       title: folded.slice(block.start, end),
       pages: { pageStart: pdfPageOf(layout, pageStart), pageEnd: pdfPageOf(layout, pageEnd) },
     };

@@ -5,11 +5,13 @@ import { ruleAnnotations } from '../../annotations/merge.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { indexAfter, overlapIndex, spansIn, withinLine } from '../../annotations/spans.ts';
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
+import { appendixIsNamedOnce, citedAnnexIsNotOwn, indexIsNoList } from './references.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;
 
@@ -17,6 +19,9 @@ export const attachmentConstraints: Constraints<AttachmentAnnotation, Outlined> 
   entryInOneRow,
   listsHaveRows,
   namesDocument,
+  citedAnnexIsNotOwn,
+  indexIsNoList,
+  appendixIsNamedOnce,
   leadIsNoName,
   listIsComplete,
   listedOnce,
@@ -77,7 +82,7 @@ function listsHaveRows(readings: readonly Attachment[], { rules, isAdapted }: Ou
   return [...listed, ...readings.filter((each) => entryAt(each).length === 0)];
 }
 
-/** "See the attached appendix." and "Appendices: There are no appendices." name no document. */
+/** "See the attached appendix.", "attached ~on page three~" and "Appendices: There are no appendices." name no document. */
 function namesDocument(readings: readonly Attachment[], { rules }: Outlined): Attachment[] {
   const { layout, folded, lexicon } = rules.segmented;
   const { notListed, negations } = attachmentMatchers(lexicon);
@@ -89,12 +94,20 @@ function namesDocument(readings: readonly Attachment[], { rules }: Outlined): At
     const isNone = wholeIn(notListed, line.replace(/\.$/u, '')) !== null;
     return isNone || (/^.{1,60}\):?\s$/u.test(above) && hasPhrase(negations, above));
   };
-  return readings.filter((each) => each.entry || !(unnamed.has(textKey(sliceOf(layout.text, each))) || isDenied(each)));
+  const isPlace = (name: Span): boolean =>
+    meetingMatchers(lexicon).placeLinks.has(sliceOf(layout.text, name).split(' ')[0] ?? '') &&
+    /\p{L} $/u.test(layout.text.slice(name.start - 2, name.start));
+  return readings.filter(
+    (each) => each.entry || !(unnamed.has(textKey(sliceOf(layout.text, each))) || isDenied(each) || isPlace(each)),
+  );
 }
 
 /** The text of an item mostly refers to the documents that its list names. */
 function listIsComplete(readings: readonly Attachment[], { headings }: Outlined): Attachment[] {
-  const withList = new Set(readings.filter(({ entry }) => entry).map(({ start }) => indexAfter(headings, start)));
+  // `under` is the last character of the heading to which an entry at the end of the minutes belongs.
+  const withList = new Set(
+    readings.filter(({ entry }) => entry).map(({ start, under }) => indexAfter(headings, under ? under + 1 : start)),
+  );
   return readings.filter(
     ({ entry, start, confidence }) => entry || confidence >= minUnlisted || !withList.has(indexAfter(headings, start)),
   );
