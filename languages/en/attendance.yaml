@@ -56,7 +56,8 @@ columns:
   - proxy: ['proxy (to|given to|holder|held by)']
   - detail: [title, role, position, office, status, ward, district, organi(s|z)ation, representing, arrived, notes,
       remarks]
-parties: ['[the] * [*] party', green, independent, independents, democrat, republican, labor, liberal]
+parties: ['[the] * [*] party', green, independent, independents, democrat, republican, labor, labour, liberal,
+  liberal democrat, conservative]
 items: ['[call to order and|call to order &] roll call', role call, attendance*, apolog*, present*, attendees,
   members present, establish* … quorum, substitut*, appointment of substitute*, excused absences, leave of absence,
   welcome and apologies, welcome and introductions, introductions]

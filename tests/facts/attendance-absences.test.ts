@@ -1,7 +1,7 @@
 // Absences that are reported in sentences, in all ten languages.
 import { asAttendance, belowHeader, type FrameName, reader } from './minutes-frames.ts';
 import { statuses } from './record-summaries.ts';
-import { type Miss, miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 const roll = '{label} Karen Skov, Peter Winter, Maria Brandt';
 const present = ['Karen Skov present', 'Maria Brandt present', 'Peter Winter present'];
@@ -11,21 +11,18 @@ const two = besidesRoll('Nora Falk excused', 'Oskar Lind excused');
 const unexcused = besidesRoll('Oskar Lind absent');
 
 /** Each sentence is tried below the roll, and in an item with this title. */
-function sentences(language: FrameName, title: string, table: [string, string, inItem?: Miss][]) {
+function sentences(language: FrameName, title: string, table: [string, string][]) {
   const belowRoll = (text: string) => asAttendance(`${roll}\n\n${text}`);
   const inItem = (text: string) => belowHeader(`${roll}\n\n!1. ${title}\n${text}\n\n!2. {topic}\n…\n\n!3. Budget\n…`);
   return [
-    ...rows(
-      `${language}, below the roll`,
-      reader(language, belowRoll, statuses),
-      table.map(([text, expected]) => [text, expected]),
-    ),
+    ...rows(`${language}, below the roll`, reader(language, belowRoll, statuses), table),
     ...rows(`${language}, in an item`, reader(language, inItem, statuses), table),
   ];
 }
 
 testFacts([
   ...sentences('en', 'Apologies', [
+    ['Maria Brandt apologised for the late start.', besidesRoll()],
     ['Oskar Lind and Nora Falk were unable to attend.', two],
     ['Cllr Oskar Lind had made an apology as he was away. Cllr Nora Falk apologised too.', two],
     ['There was an apology from Cllr Oskar Lind.', one],
@@ -37,11 +34,7 @@ testFacts([
     ['It was resolved to accept the apologies of Cllr Oskar Lind.', one],
     ['Karen Skov apologised on behalf of Oskar Lind.', one],
     ['Oskar Lind did not attend.', unexcused],
-    [
-      'Karen Skov apologised for the late agenda.',
-      besidesRoll(),
-      miss('Karen Skov partial; Maria Brandt present; Peter Winter present'),
-    ],
+    ['Karen Skov apologised for the late agenda.', besidesRoll()],
     ['No apologies were received.', besidesRoll()],
     [
       'Apologies for lateness were received from Peter Winter.',

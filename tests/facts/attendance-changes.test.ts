@@ -2,7 +2,7 @@
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { asAttendance, belowHeader, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, list, nameOf, words } from './record-summaries.ts';
-import { type Miss, miss, rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
 const numberOf = ({ items }: MinutesRecord, id: string | null) => items.find((item) => item.id === id)?.number;
 
@@ -23,15 +23,15 @@ const quorum = ({ meeting }: MinutesRecord) => meeting.quorum && fields(meeting.
 const aboveThreeItems: Template = (text) => `${asAttendance(`{label} ${text}`)}\n\n!3. Festival\n…`;
 const inSecondItem: Template = (text) => belowHeader(`{label} Anna Holm, Bo Ek\n\n{items}\n${text}\n\n!3. Festival\n…`);
 
-const participants: [FrameName, string, Miss?][] = [
+const participants: [FrameName, string][] = [
   ['en', 'Eva-Maria Falk attended for this item.'],
   ['da', 'Konstitueret skolechef Eva-Maria Falk deltog under behandlingen af sagen.'],
   ['da', 'Under punktet deltog Eva-Maria Falk.'],
   [
     'da',
     'Sagsfremstilling\nKarl Dahl deltager under punktet.\nBeslutning\nGodkendt. Eva-Maria Falk deltog under emnet.',
-    miss('-; Sagsfremstilling Karl Dahl, Eva-Maria Falk; -'),
   ],
+  ['da', 'Baggrund\nKarl Dahl deltager under punktet.\nBeslutning\nUdsat. Eva-Maria Falk deltog under punktet.'],
   ['no', 'Eva-Maria Falk deltok under behandlingen av saken.'],
   ['sv', 'Eva-Maria Falk deltog under denna punkt.'],
   ['de', 'Zu diesem Tagesordnungspunkt war Frau Eva-Maria Falk anwesend.'],
@@ -81,9 +81,9 @@ testFacts([
   ...rows('recused', reader('da', inSecondItem, recusals), [
     ['Bo Ek var inhabil og deltog ikke i sagens behandling.', [[], ['Bo Ek'], []]],
   ]),
-  ...participants.flatMap(([code, text, ...known]) =>
+  ...participants.flatMap(([code, text]) =>
     rows(`${code}, participant`, reader(code, inSecondItem, byItem('participantIds')), [
-      [text, '-; Eva-Maria Falk; -', ...known],
+      [text, '-; Eva-Maria Falk; -'],
     ]),
   ),
   ...rows('en, participant', reader('en', aboveThreeItems, byItem('participantIds')), [

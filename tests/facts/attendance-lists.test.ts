@@ -185,16 +185,18 @@ testFacts([
     ],
   ]),
   ...rows('en', reader('en', asAttendance, people), [
-    [
-      '!Present\nCllr Anna Holm (Labour, East Ward)\nCllr Bo Ek (Green, Lake Ward)',
-      'Anna Holm present; Bo Ek present',
-      miss('Anna Holm present; Bo Ek present; East Ward present'),
-    ],
+    ['!Present\nCllr Anna Holm (Labour, East Ward)\nCllr Bo Ek (Green, Lake Ward)', 'Anna Holm present; Bo Ek present'],
   ]),
   ...rows('de', reader('de', asAttendance, people), [
     [
       '!Anwesend:\nHolm, Anna\n\n!Entschuldigt fehlen:\nGram, Eva\n\n!Ortssprecher\nFriis, Dan',
       'Anna Holm present; Dan Friis excused; Eva Gram excused',
+    ],
+  ]),
+  ...rows('party and ward', reader('en', asAttendance, people), [
+    [
+      '!Present\nCllr Ida Lund (Independent, Mill Green)\nCllr Dan Gram (Conservative, Kings Heath)',
+      'Dan Gram present; Ida Lund present',
     ],
   ]),
 ]);

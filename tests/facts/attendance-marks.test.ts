@@ -1,7 +1,7 @@
 // Attendance that is given by marks and check boxes.
 import { asAttendance, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 testFacts([
   ...rows('da', reader('da', asAttendance, people), [
@@ -64,11 +64,17 @@ testFacts([
   ...rows('en', reader('en', asAttendance, people), [
     [
       [
+        'Attendance (P = present, A = absent):\nPlot    Tenant             Code\n12      Eva Falk           P',
+        '14      Per Moe            P\n15      Tor Bay            A\n18      Carla Dam          P',
+      ],
+      'Carla Dam present; Eva Falk present; Per Moe present; Tor Bay absent',
+    ],
+    [
+      [
         'Attendance (P = present, A = absent):\nUnit    Owner              Mark\nA       Ann Holm           P',
         'P       Bo Ek              A\nC       Ida Lund           P\nD       Dan Gram           P',
       ],
       'Ann Holm present; Bo Ek absent; Dan Gram present; Ida Lund present',
-      miss('Ann Holm present; Bo Ek absent; Dan Gram present; Ida Lund present; Owner Mark present'),
     ],
     [
       [

@@ -1,7 +1,7 @@
 // Nested headings, lists side by side, inverted names, and remarks that leave the roll as it is.
 import { asAttendance, inFirstItem, reader } from './minutes-frames.ts';
 import { names, statuses } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 /** `/` ends a line and `|` a column. */
 const inColumns = (text: string) =>
@@ -123,13 +123,10 @@ testFacts([
   ...rows('en', reader('en', inFirstItem, statuses), [
     ['Peter Winter was absent from the last meeting.', roll],
     ['Peter Winter was absent for the vote.', roll],
+    ['Maria Brandt, who was absent during the site visit, asked about the roof.', roll],
     ['Motion carried 2-0. Peter Winter was absent.', roll],
     ['Peter Winter abstained because he was not present on 4 April.', roll],
-    [
-      'Peter Winter, who was not present at the time, abstained.',
-      roll,
-      miss('Karen Skov present; Maria Brandt present; Peter Winter absent'),
-    ],
+    ['Peter Winter, who was not present at the time, abstained.', roll],
     ['Bo Ek was excused at the April meeting.', roll],
     ['Peter Winter was excused from the budget workshop.', roll],
     ['Peter Winter arrived late at the previous meeting.', roll],

@@ -58,14 +58,16 @@ testFacts([
   ...rows('en', reader('en', asAttendance, people), [
     ['Present: Holm, Ek (arrived at 7.45pm) and Dam', 'Dam present; Ek partial; Holm present'],
     [
+      'The board convened at 6 pm, with Moss, Lund and Berg present, and Pike absent.',
+      'Berg present; Lund present; Moss present; Pike absent',
+    ],
+    [
       'The meeting was called to order at 7 pm, with Holm, Ek and Dam present, and 13 guests.',
       'Dam present; Ek present; Holm present',
-      miss('Dam present; Ek present'),
     ],
     [
       'The meeting was called to order at 7 pm, with Holm, Ek and 8 guests present, and Dam and Friis absent.',
       'Dam absent; Ek present; Friis absent; Holm present',
-      miss('Dam absent; Ek present; Friis absent'),
     ],
     [
       [

@@ -35,12 +35,23 @@ const matchersOf = perLexicon(({ language: { presence, general, results } }) => 
   clauses: listMatcher([...general.that, ...general.and]),
 }));
 
-export function absencesIn(sentence: Span, source: SourceText): Absence[] {
-  const { layout, folded, lexicon } = source;
+/** In printed order. Of overlapping phrases, the longest counts. */
+function cuesIn(sentence: Span, { folded, lexicon }: SourceText): (Span & { meaning: AbsenceMeaning })[] {
   const matches = findPhrases(matchersOf(lexicon).absences, folded.slice(sentence.start, sentence.end));
-  const cues = disjoint(matches.toSorted((a, b) => b.end - b.start - (a.end - a.start)))
+  return disjoint(matches.toSorted((a, b) => b.end - b.start - (a.end - a.start)))
     .map((match) => ({ ...placedIn(match, sentence), meaning: match.meaning }))
     .sort(byStart);
+}
+
+/** "apologised for the late agenda": the words look like those for an absence, but report none. */
+export function isOtherApology(words: Span, source: SourceText): boolean {
+  const cues = cuesIn(words, source);
+  return cues.length > 0 && cues.every(({ meaning }) => meaning === 'other');
+}
+
+export function absencesIn(sentence: Span, source: SourceText): Absence[] {
+  const { layout, folded, lexicon } = source;
+  const cues = cuesIn(sentence, source);
   let taken = sentence.start;
   return cues.flatMap(({ meaning: status, ...cue }, i): Absence[] => {
     const bracket = bracketAround(cue, sentence, layout.text);

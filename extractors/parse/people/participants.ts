@@ -7,6 +7,7 @@ import { attendanceConfidence, attendanceThresholds as t } from '../../languages
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { NameSpan } from '../../languages/names/names.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../../outline/model.ts';
+import { labelRole } from '../../outline/sections/labels.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -113,13 +114,15 @@ function statedIn(sentence: Span, { layout, folded, lexicon, items }: Segmented)
   if (!match || isInBracket(layout.text, match.people)) return [];
   const contains = ({ body }: { body: Span }): boolean => body.start < sentence.end && sentence.end <= body.end;
   const own = items.filter(contains).slice(-1);
-  const role = own[0]?.sections.find(contains)?.role ?? 'other';
-  const announced = role === 'history' || (!match.meaning.past && !reporting.has(role));
   const named = referencedItems(folded.slice(sentence.start, sentence.end), items, lexicon);
   // A sentence that the layout split in two may begin with the end of the block above.
   const from = Math.max(own[0]?.body.start ?? 0, sentence.start - t.nameReach);
   const broken = /[.!?] ([^.!?:\n\t]{1,80}\p{L}\n)$/u.exec(layout.text.slice(from, sentence.start))?.[1]?.length ?? 0;
-  const isBroken = broken > 0 && match.side === 'right';
+  // That end may instead be the label of a section, which the layout has joined to the paragraph above.
+  const label = broken > 0 ? labelRole(folded.slice(sentence.start - broken, sentence.start - 1), lexicon) : null;
+  const role = label ?? own[0]?.sections.find(contains)?.role ?? 'other';
+  const announced = role === 'history' || (!match.meaning.past && !reporting.has(role));
+  const isBroken = broken > 0 && !label && match.side === 'right';
   const text = isBroken
     ? `${layout.text.slice(0, sentence.start - 1)} ${layout.text.slice(sentence.start, sentence.end)}`
     : layout.text;

@@ -6,6 +6,7 @@ import { hull, indexAfter, overlapIndex, spansIn } from '../../annotations/spans
 import { perLexicon } from '../../languages/lexicon.ts';
 import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
 import { linesIn } from '../../layout/evidence.ts';
+import type { Layout } from '../../layout/model.ts';
 import { labelRole } from '../../outline/sections/labels.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
@@ -102,10 +103,18 @@ export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmen
       nameLength(sliceOf(layout.text, before)) > 1 &&
       /^ ?\/ ?\p{Lu}{1,6}$/u.test(layout.text.slice(before.end, each.end));
     const words = sliceOf(folded, each);
-    if (wholeIn(partHeadings(lexicon), words)) return false;
+    if (wholeIn(partHeadings(lexicon), words) || isTableHead(each, readings[i + 1], layout)) return false;
     const isGroup = !each.entry && folded[each.end] === ':' && readings[i + 1]?.start === each.end + 2;
     return !isParty && (words.includes(' ') || !(isGroup || labelRole(words, lexicon)));
   });
+}
+
+/** "~Owner ⇥ Mark~" above "Ann Holm ⇥ P": words across the first row of a table that has a whole name in one cell. */
+function isTableHead(name: Attendee, next: Attendee | undefined, { blocks, text }: Layout): boolean {
+  if (name.entry || !next?.entry || !text.slice(name.start, name.end).includes('\t')) return false;
+  const head = spansIn(blocks, name)[0]?.cell;
+  const [below, second] = spansIn(blocks, next.entry.nameSpan);
+  return head?.row === 0 && below?.cell?.table === head.table && !second && nameLength(next.entry.name) > 1;
 }
 
 /** "~Bo Ek~ moved …", "~Ann Holm~ voted against": in a decision or vote, an officer is named with the office. */

@@ -4,7 +4,7 @@ import { ruleAnnotations } from '../../annotations/merge.ts';
 import { overlapIndex, withinLine } from '../../annotations/spans.ts';
 import { statesPresence } from '../../languages/attendance/labels.ts';
 import { officesIn } from '../../languages/attendance/roles.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
+import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
 import { remarksIn } from '../../parse/people/remarks.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { fold } from '../../text/folding.ts';
@@ -43,7 +43,10 @@ export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Taggi
   });
 }
 
-/** "Sgt Bo Ek (~Elmshire Constabulary~)": brackets after a person that hold an institution or a post name nobody. */
+/**
+ * Brackets after a person that hold an institution, a post or a party name nobody:
+ * "Sgt Bo Ek (~Elmshire Constabulary~)", "Ann Holm (Labour, ~East Ward~)".
+ */
 export function employerIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
   const { layout, folded, lexicon } = segmented;
   const { stops } = nameWordsOf(lexicon);
@@ -51,11 +54,14 @@ export function employerIsNoPerson(readings: readonly Attendee[], { rules: { seg
     const before = readings[i - 1];
     if (each.entry || !before) return true;
     const from = (before.entry?.nameSpan ?? before).end;
-    const [bracket = ''] = /^ \([^():,;]{2,80}\)/u.exec(layout.text.slice(from, from + reach)) ?? [];
+    const [bracket = ''] = /^ \([^():;]{2,80}\)/u.exec(layout.text.slice(from, from + reach)) ?? [];
     const span = { start: from, end: from + bracket.length };
     if (each.end > span.end) return true;
     const words = sliceOf(folded, span);
     if (statesPresence(words, lexicon) || remarksIn(layout.text, span, lexicon).length > 0) return true;
+    const parts = folded.slice(span.start + 2, span.end - 1).split(', ');
+    // A substitute may be printed with a party too, but then the name comes first.
+    if (parts.length > 1) return !isPartyName(parts[0] ?? '', nameWordsOf(lexicon));
     const isInstitution = hasPhrase(stops, sliceOf(folded, each)) || isVisitorTitle(sliceOf(folded, each), lexicon);
     const isWhole = each.start === span.start + 2 && each.end === span.end - 1;
     return !isInstitution && (isWhole || !hasPhrase(stops, folded.slice(each.end, span.end)));

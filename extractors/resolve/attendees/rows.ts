@@ -7,7 +7,7 @@ import type { Mention } from '../../parse/people/mentions.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
-import { sliceOf } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
 
@@ -15,6 +15,8 @@ type Attendee = Reading<AttendeeAnnotation>;
 
 /** The probability from which the network may give an office where the entry prints none. */
 const minOffice = 0.8;
+/** The network's probability from which a rejected name counts among accepted ones. */
+const minEnumerated = 0.1;
 
 /**
  * An entry that has the form of the others in its list is a person, whatever the network says. Any entry gives the
@@ -34,6 +36,14 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     overlapIndex(candidates.filter(({ role }) => role === 'attendee')),
   ];
   const isOld = eraOf(rules) === 'old';
+  // The enumeration in a sentence corrects a name that the network doubts or joins to the next, if it accepts half of them.
+  const isConfirmed = (list: readonly Mention[], name: Span): boolean => {
+    const [own] = namesAt(name);
+    const found = list.flatMap(({ person }) => namesAt(person.nameSpan).slice(0, 1));
+    if (list.length < 2 || 2 * found.length < list.length) return false;
+    if (own) return list.length > 2 && found.filter((each) => each === own).length > 1;
+    return scoredAt(name).some(({ network }) => network >= minEnumerated);
+  };
   const replaced = new Set<Attendee>();
   const listed = ruleAnnotations(rules.annotations, 'attendee').flatMap((ruled): Attendee[] => {
     const { name = '', nameSpan = ruled } = ruled.entry ?? {};
@@ -41,7 +51,8 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     const names = namesAt(nameSpan);
     // Old minutes seldom print lists, so there the network must have found one of the names.
     const isList = !isOld || list.some(({ person }) => namesAt(person.nameSpan).length > 0);
-    const isRegular = !isAdapted && isList && hasFormOf(list, name) && ruled.rule !== 'attendance-sentence';
+    const isTrusted = ruled.rule !== 'attendance-sentence' || isConfirmed(list, nameSpan);
+    const isRegular = !isAdapted && isList && hasFormOf(list, name) && isTrusted;
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
     const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);
     const isFused =

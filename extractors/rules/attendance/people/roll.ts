@@ -1,6 +1,7 @@
 // Keeps remarks in the course of business from overriding the roll.
 
 import type { Segmented } from '../../../outline/model.ts';
+import { isOtherApology } from '../../../parse/people/absences.ts';
 import type { Mention } from '../../../parse/people/mentions.ts';
 import { occasionOf } from '../../../parse/people/occasions.ts';
 import { fits, nameKey, nameMatchRank } from '../../../parse/people/person-match.ts';
@@ -12,7 +13,8 @@ export function isAside(mention: Mention, all: readonly Mention[], segmented: Se
   const item = segmented.items.findLast(({ heading }) => heading.start <= person.span.start);
   const isBusiness = item !== undefined && !isAttendanceItem(segmented, item);
   const isSentence = rule === 'attendance-sentence';
-  if (of === 'closing' || (!isBusiness && !isSentence)) return false;
+  const isUnrelated = mention.listed === 'excused' && isOtherApology(person.span, segmented);
+  if (of === 'closing' || (!isBusiness && !isSentence && !isUnrelated)) return false;
   const key = nameKey(person.name);
   const roll = all.filter(
     (other) =>
@@ -20,6 +22,7 @@ export function isAside(mention: Mention, all: readonly Mention[], segmented: Se
       other.person.span.end <= person.span.start &&
       nameMatchRank(nameKey(other.person.name), key) >= fits.surname,
   );
+  if (isUnrelated && roll.some((other) => other.listed === 'present' && other.of !== 'roster')) return true;
   if (isSentence && (isBusiness || roll.length > 0) && occasionOf(person.nameSpan, segmented)) return true;
   if (!isBusiness || (status !== 'absent' && status !== 'excused')) return false;
   const isPresent = ({ listed, of, person }: Mention): boolean =>
@@ -27,6 +30,6 @@ export function isAside(mention: Mention, all: readonly Mention[], segmented: Se
   if (roll.length === 0 || !roll.every(isPresent)) return false;
   const { text } = segmented.layout;
   const followsTally = /\s\(?\d{1,2}[-–]\d[\s.,)-]/u.test(text.slice(item.body.start, person.span.start));
-  const isQualified = isSentence && /^(?: \p{Ll}{1,30}){4} \S/u.test(text.slice(person.nameSpan.end, item.body.end));
+  const isQualified = isSentence && /^,?(?: \p{Ll}{1,30}){4} \S/u.test(text.slice(person.nameSpan.end, item.body.end));
   return item !== segmented.items[0] || followsTally || isQualified;
 }
