@@ -6,14 +6,20 @@ import { meetingMatchers } from '../languages/matchers/meeting.ts';
 import type { Segmented } from '../outline/model.ts';
 import { labelRole } from '../outline/sections/labels.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
+import { headDatesIn } from '../parse/meeting/printed-dates.ts';
+import { isSuperseded } from '../parse/meeting/rescheduling.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
 import { acceptedOnce, sameVerdict, sourced, type Tagging } from '../tagger/decode/choice.ts';
-import { hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
+import { sentencesIn } from '../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { resolveBody } from './meeting-body.ts';
 import { resolveDate } from './meeting-date.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
+/** Characters on either side of a time that hold its sentence. */
+const sentenceReach = 200;
 /** From this probability a location needs no supporting words. */
 const likelyPlace = 0.5;
 /** A subtitle must be so many times likelier than the body in the title. */
@@ -30,6 +36,42 @@ function isInHistory(date: Span, dates: readonly Span[], { layout, folded, lexic
   if (date.start < head.end || !dates.some(({ end }) => end <= head.end)) return false;
   const above = spansIn(layout.blocks, { start: head.end, end: date.start });
   return above.some(({ lines: [line] }) => line && labelRole(sliceOf(folded, hull(line.words)), lexicon) === 'history');
+}
+
+/** "~March 5, 2019~ (moved to March 12)", if the rules have found the day on which the meeting was held. */
+function isMovedFrom(date: Span, { rules: { segmented, reading } }: Tagging): boolean {
+  const { meetingDate } = reading.context;
+  return meetingDate !== null && headDatesIn(segmented, date, false).some((each) => isSuperseded(segmented, each));
+}
+
+/** "adjourned to a closed session at ~8:10~": the sentence reports a break, and no other words in it end the meeting. */
+function isPause(time: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const { pauses, closed, labels } = meetingMatchers(lexicon);
+  const sentences = sentencesIn(layout.text, withinLine(layout.text, time, sentenceReach), lexicon);
+  const sentence = hull([time, ...spansIn(sentences, time)]);
+  const text = folded.slice(sentence.start, sentence.end);
+  const breaks = findPhrases(pauses, text).filter(({ start }) => sentence.start + start < time.start);
+  const endings = [
+    ...findPhrases(closed, text),
+    ...findPhrases(labels, text).filter(({ meaning }) => meaning === 'end'),
+  ];
+  return breaks.length > 0 && endings.every((ending) => breaks.some((each) => overlaps(each, ending)));
+}
+
+/** "17.00 to ~19.30~": the network may take both ends of a range for the start. */
+function endOfRange(tagging: Tagging): Candidate | undefined {
+  if (tagging.isAdapted) return undefined;
+  const end = tagging.candidates.find(({ role, verdict }) => role === 'endTime' && verdict?.rule === 'time-end');
+  const [, ...unused] = acceptedOnce(tagging, 'startTime').sort((a, b) => b.probability - a.probability);
+  return end && unused.some((time) => overlaps(time, end)) ? end : undefined;
+}
+
+/** "~1 (12)~" is the first of twelve pages. */
+function isPageCount(number: Span, { layout: { text } }: Segmented): boolean {
+  const line = withinLine(text, number, labelReach);
+  const pages = /(?<!\S)1 ?\(\d{1,3}\)/u.exec(text.slice(line.start, line.end));
+  const at = number.start - line.start;
+  return pages !== null && at >= pages.index && at < pages.index + pages[0].length;
 }
 
 /** "held in ~the~ Pavilion" */
@@ -70,22 +112,6 @@ function isProse(place: Candidate, { layout, folded, lexicon }: Segmented): bool
   return /\p{L} $/u.test(before) && !isPlaced;
 }
 
-/**
- * The network misses a body that only a running header names. It also gives "Oakfield ~Parish Council~" to one role,
- * though that names both.
- */
-function overlookedBody(tagging: Tagging): Candidate | undefined {
-  // A profile may have learned that its template names no body.
-  if (tagging.isAdapted) return undefined;
-  const names = acceptedOnce(tagging, 'organization');
-  const body = tagging.candidates.find(
-    ({ role, verdict }) =>
-      role === 'body' && verdict && (verdict.rule === 'body-running' || names.some((name) => overlaps(name, verdict))),
-  );
-  // The network may have only a part of the name that the rules found.
-  return body && { ...body, agreement: 1 };
-}
-
 /** "Oakfield ~Planning Board~⏎Public Hearing": a body that both readers find after the organization has more weight. */
 function weightOf({ start, end, verdict, probability }: Candidate, tagging: Tagging): number {
   if (tagging.isAdapted || verdict?.rule !== 'body-title') return probability;
@@ -98,7 +124,9 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const fields = likeliestFields(tagging);
   const likeliest = fields.find(({ role }) => role === 'date');
   const date = resolveDate(likeliest, tagging);
-  return date === likeliest ? fields : [...fields.filter((field) => field !== likeliest), ...(date ? [date] : [])];
+  const dated = [...fields.filter((field) => field !== likeliest), ...(date ? [date] : [])];
+  const body = resolveBody(dated, tagging);
+  return [...dated.filter(({ role }) => role !== 'body'), ...(body ? [body] : [])];
 }
 
 function likeliestFields(tagging: Tagging): FieldAnnotation[] {
@@ -107,6 +135,9 @@ function likeliestFields(tagging: Tagging): FieldAnnotation[] {
     const hasValue = (candidate: Candidate): boolean => {
       if (role === 'date' && isInHistory(candidate, acceptedOnce(tagging, role), segmented)) return false;
       if (candidate.verdict) return true;
+      if (role === 'date' && isMovedFrom(candidate, tagging)) return false;
+      if (role === 'endTime' && isPause(candidate, segmented)) return false;
+      if (role === 'number' && isPageCount(candidate, segmented)) return false;
       if (role === 'body' && isOnlyMeeting(candidate, segmented)) return false;
       if (role === 'location' && isProse(candidate, segmented)) return false;
       if (role !== 'number' && !isTextField(role) && isOtherMeeting(candidate, segmented)) return false;
@@ -116,7 +147,7 @@ function likeliestFields(tagging: Tagging): FieldAnnotation[] {
     const best =
       acceptedOnce(tagging, role)
         .sort((a, b) => weightOf(b, tagging) - weightOf(a, tagging))
-        .find(hasValue) ?? (role === 'body' ? overlookedBody(tagging) : undefined);
+        .find(hasValue) ?? (role === 'endTime' ? endOfRange(tagging) : undefined);
     if (!best) return [];
     const ruled = (isTextField(role) ? sameVerdict(best) : best.verdict)?.entry;
     return { ...sourced(best, ruled ?? valueSpan(best, segmented)), role };

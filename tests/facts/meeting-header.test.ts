@@ -41,7 +41,6 @@ testFacts([
     [
       '!Punkter til behandling\n…\n…\n\n!Beslutning i Teknisk Udvalg den 12-10-2022\nGodkendt.',
       '2022-10-12 | Teknisk Udvalg',
-      miss('2022-10-12 | -'),
     ],
   ]),
   ...rows('fi extract', reader('fi', whole, field('date', 'body')), [
@@ -51,7 +50,6 @@ testFacts([
         'Kaupunginhallitus 20.3.2017 § 10\n\n!Päätös:\n\nLausunto hyväksyttiin.',
       ],
       '2017-03-20 | Kaupunginhallitus',
-      miss('2017-03-22 | -'),
     ],
   ]),
   ...rows(
@@ -64,7 +62,7 @@ testFacts([
     reader('da', (text) => asHeader(`{header}\n${text}`), times),
     [
       ['Tid: 16:15 - 17:10', '16:15 | 17:10'],
-      ['Tid: kl. 17.00 til kl. 19.30', '17:00 | 19:30', miss('17:00 | -')],
+      ['Tid: kl. 17.00 til kl. 19.30', '17:00 | 19:30'],
       ['Mødet startede kl. 16.00 og sluttede kl. 18.05.', '16:00 | 18:05'],
     ],
   ),
@@ -119,7 +117,6 @@ testFacts([
         'The next meeting is at 7:00 p.m.',
       ],
       '- | -',
-      miss('- | 20:10'),
     ],
   ]),
   ...rows('da end', reader('da', atEnd, times), [
@@ -160,7 +157,7 @@ testFacts([
     ],
     ['REGULAR MEETING OF THE\nCITY OF OAKFIELD PLANNING BOARD', 'PLANNING BOARD | CITY OF OAKFIELD'],
     ['COUNCIL OF THE CITY OF OAKFIELD', 'COUNCIL | CITY OF OAKFIELD'],
-    ['ACORNDB BOARD MEETING', 'BOARD | ACORNDB', miss('ACORNDB BOARD | ACORNDB')],
+    ['ACORNDB BOARD MEETING', 'BOARD | ACORNDB'],
     ['OAKFIELD GOLF COMMISSION\n\nMINUTES', 'OAKFIELD GOLF COMMISSION | -', miss('GOLF COMMISSION | OAKFIELD')],
     [
       'MINUTES OF THE\nOAKFIELD FREE LIBRARY BOARD MEETING',
@@ -180,7 +177,7 @@ testFacts([
   ),
   ...rows('da names', reader('da', dated('Mandag den 3. juni 2019'), bodies), [
     ['Referat af ordinær generalforsamling\ni E/F Solbakken 2', 'ordinær generalforsamling | E/F Solbakken 2'],
-    ['REFERAT Egeby Byråd d. 03-06-2019', 'Egeby Byråd | -', miss('Byråd | -')],
+    ['REFERAT Egeby Byråd d. 03-06-2019', 'Egeby Byråd | -'],
     ['Generalforsamling Badelauget.', 'Generalforsamling | Badelauget'],
     [
       'Referat ordinær generalforsamling\n\nGrundejerforeningen Solbakken',
@@ -200,17 +197,13 @@ testFacts([
       field('body'),
     ),
     [
-      [
-        'Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.',
-        'Ortsrat',
-        miss('Ortsrates'),
-      ],
+      ['Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.', 'Ortsrat'],
       ['Der Rat beschließt, dass die Mittel bereitgestellt werden.', 'Ortsrates'],
     ],
   ),
   ...rows('da number', reader('da', asHeader, field('number')), [
     ['Referat af bestyrelsesmøde 22. maj 2019', '-'],
-    ['Protokol nr. 1 (2)\n\nDato: 3. maj 2021', '-', miss('1')],
+    ['Protokol nr. 1 (2)\n\nDato: 3. maj 2021', '-'],
     ['5/2022\n\nREFERAT\n\nDato: 3. maj 2022', '5/2022'],
   ]),
   ...rows('de number', reader('de', dated('12. Mai 2014'), field('number')), [
@@ -229,4 +222,33 @@ testFacts([
       ['MEETING MINUTES', 'unknown'],
     ],
   ),
+  ...rows('no extract', reader('no', whole, field('date', 'body')), [
+    ['!Ny molo\n…\n…\n\n!Vedtak i Formannskapet 12.10.2022\nGodkjent.', '2022-10-12 | Formannskapet'],
+  ]),
+  ...rows('fi other day', reader('fi', whole, field('date')), [
+    [
+      '!Venepaikat\n\nUudet maksut ovat käytössä satamassa 1.6.2018 alkaen.\n…\n\nKunnanhallitus 9.4.2018 § 31\n\n!Päätös:\n\nHyväksyttiin.',
+      '2018-04-09',
+    ],
+  ]),
+  ...rows('sv range', reader('sv', belowTitle, times), [
+    ['Datum: 2021-05-03\nTid: kl. 18.00 till kl. 20.15', '18:00 | 20:15'],
+  ]),
+  ...rows('en break', reader('en', atEnd, times), [
+    ['The Board adjourned into executive session at 7:45 p.m.', '- | -'],
+    ['The Board reconvened and adjourned at 9:05 p.m.', '- | 21:05'],
+  ]),
+  ...rows('de closed part', reader('de', atEnd, times), [
+    ['Ende der nichtöffentlichen Sitzung: 21:15 Uhr', '- | 21:15'],
+  ]),
+  ...rows('sv page count', reader('sv', dated('Datum: 2021-05-03'), field('number')), [
+    ['Sammanträdesprotokoll 1 (14)', '-'],
+  ]),
+  ...rows('da place in the name', reader('da', dated('Mandag den 3. juni 2019'), field('body')), [
+    ['REFERAT Havnby Byråd d. 03-06-2019', 'Havnby Byråd'],
+    ['Referat Elmelund Kommunalbestyrelse 03-06-2019', 'Elmelund Kommunalbestyrelse'],
+  ]),
+  ...rows('de nominative', reader('de', whole, field('body')), [
+    ['{header}\n\n{items}\nDer Gemeinderat stimmt zu.', 'Gemeinderat'],
+  ]),
 ]);

@@ -49,11 +49,12 @@ const oldDates: [FrameName, string][] = [
   ['fr', "L'an 1893, le 2 mars"],
 ];
 
-const rescheduled: [FrameName, string, Miss?][] = [
+const rescheduled: [FrameName, string][] = [
   ['en', 'Originally scheduled for Tuesday, March 5, 2019\nTuesday, March 12, 2019'],
   ['en', 'March 12, 2019 (postponed from March 5, 2019)'],
   ['en', 'Date: March 5, 2019, rescheduled to March 12, 2019'],
-  ['en', 'March 5, 2019 (moved to March 12)', miss('2019-03-05')],
+  ['en', 'March 5, 2019 (moved to March 12)'],
+  ['en', '5 March 2019, postponed to 12 March'],
   ['en', 'Original date: 5 March 2019\nDate: 12 March 2019'],
   ['en', 'The meeting called for March 5, 2019 was held on March 12, 2019.'],
   ['en', 'March 5, 2019 (cancelled due to snow)\nMarch 12, 2019'],
@@ -128,9 +129,7 @@ testFacts([
     ],
   ),
   ...oldDates.flatMap(([code, text]) => rows(code, reader(code, belowTitle, date), [[text, '1893-03-02']])),
-  ...rescheduled.flatMap(([code, text, ...known]) =>
-    rows(code, reader(code, belowTitle, date), [[text, '2019-03-12', ...known]]),
-  ),
+  ...rescheduled.flatMap(([code, text]) => rows(code, reader(code, belowTitle, date), [[text, '2019-03-12']])),
   ...startTimes.flatMap(([code, text, time]) =>
     rows(
       code,

@@ -16,7 +16,7 @@ import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { headZoneOf } from './head-zone.ts';
 import { looseDates } from './loose-dates.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
-import { isSuperseded } from './rescheduling.ts';
+import { isSuperseded, replacementOf } from './rescheduling.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 const stampMatchers = perLexicon(({ language: { meeting } }) => ({
@@ -108,6 +108,12 @@ function isOfOtherEvent(segmented: Segmented, date: Span): boolean {
   if (hasPhrase(next, before)) return true;
   const label = findPhrases(labels, before).findLast(({ end }) => /^ ?:/u.test(before.slice(end)));
   if (label?.meaning === 'previous' || label?.meaning === 'other-date') return true;
+  // On a line of dates alone, it is the meeting that was "postponed to" the second.
+  const isDateLine = moved && /^(?:\p{L}{1,20}[:,] ){0,2}$/u.test(folded.slice(lead.start, moved.span.start));
+  if (isDateLine && replacementOf(segmented, moved)?.span.start === date.start) return false;
   const isLabelled = label !== undefined && before.slice(label.end).trim() === ':' && label.meaning === 'date';
-  return !isLabelled && hasPhrase(otherDates, afterTitle);
+  // A postposition ends the clause after its date: "22.3.2017 mennessä."
+  const [, after = ''] = /^ (\p{Ll}{2,20})[.,]/u.exec(layout.text.slice(date.end, date.end + t.dateContext)) ?? [];
+  const isPostposed = !hasPhrase(titleWords, before) && hasPhrase(otherDates, after);
+  return !isLabelled && (hasPhrase(otherDates, afterTitle) || isPostposed);
 }

@@ -24,7 +24,7 @@ export function isSuperseded(segmented: Segmented, date: HeadDate): boolean {
 }
 
 /** The new date, where it directly follows the original one. */
-function replacementOf(segmented: Segmented, { span, month, day }: HeadDate): HeadDate | undefined {
+export function replacementOf(segmented: Segmented, { span, month, day }: HeadDate): HeadDate | undefined {
   const { folded, lexicon } = segmented;
   const after = folded.slice(span.end, span.end + t.dateContext);
   return findPhrases(matchers(lexicon).to, after)

@@ -1,0 +1,50 @@
+// Checks the likeliest name of the body against the organisation's name and the reading of the rules.
+import type { FieldAnnotation } from '../annotations/annotation.ts';
+import { bodiesIn } from '../parse/history/heads.ts';
+import { nominativesOf } from '../rules/meeting/plain-names.ts';
+import { acceptedOnce, sourced, type Tagging } from '../tagger/decode/choice.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
+
+/** `fields` are the tagger's choices, with the date already settled. */
+export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging): FieldAnnotation | undefined {
+  const [body, organization, date] = ['body', 'organization', 'date'].map((role) =>
+    fields.find((field) => field.role === role),
+  );
+  // A profile has learned how its template names the body, or that it names none.
+  if (tagging.isAdapted) return body;
+  if (!body) return overlookedBody(tagging) ?? (date && bodyBeforeDate(date, tagging));
+  const ruled = tagging.candidates.find(({ role, verdict }) => role === 'body' && verdict)?.verdict?.entry;
+  if (!ruled) return body;
+  const { layout, lexicon } = tagging.rules.segmented;
+  const nameAt = (span: Span): string => sliceOf(layout.text, span).toLowerCase();
+  const isInflected = nominativesOf(nameAt(body), lexicon).includes(nameAt(ruled));
+  return isInflected || dividesBetter(ruled, body, organization) ? { ...body, ...ruled } : body;
+}
+
+/** The first word of "ACORN BOARD" belongs to exactly one name: the organisation's if there is one, else the body's. */
+function dividesBetter(ruled: Span, body: Span, organization: Span | undefined): boolean {
+  if (ruled.end !== body.end) return false;
+  if (!organization) return ruled.start < body.start;
+  return organization.start === body.start && organization.end + 1 === ruled.start;
+}
+
+/**
+ * The network misses a body that only a running header names. It also gives "Oakfield ~Parish Council~" to one role,
+ * though that names both.
+ */
+function overlookedBody(tagging: Tagging): FieldAnnotation | undefined {
+  const names = acceptedOnce(tagging, 'organization');
+  const body = tagging.candidates.find(
+    ({ role, verdict }) =>
+      role === 'body' && verdict && (verdict.rule === 'body-running' || names.some((name) => overlaps(name, verdict))),
+  );
+  // The network may have only a part of the name that the rules found.
+  return body && { ...sourced(body, body.verdict?.entry), role: 'body' };
+}
+
+/** "Decision of the ~Harbour Board~ on 3 May 2021": an extract has no header, and names its body with its date. */
+function bodyBeforeDate(date: Span, { candidates, rules: { segmented } }: Tagging): FieldAnnotation | undefined {
+  const body = candidates.findLast(({ role, end }) => role === 'body' && end < date.start);
+  if (!body || !/^,? (?:\p{Ll}{1,3}\.? )?$/u.test(segmented.layout.text.slice(body.end, date.start))) return undefined;
+  return bodiesIn(segmented, body).length > 0 ? { ...sourced(body), role: 'body' } : undefined;
+}
