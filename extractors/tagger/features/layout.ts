@@ -23,6 +23,8 @@ export interface LayoutFeatures {
 
 /** Points. Indents that differ by less are the same. */
 const indentStep = 6;
+/** Points. Positions are rounded, so an indent of exactly one step may measure this much less. */
+const roundingError = 0.03;
 /** Letters that two paragraphs share if one repeats the other, as a heading repeats its line of the agenda. */
 const repeatedLetters = 25;
 
@@ -166,7 +168,7 @@ function placeOf(
   const steps = (points: number): number =>
     Math.sign(points) * Math.round(Math.log2(1 + Math.abs(points) / indentStep));
   const shift = (other: Paragraph | undefined): number | undefined =>
-    other && Math.sign(Math.trunc((leftOf(other) - leftOf(paragraph)) / indentStep));
+    other && Math.sign(Math.trunc((leftOf(other) - leftOf(paragraph)) / (indentStep - roundingError)));
   const gap = (upper: Paragraph | undefined, lower: Paragraph | undefined): string | number => {
     if (!upper || !lower || lastLine(upper).page !== firstLine(lower).page) return 'page';
     const lines = (firstLine(lower).baseline - lastLine(upper).baseline) / body.size;

@@ -77,7 +77,9 @@ function printFeatures({ gap, style, line }: Token, next: Token | undefined): st
     ...(style?.bold ? ['bold'] : []),
     ...(style?.italic ? ['italic'] : []),
     ...(line.underlined ? ['underlined'] : []),
-    ...(style && next?.style && style !== next.style ? ['restyled'] : []),
+    // Each PDF page has its own styles, so the network has learned a new page as a new style.
+    // The halves of a spread share theirs.
+    ...(style && next?.style && (style !== next.style || line.page !== next.line.page) ? ['restyled'] : []),
   ];
 }
 

@@ -29,13 +29,8 @@ async function drawPlainly(folder: string) {
 const drawn = new Map<string, Awaited<ReturnType<typeof drawPlainly>>>();
 
 /** Draws synthetic minutes plainly and with a change, and compares their facts. */
-function holds<Change>(
-  changes: fc.Arbitrary<Change>,
-  draw: (pdf: Pdf, page: PageModel, change: Change) => void,
-  knownMiss?: string,
-) {
+function holds<Change>(changes: fc.Arbitrary<Change>, draw: (pdf: Pdf, page: PageModel, change: Change) => void) {
   const property = fc.asyncProperty(fc.constantFrom(...goldenCases), changes, async ({ folder }, change) => {
-    fc.pre(folder !== knownMiss);
     const { pages, plain } = drawn.get(folder) ?? (await drawPlainly(folder));
     drawn.set(folder, { pages, plain });
     const changed = await extractDrawn((pdf) => {
@@ -55,24 +50,19 @@ describe('the facts of synthetic minutes', { timeout: 120_000 }, () => {
       rotate(pdf, turns[page.number % turns.length] ?? 0);
     }));
 
-  // In the known miss, the tagger is unsure whether a decision includes its last sentence, and a smaller font tips that.
   it('survive two-up imposition, at full size or reduced', () =>
-    holds(
-      fc.tuple(fc.constantFrom(1, Math.SQRT1_2), fc.constantFrom(0, 90)),
-      (pdf, page, [scale, turn]) => {
-        const isLeft = page.number % 2 === 1;
-        if (isLeft) rotate(pdf.addPage({ size: [2 * scale * page.width, scale * page.height], margin: 0 }), turn);
-        redraw(
-          pdf
-            .save()
-            .scale(scale)
-            .translate(isLeft ? 0 : page.width, 0),
-          page,
-        );
-        pdf.restore();
-      },
-      'da-municipal-b-columns',
-    ));
+    holds(fc.tuple(fc.constantFrom(1, Math.SQRT1_2), fc.constantFrom(0, 90)), (pdf, page, [scale, turn]) => {
+      const isLeft = page.number % 2 === 1;
+      if (isLeft) rotate(pdf.addPage({ size: [2 * scale * page.width, scale * page.height], margin: 0 }), turn);
+      redraw(
+        pdf
+          .save()
+          .scale(scale)
+          .translate(isLeft ? 0 : page.width, 0),
+        page,
+      );
+      pdf.restore();
+    }));
 
   const watermarks = fc.record({
     text: fc.constantFrom('DRAFT', 'UDKAST', 'COPY', 'Not approved'),
