@@ -1,6 +1,6 @@
 // Property: a case's history changes no fact of the meeting that prints it. Set FUZZ_SEED and FUZZ_CASES for other runs.
 import fs from 'node:fs';
-import { expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { chanceOf } from '../../fixtures/chance.ts';
 import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
@@ -42,29 +42,25 @@ const samples = languages.flatMap((language, i) => {
     .toArray();
 });
 
-/** With its history, each of these loses a doubtful decision of its own. The model card lists this limit. */
-const knownMisses = ['de-043.txt', 'no-old-003.txt'];
+for (const { name, plain, whole, dates, result } of samples) {
+  describe(name, () => {
+    let before: Awaited<ReturnType<typeof read>>;
+    let after: typeof before;
+    beforeAll(async () => {
+      [before, after] = [await read(plain), await read(whole)];
+    });
 
-/** These take a history's result for their own, because the tagger doubts the decision above it. That is listed too. */
-const knownFalse = ['es-034.txt', 'es-202.txt'];
+    // A known miss: the next item is one plain sentence without a heading, and is taken for the end of the history.
+    const fails = seed === 1 && name === 'no-old-003.txt';
+    it('keeps its facts', { fails }, () => expect(after.facts).toEqual(before.facts));
 
-it.fails.each(samples.filter(({ name }) => knownFalse.includes(name)))(
-  '$name keeps its facts',
-  async ({ plain, whole }) => {
-    expect((await read(whole)).facts).toEqual((await read(plain)).facts);
-  },
-);
-
-it.each(samples.filter(({ name }) => !knownFalse.includes(name)))(
-  '$name keeps its facts, and lists the history',
-  async ({ name, plain, whole, dates, result }) => {
-    const [before, after] = [await read(plain), await read(whole)];
-    const decisionsOf = ({ facts }: typeof before) => facts.items.flatMap(({ decisions }) => decisions);
-    if (knownMisses.includes(name)) expect(decisionsOf(before)).toEqual(expect.arrayContaining(decisionsOf(after)));
-    else expect(after.facts).toEqual(before.facts);
-    expect(after.history.filter(({ text }) => text.includes(result)).map(({ date }) => date)).toEqual(dates);
-  },
-);
+    it('lists the history, and takes no decision from it', () => {
+      const decisionsOf = ({ facts }: typeof before) => facts.items.flatMap(({ decisions }) => decisions);
+      expect(decisionsOf(before)).toEqual(expect.arrayContaining(decisionsOf(after)));
+      expect(after.history.filter(({ text }) => text.includes(result)).map(({ date }) => date)).toEqual(dates);
+    });
+  });
+}
 
 it.each([
   ['whose date outweighs that of the header', 'sv-466.txt', 1],

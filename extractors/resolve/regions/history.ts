@@ -6,6 +6,7 @@ import type { ItemSegment } from '../../outline/model.ts';
 import { labelRole } from '../../outline/sections/labels.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '../../parse/history/history.ts';
+import { isAccepted } from '../../tagger/decode/choice.ts';
 import { listEntries } from '../../tagger/features/lists.ts';
 import { wordCount } from '../../text/characters.ts';
 import { memoised } from '../../text/memoised.ts';
@@ -19,6 +20,8 @@ const maxResultWords = 5;
 /** A shorter list may end with the number of the next item by chance. */
 const minListLength = 4;
 const sureHeading = 0.7;
+/** Characters between a decision and the next paragraph. */
+const maxGap = 2;
 
 const headingsOf = memoised((candidates: Survey['candidates']) => candidates.filter(({ role }) => role === 'heading'));
 
@@ -59,22 +62,33 @@ function passagesIn(item: ItemSegment, survey: Survey): readonly HistoryPassage[
 }
 
 /**
- * A vote is enough if other items are decided and none has the decision label of this one, or if the last entry,
- * unlike those before, would have no text without that label.
+ * A vote or a doubted decision is enough if other items are decided and none has the decision label of this one, or if
+ * the last entry, unlike those before, would have no text without that label. Without a label, a doubted decision is enough.
  */
-function signsOfDecision(item: ItemSegment, { outline, meeting, decisions, votes }: Survey): readonly Span[] {
+function signsOfDecision(item: ItemSegment, survey: Survey): readonly Span[] {
+  const { outline, meeting, decisions, votes } = survey;
   const passages = historyIn(item, outline, { ...meeting, decisions });
   const last = passages.at(-1);
-  if (!last?.head || !hasRunInLabel(item, outline)) return decisions;
+  if (!last?.head) return decisions;
   const labelsOf = ({ sections }: ItemSegment): string[] =>
     sections.flatMap(({ role, heading }) => (role === 'decision' && heading ? sliceOf(outline.folded, heading) : []));
-  const label = labelsOf(item).at(-1) ?? '';
+  const label = labelsOf(item).at(-1);
+  const doubted = doubtedAbove(hull(passages), survey);
+  if (label === undefined) return united([...decisions, ...doubted]);
+  if (!hasRunInLabel(item, outline)) return decisions;
   const isForeign =
     spansIn(decisions, item.body).length < decisions.length &&
     !outline.items.some((other) => other !== item && labelsOf(other).includes(label));
   const entries = passages.filter(({ head }) => head);
   const lacksResult = entries.length > 1 && entries.find(({ text }) => text.start >= text.end) === last;
-  return isForeign || lacksResult ? united([...decisions, ...votes]) : decisions;
+  return isForeign || lacksResult ? united([...decisions, ...votes, ...doubted]) : decisions;
+}
+
+/** The network expects one decision in an item, so a history's result makes it doubt an outcome stated right above. */
+function doubtedAbove({ start }: Span, survey: Survey): Span[] {
+  const above = survey.candidates.filter(({ end }) => end < start && start - end <= maxGap);
+  if (above.some((each) => each.role === 'recommendation' && isAccepted(each))) return [];
+  return above.filter((each) => each.role === 'decision' && outcomeIn(survey.outline, [each]));
 }
 
 /** A heading that the outline lacks still ends a history, if the network is sure of it or it continues the numbers above. */
