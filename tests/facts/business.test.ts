@@ -93,26 +93,19 @@ describe('decisions', () => {
     },
   );
 
-  it('adopts only the option that won', async () => {
-    const { decisions } = await itemOf(
-      'Colour of the bridge',
-      ...['Two options were put to the vote:', '1) Paint the bridge red: 1 vote'],
-      '2) Paint the bridge green: 4 votes. ADOPTED.',
-    );
-    const adopted = decisions.filter(({ outcome }) => outcome === 'adopted').map(({ text }) => text);
-    expect(adopted).toEqual([expect.stringContaining('green')]);
-    expect(adopted[0]).not.toContain('red');
-  });
-
-  // A known miss: after this opening, the tagger takes the list for another meeting's, and gives no decision.
-  it('adopts no option that lost', async () => {
-    const { decisions } = await itemOf(
-      'Colour of the bridge',
-      ...['The council voted on two options:', '1) Paint the bridge red: 1 vote'],
-      '2) Paint the bridge green: 4 votes. ADOPTED.',
-    );
-    expect(decisions.filter(({ outcome, text }) => outcome === 'adopted' && text.includes('red:'))).toEqual([]);
-  });
+  it.each(['Two options were put to the vote:', 'The council voted on two options:'])(
+    'adopts only the option that won after "%s"',
+    async (opening) => {
+      const { decisions } = await itemOf(
+        'Colour of the bridge',
+        ...[opening, '1) Paint the bridge red: 1 vote'],
+        '2) Paint the bridge green: 4 votes. ADOPTED.',
+      );
+      const adopted = decisions.filter(({ outcome }) => outcome === 'adopted').map(({ text }) => text);
+      expect(adopted).toEqual([expect.stringContaining('green')]);
+      expect(adopted[0]).not.toContain('red');
+    },
+  );
 
   it('gives no motion the tally of the next', async () => {
     const { decisions } = await itemOf(

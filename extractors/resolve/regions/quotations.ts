@@ -7,10 +7,12 @@ import type { Region } from '../../annotations/regions.ts';
 import { hull, itemIndexAt, overlap, spansIn, united } from '../../annotations/spans.ts';
 import type { ItemSegment, SectionSegment } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { bodiesIn } from '../../parse/history/heads.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { bestValue } from '../../tagger/decode/candidates.ts';
+import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
+import { listEntries } from '../../tagger/features/lists.ts';
 import { attributes } from '../../tagger/labels.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
@@ -48,7 +50,10 @@ function tagged(survey: Survey): Span[] {
     const rivals = [...spansIn(survey.decisions, earlier), ...spansIn(survey.votes, earlier)];
     const below = { start: earlier.end, end: earlier.end + labelReach };
     const names = spansIn(survey.decisions, below).length > 0 ? [] : spansIn(absent, below);
-    const surer = united(rivals.filter(({ network }) => network >= earlier.probability));
+    const surer = united([
+      ...rivals.filter(({ network }) => network >= earlier.probability),
+      ...decidedEntries(earlier, survey),
+    ]);
     return outside(hull([earlier, ...names]), surer, survey.outline.layout.text);
   });
 }
@@ -74,6 +79,17 @@ function lacksSource(span: Span, survey: Survey): boolean {
   );
   const lead = { start: start + (ownHead?.end ?? 0), end: span.end };
   return !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead)) && bodiesIn(outline, lead).length === 0;
+}
+
+/** "2) A green roof: 4 votes. ADOPTED.": in an undated list, this meeting's bare verdict also covers the entry that it ends. */
+function decidedEntries(earlier: Candidate, survey: Survey): Span[] {
+  const { outline, decisions } = survey;
+  const isVerdict = (decision: Candidate): boolean =>
+    decision.network >= earlier.probability && lacksSubject(sliceOf(outline.folded, decision), outline.lexicon);
+  return spansIn(listEntries(outline), earlier).filter(
+    (entry) =>
+      entry.start > earlier.start && spansIn(decisions, entry).some(isVerdict) && !isOfOtherTime(earlier, survey),
+  );
 }
 
 /** "The council unanimously resolves to buy a plough.": the body that meets votes, names no other time, and decides nothing else. */
