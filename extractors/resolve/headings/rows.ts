@@ -8,7 +8,7 @@ import { wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { formsIn, titleLabels } from '../regions/forms.ts';
 import { isReference, type Row } from '../regions/rows.ts';
-import { titleRows, verdictTables } from '../regions/tables.ts';
+import { outcomeTables, titleRows, verdictTables } from '../regions/tables.ts';
 import { type Heading, numberOf, type Outline, withoutColon } from './outline.ts';
 
 /** The span holds no other heading. */
@@ -75,7 +75,12 @@ export function rowsAreAlike(headings: readonly Heading[], outline: Outline): He
         added.push({ ...own, ...hull([title]), number: entry ? numberOf(entry) : null, level: like.heading.level });
     }
   }
-  return [...headings.filter((heading) => heading.number || spansIn(plain, heading).length === 0), ...added];
+  // The names of the columns are no item, even if the table reports what others have decided.
+  const headers = outcomeTables(outline.rules.segmented).flatMap(({ header }) =>
+    header && (headings[0]?.end ?? Infinity) < header.start ? header : [],
+  );
+  const isText = (heading: Heading): boolean => [plain, headers].some((spans) => spansIn(spans, heading).length > 0);
+  return [...headings.filter((heading) => heading.number || !isText(heading)), ...added];
 }
 
 function withCases(headings: readonly Heading[], all: readonly Case[], outline: Outline): Heading[] {

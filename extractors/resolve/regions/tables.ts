@@ -7,9 +7,11 @@ import type { Region } from '../../annotations/regions.ts';
 import { hull, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import type { Cell } from '../../layout/tables/table-view.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
+import type { Segmented } from '../../outline/model.ts';
 import { labelRole } from '../../outline/sections/labels.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import { memoised } from '../../text/memoised.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { isReference, type Row, rowRegions, rowsIn } from './rows.ts';
 
@@ -23,7 +25,10 @@ interface VerdictRow extends Row {
 
 /** The span includes its header. */
 interface VerdictTable extends Span {
+  readonly header: Row | undefined;
   readonly rows: readonly VerdictRow[];
+  /** The rows whose last cell states an outcome. */
+  readonly stated: readonly VerdictRow[];
 }
 
 /** Characters of a verdict with its reasons, and in front of the words of its outcome. */
@@ -64,9 +69,17 @@ export function titleRows(tagging: Tagging): TitleRow[] {
     .flat();
 }
 
+/** The tables in which this meeting gives its verdicts. */
 export function verdictTables(tagging: Tagging): VerdictTable[] {
-  const { segmented } = tagging.rules;
   const candidatesAt = overlapIndex(tagging.candidates.filter(({ role }) => role === 'decision'));
+  return outcomeTables(tagging.rules.segmented).filter(({ header, stated }) => {
+    const least = header ? minTouched.labelled : minTouched.unlabelled;
+    return stated.some(({ verdict }) => candidatesAt(verdict).some(({ touched }) => touched >= least));
+  });
+}
+
+/** The tables with a column of outcomes, whoever decided them. */
+export const outcomeTables = memoised((segmented: Segmented): VerdictTable[] => {
   const roleOf = ({ verdict }: VerdictRow) => labelRole(sliceOf(segmented.folded, verdict), segmented.lexicon);
   const statesOutcome = ({ verdict }: VerdictRow): boolean =>
     (outcomeIn(segmented, [verdict])?.span.start ?? Infinity) - verdict.start <= maxLeadLength;
@@ -75,14 +88,12 @@ export function verdictTables(tagging: Tagging): VerdictTable[] {
     const body = table.filter((row) => row.start > (header?.start ?? -1) && (!roleOf(row) || statesOutcome(row)));
     const short = body.filter(({ verdict }) => verdict.end - verdict.start <= maxVerdictLength);
     const stated = short.filter(statesOutcome);
-    const least = header ? minTouched.labelled : minTouched.unlabelled;
-    const isDecided = stated.some(({ verdict }) => candidatesAt(verdict).some(({ touched }) => touched >= least));
     const isColumn = header
       ? roleOf(header) === 'decision' && short.length === body.length
       : stated.filter(({ cells }) => cells.length > 2).length > Math.max(1, body.length / 2);
-    return isDecided && isColumn ? { ...hull(table), rows: header ? body : stated } : [];
+    return isColumn && stated.length > 0 ? { ...hull(table), header, stated, rows: header ? body : stated } : [];
   });
-}
+});
 
 /** Consecutive rows whose last cells are in one column. Layout may have divided the table, as at a page break. */
 function alignedRuns(rows: readonly Row[]): VerdictRow[][] {

@@ -192,8 +192,7 @@ describe('a marker in a table', () => {
   it.each([
     ['Tree,Work,Decision|Oak,Reduce crown,Approved.|Ash,Fell,Exempt.|Elm,Prune,Refused.', 'ooo'],
     ['Oak,Fell,Exempt.|Ash,Reduce crown,No objection.', 'ooo'],
-    // The tagger takes a row of this table for an item, which is open too.
-    ['Tree,Work,Decision|Oak,Reduce crown,Approved|Ash,Fell,Exempt', 'oooo'],
+    ['Tree,Work,Decision|Oak,Reduce crown,Approved|Ash,Fell,Exempt', 'ooo'],
     ["Ref,Description,Status|A,Clerk's salary,Exempt|B,Grievance,Exempt", 'o?o'],
     ['Ref,Description,Status|A,Budget,Final|B,Grievance,Exempt', 'o?o'],
     ['Ref,Description,Note|A,Salary,Exempt|B,Grievance,Exempt', 'o?o'],
