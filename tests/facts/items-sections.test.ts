@@ -71,10 +71,10 @@ testFacts([
   ]),
   ...rows('outside items', reader('en', asItems, outcomes), [
     ['…\n\nHolm moved to approve the fee, seconded by Ek.\n\nThe motion failed by 1 to 4.', 'rejected'],
+    ['!RESOLVED, that the budget is adopted.\n\n!RESOLVED, that the clerk may sign the deed.', 'adopted; adopted'],
     [
       '!RESOLVED, that the lease is approved.\n\n!RESOLVED, that the treasurer may open an account.',
       'adopted; adopted',
-      miss('adopted'),
     ],
     [`${failed}\n\n{items}`, 'rejected'],
     [`{items}\n\n____________\n\n${failed}`, 'rejected'],

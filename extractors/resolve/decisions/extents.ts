@@ -42,8 +42,8 @@ const sureEdges = 0.65;
 const minFurther = 0.6;
 
 /** The text under a label is one decision, and none breaks off after "(a) …;" or within its own list. */
-export function rulesGiveEdges(decisions: readonly Decision[], { rules }: DecisionContext): Decision[] {
-  const { text } = rules.segmented.layout;
+export function rulesGiveEdges(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { text } = context.rules.segmented.layout;
   let end = 0;
   return decisions.flatMap((decision) => {
     const { candidate } = decision;
@@ -56,8 +56,9 @@ export function rulesGiveEdges(decisions: readonly Decision[], { rules }: Decisi
     const span = (candidate && (isWhole || breaksOff ? verdict : sameVerdict(candidate)))?.entry ?? decision;
     const own = span.start < end ? decision : span;
     if (own.start < end) return [];
-    end = own.end;
-    return sameSpan(own, decision) ? decision : { ...decision, start: own.start, end };
+    // The rules may have missed a heading, below which the next item keeps its own decision.
+    end = Math.min(own.end, itemAround(decision, context).end);
+    return sameSpan(own, decision) ? decision : { ...decision, start: own.start, end: own.end };
   });
 }
 
