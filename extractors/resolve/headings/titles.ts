@@ -4,6 +4,7 @@ import { hull, indexAfter } from '../../annotations/spans.ts';
 import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
 import { filedAs } from '../../layout/number-marks.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
+import { isItemLabel } from '../../outline/outline/labelled-items.ts';
 import { isFileNumber } from '../../outline/titles/title-block.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -44,6 +45,7 @@ function fontEnd(title: Span, outline: Outline): number | undefined {
   if (plain !== undefined) return plain < title.end && /^\p{Lu}/u.test(rest) && /[.:]$/u.test(rest) ? plain : undefined;
   const wraps = (above: Block | undefined, below: Block | undefined): boolean => {
     if (!above || !below || plainFrom(below.lines) !== undefined || outline.compare(above, below) !== 0) return false;
+    if (isItemLabel(outline, below) && /^\p{Lu}.{0,100}:$/u.test(sliceOf(text, below))) return false;
     const lastWord = lastLine(above).words.at(-1)?.word.text ?? '';
     return (
       /^\p{Ll}{2}/u.test(firstLine(below).text) || outline.lexicon.language.general.functionWords.includes(lastWord)

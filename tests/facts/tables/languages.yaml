@@ -239,9 +239,6 @@
       location: Rådhuset, møterom 2
       people: Anne Berg present chair | Ola Nordli present vice-chair | Per Strand excused member | Nils Vik present substitute | Tor Lie present staff
       items: "12/19 Godkjenning av protokoll fra forrige møte: adopted | 13/19 Reguleringsplan for Nordmarka: postponed | 14/19 Orienteringer: noted"
-      miss:
-        items: "12/19 Godkjenning av protokoll fra forrige møte Vedtak: adopted | 13/19 Reguleringsplan for Nordmarka:
-          postponed | 14/19 Orienteringer: noted"
 - topic: pt
   cases:
     - minutes: |-
