@@ -13,8 +13,8 @@ import { isUnfinished, wrapEdge } from './unfinished.ts';
 
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
-  const pitch = usualPitch(lines);
   const wrapped = wrapDistances(lines);
+  const pitch = linePitch(lines, wrapped);
   const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
   for (const [i, line] of lines.entries()) {
@@ -54,6 +54,21 @@ function wrapDistances(lines: readonly Line[]): number[] {
     const wraps = above?.page === line.page && isProse(above) && / \p{Ll}{1,20}$/u.test(above.text.slice(-21));
     return wraps && /^\p{Ll}{2}/u.test(line.text) ? line.baseline - above.baseline : [];
   });
+}
+
+/**
+ * The distance between the lines of a paragraph, by font size. Where most paragraphs have one line, the usual distance
+ * includes a blank line. Unlike in double-spaced text, no sentence wraps at it, and some lines are half as far apart.
+ */
+function linePitch(lines: readonly Line[], wrapped: readonly number[]): (size: number) => number {
+  const usual = usualPitch(lines);
+  const distances = new Set(lines.map((line, i) => Math.round(line.baseline - (lines[i - 1] ?? line).baseline)));
+  const widestWrap = wrapped.reduce((a, b) => Math.max(a, b), 0);
+  return (size) => {
+    const half = usual(size) / 2;
+    const hasBlankLine = half > size && distances.has(Math.round(half)) && widestWrap <= t.paragraphGap * half;
+    return hasBlankLine ? half : usual(size);
+  };
 }
 
 /**

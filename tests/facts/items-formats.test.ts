@@ -4,7 +4,7 @@ import type { MinutesRecord } from '../../schemas/record.ts';
 import { recognised } from '../extractors/recognised.ts';
 import { asItems, reader, type Template } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 /** Three items whose headings have the form: `#` is the number and `@` the title. */
 const headed =
@@ -96,7 +96,7 @@ testFacts([
   ),
   ...rows('scan', reader('da', marked, numbers, recognised), [
     ['!398, !408, !418, !428, !438', '39 40 41 42 43'],
-    ['§ 39 , § 40 , 41 , § 42 , § 43 ', '39 40 41 42 43', miss('39 40 42 43')],
+    ['§ 39 , § 40 , 41 , § 42 , § 43 ', '39 40 41 42 43'],
     ['§ 10\n\n, § 11\n\n, § 12\n\n, I 13\n\n, § 14\n\n', '10 11 12 13 14'],
     ['!|., !Il., !lll., !IV.', 'I II III IV'],
     ['!1., !2,, !3., !4.', '1 2 3 4'],
@@ -110,7 +110,6 @@ testFacts([
         'NEW BUSINESS: The lease of the house was approved.\n\nANNOUNCEMENTS: None.',
       ],
       'HARBOUR; ASSESSOR; OLD BUSINESS; NEW BUSINESS; ANNOUNCEMENTS',
-      miss('ASSESSOR; OLD BUSINESS; NEW BUSINESS; ANNOUNCEMENTS'),
     ],
   ]),
   ...rows(

@@ -137,7 +137,6 @@ testFacts([
         'Announcements: None.',
       ],
       'Fire report; Old business; New business; Announcements',
-      miss('Old business; New business; Announcements'),
     ],
     [
       [
@@ -163,9 +162,6 @@ testFacts([
     [
       'Dagsordenen blev enstemmigt godkendt.\n\n!1. Molen\n\nSagen blev udsat.\n\n!2. Skolen\n\nIntet nyt.',
       'Dagsordenen blev enstemmigt godkendt.; 1 Molen; 2 Skolen',
-      miss(
-        'Til stede: Karen Skov, Peter Winter, Maria Brandt Dagsordenen blev enstemmigt godkendt.; 1 Molen; 2 Skolen',
-      ),
     ],
     ['!1. Havnen\n…\n\n!2. Huset\n…\n\nFOR: 10\n\nBLANK: 1\n\nIMOD: 22\n\n!3. Haven\n…', '1 Havnen; 2 Huset; 3 Haven'],
   ]),
