@@ -94,7 +94,6 @@ testFacts([
         'Sagen blev udsat.',
       ],
       '1 Molen; 2 Skolen',
-      miss('1 Molen'),
     ],
     [
       [

@@ -50,7 +50,6 @@ testFacts([
     [
       '!HEARINGS\n\n!1. Holm Ltd\n…\n\n!2. Lund Ltd\n…\n\n!NEW BUSINESS\n\n!1. Holm Ltd\n…\n\n!2. Lund Ltd\n…',
       'HEARINGS; > 1 Holm Ltd; > 2 Lund Ltd; NEW BUSINESS; > 1 Holm Ltd; > 2 Lund Ltd',
-      miss('1 Holm Ltd; 2 Lund Ltd; NEW BUSINESS; > 1 Holm Ltd; > 2 Lund Ltd'),
     ],
     [
       '7. REGULAR ITEMS\n\n7.A. The harbour\n…\n\n7.B. The school\n…\n\n8. MINUTES\n…',
@@ -143,7 +142,6 @@ testFacts([
         '   a. Ved brand: klubben er dækket af den forsikring, som den har.\n\n6. Diverse\n…',
       ],
       '1 Havnen nr. 1; 2 Havnen nr. 2; 3 Havnen nr. 3; 4 Havnen nr. 4; 5 Forsikring; 6 Diverse',
-      miss('5 Forsikring; 6 Diverse'),
     ],
     [
       [

@@ -1,7 +1,7 @@
 // The forms and the order of item numbers.
 import { asItems, belowHeader, reader } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 testFacts([
   ...rows('en', reader('en', asItems, outline), [
@@ -28,9 +28,6 @@ testFacts([
         '2 The school and all that belongs to it, as was asked for in May',
         '3 The lamps and all that belongs to it, as was asked for in May',
       ]),
-      miss(
-        '1 The harbour and all that belongs to it, as was asked for in May; 2 The school and all that belongs to it, as was asked for in May',
-      ),
     ],
     [
       [

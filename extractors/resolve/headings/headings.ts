@@ -8,9 +8,10 @@ import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { seriesIsWhole, sureHeadingStands } from './matters.ts';
 import { levelFollowsNumber, missingNumber } from './numbers.ts';
-import { decisionHasHeading, type Outline, outlineOf, proposedHeadings, sequenceIsWhole } from './outline.ts';
+import { decisionHasHeading, type Outline, outlineOf, proposedHeadings } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem, endIsNoItem, leadInIsNoItem } from './repeats.ts';
 import { formIsItem, rowIsItem, rowsAreAlike } from './rows.ts';
+import { sequenceIsWhole } from './siblings.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
 import {
   departmentIsNoTitle,

@@ -1,18 +1,16 @@
 // Joins the proposed titles and item numbers into headings, and tells where each lies in the document.
 
 import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { headingSpan, indexAfter, spansIn } from '../../annotations/spans.ts';
+import { headingSpan, indexAfter } from '../../annotations/spans.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import type { Line } from '../../layout/model.ts';
 import { compareProminence } from '../../outline/headings/prominence.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, isAccepted, sameVerdict, sourced, type Tagging } from '../../tagger/decode/choice.ts';
+import { accepted, sameVerdict, sourced, type Tagging } from '../../tagger/decode/choice.ts';
 import { type ListEntry, listEntries } from '../../tagger/features/lists.ts';
 import { attributes } from '../../tagger/labels.ts';
-import type { Verdict } from '../../tagger/verdicts.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Span } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 export type Heading = Reading<HeadingAnnotation>;
@@ -32,10 +30,6 @@ const numberReach = 60;
 export const maxMarkGap = 2;
 /** Characters at the start of a paragraph that are taken for a bullet or the word for item. */
 const maxKeywordLength = 16;
-/** The rules' confidence in headings that are numbered without a gap. */
-const sureSequence = 0.9;
-/** The probability that a heading needs if all others of its level are accepted. */
-const minSibling = 0.2;
 
 /** "None." above a title, and "Non-" in front of it, are no numbers. */
 const isWord = /^(?![IVXLivxl]{1,6}\b)\p{L}{3,20}(?:\.?\n|-\p{L})/u;
@@ -108,43 +102,6 @@ export function decisionHasHeading(headings: readonly Heading[], outline: Outlin
   if (!decision || (headings[0]?.from ?? Infinity) < decision.end) return headings;
   const above = outline.candidates.filter(({ role, end }) => role === 'heading' && end <= decision.start);
   return [...proposedHeadings(outline, above.sort((a, b) => b.probability - a.probability).slice(0, 1)), ...headings];
-}
-
-/** Of the rules' headings at one level and in one font, the only one that the network doubts. */
-function doubtedSiblings(from: number, outline: Outline): Candidate[] {
-  const ruled = accepted(outline, 'heading', () => true).filter((each) => each.start >= from && sameVerdict(each));
-  const levels = Map.groupBy(
-    ruled,
-    ({ verdict }) => verdict?.annotation.role === 'heading' && verdict.annotation.level,
-  );
-  return [...levels.values()].flatMap((own) => {
-    const [only, other] = own.filter((each) => !isAccepted(each));
-    if (!only || other || own.length < 3 || only.probability < minSibling) return [];
-    return own.every((each) => outline.compare(each, only) === 0) ? only : [];
-  });
-}
-
-/** Bold headings that are numbered without a gap, or complete their level, stand even where the network has doubts. */
-export function sequenceIsWhole(headings: readonly Heading[], outline: Outline): readonly Heading[] {
-  const isSure = ({ annotation, confidence }: Verdict): boolean =>
-    annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
-  const isBold = (line: Line | undefined): boolean => Boolean(line?.bold || line?.boldLead);
-  const isLabel = (title: Span): boolean => labelRole(sliceOf(outline.folded, title), outline.lexicon) === 'decision';
-  // Where every paragraph is numbered, so is the letterhead.
-  const headerEnd = accepted(outline, 'date').find(({ end }) => end < (headings[0]?.from ?? 0))?.end ?? 0;
-  const siblings = doubtedSiblings(headings[0]?.from ?? Infinity, outline).map(({ verdict }) => verdict);
-  const added = accepted(outline, 'heading', (each) => isSure(each) || siblings.includes(each)).filter(
-    (each) =>
-      sameVerdict(each) &&
-      !isAccepted(each) &&
-      isBold(outline.lineOf(each)) &&
-      !isLabel(each) &&
-      each.start >= headerEnd,
-  );
-  return [
-    ...headings,
-    ...proposedHeadings(outline, added).filter(({ from, end }) => spansIn(headings, { start: from, end }).length === 0),
-  ];
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */
