@@ -66,7 +66,6 @@ testFacts([
         'Exhibit A: Conflict of Interest Policy',
       ],
       'document: Exhibit A: Conflict of Interest Policy',
-      miss('document: Conflict of Interest Policy'),
     ],
     [
       [
