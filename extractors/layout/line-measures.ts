@@ -42,3 +42,27 @@ export function isProse(line: Line): boolean {
 export function endsSentence(text: string): boolean {
   return /[.!?:;]["”’)]?$/u.test(text.slice(-2));
 }
+
+/** The distances (points) at which a sentence goes on below a line that ends with a word in lower case. */
+export function wrapDistances(lines: readonly Line[]): number[] {
+  return lines.flatMap((line, i) => {
+    const above = lines[i - 1];
+    const wraps = above?.page === line.page && isProse(above) && / \p{Ll}{1,20}$/u.test(above.text.slice(-21));
+    return wraps && /^\p{Ll}{2}/u.test(line.text) ? line.baseline - above.baseline : [];
+  });
+}
+
+/**
+ * The distance between the lines of a paragraph, by font size. Where most paragraphs have one line, the usual distance
+ * includes a blank line. Unlike in double-spaced text, no sentence wraps at it, and some lines are half as far apart.
+ */
+export function linePitch(lines: readonly Line[], wrapped: readonly number[]): (size: number) => number {
+  const usual = usualPitch(lines);
+  const distances = new Set(lines.map((line, i) => Math.round(line.baseline - (lines[i - 1] ?? line).baseline)));
+  const widestWrap = wrapped.reduce((a, b) => Math.max(a, b), 0);
+  return (size) => {
+    const half = usual(size) / 2;
+    const hasBlankLine = half > size && distances.has(Math.round(half)) && widestWrap <= t.paragraphGap * half;
+    return hasBlankLine ? half : usual(size);
+  };
+}

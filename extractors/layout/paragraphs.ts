@@ -5,7 +5,7 @@
 //   2. Regnskab
 
 import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
-import { endsSentence, isProse, usualPitch } from './line-measures.ts';
+import { endsSentence, isProse, linePitch, wrapDistances } from './line-measures.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { continuesHandwritten } from './transcriptions/transcriptions.ts';
@@ -45,30 +45,6 @@ export function numberedLines(lines: readonly Line[]): ReadonlySet<Line> {
     return (isAt(starts[i - 1], -1) || isAt(starts[i + 1], 1)) && !/ \p{Ll}{1,4}$/u.test(above.slice(-5));
   });
   return new Set(counted.map(({ line }) => line));
-}
-
-/** The distances (points) at which a sentence goes on below a line that ends with a word in lower case. */
-function wrapDistances(lines: readonly Line[]): number[] {
-  return lines.flatMap((line, i) => {
-    const above = lines[i - 1];
-    const wraps = above?.page === line.page && isProse(above) && / \p{Ll}{1,20}$/u.test(above.text.slice(-21));
-    return wraps && /^\p{Ll}{2}/u.test(line.text) ? line.baseline - above.baseline : [];
-  });
-}
-
-/**
- * The distance between the lines of a paragraph, by font size. Where most paragraphs have one line, the usual distance
- * includes a blank line. Unlike in double-spaced text, no sentence wraps at it, and some lines are half as far apart.
- */
-function linePitch(lines: readonly Line[], wrapped: readonly number[]): (size: number) => number {
-  const usual = usualPitch(lines);
-  const distances = new Set(lines.map((line, i) => Math.round(line.baseline - (lines[i - 1] ?? line).baseline)));
-  const widestWrap = wrapped.reduce((a, b) => Math.max(a, b), 0);
-  return (size) => {
-    const half = usual(size) / 2;
-    const hasBlankLine = half > size && distances.has(Math.round(half)) && widestWrap <= t.paragraphGap * half;
-    return hasBlankLine ? half : usual(size);
-  };
 }
 
 /**
