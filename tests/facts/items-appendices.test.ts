@@ -1,7 +1,7 @@
 // Attachment lists and appended pages, which hold no items.
 import { asItems, reader } from './minutes-frames.ts';
 import { mainItems, outline } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 testFacts([
   ...rows('en', reader('en', asItems, outline), [
@@ -102,11 +102,7 @@ testFacts([
       ],
       '1 Molen; 2 Skolen',
     ],
-    [
-      '1. Molen\n\nPlanen blev godkendt.\n\nBilag:\n\n1. Kort\n\n2. Skolen\n\nSagen blev udsat.',
-      '1 Molen; 2 Skolen',
-      miss('Planen blev godkendt.'),
-    ],
+    ['1. Molen\n\nPlanen blev godkendt.\n\nBilag:\n\n1. Kort\n\n2. Skolen\n\nSagen blev udsat.', '1 Molen; 2 Skolen'],
   ]),
   ...rows('en', reader('en', asItems, mainItems), [
     [

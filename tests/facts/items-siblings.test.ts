@@ -16,11 +16,8 @@ testFacts([
       '1 Plot no. 1; 2 Plot no. 2; 3 Plot no. 3; 4 Insurance; 5 Other business',
     ],
     [
-      [
-        '!PERMITS\n\n!1. Quill Farm\n…\n\n!2. Finch Mill\n…\n',
-        '!OLD BUSINESS\n\n!1. Quill Farm\n…\n\n!2. Finch Mill\n…',
-      ],
-      'PERMITS; > 1 Quill Farm; > 2 Finch Mill; OLD BUSINESS; > 1 Quill Farm; > 2 Finch Mill',
+      ['!LICENCES\n\n!1. Quill Ltd\n…\n\n!2. Finch Ltd\n…\n', '!OLD BUSINESS\n\n!1. Quill Ltd\n…\n\n!2. Finch Ltd\n…'],
+      'LICENCES; > 1 Quill Ltd; > 2 Finch Ltd; OLD BUSINESS; > 1 Quill Ltd; > 2 Finch Ltd',
     ],
     [
       [
@@ -29,6 +26,15 @@ testFacts([
         '!3. Roads\n…',
       ],
       '1 Minutes; 2 Planning; 3 Roads',
+    ],
+  ]),
+  ...rows('da', reader('da', asItems, outline), [
+    [
+      [
+        '1. Vejen\n\nForslaget blev vedtaget.\n\nBilag:\n\n1. Skitse\n2. Brev\n3. Overslag\n',
+        '2. Hallen\n\nSagen blev udsat.',
+      ],
+      '1 Vejen; 2 Hallen',
     ],
   ]),
   ...rows('no', reader('no', asItems, outline), [

@@ -9,7 +9,7 @@ import { type Heading, maxMarkGap, type Outline, proposedHeadings, textBelow } f
 
 /** The rules' confidence in headings that are numbered without a gap. */
 const sureSequence = 0.9;
-/** The probability that a heading needs if all others of its level are accepted. */
+/** The probability that a heading needs if its siblings support it. */
 const minSibling = 0.2;
 
 /** Of the rules' headings at one level and in one font, the only one that the network doubts. */
@@ -26,7 +26,7 @@ function doubtedSiblings(from: number, outline: Outline): Candidate[] {
   });
 }
 
-/** Bold headings stand if they are numbered without a gap or complete their level. Others need accepted siblings. */
+/** Bold headings stand if they are numbered without a gap or complete their level. Others must complete a list or name a part. */
 export function sequenceIsWhole(headings: readonly Heading[], outline: Outline): readonly Heading[] {
   const isSure = ({ annotation, confidence }: Verdict): boolean =>
     annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
@@ -59,16 +59,15 @@ function restOfList(headings: readonly Heading[], outline: Outline): Heading[] {
     (each) => each.verdict && sameVerdict(each) && isTop(each.verdict),
   );
   const ruled = proposedHeadings(outline, candidates);
-  const top = headings.filter(({ level }) => level === 1);
-  const list = outline.entryOf(top[0])?.list;
-  if (!list || [...top, ...ruled].some((each) => outline.entryOf(each)?.list !== list)) return [];
-  if (ruled.some((each, i) => outline.entryOf(each)?.value !== i + (list[0]?.value ?? 1))) return [];
+  const entries = ruled.map(outline.entryOf);
+  const found = headings.filter(({ level }) => level === 1).map(outline.entryOf);
+  const first = entries[0]?.list[0]?.value ?? 1;
+  const isList = entries.length > 1 && entries.every((entry, i) => entry?.value === first + i);
+  const isLikely =
+    found.length > 0 || (headings.length === 0 && candidates.some(({ probability }) => probability >= minSibling));
+  if (!isList || !isLikely || found.some((entry) => !entries.includes(entry))) return [];
   return ruled
-    .filter(
-      (each, i) =>
-        !top.some((other) => outline.entryOf(other) === outline.entryOf(each)) &&
-        /\p{L}/u.test(textBelow(ruled, i, outline)),
-    )
+    .filter((_, i) => !found.includes(entries[i]) && /\p{L}/u.test(textBelow(ruled, i, outline)))
     .map((each) => ({ ...each, level: 1 }));
 }
 
