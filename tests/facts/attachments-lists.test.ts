@@ -1,7 +1,7 @@
 // The names of attachments in lists and appendices, and the items that they belong to.
 import { asItems, inFirstItem, reader } from './minutes-frames.ts';
 import { attachments, list } from './record-summaries.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 testFacts([
   ...rows('da', reader('da', inFirstItem, attachments), [

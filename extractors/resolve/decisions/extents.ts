@@ -151,7 +151,9 @@ export function resultHasSubject(decisions: readonly Decision[], context: Decisi
       !isMoved({ ...verdict, end: decision.start }, context.rules.segmented);
     // Before "This matter was referred.", a long sentence is more often the end of a debate than its subject.
     const isBrief = decision.start - verdict.start <= maxSubjectLength;
-    const refersBack = openingOf(proposed, words) || (isBrief && (hasPhrase(leaning, words) || isMoverAlone));
+    const hasOwnClause = lexicon.language.general.that.some((word) => words.includes(` ${word} `));
+    const refersBack =
+      openingOf(proposed, words) || (isBrief && !hasOwnClause && (hasPhrase(leaning, words) || isMoverAlone));
     return addsSentence && ((refersBack && words.length <= maxResultLength) || lacksSubject(words, lexicon))
       ? { ...decision, ...verdict.entry, passages: verdict.passages }
       : decision;
