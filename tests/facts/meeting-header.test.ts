@@ -197,7 +197,11 @@ testFacts([
       field('body'),
     ),
     [
-      ['Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.', 'Ortsrat'],
+      [
+        'Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.',
+        'Ortsrat',
+        miss('Ortsrates'),
+      ],
       ['Der Rat beschließt, dass die Mittel bereitgestellt werden.', 'Ortsrates'],
     ],
   ),
@@ -249,6 +253,6 @@ testFacts([
     ['Referat Elmelund Kommunalbestyrelse 03-06-2019', 'Elmelund Kommunalbestyrelse'],
   ]),
   ...rows('de nominative', reader('de', whole, field('body')), [
-    ['{header}\n\n{items}\nDer Gemeinderat stimmt zu.', 'Gemeinderat'],
+    ['{header}\n\n{items}\nDer Gemeinderat stimmt zu.', 'Gemeinderat', miss('Gemeinderates')],
   ]),
 ]);
