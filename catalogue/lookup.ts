@@ -1,8 +1,6 @@
 // Resolves the ids and names that users type for documents and items.
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../pipeline/errors.ts';
-import { withoutJurisdictions } from './links/bodies/name-similarity.ts';
-import { slug } from './links/names.ts';
 
 const maxListed = 10;
 
@@ -20,21 +18,6 @@ export function onlyMatch<Match extends { readonly id: string }>(
   const ids = matches.map(({ id }) => id);
   const listed = `${ids.slice(0, maxListed).join(', ')}${ids.length > maxListed ? ', …' : ''}`;
   throw new MinutebookError('bad_args', `More than one ${what} matches ${JSON.stringify(typed)}. Use an id: ${listed}`);
-}
-
-/** For the id that a body had under another spelling of its names, its present id. Any other id is returned as it is. */
-export function currentBodyId(db: DatabaseSync, id: string): string {
-  if (!id.includes('/') || db.prepare('SELECT 1 FROM bodies WHERE id = ?').get(id)) return id;
-  const [scope, name] = id.split('/');
-  const rows = db.prepare(
-    `SELECT DISTINCT m.organization, b.id, n.value AS name FROM (SELECT DISTINCT scope, organization FROM meetings) m
-      JOIN bodies b USING (scope) JOIN json_each(b.names) n WHERE m.organization NOT NULL`,
-  );
-  const found = rows
-    .all()
-    .filter((row) => slug(String(row.name)) === name && slug(withoutJurisdictions(String(row.organization))) === scope);
-  const [only = id, second] = new Set(found.map((row) => String(row.id)));
-  return second === undefined ? only : id;
 }
 
 /** The documents with this file name, end of a path or id prefix. Tables print prefixes with an ellipsis. */

@@ -1,11 +1,10 @@
 // Finds the people with a given name, with their attendance, offices, votes and dissent.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { ambiguousSuffix } from './links/edits/people.ts';
+import { currentPersonId } from './current-ids.ts';
 import { mayStandFor } from './links/name-forms.ts';
-import { nameWords, slug } from './links/names.ts';
+import { nameWords } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
-import { currentBodyId } from './lookup.ts';
 import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';
 
 export interface AttendanceYear {
@@ -74,7 +73,7 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
     return wanted.length > 0 && wanted.every((word) => words.has(word));
   };
   const all = db.prepare('SELECT id, names FROM people ORDER BY id').all();
-  const current = currentId(db, name);
+  const current = currentPersonId(db, name);
   const byId = all.filter(({ id }) => id === current);
   const chosen = byId.length > 0 ? byId : all.filter(({ names }) => strings(names).some(fits));
   const account = accountReader(db);
@@ -82,18 +81,6 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
     people: chosen.map(({ id }) => account(String(id))),
     unlinked: byId.length > 0 ? [] : unlinkedNamed(db, fits),
   };
-}
-
-/** The id itself, or that of the person into whom a later document merged this spelling. Null if there is neither. */
-export function currentId(db: DatabaseSync, id: string): string | null {
-  if (db.prepare('SELECT 1 FROM people WHERE id = ?').get(id)) return id;
-  const at = id.lastIndexOf('/');
-  const spelling = id.slice(at + 1).replace(ambiguousSuffix, '');
-  const found = db
-    .prepare('SELECT id, names FROM people WHERE body_id = ?')
-    .all(currentBodyId(db, id.slice(0, at)))
-    .filter(({ names }) => strings(names).some((name) => slug(name) === spelling));
-  return found.length === 1 ? textOrNull(found[0]?.id) : null;
 }
 
 function unlinkedNamed(db: DatabaseSync, fits: (spelling: string) => boolean): NamedPeople['unlinked'] {

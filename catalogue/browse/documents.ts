@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
-import { currentBodyId } from '../lookup.ts';
+import { currentBodyId } from '../current-ids.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 

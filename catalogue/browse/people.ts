@@ -1,8 +1,9 @@
 // Lists people, and gathers the attendance, offices, votes and dissent of one.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { currentPersonId } from '../current-ids.ts';
 import { singleOffices } from '../links/people/offices.ts';
-import { currentId, peopleNamed } from '../person-account.ts';
+import { peopleNamed } from '../person-account.ts';
 import { office, personDissent } from '../person-record.ts';
 import { attendancePercent, isCertainAttendance } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
@@ -122,7 +123,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
 }
 
 export function personById(db: DatabaseSync, typed: string): PersonDetails | null {
-  const id = currentId(db, typed);
+  const id = currentPersonId(db, typed);
   const account = id === null ? undefined : peopleNamed(db, id).people[0];
   if (account === undefined) return null;
   const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');

@@ -3,9 +3,9 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../check-up/rows.ts';
+import { currentBodyId } from '../current-ids.ts';
 import { lineReader } from '../links/amount-lines.ts';
 import { aroundAmount } from '../look-alikes/wording.ts';
-import { currentBodyId } from '../lookup.ts';
 import { adopted, sqlList } from '../outcomes.ts';
 import { isHeld } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';

@@ -1,6 +1,5 @@
 // Counts what a catalogue holds, and ranks the doubts about it by the meetings that they affect.
 
-import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -13,6 +12,7 @@ import { findOffer } from '../look-alikes/offers.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { readDismissals } from './dismissals.ts';
+import { dismissalTest, doubtId } from './doubt-ids.ts';
 import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';
 import { heldMeetings, rowsOf } from './rows.ts';
@@ -20,7 +20,6 @@ import type { CheckUp, Doubt, Finding } from './schema.ts';
 
 /** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
 const listed = { total: 6, ofKind: 2, recurring: 3 } as const;
-const idDigits = 10;
 
 /** The check-up with what only the store knows: dismissals, and the look-alikes of earlier corrections. */
 export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
@@ -31,9 +30,7 @@ export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = fa
 
 /** With `all`, it lists every doubt, also the dismissed ones. */
 export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all = false): CheckUp {
-  const found = findDoubts(db)
-    .map((doubt) => ({ ...doubt, dismissed: dismissed.has(doubt.id) }))
-    .filter((doubt) => all || !doubt.dismissed);
+  const found = findDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
@@ -67,17 +64,17 @@ export function findDoubt(db: DatabaseSync, id: string): Doubt {
 export const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
   recurringDoubts(db).some((doubt) => doubt.id === id);
 
-function findDoubts(db: DatabaseSync): Doubt[] {
+function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()): Doubt[] {
+  const isDismissed = dismissalTest(db, dismissed);
   return [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db), ...chairDoubts(db)]
-    .map(doubtOf)
+    .map((finding) => doubtOf(finding, isDismissed(finding)))
     .sort((one, other) => other.meetings - one.meetings);
 }
 
-function doubtOf({ key, kind, meetings, ...fields }: Finding): Doubt {
-  const identity = key ?? fields.subjects?.toSorted().join(' ');
-  const id = hash('sha256', `${kind} ${identity}`).slice(0, idDigits);
+function doubtOf(finding: Finding, dismissed: boolean): Doubt {
+  const { key: _key, kind, meetings, ...fields } = finding;
   const empty = { body: null, names: [], dates: [], reason: null, subjects: [], documents: [], suggestions: [] };
-  return { id, kind, meetings, ...empty, ...fields, dismissed: false };
+  return { id: doubtId(finding), kind, meetings, ...empty, ...fields, dismissed };
 }
 
 /** Bodies that a user gave one organization count as one, and so does a member of several of its bodies. */

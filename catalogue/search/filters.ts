@@ -1,8 +1,8 @@
 // Converts search filters to SQL conditions with bound values.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { currentBodyId } from '../current-ids.ts';
 import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
-import { currentBodyId } from '../lookup.ts';
 import { entriesOfMeetings } from './definitions.ts';
 import { searchLimits } from './limits.ts';
 

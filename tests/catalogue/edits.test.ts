@@ -1,53 +1,10 @@
 import { readFileSync } from 'node:fs';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
-import { type EditRequest, editFor } from '../../catalogue/links/edits/requests.ts';
-import { listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { purgeCatalogue } from '../../catalogue/purge.ts';
-import { dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
-import { inventedRecord, item, keep, person, type Said, section, sha256, storeOf } from './invented.ts';
-
-async function archiveOf(...meetings: Said[]) {
-  const store = await storeOf(...meetings.map(inventedRecord));
-  const file = path.join(testFolder(), 'catalogue.sqlite');
-  await updated(store, file);
-  const remove = async (name: string) => {
-    for await (const { key } of store.list('')) if (key.includes(sha256(name))) await store.delete(key);
-  };
-  return {
-    store,
-    file,
-    remove,
-    async put(said: Said) {
-      await remove(said.name);
-      await keep(store, inventedRecord(said), '0.1.0-2');
-    },
-    async edit(request: EditRequest) {
-      await appendEdit(
-        store,
-        reading(file, (db) => editFor(db, request)),
-      );
-      await updated(store, file);
-    },
-    /** Names with their documents. Also checks that a rebuild gives the same. */
-    async list(subject: EditRequest['subject']) {
-      await updated(store, file);
-      await updated(store, `${file}.new`, { rebuild: true });
-      expect(dumped(file)).toEqual(dumped(`${file}.new`));
-      const found = reading(file, (db) => listSubjects(db, subject));
-      return found
-        .map(
-          ({ name, appearances }) =>
-            `${name}: ${appearances
-              .map((one) => one.file[0])
-              .sort()
-              .join('')}`,
-        )
-        .sort();
-    },
-  };
-}
+import { dumped, rowsOf } from './archive.ts';
+import { archiveOf } from './edited-archive.ts';
+import { inventedRecord, item, person, type Said, section, storeOf } from './invented.ts';
 
 const attended = (name: string, who: string, body = 'Byrådet'): Said => ({ name, body, attendance: [person(1, who)] });
 const mergeCouncils = { subject: 'body', action: 'merge', targets: ['Byrådet', 'Sognerådet'] } as const;

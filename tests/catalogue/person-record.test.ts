@@ -44,7 +44,7 @@ describe('a new document', () => {
     ]);
     reading(file, (db) => {
       expect(personById(db, `${council}/holm`)?.candidates.map(({ name }) => name)).toEqual(['Anna Holm', 'Jens Holm']);
-      expect(findSubject(listSubjects(db, 'person'), 'person', `${council}/holm.unlinked`).ambiguous).toBe(true);
+      expect(findSubject(db, listSubjects(db, 'person'), 'person', `${council}/holm.unlinked`).ambiguous).toBe(true);
     });
   });
 

@@ -1,9 +1,9 @@
 // The organizations and bodies of whole archives.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { currentPersonId } from '../../catalogue/current-ids.ts';
 import { spellingOf } from '../../catalogue/links/edits/bodies.ts';
 import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
-import { currentId } from '../../catalogue/person-account.ts';
 import { bodiesNamed } from '../../catalogue/search/filters.ts';
 import { search } from '../../catalogue/search/search.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -66,7 +66,7 @@ describe('the organization of an archive', () => {
   it('is named without its street, and keeps the ids that had it', async () => {
     const file = await catalogueOf(...inTurns('City of Elm 100 E. Main', 'City of Elm'));
     const old = 'city-of-elm-100-e-main/board';
-    expect(reading(file, (db) => [bodiesNamed(db, old), currentId(db, `${old}/ada-finch`)])).toEqual([
+    expect(reading(file, (db) => [bodiesNamed(db, old), currentPersonId(db, `${old}/ada-finch`)])).toEqual([
       ['city-of-elm/board'],
       'city-of-elm/board/ada-finch',
     ]);

@@ -24,7 +24,13 @@ export const mergedPrefix = 'merged:';
 /** Ends the id of an ambiguous name if a person has the plain one. Commands accept it for any ambiguous name. */
 export const ambiguousSuffix = '.unlinked';
 
-export function editPeople(body: string, linked: LinkedPeople, edits: readonly LinkEdit[]): Person[] {
+/** `formerIds` are those that the body may have had when an edit was made. */
+export function editPeople(
+  body: string,
+  linked: LinkedPeople,
+  edits: readonly LinkEdit[],
+  formerIds: readonly string[],
+): Person[] {
   let people: Person[] = linked.people.map(({ key, name, entries }) => ({
     id: `${body}/${slug(key)}`,
     name,
@@ -40,7 +46,7 @@ export function editPeople(body: string, linked: LinkedPeople, edits: readonly L
     const targets = edit.action === 'split' ? edit.targets.slice(0, 1) : edit.targets;
     if (edit.action !== 'split' && !agreesWithLinks(people, edit))
       for (const target of targets) people = withShortNameApart(body, people, target);
-    const found = [...new Set(targets.flatMap((target) => peopleOf(people, target)))];
+    const found = [...new Set(targets.flatMap((target) => peopleOf(people, target, formerIds)))];
     const edited = edit.action === 'split' ? split(body, found, edit) : merge(found, edit);
     people = [...people.filter((person) => !found.includes(person)), ...edited];
   }
@@ -92,12 +98,15 @@ function withShortNameApart(body: string, people: readonly Person[], reference: 
 }
 
 /** By spelling within the reference's documents. The id decides between namesakes, and when the documents are gone. */
-function peopleOf(people: readonly Person[], reference: Reference): Person[] {
+function peopleOf(people: readonly Person[], reference: Reference, formerIds: readonly string[]): Person[] {
   const isAnchor = anchorTest(reference);
   const anchored = people.filter(({ entries }) => entries.some(isAnchor));
-  const byId = (anchored.length > 0 ? anchored : people).filter(
-    ({ id, isLinked }) =>
-      digestOf(id) === reference.id || (!isLinked && digestOf(id + ambiguousSuffix) === reference.id),
+  // Without an anchor, a former id may be that of another body, whose edit this is.
+  const bodies = anchored.length > 1 ? formerIds : [];
+  const byId = (anchored.length > 0 ? anchored : people).filter(({ id, isLinked }) =>
+    [id, ...bodies.map((body) => body + id.slice(id.lastIndexOf('/')))].some(
+      (each) => digestOf(each) === reference.id || (!isLinked && digestOf(each + ambiguousSuffix) === reference.id),
+    ),
   );
   return [...byId, ...anchored].slice(0, 1);
 }

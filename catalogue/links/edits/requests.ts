@@ -27,7 +27,7 @@ export function editFor(db: DatabaseSync, request: EditRequest): NewEdit {
   const { subject, action } = request;
   const all = listSubjects(db, subject);
   const candidates = inBody(db, all, request.body);
-  const named = [...new Set(request.targets.map((typed) => findSubject(candidates, subject, typed)))];
+  const named = [...new Set(request.targets.map((typed) => findSubject(db, candidates, subject, typed)))];
   if (action === 'merge' && named.length < 2)
     throw new MinutebookError('bad_args', `These are already one ${subject}: ${named[0]?.id}.`);
   const elsewhere =

@@ -1,5 +1,6 @@
 // Lists the bodies and people that can be edited, and finds the one that a user names.
 import type { DatabaseSync } from 'node:sqlite';
+import { currentBodyId, currentPersonId } from '../../current-ids.ts';
 import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
 import { bodiesNamed } from '../../search/filters.ts';
@@ -80,11 +81,18 @@ export function spellingsOf({ name, appearances }: Subject): string[] {
   return [...new Set([name, ...appearances.flatMap((appearance) => appearance.name ?? [])])];
 }
 
-/** By id, else by name, else by any spelling, else by words of one. Throws `bad_args` unless exactly one matches. */
-export function findSubject(subjects: readonly Subject[], kind: NewEdit['subject'], typed: string): Subject {
+/** By present or former id, else by name, any spelling, or words of one. Throws `bad_args` unless exactly one matches. */
+export function findSubject(
+  db: DatabaseSync,
+  subjects: readonly Subject[],
+  kind: NewEdit['subject'],
+  typed: string,
+): Subject {
+  const current = kind === 'body' ? currentBodyId(db, typed) : currentPersonId(db, typed);
   const tests: ((subject: Subject) => boolean)[] = [
     ({ id }) => id === typed,
     ({ id, ambiguous }) => ambiguous && id + ambiguousSuffix === typed,
+    ({ id }) => id === current,
     ({ name }) => slug(name) === slug(typed),
     (subject) => spellingsOf(subject).map(slug).includes(slug(typed)),
     (subject) => spellingsOf(subject).some((name) => hasWords(name, typed, 'und')),

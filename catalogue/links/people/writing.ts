@@ -5,6 +5,7 @@ import { printedInitials } from '../../../extractors/parse/people/person-finder.
 import { maskedName } from '../../../schemas/redacted-text.ts';
 import { replaceRows } from '../../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
+import { formerBodyIds } from '../bodies/former-ids.ts';
 import { editPeople, mergedPrefix, type Person, printedName } from '../edits/people.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { byFrequency } from '../frequency.ts';
@@ -57,7 +58,8 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
   const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
   const entryFor = entriesOfMentions([...mentions.keys()], attendance, edits);
   const linked = linkPeople([...new Set([...attendance, ...entryFor.values()])]);
-  const edited = editPeople(group.body_id ?? `-/${keyOf(group).slice(0, idDigits)}`, linked, edits);
+  const formerIds = group.body_id !== null && edits.length > 0 ? formerBodyIds(db, group.body_id) : [];
+  const edited = editPeople(group.body_id ?? `-/${keyOf(group).slice(0, idDigits)}`, linked, edits, formerIds);
   const voting = votingAttendees(db, group);
   const voters = new Set([
     ...attendance.filter(({ id }) => voting.has(id)),

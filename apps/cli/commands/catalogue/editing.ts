@@ -64,7 +64,7 @@ const withStore = (command: Command): Command => command.addOption(storeOption()
 async function show(subject: NewEdit['subject'], typed: string, self: Command): Promise<void> {
   const options = self.opts<Options>();
   const found = await withCatalogue(options, self, (db) =>
-    findSubject(inBody(db, listSubjects(db, subject), options.body), subject, typed),
+    findSubject(db, inBody(db, listSubjects(db, subject), options.body), subject, typed),
   );
   const columns = ['document', 'file', 'date', 'organization', 'name', 'reason'] as const;
   if (settingsOf(self).json) printJson(found);
