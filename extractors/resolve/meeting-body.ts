@@ -1,8 +1,9 @@
 // Checks the likeliest name of the body against the organisation's name and the reading of the rules.
 import type { FieldAnnotation } from '../annotations/annotation.ts';
 import { bodiesIn } from '../parse/history/heads.ts';
+import { nominativesOf } from '../rules/meeting/plain-names.ts';
 import { acceptedOnce, sourced, type Tagging } from '../tagger/decode/choice.ts';
-import { overlaps, type Span } from '../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../text/span.ts';
 
 /** `fields` are the tagger's choices, with the date already settled. */
 export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging): FieldAnnotation | undefined {
@@ -13,7 +14,11 @@ export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging
   if (tagging.isAdapted) return body;
   if (!body) return overlookedBody(tagging) ?? (date && bodyBeforeDate(date, tagging));
   const ruled = tagging.candidates.find(({ role, verdict }) => role === 'body' && verdict)?.verdict?.entry;
-  return ruled && dividesBetter(ruled, body, organization) ? { ...body, ...ruled } : body;
+  if (!ruled) return body;
+  const { layout, lexicon } = tagging.rules.segmented;
+  const nameAt = (span: Span): string => sliceOf(layout.text, span).toLowerCase();
+  const isInflected = nominativesOf(nameAt(body), lexicon).includes(nameAt(ruled));
+  return isInflected || dividesBetter(ruled, body, organization) ? { ...body, ...ruled } : body;
 }
 
 /** The first word of "ACORN BOARD" belongs to exactly one name: the organisation's if there is one, else the body's. */

@@ -197,11 +197,7 @@ testFacts([
       field('body'),
     ),
     [
-      [
-        'Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.',
-        'Ortsrat',
-        miss('Ortsrates'),
-      ],
+      ['Der Ortsrat beschließt, dass die Mittel bereitgestellt werden. Der Ortsrat dankt.', 'Ortsrat'],
       ['Der Rat beschließt, dass die Mittel bereitgestellt werden.', 'Ortsrates'],
     ],
   ),
@@ -253,6 +249,6 @@ testFacts([
     ['Referat Elmelund Kommunalbestyrelse 03-06-2019', 'Elmelund Kommunalbestyrelse'],
   ]),
   ...rows('de nominative', reader('de', whole, field('body')), [
-    ['{header}\n\n{items}\nDer Gemeinderat stimmt zu.', 'Gemeinderat', miss('Gemeinderates')],
+    ['{header}\n\n{items}\nDer Gemeinderat stimmt zu.', 'Gemeinderat'],
   ]),
 ]);

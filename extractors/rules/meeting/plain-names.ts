@@ -2,6 +2,7 @@
 //
 //   Sitzung des Gemeinderates        Der Gemeinderat beschließt …            → Gemeinderat
 
+import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
 import { isWordAt } from '../../text/characters.ts';
@@ -14,15 +15,19 @@ type Name = Verdict<string> | null;
 /** "des Gemeinderates" → "Gemeinderat", where the paper prints it so; else the name as it is. */
 export function inNominative(name: Name, segmented: Segmented): Name {
   if (!name) return name;
-  const folded = name.value.toLowerCase();
-  for (const [ending, plain] of segmented.lexicon.language.meeting.genitives) {
-    const at = folded.search(new RegExp(`${ending}(?![\\p{L}\\p{N}])`, 'u'));
-    if (at < 1) continue;
-    const bare = `${folded.slice(0, at)}${plain}${folded.slice(at + ending.length)}`;
+  for (const bare of nominativesOf(name.value.toLowerCase(), segmented.lexicon)) {
     const [place] = placesOf(bare, segmented);
     if (place) return printedAt(name, place, segmented);
   }
   return name;
+}
+
+/** The forms that a lowercase name would have if one of its words were a genitive. */
+export function nominativesOf(name: string, { language }: Lexicon): string[] {
+  return language.meeting.genitives.flatMap(([ending, plain]) => {
+    const at = name.search(new RegExp(`${ending}(?![\\p{L}\\p{N}])`, 'u'));
+    return at < 1 ? [] : `${name.slice(0, at)}${plain}${name.slice(at + ending.length)}`;
+  });
 }
 
 /** Where a folded text stands as whole words, with a capital. */
