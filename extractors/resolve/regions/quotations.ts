@@ -46,65 +46,58 @@ function tagged(survey: Survey): Span[] {
     ({ values }) => bestValue(attributes.status.values, values.status).value !== 'present',
   );
   return accepted(survey, 'earlierDecision').flatMap((earlier) => {
-    if (isOwnResolution(earlier, survey) || lacksSource(earlier, survey)) return [];
+    if (isOfThisMeeting(earlier, survey)) return [];
     const rivals = [...spansIn(survey.decisions, earlier), ...spansIn(survey.votes, earlier)];
     const below = { start: earlier.end, end: earlier.end + labelReach };
     const names = spansIn(survey.decisions, below).length > 0 ? [] : spansIn(absent, below);
-    const surer = united([
-      ...rivals.filter(({ network }) => network >= earlier.probability),
-      ...decidedEntries(earlier, survey),
-    ]);
+    const surer = united(rivals.filter(({ network }) => network >= earlier.probability));
     return outside(hull([earlier, ...names]), surer, survey.outline.layout.text);
   });
 }
 
 /**
- * The rules read a tally or a labelled decision there, and no other body or time is named since the item's heading, or
- * since a line that ends with this meeting's date.
+ * The network's earlier decision is one of this meeting if it has a sign of that, and no other time is named for it.
+ * An undated label is no sign, because the decisions of others are quoted with theirs.
  */
-function lacksSource(span: Span, survey: Survey): boolean {
-  const { outline, meeting, candidates } = survey;
-  const { layout, folded, lexicon, items } = outline;
-  const item = items[itemIndexAt(outline, span.start)];
+function isOfThisMeeting(earlier: Candidate, survey: Survey): boolean {
+  const { folded, lexicon, items } = survey.outline;
+  const item = items[itemIndexAt(survey.outline, earlier.start)];
+  if (!item || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
+  const lead = leadOfOwnBody(earlier, item, survey) ?? leadOfResult(earlier, item, survey);
+  return lead !== null && !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
+}
+
+/** "The council unanimously resolves to buy a plough.": the body that meets votes, and decides nothing else. */
+function leadOfOwnBody(span: Span, { body }: ItemSegment, survey: Survey): Span | null {
+  const { layout, folded, lexicon } = survey.outline;
+  const [sentence, more] = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, span)), lexicon), span);
+  if (!sentence || more || isDecidedOutside(sentence, body, survey)) return null;
+  const words = sliceOf(folded, sentence);
+  const at = Math.min(...survey.meeting.bodies.map((name) => words.indexOf(fold(name))).filter((index) => index >= 0));
+  if (at === Infinity || !hasPhrase(voteMatchers(lexicon).majorities, words)) return null;
+  return { start: sentence.start, end: Math.min(sentence.end, sentence.start + at + verbReach) };
+}
+
+/** No body is named for a tally, a list with a sure verdict, or a decision whose label ends with this meeting's date. */
+function leadOfResult(earlier: Candidate, { heading: { start } }: ItemSegment, survey: Survey): Span | null {
+  const { outline, meeting, candidates, decisions } = survey;
+  const { layout, folded, lexicon } = outline;
+  const date = findDates(folded.slice(start, earlier.start), lexicon.calendar).findLast(
+    ({ iso, end }) => iso === meeting.meetingDate && layout.text[start + end] === '\n',
+  );
   const isRead = candidates.some(
     ({ verdict }) =>
       verdict &&
-      overlap(verdict, span) > 0 &&
-      (verdict.vote ? verdict.vote.counts.yes !== null : verdict.rule === 'decision-label'),
+      overlap(verdict, earlier) > 0 &&
+      (verdict.vote ? verdict.vote.counts.yes !== null : date && verdict.rule === 'decision-label'),
   );
-  if (!item || !isRead || hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, item.title))) return false;
-  const { start } = item.heading;
-  const ownHead = findDates(folded.slice(start, span.start), lexicon.calendar).findLast(
-    ({ iso, end }) => iso === meeting.meetingDate && layout.text[start + end] === '\n',
-  );
-  const lead = { start: start + (ownHead?.end ?? 0), end: span.end };
-  return !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead)) && bodiesIn(outline, lead).length === 0;
-}
-
-/** "2) A green roof: 4 votes. ADOPTED.": in an undated list, this meeting's bare verdict also covers the entry that it ends. */
-function decidedEntries(earlier: Candidate, survey: Survey): Span[] {
-  const { outline, decisions } = survey;
-  const isVerdict = (decision: Candidate): boolean =>
-    decision.network >= earlier.probability && lacksSubject(sliceOf(outline.folded, decision), outline.lexicon);
-  return spansIn(listEntries(outline), earlier).filter(
-    (entry) =>
-      entry.start > earlier.start && spansIn(decisions, entry).some(isVerdict) && !isOfOtherTime(earlier, survey),
-  );
-}
-
-/** "The council unanimously resolves to buy a plough.": the body that meets votes, names no other time, and decides nothing else. */
-function isOwnResolution(span: Span, survey: Survey): boolean {
-  const { outline, meeting } = survey;
-  const { layout, folded, lexicon, items } = outline;
-  const { body, title } = items[itemIndexAt(outline, span.start)] ?? {};
-  if (title && hasPhrase(decisionMatchers(lexicon).announcing, sliceOf(folded, title))) return false;
-  const [sentence, more] = spansIn(sentencesIn(layout.text, hull(spansIn(layout.blocks, span)), lexicon), span);
-  if (!body || !sentence || more || isDecidedOutside(sentence, body, survey)) return false;
-  const words = sliceOf(folded, sentence);
-  const at = Math.min(...meeting.bodies.map((name) => words.indexOf(fold(name))).filter((index) => index >= 0));
-  if (at === Infinity || !hasPhrase(voteMatchers(lexicon).majorities, words)) return false;
-  const lead = { start: sentence.start, end: Math.min(sentence.end, sentence.start + at + verbReach) };
-  return !isOfOtherTime(lead, survey) && !year.test(sliceOf(folded, lead));
+  // "2) A green roof: 4 votes. ADOPTED."
+  const entries = spansIn(listEntries(outline), earlier).filter((entry) => entry.start > earlier.start);
+  const hasVerdict = entries
+    .flatMap((entry) => spansIn(decisions, entry))
+    .some((each) => each.network >= earlier.probability && lacksSubject(sliceOf(folded, each), lexicon));
+  const lead = { start: start + (date?.end ?? 0), end: earlier.end };
+  return (isRead || hasVerdict) && bodiesIn(outline, lead).length === 0 ? lead : null;
 }
 
 /** The offset of the first date before the meeting's. */
