@@ -18,7 +18,7 @@ const versions = {
   split: '8',
   segment: '21',
   extract: '24',
-  tag: `20 ${checksums['network.onnx']}`,
+  tag: `21 ${checksums['network.onnx']}`,
   annotate: '19',
   assemble: '17',
   validate: '14',
