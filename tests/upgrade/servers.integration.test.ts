@@ -175,3 +175,12 @@ it('imports the object of a notification that was pending in 0.11.0-confirmed', 
   const answer = await site.ask(`/v1/documents/${ids.late}`, { key: site.key('read') });
   expect(answer.json()).toMatchObject({ status: 'queued' });
 });
+
+it('warns in `enqueue` that the weights of an old profile are ignored', async () => {
+  const cli = cliAt(newFolder());
+  fs.cpSync(path.join(frozen, '..', '..', '0.2.0', 'store'), cli.store, { recursive: true });
+  expect(await cli.run('enqueue', pdfOf(ids.council))).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/"parish".*weights are ignored.*minutebook retry/),
+  });
+});

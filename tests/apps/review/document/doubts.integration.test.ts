@@ -153,4 +153,5 @@ it('warns of a template whose old weights are ignored, instead of calling it lea
   await page.goto(new URL('/teach', page.url()).href);
   expect(await page.locator('.card .notice.warning').textContent()).toMatch(/is now ignored.*Learn again/);
   expect(await page.getByText('Learned', { exact: true }).count()).toBe(0);
+  await inspect('ignored-weights');
 });
