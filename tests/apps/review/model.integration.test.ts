@@ -90,6 +90,7 @@ it('drops the key with its address, explains a failed test, and remembers all bu
   await click('Retry');
   await page.getByLabel('Input price').fill('3');
   await page.getByLabel('Output price').fill('15');
+  await shows('A typical meeting takes', 'choice');
   await click('Estimate');
   await shows('Cost, about', 'estimate');
   await click('New selection');
