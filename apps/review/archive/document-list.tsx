@@ -105,6 +105,8 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
   const format = useFormat();
   const canRead = useCan('read');
   const body = overview.bodies.find(({ id }) => id === values.body);
+  // A saved link may have a former id, which the overview does not list.
+  const bodyLabel = body?.name ?? (values.body === 'none' ? t.noBody : values.body);
   return (
     <div className="row">
       <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
@@ -138,7 +140,7 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
           <option value="true">{t.cleared}</option>
         </select>
       )}
-      {values.body && <FilterChip label={body?.name ?? t.noBody} onRemove={() => set({ body: '' })} />}
+      {values.body && <FilterChip label={bodyLabel} onRemove={() => set({ body: '' })} />}
       {values.year && (
         <FilterChip label={values.year === 'none' ? t.noDate : values.year} onRemove={() => set({ year: '' })} />
       )}

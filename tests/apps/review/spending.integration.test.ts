@@ -75,6 +75,8 @@ it('leads from a total to its page, and stores which amounts count', async () =>
   await expect.poll(() => page.locator('.page-number').inputValue(), { timeout: 30_000 }).toBe('2');
   expect(await axeFindings(page, 'spending-minutes')).toEqual([]);
 
+  await page.goto('/?body=renamed');
+  await page.getByRole('button', { name: /: renamed$/ }).waitFor();
   await page.goto('/spending?body=renamed&year=2023&currency=GBP&status=counted');
   await page.getByText('The body may have been renamed').waitFor();
   await link('All bodies and years').click();
