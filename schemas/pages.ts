@@ -51,6 +51,7 @@ export const word = z.strictObject({
     .optional()
     .describe('if its own box is only estimated: that of its line, on the PDF page even where the word is moved'),
   confidence: z.number().optional().describe('0..1, only for words read by OCR'),
+  underMarker: z.literal(true).optional().describe('OCR read it through a marker that may be meant to hide it'),
 });
 export type Word = z.infer<typeof word>;
 
@@ -159,6 +160,8 @@ export const pageModel = z.strictObject({
   ignoredTranscription: z.strictObject({ name: z.string(), cause: z.string() }).optional(),
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),
   handwritten: z.literal(true).optional().describe('OCR found handwriting, which it cannot read'),
+  unreadInk: z.array(boxSchema).optional().describe('lines of ink in which OCR read no words; omitted when empty'),
+  poorText: z.literal(true).optional().describe('a scan with many misread words or much unread ink'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),
