@@ -13,7 +13,7 @@ import { readWatermark } from './postprocess/watermark.ts';
 import { tightenBounds } from './postprocess/word-bounds.ts';
 import { normaliseBackground } from './preprocess/background.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
-import { straightLine, type Warp } from './preprocess/dewarp.ts';
+import { dewarped, straightLine, type Warp } from './preprocess/dewarp.ts';
 import { cropped, deskewed, type GreyImage, type QuarterTurn, turned } from './preprocess/grey-image.ts';
 import { type Ink, inkOf } from './preprocess/ink.ts';
 import { hasInvertedText } from './preprocess/inverted-text.ts';
@@ -41,6 +41,8 @@ export interface ReadLeader extends Leader {
 export interface PageReading {
   /** As it was read: upright, straight and on white paper. */
   readonly placed: PlacedImage;
+  /** The same page before its ink was evened out, for a second engine. Redactions are erased. */
+  readonly grey: GreyImage;
   readonly ink: Ink;
   readonly lines: readonly HocrLine[];
   readonly leaders: readonly ReadLeader[];
@@ -82,7 +84,8 @@ async function readAgain(first: FirstReading, engine: Engine, languages: readonl
   const others = [third, first.lines.map((line) => (warp ? straightLine(line, warp) : line))];
   const lines = voted(second.lines, others);
   const isBetter = sureLetters(lines) > sureLetters(first.lines);
-  return isBetter ? { ...first, ...second, lines, warp, handwritten } : { ...first, handwritten };
+  const grey = warp ? dewarped(first.grey, warp) : first.grey;
+  return isBetter ? { ...first, ...second, grey, lines, warp, handwritten } : { ...first, handwritten };
 }
 
 /** Unlike the mean confidence, this falls if text is lost. */
@@ -125,6 +128,7 @@ async function readUpright(
     ...(await readStraight({ ...upright, image: straight }, reading)),
     watermark: watermark ? await readWatermark(watermark, straight.width / watermark.width, reading) : [],
     straight,
+    grey: level,
     turn,
     skew,
   };
