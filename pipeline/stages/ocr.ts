@@ -6,6 +6,7 @@ import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/j
 import { isMostlySound } from '../../extractors/judgement/page-judgement.ts';
 import { scanLayer } from '../../extractors/judgement/scan-layer.ts';
 import { withoutTypedCopies } from '../../extractors/judgement/typed-copies.ts';
+import { withSpellingChecked } from '../../extractors/spelling/spelling.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import type { OcrLanguage } from '../config/ocr-languages.ts';
@@ -19,6 +20,7 @@ import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
 import { withTitlesCorrected } from '../ocr/postprocess/misread-titles.ts';
 import type { OcrRequest } from '../ocr/request.ts';
+import { wordListOf } from '../ocr/word-lists.ts';
 import type { Original } from '../store/originals/original.ts';
 import type { Carried, Context, Stage } from './stage.ts';
 
@@ -254,5 +256,6 @@ function merged(
     // Where OCR fails, the layer that it should have replaced is read.
     return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
   });
-  return { info: document.info, pages: withoutTypedCopies(pages.map(withTitlesCorrected).map(withEstimatedBoxes)) };
+  const read = withoutTypedCopies(pages.map(withTitlesCorrected).map(withEstimatedBoxes));
+  return { info: document.info, pages: withSpellingChecked(read, wordListOf) };
 }

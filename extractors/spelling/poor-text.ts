@@ -1,0 +1,15 @@
+// Judges whether the text of a scanned page is poor. OCR's confidence alone stays high on worn type.
+import { isMisread } from './non-words.ts';
+import type { ScannedPage } from './scanned-pages.ts';
+import { poorText as t } from './thresholds.ts';
+
+export function isPoor({ page, tokens, dictionary }: ScannedPage): boolean {
+  // Specks that were read as signs harm no sentence.
+  const words = tokens.filter(({ core }) => /[\p{L}\p{N}]{2}/u.test(core));
+  const misread = words.filter((token) => isMisread(token, dictionary)).length;
+  const unread = (page.unreadInk ?? []).reduce(
+    (sum, [, , width, height]) => sum + Math.min(t.wordsPerLine, width / (t.wordWidth * Math.max(1, height))),
+    0,
+  );
+  return misread + unread >= Math.max(t.fewestWords, t.share * (words.length + unread));
+}
