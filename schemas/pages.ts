@@ -162,6 +162,7 @@ export const pageModel = z.strictObject({
   handwritten: z.literal(true).optional().describe('OCR found handwriting, which it cannot read'),
   unreadInk: z.array(boxSchema).optional().describe('lines of ink in which OCR read no words; omitted when empty'),
   poorText: z.literal(true).optional().describe('a scan with many misread words or much unread ink'),
+  secondEngine: z.literal(true).optional().describe('the second OCR engine has read it'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

@@ -8,14 +8,14 @@ import { documentKind, supplied } from './edits/supplied.ts';
 import { evidenceList } from './evidence.ts';
 import { attachment, item } from './item.ts';
 import { attendance, attendanceChange, meeting } from './meeting.ts';
-import { machineTranscription, pageTranscription, textSource, uncheckedReason } from './pages.ts';
+import { boxSchema, machineTranscription, pageTranscription, textSource, uncheckedReason } from './pages.ts';
 
 export * from './decision.ts';
 export * from './item.ts';
 export * from './meeting.ts';
 
 /** Semantic version of the record's shape. */
-export const schemaVersion = '1.6.0';
+export const schemaVersion = '1.7.0';
 
 export { documentKind };
 export type DocumentKind = z.infer<typeof documentKind>;
@@ -59,6 +59,14 @@ export const coverage = z.strictObject({
     .array(z.int().positive())
     .optional()
     .describe('1-based numbers of pages of handwriting without a transcription; omitted if there are none'),
+  poorPages: z
+    .array(z.int().positive())
+    .optional()
+    .describe('1-based numbers of scanned pages with many misread words or much unread ink; omitted if there are none'),
+  secondEnginePages: z
+    .array(z.int().positive())
+    .optional()
+    .describe('1-based numbers of pages that the second OCR engine has read; omitted if there are none'),
   characters: z
     .int()
     .nonnegative()
@@ -136,8 +144,21 @@ const maskedSpan = z.strictObject({
   start: z.int(),
   end: z.int(),
   correction: z.int().positive().optional().describe('the number of the correction that masks it'),
+  underMarker: z
+    .literal(true)
+    .optional()
+    .describe(
+      'OCR read it through a marker, so it is hidden until a `mask` or `dismiss-mask` edit of this span decides',
+    ),
   evidence: evidenceList.optional(),
 });
+
+const maskedArea = z.strictObject({
+  page: z.int().positive(),
+  first: boxSchema.describe('the first word of the line'),
+  last: boxSchema.describe('its last word'),
+});
+export type MaskedArea = z.infer<typeof maskedArea>;
 
 export const review = z.strictObject({
   status: reviewStatus,
@@ -147,6 +168,10 @@ export const review = z.strictObject({
   closedNames: z.array(z.string()).describe('closed titles and attachment names that a correction replaced or deleted'),
   dismissedSuggestions: z.array(z.strictObject({ role: z.string(), start: z.int(), end: z.int() })).optional(),
   masks: z.array(maskedSpan).optional().describe('every masked occurrence, in printed order; they may overlap'),
+  maskedAreas: z
+    .array(maskedArea)
+    .optional()
+    .describe('the masked lines of a scan that is now read differently; the public PDF covers them too'),
   maskedQuotes: z
     .array(z.string())
     .optional()
@@ -186,7 +211,7 @@ export const minutesRecord = z.strictObject({
   attachments: z.array(attachment).describe('those listed for the document as a whole'),
   closures: z.array(closure).optional().describe('business that is closed to the public'),
   disputes: z.array(dispute).optional().describe('between a language model and the tagger; omitted if there are none'),
-  review: review.optional().describe('omitted if no correction is in force'),
+  review: review.optional().describe('omitted if no correction is in force and no word is under a marker'),
   issues: z.array(issue).describe('findings that need review'),
 });
 export type MinutesRecord = z.infer<typeof minutesRecord>;

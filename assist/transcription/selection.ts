@@ -9,6 +9,7 @@ import {
   readTranscribedPage,
 } from '../../pipeline/formats/transcriptions/repository.ts';
 import { readJudgedPages } from '../../pipeline/meeting-pages.ts';
+import { hasOwnMasks, markedPlaces } from '../../pipeline/public/markers.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { type DocumentState, meetingsOf, readFailure, readRecord } from '../../pipeline/store/records/repository.ts';
@@ -23,6 +24,8 @@ export interface SelectedPage {
   /** The hash of its empty transcription, if it has one. */
   readonly over: string | null;
   readonly isConfidential: boolean;
+  /** It is never sent, because a transcription would not say which words are under the marker. */
+  readonly hasMarker: boolean;
 }
 
 /** OCR reads a worn typescript with a confidence of about 0.9, and scraps of handwriting with up to 0.75. */
@@ -38,7 +41,7 @@ export async function selectPages(
   only?: ReadonlySet<string>,
 ): Promise<SelectedPage[]> {
   const meetings = file.record ? await meetingsOf(store, file, baseVersion(file.record.version)) : [];
-  const [wanted, closed] = [new Set<number>(), new Set<number>()];
+  const [wanted, closed, poor, marked] = [new Set<number>(), new Set<number>(), new Set<number>(), new Set<number>()];
   let hasAllRecords = meetings.length > 0;
   for (const meeting of meetings) {
     const record = (await readRecord(store, meeting.record))?.record;
@@ -46,6 +49,8 @@ export async function selectPages(
     else {
       if (only?.has(meeting.id) ?? true) for (const number of candidatesIn(record, choice)) wanted.add(number);
       if (isConfidential(record)) for (const { number } of record.extraction.pages) closed.add(number);
+      for (const number of record.extraction.coverage.poorPages ?? []) poor.add(number);
+      for (const { page } of markedPlaces(record).flatMap(({ evidence = [] }) => evidence)) marked.add(page);
     }
   }
   if (file.record ? wanted.size === 0 : !(await failedInOcr(store, file))) return [];
@@ -57,10 +62,16 @@ export async function selectPages(
   const entries = new Map(entriesOf(inputs.findLast(isTranscription)).map((entry) => [entry.page, entry]));
   const selected: SelectedPage[] = [];
   for (const page of await readJudgedPages(store, file)) {
-    if (!scans.has(page.layerFinding) || (file.record && !wanted.has(page.number))) continue;
+    const isScan = scans.has(page.layerFinding) || poor.has(page.number);
+    if (!isScan || (file.record && !wanted.has(page.number))) continue;
     const entry = entries.get(page.number);
     if (entry && (entry.machine || !isEmpty(await readTranscribedPage(store, file.id, entry)))) continue;
-    selected.push({ page, over: entry?.content ?? null, isConfidential: isRestricted || closed.has(page.number) });
+    selected.push({
+      page,
+      over: entry?.content ?? null,
+      isConfidential: isRestricted || closed.has(page.number),
+      hasMarker: marked.has(page.number),
+    });
   }
   return selected;
 }
@@ -78,6 +89,7 @@ function candidatesIn(
     .filter(({ number, transcription, ocrConfidence }, index) => {
       if (transcription) return false;
       if (coverage.handwrittenPages?.includes(number)) return true;
+      if (coverage.poorPages?.includes(number)) return review?.status !== 'reviewed';
       const problems = issues.filter(
         ({ path, severity, dismissed }) => path === `/extraction/pages/${index}` && (severity !== 'info' || dismissed),
       );
@@ -93,9 +105,8 @@ function candidatesIn(
 function isConfidential(record: MinutesRecord): boolean {
   const { closures = [], review, issues, items } = record;
   return (
-    [closures, review?.masks, review?.maskedQuotes, review?.lostMasks, review?.closedText].some(
-      (list) => list?.length,
-    ) ||
+    hasOwnMasks(record) ||
+    [closures, review?.lostMasks, review?.closedText].some((list) => list?.length) ||
     withheldItems(record, closures).size > 0 ||
     [record, ...items].some(({ attachments }) => attachments.some((each) => each.public === false && each.appended)) ||
     issues.some(({ code }) => code === 'PERSONAL_NUMBER')

@@ -50,7 +50,7 @@ type Outcome =
   | { readonly kind: 'transcribed'; readonly page: NewPage }
   | { readonly kind: 'refused'; readonly message: string }
   | { readonly kind: 'waiting'; readonly failed?: FailedReply }
-  | { readonly kind: 'withheld' | 'skipped' };
+  | { readonly kind: 'withheld' | 'skipped'; readonly hasMarker?: boolean };
 
 interface OpenFile extends TranscriberOptions {
   readonly id: string;
@@ -80,7 +80,9 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
       const candidates = await selectPages(store, file, options.pages, options.meetings);
       const selected = candidates.filter(({ page }) => options.numbers?.includes(page.number) ?? true);
       if (selected.length === 0) return resultOf(id, []);
-      const pages = selected.flatMap((one) => (one.isConfidential && !settings.sendConfidential ? [] : one.page));
+      const pages = selected.flatMap((one) =>
+        one.hasMarker || (one.isConfidential && !settings.sendConfidential) ? [] : one.page,
+      );
       opened ??= openPdfWriter(store, { signal });
       const writer = await opened;
       const outcomes = await writer.withOriginal(id, (path) =>
@@ -91,7 +93,9 @@ export function openTranscriber(options: TranscriberOptions): Transcriber {
         outcome.kind === 'transcribed' ? { ...outcome.page, over: earlier.get(outcome.page.entry.page) ?? null } : [],
       );
       if (await supplyTranscription(store, id, accepted)) await rebuilder?.rebuild(id);
-      const withheld = selected.slice(pages.length).map((): Outcome => ({ kind: 'withheld' }));
+      const withheld = selected
+        .filter(({ page }) => !pages.includes(page))
+        .map(({ hasMarker }): Outcome => ({ kind: 'withheld', hasMarker }));
       const name = await nameInResult(store, file);
       return { ...resultOf(id, [...outcomes, ...withheld]), ...(name && { name }) };
     },
@@ -189,6 +193,9 @@ function resultOf(id: string, outcomes: readonly Outcome[]): Transcribed {
     ...outcomes.flatMap((outcome) => (outcome.kind === 'refused' ? outcome.message : [])).slice(0, maxMessages),
     ...(pages.refused > maxMessages ? [`In all, ${pages.refused} pages were refused.`] : []),
     ...(pages.withheld > 0 ? ['Images of restricted, closed or masked minutes need --send-confidential.'] : []),
+    ...(outcomes.some((one) => one.kind === 'withheld' && one.hasMarker)
+      ? ['A page with words under a marker is not sent until they are decided. See `minutebook masks markers`.']
+      : []),
   ].join(' ');
   const statuses = [
     [pages.waiting, 'waiting'],

@@ -140,10 +140,15 @@ function alignedNear(layout: Layout, quote: string, words: readonly Span[]): Spa
 export function wordsAt(layout: Layout, { page, box: [x, y, width, height] }: Place): PlacedSpan[] {
   const dx = ({ box }: Place): number => Math.abs(box[0] + box[2] / 2 - x - width / 2);
   const dy = ({ box }: Place): number => Math.abs(box[1] + box[3] / 2 - y - height / 2);
-  return (wordsOf(layout).byPage.get(page) ?? [])
+  return wordsOnPage(layout, page)
     .filter((word) => dx(word) <= Math.max(width, word.box[2]) / 2 + maxShift)
     .filter((word) => dy(word) <= Math.max(height, word.box[3]) / 2 + maxShift)
     .sort((a, b) => dx(a) + dy(a) - dx(b) - dy(b));
+}
+
+/** The words of a PDF page in reading order, with their boxes as the page is displayed. */
+export function wordsOnPage(layout: Layout, page: number): readonly PlacedSpan[] {
+  return wordsOf(layout).byPage.get(page) ?? [];
 }
 
 interface Words {

@@ -6,12 +6,15 @@ import type { MinutesFacts } from '../assemble/facts.ts';
 import type { Layout } from '../layout/model.ts';
 import { nonSpaceCount } from '../text/characters.ts';
 import type { Span } from '../text/span.ts';
+import { isPoor } from './scan-checks.ts';
 
 /** Counts pages by source and body characters (white space aside) by whether they belong to a fact. */
 export function coverageOf(facts: MinutesFacts): Coverage {
   const { layout } = facts.segmented;
   const bySource = (source: string) => layout.pdfPages.filter((page) => page.textSource === source).length;
   const handwrittenPages = layout.pdfPages.filter((page) => page.handwritten).map((page) => page.number);
+  const poorPages = layout.pdfPages.filter(isPoor).map((page) => page.number);
+  const secondEnginePages = layout.pdfPages.filter((page) => page.secondEngine).map((page) => page.number);
   return {
     pages: layout.pdfPages.length,
     textPages: bySource('text-layer'),
@@ -20,6 +23,8 @@ export function coverageOf(facts: MinutesFacts): Coverage {
     blankPages: layout.pdfPages.filter((page) => page.textSource === 'none' && page.failed === null).length,
     failedPages: layout.pdfPages.filter((page) => page.failed !== null).map((page) => page.number),
     ...(handwrittenPages.length > 0 && { handwrittenPages }),
+    ...(poorPages.length > 0 && { poorPages }),
+    ...(secondEnginePages.length > 0 && { secondEnginePages }),
     characters: inkIn(layout, [{ start: 0, end: layout.bodyEnd }]),
     charactersAssigned: inkIn(layout, merged(assignedSpans(facts), layout.bodyEnd)),
   };

@@ -7,10 +7,10 @@ import type { Span } from '../text/span.ts';
 
 /**
  * Errors and lost corrections mean that the record is incomplete, whatever a reviewer thinks of them. An
- * unchecked page is released instead.
+ * unchecked page is released instead, and words under a marker are masked or released.
  */
 export function isDismissible({ severity, path }: Issue): boolean {
-  return severity !== 'error' && path !== '/review' && !path.endsWith('/unchecked');
+  return severity !== 'error' && path !== '/review' && !/\/(?:unchecked|marker)$/u.test(path);
 }
 
 /** What identifies an issue in a later extraction: its text or that of its fact, or else a path that does not shift. */

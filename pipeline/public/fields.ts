@@ -36,7 +36,8 @@ const table: Readonly<Record<string, Partial<Record<Policy, string>>>> = {
     omitted: 'signals profile model',
   },
   coverage: {
-    copied: 'pages textPages ocrPages mixedPages blankPages failedPages handwrittenPages characters charactersAssigned',
+    copied:
+      'pages textPages ocrPages mixedPages blankPages failedPages handwrittenPages poorPages secondEnginePages characters charactersAssigned',
   },
   pages: {
     copied: 'number width height rotation textSource textTrust ocrConfidence unchecked',

@@ -16,6 +16,7 @@ import { counted, oneLine, print, printJson } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';
 import { decide, doubtsHint, listDoubts } from './doubts.ts';
 import { reportInheritance } from './inheritance.ts';
+import { listMarkers } from './markers.ts';
 
 export function addMasks(program: Command): void {
   const command = program
@@ -52,12 +53,16 @@ export function addMasks(program: Command): void {
     .description('list the doubtful matches in one document, or in all')
     .action((id: string | undefined) => listDoubts(id, command));
   command
+    .command('markers [id]')
+    .description('list the words that were read through a marker, which may be highlighter or redaction')
+    .action((id: string | undefined) => listMarkers(id, command));
+  command
     .command('accept <id> <place...>')
-    .description('mask doubtful matches')
+    .description('mask doubtful matches, or words under a marker')
     .action((id: string, places: string[]) => decide('mask', id, places, command));
   command
     .command('reject <id> <place...>')
-    .description('leave doubtful matches public, because they mean someone else')
+    .description('leave doubtful matches public, because they mean someone else, or release words under a marker')
     .action((id: string, places: string[]) => decide('dismiss-mask', id, places, command));
   addExamples(command, [
     ['masks add "Alma Quill"', 'hides the name in every document'],

@@ -24,6 +24,7 @@ export function reportText(report: Report, skipped: readonly Skipped[], seconds:
     row('read', report.read, pc.green, `${counted(report.pages, 'page')} in ${spanOf(seconds)}`),
     row('partly read', report.partlyRead, pc.yellow, 'some pages have no text or failed'),
     handwrittenText(report),
+    poorPagesText(report),
     row('split', report.volumes?.files ?? 0, pc.green, `into ${counted(report.volumes?.meetings ?? 0, 'meeting')}`),
     row('failed', report.failed, pc.red, ''),
     row('known', report.known, pc.dim, 'already in the store'),
@@ -62,6 +63,31 @@ export function unmatchedNotice(documents: number): string {
 export function handwrittenText({ handwrittenPages: pages = 0 }: Quality): string {
   const remark = `${pages === 1 ? 'page' : 'pages'} that OCR cannot read; use --model NAME --transcribe unreadable, or import a transcription (ALTO, PAGE XML or hOCR)`;
   return row('handwritten', pages, pc.yellow, remark);
+}
+
+/** A row for each next step. */
+export function poorPagesText({
+  poorPages = 0,
+  stillPoorPages = 0,
+}: Pick<Quality, 'poorPages' | 'stillPoorPages'>): string {
+  const pages = (count: number): string => (count === 1 ? 'page' : 'pages');
+  const fresh = poorPages - stillPoorPages;
+  return [
+    row(
+      'poorly read',
+      fresh,
+      pc.yellow,
+      `${pages(fresh)} with poor text; \`minutebook reread\` tries the second OCR engine`,
+    ),
+    row(
+      'still poor',
+      stillPoorPages,
+      pc.yellow,
+      `${pages(stillPoorPages)} after the second OCR engine; use \`minutebook assist --model NAME --transcribe unreadable\``,
+    ),
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
 }
 
 export function gradesText({ grades }: Quality): string {

@@ -1,22 +1,40 @@
-// Writes a reviewer's masks, released pages and clearance into the finished record.
+// Writes the masks, released pages and clearance into the finished record.
 
 import type { Issue } from '../../../schemas/codes.ts';
 import type { MinutesRecord, Review } from '../../../schemas/record.ts';
-import { byStart } from '../../annotations/spans.ts';
+import { byStart, overlap } from '../../annotations/spans.ts';
 import type { MinutesFacts, Publication } from '../../assemble/facts.ts';
 import { issueOf } from '../../assemble/issues.ts';
 import { evidenceOf } from '../../layout/evidence.ts';
 import { comparePositions } from '../../meetings/position.ts';
 import { uncheckedPages } from '../closures/unchecked.ts';
+import { markerIssues, markerMasks } from '../masks/marked-words.ts';
 import { clearancesInForce, staysUnpublished } from './clearance.ts';
 import { newlyPublic } from './seen-words.ts';
 
 const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
 
+const unedited: Publication = {
+  masks: [],
+  quotes: [],
+  doubts: [],
+  lost: [],
+  dismissed: [],
+  clearances: [],
+  plainReviews: [],
+  released: [],
+  range: null,
+};
+
 /** `record` is finished, with its closures and its review status. */
 export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
-  if (!facts.publication) return record;
-  const { masks, quotes, doubts, lost, dismissed, released } = facts.publication;
+  const { publication = unedited, segmented } = facts;
+  const { quotes, doubts, lost, dismissed, released } = publication;
+  // A doubtful match is hidden only for now, so it decides nothing.
+  const certain = publication.masks.filter((mask) => !doubts.some((doubt) => overlap(mask, doubt) > 0));
+  const marked = markerMasks(segmented.layout, [...certain, ...dismissed]);
+  if (!facts.publication && marked.length === 0) return record;
+  const masks = [...publication.masks, ...marked];
   const before = record.review ?? unreviewed;
   const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
   const { pages } = record.extraction;
@@ -48,12 +66,12 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
   const own = record.issues.map(
     (issue): Issue => (paths.includes(issue.path) ? { ...issue, severity: 'info', dismissed: true } : issue),
   );
-  const clearance = clearanceOf({ ...record, review }, facts, facts.publication);
-  const isUncleared = !clearance.clearance && facts.publication.plainReviews.length > 0;
+  const clearance = clearanceOf({ ...record, review }, facts, publication);
+  const isUncleared = !clearance.clearance && publication.plainReviews.length > 0;
   return {
     ...record,
     review: { ...review, ...clearance, ...(isUncleared && { uncleared: true }) },
-    issues: [...own, ...issues],
+    issues: [...own, ...issues, ...markerIssues(segmented.layout, marked)],
   };
 }
 

@@ -51,12 +51,21 @@ export function withLineText(page: PageModel, line: readonly Word[], text: strin
     const old = line.slice(from, to);
     const [first] = old;
     if (!first || before.slice(from, to).join(' ') === texts.join(' ')) return old;
+    const marked = old.some(({ underMarker }) => underMarker) && ({ underMarker: true } as const);
     return spread(page, old, texts).map(({ text: written, box }): Word => {
       const struck = /^⟦([^⟦⟧]{1,1000})⟧$/u.exec(written)?.[1];
       const own = styles[first.style];
       const style =
         own && !own.struck !== !struck ? styles.push({ ...own, struck: struck ? true : undefined }) - 1 : first.style;
-      return { ...first, text: struck ?? written, box, style, corrected, ...(texts.length > 1 && { lineBox }) };
+      return {
+        ...first,
+        ...marked,
+        text: struck ?? written,
+        box,
+        style,
+        corrected,
+        ...(texts.length > 1 && { lineBox }),
+      };
     });
   });
   // The reviewer has read the whole line.

@@ -9,6 +9,7 @@ import { optionsOfVersion } from '../../edits/stored-options.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../meeting-pages.ts';
 import type { Bounds } from '../../pdf/matrix.ts';
+import { hasOwnMasks } from '../markers.ts';
 import { bookmarksOf, subjectOf, titleOf } from '../pdf-writer/bookmarks.ts';
 import { addPageImage } from '../pdf-writer/image-object.ts';
 import { encodedImage } from '../pdf-writer/messages.ts';
@@ -107,7 +108,7 @@ export async function readPublicMeeting(
       first: areas.find(({ before }) => before.length > 0)?.number ?? null,
       last: areas.find(({ after }) => after.length > 0)?.number ?? null,
     },
-    hasMasks: record.review?.masks !== undefined,
+    hasMasks: hasOwnMasks(record),
     isInVolume: range !== null,
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
     unchecked: uncheckedPages(record),

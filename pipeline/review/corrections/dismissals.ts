@@ -14,6 +14,8 @@ export function issueDismissal({ record, layout }: LaidOutRecord, pointer: strin
     );
   if (issue.path.endsWith('/unchecked'))
     throw new MinutebookError('bad_args', 'An unchecked page cannot be dismissed. Check it, and release it.');
+  if (issue.path.endsWith('/marker'))
+    throw new MinutebookError('bad_args', 'This warning ends when you mask or release the words under the marker.');
   if (!isDismissible(issue))
     throw new MinutebookError('bad_args', `${issue.code} cannot be dismissed. It ends when its cause is corrected.`);
   const { spans, path } = placeOf(issue, record);

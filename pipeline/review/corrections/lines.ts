@@ -146,7 +146,8 @@ export function keptMasks(
   now: KeyedWord[],
   originsOf: (index: number) => (KeyedWord | undefined)[],
 ): LineChange['masks'] {
-  const touching = record.review?.masks?.filter((mask) => old.some((word) => overlap(mask, word) > 0)) ?? [];
+  const touching =
+    record.review?.masks?.filter((mask) => !mask.underMarker && old.some((word) => overlap(mask, word) > 0)) ?? [];
   return Array.from(
     Map.groupBy(touching, ({ correction = 0 }) => correction),
     ([number, masks]) => {

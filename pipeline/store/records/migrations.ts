@@ -18,13 +18,14 @@ export interface Migration {
 /** Oldest first. Every change of a `schemaVersion` appends a step here, and no step is ever removed. */
 export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = {
   minutes: [
-    // 1.1.0 to 1.6.0 only add optional fields and issue codes.
+    // 1.1.0 to 1.7.0 only add optional fields and issue codes.
     { from: '1.0.0', to: '1.1.0', migrate: (old) => old },
     { from: '1.1.0', to: '1.2.0', migrate: (old) => old },
     { from: '1.2.0', to: '1.3.0', migrate: (old) => old },
     { from: '1.3.0', to: '1.4.0', migrate: (old) => old },
     { from: '1.4.0', to: '1.5.0', migrate: (old) => old },
     { from: '1.5.0', to: '1.6.0', migrate: (old) => old },
+    { from: '1.6.0', to: '1.7.0', migrate: (old) => old },
   ],
   failure: [],
 };

@@ -32,20 +32,33 @@ export interface Quality {
   readonly pages: number;
   /** Pages of handwriting without a transcription; omitted if there are none. */
   readonly handwrittenPages?: number;
+  /** Poorly read pages of scans; omitted if there are none. */
+  readonly poorPages?: number;
+  /** Those of them that the second OCR engine has read already; omitted if there are none. */
+  readonly stillPoorPages?: number;
   readonly grades: Readonly<Record<Grade, number>>;
   /** Worst first; those that are read whole, with a good grade and without errors never stand here. */
   readonly lookFirst: readonly NamedSummary[];
 }
 
-/** Counts and the worst-first list of documents that have a record. */
-export function qualityOf(documents: readonly NamedSummary[]): Quality {
+/** Counts and the worst-first list of documents that have a record. `fileIds` has the files of a volume's meetings. */
+export function qualityOf(documents: readonly NamedSummary[], fileIds?: ReadonlyMap<string, string>): Quality {
   const having = (grade: Grade) => documents.filter(({ summary }) => summary.grade === grade).length;
   const handwrittenPages = documents.reduce((sum, { summary }) => sum + (summary.handwrittenPages?.length ?? 0), 0);
+  // Two meetings can share a page.
+  const [poorPages = 0, stillPoorPages = 0] = (['poorPages', 'stillPoorPages'] as const).map(
+    (list) =>
+      new Set(
+        documents.flatMap(({ id, summary }) => summary[list]?.map((page) => `${fileIds?.get(id) ?? id} ${page}`) ?? []),
+      ).size,
+  );
   return {
     read: documents.filter(({ summary }) => summary.status === 'read').length,
     partlyRead: documents.filter(({ summary }) => summary.status === 'partly-read').length,
     pages: documents.reduce((pages, { summary }) => pages + summary.pages, 0),
     ...(handwrittenPages > 0 && { handwrittenPages }),
+    ...(poorPages > 0 && { poorPages }),
+    ...(stillPoorPages > 0 && { stillPoorPages }),
     grades: { poor: having('poor'), fair: having('fair'), good: having('good'), excellent: having('excellent') },
     lookFirst: documents.filter(deservesALook).sort(worstFirst).slice(0, mostNamed),
   };

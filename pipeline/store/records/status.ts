@@ -42,10 +42,12 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
   const counts = { documents: 0, bytes: 0, unfinished: 0, outdated: 0, pending: 0, failedWithRecord: 0 };
   const versions = new Map<string, number>();
   const summaries: NamedSummary[] = [];
+  const fileIds = new Map<string, string>();
   const failures: (Pick<Failure, 'code' | 'message'> & { name: string })[] = [];
   for await (const { id, fileId, originalSize, record, failure, pending } of listDocuments(store)) {
     counts.documents += 1;
     if (id === fileId) counts.bytes += originalSize ?? 0;
+    else fileIds.set(id, fileId);
     if (record === null) {
       const found = await readFailure(store, failure);
       if (found === null) counts.unfinished += 1;
@@ -65,7 +67,7 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
   return {
     version: starts.findLast(({ version }) => !isOutdated(version, ours))?.version ?? ours,
     versions: Object.fromEntries(versions),
-    ...qualityOf(summaries),
+    ...qualityOf(summaries, fileIds),
     ...counts,
     failed: failures.length,
     failures: failureGroups(failures),

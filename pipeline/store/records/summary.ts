@@ -10,6 +10,10 @@ export const summary = z.strictObject({
   pages: z.int().nonnegative(),
   /** Numbers of the pages of handwriting without a transcription, if there are any. */
   handwrittenPages: z.array(z.int().positive()).optional(),
+  /** Numbers of the poorly read pages of a scan, if there are any. */
+  poorPages: z.array(z.int().positive()).optional(),
+  /** Those of them that the second OCR engine has read already. */
+  stillPoorPages: z.array(z.int().positive()).optional(),
   items: z.int().nonnegative(),
   /** Issues with severity `error`, and with `warning`. */
   errors: z.int().nonnegative(),
@@ -47,7 +51,10 @@ export function summarise(record: MinutesRecord): Summary {
     status: partly ? 'partly-read' : 'read',
     grade: record.extraction.grade,
     pages: coverage.pages,
-    ...handwritten(coverage.handwrittenPages),
+    ...pageLists({
+      ...coverage,
+      stillPoorPages: coverage.poorPages?.filter((page) => coverage.secondEnginePages?.includes(page)),
+    }),
     items: record.items.length,
     errors: errors.length,
     warnings: warnings.length,
@@ -57,9 +64,17 @@ export function summarise(record: MinutesRecord): Summary {
   };
 }
 
-/** Two meetings can share a page. */
-function handwritten(pages: readonly number[] = [], more: readonly number[] = []): Pick<Summary, 'handwrittenPages'> {
-  return pages.length + more.length > 0 ? { handwrittenPages: [...new Set([...pages, ...more])] } : {};
+const listNames = ['handwrittenPages', 'poorPages', 'stillPoorPages'] as const;
+type PageLists = Pick<Summary, (typeof listNames)[number]>;
+
+/** Joins the lists and omits empty ones. Two meetings can share a page. */
+function pageLists(...parts: readonly PageLists[]): PageLists {
+  const lists: PageLists = {};
+  for (const name of listNames) {
+    const pages = new Set(parts.flatMap((part) => part[name] ?? []));
+    if (pages.size > 0) lists[name] = [...pages];
+  }
+  return lists;
 }
 
 /** For the records of one file: their totals and their lowest grade. `later` summarises those that follow them. */
@@ -69,7 +84,7 @@ export function summariseFile(records: readonly MinutesRecord[], later: readonly
     status: one.status === 'read' ? all.status : one.status,
     grade: grade.options.indexOf(one.grade) > grade.options.indexOf(all.grade) ? one.grade : all.grade,
     pages: records[0]?.file.pageCount ?? 0,
-    ...handwritten(all.handwrittenPages, one.handwrittenPages),
+    ...pageLists(all, one),
     items: all.items + one.items,
     errors: all.errors + one.errors,
     warnings: all.warnings + one.warnings,

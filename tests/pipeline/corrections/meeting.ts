@@ -5,6 +5,7 @@ import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
 import { correctionVersion, type Edit } from '../../../schemas/edits/correction.ts';
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import type { Profile } from '../../../schemas/learning/profile.ts';
+import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import { documentOf } from '../../extractors/typeset.ts';
 
@@ -30,19 +31,39 @@ const lines = [
 interface Conditions {
   readonly profile?: Partial<Profile>;
   readonly misread?: (line: string) => string;
+  /** Changes each page, for example into that of a scan. */
+  readonly scan?: (page: PageModel) => PageModel;
 }
+
+/** A page as OCR reads it from a scan, with changes to the words that have these texts. */
+export const readAs =
+  (changes: Record<string, Partial<Word> | null> = {}, own: Partial<PageModel> = {}) =>
+  (page: PageModel): PageModel => ({
+    ...page,
+    textSource: 'ocr',
+    layerFinding: 'no-text',
+    ocrConfidence: 0.95,
+    ...own,
+    words: page.words.flatMap((word) =>
+      changes[word.text] === null ? [] : { ...word, confidence: 0.95, ...changes[word.text] },
+    ),
+  });
 
 export const openMeeting = (initial: Conditions = {}) => openLines(lines, initial);
 
 export async function openLines(printed: readonly string[], initial: Conditions = {}) {
-  const pagesOf = (misread = (line: string) => line) => documentOf(printed.flatMap((line) => [misread(line), '']));
+  const pagesOf = ({ misread = (line) => line, scan = (page) => page }: Conditions) => {
+    const { info, pages } = documentOf(printed.flatMap((line) => [misread(line), '']));
+    return { info, pages: pages.map(scan) };
+  };
   const inputs: DocumentInput[] = [];
-  const extract = async ({ profile, misread }: Conditions = initial) => {
+  const extract = async (conditions: Conditions = initial) => {
+    const { profile } = conditions;
     const offer = profile && { profiles: [{ formatVersion: '1.0.0' as const, name: 'test', ...profile }] };
-    return minutesRecord.parse((await extractPages(pagesOf(misread), undefined, undefined, offer, inputs)).record);
+    return minutesRecord.parse((await extractPages(pagesOf(conditions), undefined, undefined, offer, inputs)).record);
   };
   const original = await extract();
-  const layout = layOut(pagesOf(initial.misread));
+  const layout = layOut(pagesOf(initial));
   let record = original;
   const correct = async (...edits: Edit[]) => {
     const changes = anchorEdits({ record, layout }, edits, null);
@@ -51,5 +72,6 @@ export async function openLines(printed: readonly string[], initial: Conditions 
     record = await extract();
     return record;
   };
-  return { original, layout, inputs, extract, correct };
+  const textOf = (conditions: Conditions) => layOut(pagesOf(conditions)).text;
+  return { original, layout, inputs, extract, correct, textOf };
 }

@@ -22,7 +22,14 @@ import { settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { batchText } from '../../views/batch-view.ts';
 import { showPulse } from '../../views/pulse-view.ts';
-import { failuresText, gradesText, handwrittenText, lookFirstText, row } from '../../views/report-view.ts';
+import {
+  failuresText,
+  gradesText,
+  handwrittenText,
+  lookFirstText,
+  poorPagesText,
+  row,
+} from '../../views/report-view.ts';
 
 export function addStatus(program: Command): void {
   const command = program
@@ -90,6 +97,7 @@ function statusText(place: string, status: StoreStatus, modelJobs: JobCounts): s
     row('read', status.read, pc.green, counted(status.pages, 'page')),
     row('partly read', status.partlyRead, pc.yellow, 'some pages have no text or failed'),
     handwrittenText(status),
+    poorPagesText(status),
     row('failed', status.failed, pc.red, 'minutebook failures'),
     row('unfinished', status.unfinished, pc.yellow, 'minutebook retry'),
     row('outdated', outdated, pc.yellow, 'read by an older version; minutebook reextract shows what would change'),

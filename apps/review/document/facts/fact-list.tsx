@@ -95,7 +95,7 @@ export function FactList(): ReactNode {
           if (!fact) return null;
           const isQuoted = isPassage(fact) || fact.kind === 'vote' || fact.group === 'issues' || fact.group === 'notes';
           // Without the rows around it, an issue must say what it is about.
-          const passage = isQuoted || (fact.issue && tab === 'check') ? passageOf(fact) : null;
+          const passage = isQuoted || fact.doubtfulMatch || (fact.issue && tab === 'check') ? passageOf(fact) : null;
           const list = (tab === 'check' && doubts.get(fact)) || [];
           const reason = withheld.get(fact.item?.id ?? '');
           return (

@@ -39,7 +39,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
         {fact.names ?? quote}
       </span>
     );
-  if (kind === 'mask') return <MaskRow fact={fact} />;
+  if (kind === 'mask') return <MaskRow fact={fact} quote={quote} />;
   const source = sourceOf(fact);
   const isClosed = kind === 'heading' ? reason !== undefined : fact.isClosed;
   return (
@@ -83,7 +83,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
   );
 });
 
-function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowProps, 'fact'>): ReactNode {
+function MaskRow({ fact: { text, mask, contact, doubtfulMatch }, quote }: Omit<FactRowProps, 'reason'>): ReactNode {
   const t = useMessages(publishingMessages);
   const { kinds, suggested } = useMessages(factMessages);
   const doubts = useMessages(doubtMessages);
@@ -101,7 +101,7 @@ function MaskRow({ fact: { text, mask, contact, doubtfulMatch } }: Pick<FactRowP
     <>
       <span className="fact-label">{kinds.mask}</span>
       <span className="fact-text">
-        {text} <small className="muted">{cause ?? extent}</small>
+        {text || quote} <small className="muted">{cause ?? extent}</small>
       </span>
       {contact && <Badge tone="info">{suggested}</Badge>}
       {doubtfulMatch && <Badge tone="warning">{doubtfulMatch.hidden ? doubts.hidden : doubts.shown}</Badge>}

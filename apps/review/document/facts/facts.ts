@@ -42,8 +42,8 @@ interface Entry {
   readonly mask?: { number: number; places: number; everywhere: boolean; isLost: boolean; isArchive: boolean };
   /** A suggested mask. */
   readonly contact?: MaskSuggestion | PersonToProtect;
-  /** A place that a mask may apply to. */
-  readonly doubtfulMatch?: DoubtfulMatch;
+  /** A place that a mask may apply to. Without a `quote`, it is under a marker. */
+  readonly doubtfulMatch?: Pick<DoubtfulMatch, 'start' | 'end' | 'hidden'> & { readonly quote?: string };
   /** An empty meeting field that nearly all minutes state. */
   readonly isMissing?: boolean;
   /** The office or title of an attendee, as printed. */

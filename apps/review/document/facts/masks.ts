@@ -1,4 +1,6 @@
-// Adds the masks of a document, the suggested ones and the doubtful matches to its list of facts.
+// Adds the masks of a document, the suggested ones, the doubtful matches and the words under a marker to its list of facts.
+
+import { markedPlaces } from '../../../../pipeline/public/markers.ts';
 import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
 import type { MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
 import { type Fact, startOf } from './facts.ts';
@@ -47,7 +49,17 @@ export function withMasks(
       doubtfulMatch: match,
     }),
   );
-  const rows = [...saved, ...suggested, ...doubtful].sort((a, b) => startOf(a) - startOf(b));
-  const notes = facts.findIndex(({ group }) => group === 'notes');
-  return facts.toSpliced(notes < 0 ? facts.length : notes, 0, ...rows);
+  const marked = markedPlaces(record).map(
+    ({ start, end, evidence = [] }): Fact => ({
+      ...row(`marker-${start}`),
+      text: '',
+      evidence,
+      doubtfulMatch: { start, end, hidden: true },
+    }),
+  );
+  const rows = [...saved, ...suggested, ...doubtful, ...marked].sort((a, b) => startOf(a) - startOf(b));
+  // Those rows replace the warning about a marker.
+  const others = facts.filter(({ issue }) => !issue?.path.endsWith('/marker'));
+  const notes = others.findIndex(({ group }) => group === 'notes');
+  return others.toSpliced(notes < 0 ? others.length : notes, 0, ...rows);
 }

@@ -127,7 +127,8 @@ function marksOn(page: number, facts: readonly Fact[], lines: WordLines): Mark[]
     const boxes = fact.evidence
       .filter((entry) => entry.page === page)
       .flatMap((entry) => {
-        const found = lineBoxes(lines, entry);
+        // Unread ink has only the offsets of a word beside it.
+        const found = entry.rule === 'unread-ink' ? [] : lineBoxes(lines, entry);
         return found.length > 0 ? found : [entry.box];
       });
     return boxes.length > 0 ? [{ fact, boxes: [...new Map(boxes.map((box) => [String(box), box])).values()] }] : [];

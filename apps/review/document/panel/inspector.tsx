@@ -101,7 +101,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const t = useMessages(factMessages);
   const { onPage, wholePage } = useMessages(messages);
   const { sensitiveHint, suggestionHint } = useMessages(publishingMessages);
-  const { hint } = useMessages(doubtMessages);
+  const { hint, markerHint } = useMessages(doubtMessages);
   const format = useFormat();
   const { describe } = useValueNames();
   const {
@@ -151,7 +151,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
           <p>
             {(fact.contact && ('kind' in fact.contact ? suggestionHint : sensitiveHint)) ||
               (fact.dispute && canReview && disputes.hint) ||
-              (fact.doubtfulMatch && hint) ||
+              (fact.doubtfulMatch && (fact.doubtfulMatch.quote ? hint : markerHint)) ||
               describe(details) ||
               fact.text ||
               (fact.isMissing && t.missingHint)}
