@@ -25,7 +25,10 @@ export const ocrOption = (): Option =>
     .default('auto');
 
 export const ocrEngineOption = (): Option =>
-  new Option('--ocr-engine <name>', 'OCR engine; native runs the installed tesseract program')
+  new Option(
+    '--ocr-engine <name>',
+    'OCR engine; native runs the installed tesseract program, and paddle reads worn pages better after download-ocr-models',
+  )
     .choices(ocrEngines)
     .default('tesseract.js');
 
@@ -36,7 +39,7 @@ const manyScans = 50;
 
 /** For the end of a run that has read so many pages with OCR. Null unless the native engine works and would have helped. */
 export function engineTip(pages: number, engine: OcrEngine | undefined): string | null {
-  if (pages < manyScans || engine === 'native') return null;
+  if (pages < manyScans || (engine ?? 'tesseract.js') !== 'tesseract.js') return null;
   try {
     return `Tesseract is installed (${nativeVersion()}): ${nativeAdvice}.`;
   } catch {

@@ -1,7 +1,8 @@
 // Derives the versions in store keys from the stage versions and the configuration.
 import { createHash } from 'node:crypto';
 import packageFile from '../../package.json' with { type: 'json' };
-import type { Configuration } from './configuration.ts';
+import { paddleVersion } from '../ocr/models/installed.ts';
+import type { Configuration, OcrEngine } from './configuration.ts';
 import { nativeVersion } from './native-ocr-version.ts';
 
 /** Hex digits of a digest in a version: enough that two builds of one project do not collide. */
@@ -17,7 +18,7 @@ export interface StageLabel {
 export interface Build {
   /** Package version and digest of the versions of all stages, such as `0.1.0-1f2e3d4c`. */
   readonly pipelineVersion: string;
-  /** SHA-256 of the configuration as canonical JSON, including the version of a native OCR engine. */
+  /** SHA-256 of the configuration as canonical JSON, including the version of an optional OCR engine. */
   readonly configHash: string;
   /** Names the page models that a reader of this version and configuration makes. */
   readonly readVersion: string;
@@ -35,7 +36,7 @@ export function describeBuild(stages: readonly StageLabel[], { ocrEngine, ...con
   const untilRead = stages.slice(0, stages.findIndex((stage) => stage.name === 'read') + 1);
   const ocrStages = stages.filter((stage) => stage.name === 'recognise');
   const pipelineVersion = `${packageFile.version}-${short(labelsOf(stages))}`;
-  const engine = ocrEngine === 'native' ? { ocrEngine: `native ${nativeVersion()}` } : {};
+  const engine = engineLabel(ocrEngine);
   const configHash = digest(sortedJson({ ...configuration, ...engine }));
   // The other OCR limits only kill a process, and a page that fails that way is never cached.
   const { imageMegapixels, pictureMegapixels, pageImages } = configuration.ocrLimits ?? {};
@@ -46,6 +47,12 @@ export function describeBuild(stages: readonly StageLabel[], { ocrEngine, ...con
     ocrVersion: short(labelsOf(ocrStages) + sortedJson({ imageMegapixels, pictureMegapixels, pageImages, ...engine })),
     version: `${pipelineVersion}-${configHash.slice(0, digestLength)}`,
   };
+}
+
+/** Empty for the default engine, whose version is in the label of its stage. */
+function engineLabel(engine: OcrEngine | undefined): { ocrEngine?: string } {
+  if (engine === 'native') return { ocrEngine: `native ${nativeVersion()}` };
+  return engine === 'paddle' ? { ocrEngine: `paddle ${paddleVersion()}` } : {};
 }
 
 function labelsOf(stages: readonly StageLabel[]): string {

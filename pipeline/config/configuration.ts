@@ -3,7 +3,7 @@ import type { OcrLimits, ReadLimits } from '../limits.ts';
 import type { OcrLanguage } from './ocr-languages.ts';
 import type { WorkerLimits } from './worker-limits.ts';
 
-export const ocrEngines = ['tesseract.js', 'native'] as const;
+export const ocrEngines = ['tesseract.js', 'native', 'paddle'] as const;
 export type OcrEngine = (typeof ocrEngines)[number];
 
 export interface Configuration {
@@ -14,7 +14,7 @@ export interface Configuration {
   readonly ocr: 'auto' | 'never' | 'force';
   /** Languages to recognise pages in, most likely first; left out, each document's own. */
   readonly ocrLanguages?: readonly OcrLanguage[];
-  /** `native` runs the installed `tesseract` program. Defaults to `tesseract.js`. */
+  /** `native` runs the installed `tesseract` program, and `paddle` adds PP-OCRv6 to the default, `tesseract.js`. */
   readonly ocrEngine?: OcrEngine;
   /** Keeps a file with several meetings as one record. */
   readonly split?: false;

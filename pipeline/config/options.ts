@@ -1,4 +1,5 @@
 // Turns the options of the CLI and the library into a configuration.
+import { requirePaddleModels } from '../ocr/models/installed.ts';
 import type { Configuration } from './configuration.ts';
 import { resolveLimits } from './limit-overrides.ts';
 
@@ -11,14 +12,18 @@ export interface ConfigurationOptions {
   readonly limits?: Readonly<Record<string, unknown>> | undefined;
 }
 
-/** Defaults are left out, so that the same choices always give the same configuration hash. */
+/**
+ * Defaults are left out, so that the same choices always give the same configuration hash. Throws `bad_args` if the
+ * chosen OCR engine lacks its models.
+ */
 export function resolveConfiguration(options: ConfigurationOptions): Configuration {
   const { ocr = 'auto', ocrLanguages, ocrEngine, limits = {} } = options;
+  if (ocrEngine === 'paddle') requirePaddleModels();
   return {
     ocr,
     ...resolveLimits(limits),
     ...(ocrLanguages && { ocrLanguages: [...new Set(ocrLanguages)] }),
-    ...(ocrEngine === 'native' && { ocrEngine }),
+    ...(ocrEngine !== undefined && ocrEngine !== 'tesseract.js' && { ocrEngine }),
     ...(options.split === false && { split: false }),
     ...(options.tagger === false && { tagger: false }),
   };

@@ -13,10 +13,13 @@ import { checkRenderer } from './render/renderer-check.ts';
 
 /** All requests of a pool name the same engine. */
 let engine: Engine | undefined;
+let second: Engine | undefined;
 
 async function read(request: OcrChildRequest): Promise<OcrPage> {
   engine ??= request.engine === 'native' ? openNative(request.hasSetpriv) : openTesseractJs();
-  const page = await processPage(request, engine).catch(async (error: unknown) => {
+  // Imported only here, since ONNX Runtime would delay every other process.
+  if (request.paddleModels) second ??= (await import('./engine/paddle/paddle.ts')).openPaddle(request.paddleModels);
+  const page = await processPage(request, engine, second).catch(async (error: unknown) => {
     if (error instanceof PageImageError && error.code === 'malformed') await checkRenderer(request.limits);
     throw error;
   });
@@ -29,3 +32,4 @@ await serveSandboxed({ read }, (error) => {
   throw error;
 });
 await engine?.close();
+await second?.close();

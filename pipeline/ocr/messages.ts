@@ -1,6 +1,7 @@
 // What an OCR process is asked.
 import type { OcrEngine } from '../config/configuration.ts';
 import type { OcrLimits } from '../limits.ts';
+import type { ModelPaths } from './models/installed.ts';
 import type { OcrRequest } from './request.ts';
 
 export interface OcrChildRequest extends OcrRequest {
@@ -8,4 +9,6 @@ export interface OcrChildRequest extends OcrRequest {
   readonly engine: OcrEngine;
   /** Whether `setpriv` works on this machine. */
   readonly hasSetpriv: boolean;
+  /** Set if the paddle engine is to read the page as well. */
+  readonly paddleModels?: ModelPaths;
 }

@@ -10,6 +10,7 @@ import { describeSandbox } from '../processes/sandbox/sandbox.ts';
 import { openSandboxPool } from '../processes/sandbox/sandbox-pool.ts';
 import type { SandboxCall } from '../processes/sandbox/supervisor.ts';
 import type { OcrChildRequest } from './messages.ts';
+import { requirePaddleModels } from './models/installed.ts';
 import { failedPage, type OcrPage, ocrPage, pageErrorCode } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 
@@ -17,7 +18,7 @@ export interface OcrPool {
   /**
    * Runs OCR on one page. A page that fails is a result with its code in `failed`: `limit` or `malformed` at once;
    * `reader_timeout`, `reader_memory` or `reader_crash` after one retry in a new process. When `signal` aborts, the
-   * process is killed and the promise rejects with the reason.
+   * process is killed and the promise rejects with the reason. Rejects with `bad_args` if the engine lacks its models.
    */
   recognise(request: OcrRequest, signal?: AbortSignal): Promise<OcrPage>;
   /** No process is left when it resolves. */
@@ -41,6 +42,7 @@ export interface OcrPoolOptions {
  */
 const permissions: Readonly<Record<OcrEngine, readonly string[]>> = {
   'tesseract.js': ['--allow-addons', '--allow-worker'],
+  paddle: ['--allow-addons', '--allow-worker'],
   native: ['--allow-addons', '--allow-child-process'],
 };
 
@@ -52,6 +54,9 @@ const speedOptions: readonly string[] = [
   '--wasm-lazy-validation',
 ];
 
+/** The time stays below `worker.documentSeconds`, which rises with `ocr.pageSeconds`. */
+const paddleFactors = { seconds: 3, memory: 2 } as const;
+
 /** After so many pages at once, the processes end: the layout of a volume needs their memory. */
 const volumePages = 100;
 
@@ -62,7 +67,7 @@ export async function openOcrPool({
   limits,
   program,
 }: OcrPoolOptions): Promise<OcrPool> {
-  const ocr = { ...ocrLimits, ...limits };
+  const ocr = limitsFor(engine, { ...ocrLimits, ...limits });
   const pool = await openSandboxPool({
     size,
     label: 'OCR process',
@@ -94,7 +99,8 @@ export async function openOcrPool({
     async recognise(request, signal) {
       const queue = request.inspection ? inspections : readings;
       isVolume = queue.size >= volumePages || (isVolume && queue.pending > 0);
-      const input = { ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv };
+      const models = engine === 'paddle' && { paddleModels: requirePaddleModels() };
+      const input = { ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv, ...models };
       try {
         return await queue.add(() => pool.call(() => ocrCall(input, () => isVolume && queue.size === 0), signal));
       } catch (error) {
@@ -104,6 +110,16 @@ export async function openOcrPool({
       }
     },
     close: pool.close,
+  };
+}
+
+/** With `paddle`, two engines read a page, and both stay in memory. */
+function limitsFor(engine: OcrEngine, limits: OcrLimits): OcrLimits {
+  if (engine !== 'paddle') return limits;
+  return {
+    ...limits,
+    pageSeconds: paddleFactors.seconds * limits.pageSeconds,
+    memoryBytes: paddleFactors.memory * limits.memoryBytes,
   };
 }
 

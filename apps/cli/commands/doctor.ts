@@ -11,6 +11,7 @@ import { ocrLanguage } from '../../../pipeline/config/ocr-languages.ts';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.ts';
+import { modelsFolder, requirePaddleModels } from '../../../pipeline/ocr/models/installed.ts';
 import { describeSandbox } from '../../../pipeline/processes/sandbox/sandbox.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
@@ -52,6 +53,7 @@ export function addDoctor(program: Command): void {
         await findingOf('tagger', checkTagger),
         await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
+        await ofPaddle(options.ocrEngine === 'paddle'),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -174,6 +176,21 @@ function ofNativeOcr(required: boolean): Finding {
     if (required) return { subject, verdict: 'bad', says: error.message };
     return { subject, verdict: 'good', says: `not available (optional). ${error.message}` };
   }
+}
+
+/** The paddle engine is optional too. It is tested only when it is asked for, since that takes some seconds. */
+async function ofPaddle(required: boolean): Promise<Finding> {
+  const finding = await findingOf('paddle OCR', async () => {
+    requirePaddleModels();
+    const problem = required ? await testOcr('paddle', installedLanguages()[0] ?? 'eng') : null;
+    if (problem === null)
+      return `the models in ${modelsFolder()} match their checksums${required ? ' and read a test page' : ''}`;
+    throw new MinutebookError('reader_crash', `The paddle engine does not work: ${problem}.`, {
+      advice: 'Check that the machine has 2 GB of free memory, or use the default engine.',
+    });
+  });
+  if (required || finding.verdict === 'good') return finding;
+  return { ...finding, verdict: 'good', says: `not available (optional). ${finding.says}` };
 }
 
 async function checkBucket(address: string): Promise<string> {

@@ -1,0 +1,126 @@
+// Groups the characters of a line into words, and gives each word the box of its ink.
+import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
+import type { GreyImage } from '../../preprocess/grey-image.ts';
+import { type Ink, inkOf } from '../../preprocess/ink.ts';
+import type { HocrLine, HocrWord, PixelBounds } from '../hocr.ts';
+import type { ReadCharacter } from './recognition.ts';
+import { type LineRegion, topOfColumn } from './strip.ts';
+
+/** Columns of the strip without ink; `end` is exclusive. */
+interface Gap {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The model leaves out spaces. Each pair is a gap in letter widths, and the probability from which it is a space. */
+const spaces = [
+  [0, 0.5],
+  [0.5, 0.05],
+  [0.9, 0],
+] as const;
+/** Of the strip's height: ink at its edge that stays this far from the middle belongs to the next line. */
+const neighbourDistance = 0.2;
+/** In letter widths: how far ink may be from the position of a word's first or last character. */
+const reach = 1.3;
+const longestWord = 100;
+
+/** Null if there are no characters. */
+export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, region: LineRegion): HocrLine | null {
+  const ink = ownInk(strip);
+  const pitch = pitchOf(characters, strip.height);
+  const groups: { characters: ReadCharacter[]; start: number; end: number }[] = [];
+  for (const character of characters) {
+    const group = groups.at(-1);
+    const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
+    const isSpace = spaces.some(([width, min]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= min);
+    const end = Math.min(strip.width, Math.ceil(character.x + reach * pitch));
+    if (group && !isSpace) {
+      group.characters.push(character);
+      group.end = end;
+      continue;
+    }
+    if (group) group.end = Math.min(group.end, gap.start);
+    const start = Math.max(group ? gap.end : 0, Math.floor(character.x - reach * pitch));
+    groups.push({ characters: [character], start, end });
+  }
+  const words = groups.map(
+    ({ characters: own, start, end }): HocrWord => ({
+      text: own
+        .map(({ text }) => text)
+        .join('')
+        .slice(0, longestWord),
+      bounds: onPage(inkBounds(ink, start, Math.max(start + 1, end)), region),
+      confidence: Math.round(100 * Math.min(...own.map(({ probability }) => probability))) / 100,
+    }),
+  );
+  if (words.length === 0) return null;
+  const edge = (side: 0 | 1 | 2 | 3): number[] => words.map(({ bounds }) => bounds[side]);
+  const bounds = [Math.min(...edge(0)), Math.min(...edge(1)), Math.max(...edge(2)), Math.max(...edge(3))] as const;
+  const row = baselineRow(ink);
+  const baselineAt = (x: number): number => topOfColumn(region, x - region.left) + row;
+  return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
+}
+
+/** The ink of the line, without what reaches in from the lines above and below. */
+function ownInk(strip: GreyImage): Ink {
+  const ink = inkOf(strip);
+  const isForeign = ({ top, bottom }: Blob): boolean =>
+    (top === 0 && bottom < (0.5 - neighbourDistance) * ink.height) ||
+    (bottom === ink.height && top > (0.5 + neighbourDistance) * ink.height);
+  for (const { left, top, right, bottom } of blobsOf(ink).filter(isForeign))
+    for (let y = top; y < bottom; y += 1) ink.pixels.fill(0, y * ink.width + left, y * ink.width + right);
+  return ink;
+}
+
+/** The usual distance from one character to the next. */
+function pitchOf(characters: readonly ReadCharacter[], height: number): number {
+  const steps = characters
+    .flatMap(({ x, spaceBefore }, at) => (at > 0 && spaceBefore < 0.5 ? [x - (characters[at - 1]?.x ?? x)] : []))
+    .sort((one, other) => one - other);
+  const usual = steps.slice(0, Math.ceil(0.9 * steps.length));
+  return usual.length < 3 ? height / 2 : usual.reduce((sum, step) => sum + step, 0) / usual.length;
+}
+
+/** Of the gaps that lie partly between two columns. If the letters touch, an empty one halfway between them. */
+function widestGap(ink: Ink, from: number, to: number): Gap {
+  const halfway = Math.round((from + to) / 2);
+  let widest = { start: halfway, end: halfway };
+  for (let x = Math.round(from), start = x; x < Math.round(to); x += 1) {
+    if (hasInkInColumn(ink, x)) start = x + 1;
+    else if (x + 1 - start > widest.end - widest.start) widest = { start, end: x + 1 };
+  }
+  return widest;
+}
+
+/** Only the upper part counts, because an underline goes on between words. */
+function hasInkInColumn({ width, height, pixels }: Ink, x: number): boolean {
+  for (let y = 0; y < height; y += 1) if (pixels[y * width + x] === 1) return true;
+  return false;
+}
+
+/** Around the ink of some columns. Without ink, all of them. */
+function inkBounds({ width, height, pixels }: Ink, start: number, end: number): PixelBounds {
+  let [left, top, right, bottom] = [end, height, start, 0];
+  for (let y = 0; y < height; y += 1) {
+    const row = pixels.subarray(y * width + start, y * width + end);
+    if (!row.includes(1)) continue;
+    [left, right] = [Math.min(left, start + row.indexOf(1)), Math.max(right, start + row.lastIndexOf(1) + 1)];
+    [top, bottom] = [Math.min(top, y), y + 1];
+  }
+  return bottom === 0 ? [start, 0, end, height] : [left, top, right, bottom];
+}
+
+/** Most letters stand on it. */
+function baselineRow(ink: Ink): number {
+  const bottoms = blobsOf(ink)
+    .filter(({ top, bottom }) => top < ink.height / 2 && bottom > ink.height / 2)
+    .map(({ bottom }) => bottom)
+    .sort((one, other) => one - other);
+  return bottoms[(bottoms.length - 1) >> 1] ?? Math.round(0.75 * ink.height);
+}
+
+function onPage([left, top, right, bottom]: PixelBounds, region: LineRegion): PixelBounds {
+  const shifts = [topOfColumn(region, left), topOfColumn(region, right)];
+  const above = Math.max(0, Math.min(...shifts) + top);
+  return [region.left + left, above, region.left + right, Math.max(above + 1, Math.max(...shifts) + bottom)];
+}
