@@ -98,7 +98,7 @@ export function isClipped(short: NameForm, full: NameForm): boolean {
   );
 }
 
-function liesWithin(words: readonly string[], all: readonly string[], fits: typeof fitsWord): boolean {
+export function liesWithin(words: readonly string[], all: readonly string[], fits: typeof fitsWord): boolean {
   let next = 0;
   for (const word of words) {
     while (next < all.length && !fits(word, all[next] ?? '')) next++;

@@ -1,6 +1,7 @@
 // Stores the few facts of each meeting that body resolution compares, so that an update need not read records again.
 import type { DatabaseSync } from 'node:sqlite';
 import { type Fingerprint, fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
+import { judgementThresholds } from '../../extractors/judgement/thresholds.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
@@ -11,7 +12,7 @@ import { textOrNull } from './values.ts';
 export const signatureDefinitions: readonly string[] = [
   `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
     members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
-    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL) STRICT`,
+    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL, scanned_pages TEXT NOT NULL) STRICT`,
   `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
     wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
 ];
@@ -27,6 +28,8 @@ export interface Signature {
   /** Equal for single-item documents with the same header from the same software. */
   readonly extractKey: string | null;
   readonly isScan: boolean;
+  /** Its names were read by OCR, or from the text layer of a scan. */
+  readonly hasScannedHeader: boolean;
   /** The id of its file, if that holds several meetings. */
   readonly volume: string | null;
   /** True unless an earlier meeting lies in the same file. */
@@ -47,7 +50,7 @@ const openingLength = 120;
 const maxWording = 400;
 
 export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
-  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
   const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
   return (record) => {
     const { id, language, meeting, attendance, items, supplied } = record;
@@ -64,6 +67,7 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
       Number(record.extraction.coverage.textPages === 0),
       record.file.part ? record.file.sha256 : null,
       JSON.stringify(bodyPrefixesIn(record)),
+      JSON.stringify(scannedPages(record)),
     );
     // From the record, not the canonical text, so that a public catalogue holds no hashes of closed text.
     const text = [
@@ -75,6 +79,18 @@ export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => vo
     template.run(id, wording.slice(0, maxWording), names);
   };
 }
+
+/** The pages whose letters may be misread. A record shows a scan's own text layer only by its lower trust. */
+function scannedPages({ extraction }: MinutesRecord): number[] {
+  return extraction.pages.flatMap(({ number, textSource, textTrust, machineTranscription }) => {
+    const isLayer = textSource !== 'none' && textTrust <= judgementThresholds.hiddenTrust;
+    return textSource === 'ocr' || isLayer || machineTranscription ? number : [];
+  });
+}
+
+/** An SQL expression: whether a page of the meeting `m` is one of those. */
+export const isScannedPage = (page: string): string =>
+  `EXISTS (SELECT 1 FROM link_signatures z, json_each(z.scanned_pages) WHERE z.meeting = m.id AND value = ${page})`;
 
 function extractKey({ meeting: { body, date, startTime, location }, items, file }: MinutesRecord): string | null {
   if (body === null || date === null || items.filter(({ level }) => level === 1).length !== 1) return null;
@@ -92,7 +108,8 @@ export function readSignatures(db: DatabaseSync): Signature[] {
   });
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
-      s.supplied_body, s.extract_key, s.scanned, s.volume
+      s.supplied_body, s.extract_key, s.scanned, s.volume,
+      ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
   );
   return rows.all().map((row) => ({
@@ -104,6 +121,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
     extractKey: textOrNull(row.extract_key),
     isScan: row.scanned === 1,
+    hasScannedHeader: row.scanned_header === 1,
     volume: textOrNull(row.volume),
     opensFile: row.id === row.file_id,
     fileName: String(row.name),

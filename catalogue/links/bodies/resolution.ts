@@ -5,6 +5,7 @@ import type { Signature } from '../signature.ts';
 import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
 import { continuedReason } from './continued.ts';
+import { respelled } from './misread.ts';
 import { isKindOfMeeting, withoutVaryingKind } from './name-similarity.ts';
 import { bestName, hasOrganization, nameOfOrganization } from './organization-names.ts';
 import { groupOrganizations } from './organizations.ts';
@@ -35,9 +36,10 @@ export const unnamedBody = 'Unnamed body';
 export function resolveBodies(meetings: readonly Signature[], editsOf: EditsOf): Resolution {
   const reasons: Reasons = new Map();
   const scopes = new Map<string, string>();
-  const bodies = groupOrganizations(meetings, reasons).flatMap((group) => {
+  const printed = new Map(meetings.map((meeting) => [meeting.id, meeting]));
+  const bodies = groupOrganizations(respelled(meetings, 'organization', editsOf), reasons).flatMap((group) => {
     const { name, reason } = nameOfOrganization(group);
-    const groups = groupBodies(group, name, reasons, editsOf);
+    const groups = groupBodies(respelled(group, 'body', editsOf), name, reasons, editsOf);
     const scope = name === null ? unnamedScope(groups) : slug(name);
     if (scope === undefined) return [];
     for (const { id } of group) scopes.set(id, scope);
@@ -50,7 +52,7 @@ export function resolveBodies(meetings: readonly Signature[], editsOf: EditsOf):
       organization: name ?? genericName(group),
       organizationReason: reason,
       name: nameOfBody(members),
-      meetings: members,
+      meetings: members.map((meeting) => printed.get(meeting.id) ?? meeting),
     }));
   });
   return { bodies: withUniqueIds(bodies), scopes, reasons };

@@ -1,5 +1,5 @@
 // The entries that are being linked, and the people that they form so far.
-import type { NameForm } from '../name-forms.ts';
+import { type NameForm, nameForm } from '../name-forms.ts';
 import { slug } from '../names.ts';
 
 export interface Entry {
@@ -10,7 +10,10 @@ export interface Entry {
   readonly party: string | null;
   /** Set for a name that only a vote, a dissent or an election of the meeting prints. */
   readonly mention?: 'voter' | 'mover' | 'elected';
-  /** These three are those of an attendance entry. */
+  /** It was read by OCR, or from the text layer of a scan. */
+  readonly isScanned?: boolean;
+  /** These four are those of an attendance entry. */
+  readonly confidence?: number;
   readonly role?: string;
   readonly status?: string;
   readonly initials?: string | null;
@@ -44,6 +47,11 @@ export function add(draft: Draft, entry: Entry, reason: string): void {
 }
 
 export const isVisitor = ({ role }: Entry): boolean => role === 'staff' || role === 'guest';
+
+export function formsOf({ entries }: Draft): NameForm[] {
+  const forms = entries.flatMap(({ entry }) => nameForm(entry.name) ?? []);
+  return [...new Map(forms.map((form) => [form.key, form])).values()];
+}
 
 /** Finds drafts by the words of their names. */
 export function indexByWord(drafts: Iterable<Draft>): (form: NameForm) => Draft[] {

@@ -4,6 +4,7 @@ import { abbreviates, fullness, type NameForm, nameForm } from '../name-forms.ts
 import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import { type Draft, draftOf, type Entry, type Linked } from './drafts.ts';
+import { mergeMisread, misreadReason } from './misread.ts';
 import { calendarOf, meetingCount } from './periods.ts';
 import { linkShortNames } from './short-names.ts';
 import { mergeVariants } from './variants.ts';
@@ -25,7 +26,7 @@ interface Spelling {
   readonly entries: readonly Entry[];
 }
 
-/** Full names become people first. Then names with initials, and last single names, join them or become people too. */
+/** Full names become people first. Then names with initials, and last single names, join them or become people too. Misread names follow. */
 export function linkPeople(entries: readonly Entry[]): LinkedPeople {
   const calendar = calendarOf(entries.filter(({ mention }) => mention === undefined));
   const unlinked = because(
@@ -48,7 +49,7 @@ export function linkPeople(entries: readonly Entry[]): LinkedPeople {
     people.push(...short.people);
     unlinked.push(...short.unlinked);
   }
-  return { people: withDistinctKeys(people.map(personOf)), unlinked };
+  return { people: withDistinctKeys(mergeMisread(people).map(personOf)), unlinked };
 }
 
 const because = (reason: string, entries: readonly Entry[]): Linked[] => entries.map((entry) => ({ entry, reason }));
@@ -109,7 +110,7 @@ function draftsOf({ form, entries }: Spelling, unlinked: Linked[]): Draft[] {
 
 /** A person is named by the fullest spelling, but in a series not by one that only one meeting prints. */
 function personOf({ entries, party }: Draft): LinkedPerson {
-  const spellings = spellingsOf(entries.map(({ entry }) => entry));
+  const spellings = spellingsOf(entries.flatMap(({ entry, reason }) => (reason === misreadReason ? [] : entry)));
   const isSeries = spellings.some((one) => meetingCount(one.entries) >= rules.series);
   const [usual, ...others] = spellings
     .filter((one) => !isSeries || meetingCount(one.entries) > 1)

@@ -24,6 +24,9 @@ const minPresence = 0.5;
 /** A regular is no member if a member would have voted or moved by now with this probability. */
 const tellingSilence = 0.99;
 
+/** Letters of a surname. In a scan, a shorter last word is more often an initial or a speck. */
+const minSurname = 3;
+
 const isAbsent = ({ status = '' }: Entry): boolean => ['absent', 'excused', 'substituted'].includes(status);
 
 const entriesOf = (person: Person): Entry[] => person.entries.map(({ entry }) => entry);
@@ -32,8 +35,9 @@ const entriesOf = (person: Person): Entry[] => person.entries.map(({ entry }) =>
 export function rosterOf(people: readonly Person[], attendance: readonly Entry[], voters: ReadonlySet<Entry>): Roster {
   const unknown = new Set(people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0)));
   const calendar = calendarOf(attendance);
+  const isFragment = fragmentTest(attendance);
   const candidates = people
-    .filter((person) => person.isLinked && !unknown.has(person))
+    .filter((person) => person.isLinked && !unknown.has(person) && !isFragment(person))
     .flatMap((person) => candidatesOf(person, voters, calendar));
   const frequent = candidates.filter(
     ({ term }) => meetingCount(term) >= Math.max(rules.series, minPresence * calendar.count(periodOf(term))),
@@ -72,6 +76,22 @@ export function confirmedEntries({ terms }: Roster, confident: ReadonlySet<Entry
   const isKnown = (term: readonly Entry[]): boolean =>
     meetingCount(term.filter((entry) => confident.has(entry))) >= rules.series;
   return new Set([...terms.values()].flat().filter(isKnown).flat());
+}
+
+/** "Mre Jo", or "Oskar" among full names: what OCR has left of a name in one meeting. */
+function fragmentTest(attendance: readonly Entry[]): (person: Person) => boolean {
+  const hasGivenName = ({ name }: Entry): boolean => (nameForm(name)?.given.length ?? 0) > 0;
+  const printsGivenNames = 2 * attendance.filter(hasGivenName).length > attendance.length;
+  const isShort = ({ name }: Entry): boolean => (nameForm(name)?.family.length ?? 0) < minSurname;
+  const printsInitials = 2 * attendance.filter(isShort).length > attendance.length;
+  const isPartial = (entry: Entry): boolean =>
+    (isShort(entry) && !printsInitials) || (printsGivenNames && !hasGivenName(entry));
+  return (person) => {
+    const entries = entriesOf(person);
+    return (
+      !person.isEdited && meetingCount(entries) === 1 && entries.every((each) => each.isScanned && isPartial(each))
+    );
+  };
 }
 
 /** Leaves out the terms in which the person is mostly listed as staff or as a guest. */

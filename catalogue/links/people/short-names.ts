@@ -1,8 +1,8 @@
 // Links a surname, a first name or a name with initials to the one person who fits it at that date.
-import { fullness, type NameForm, nameForm, standsFor } from '../name-forms.ts';
+import { fullness, type NameForm, standsFor } from '../name-forms.ts';
 import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
-import { add, type Draft, draftOf, type Entry, indexByWord, isVisitor, type Linked } from './drafts.ts';
+import { add, type Draft, draftOf, type Entry, formsOf, indexByWord, isVisitor, type Linked } from './drafts.ts';
 import {
   type Calendar,
   dayOf,
@@ -72,11 +72,6 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
   // These are added last, so that the result does not depend on the order of the short names.
   for (const { draft, entry, reason } of links) add(draft, entry, reason);
   return result;
-}
-
-function formsOf({ entries }: Draft): NameForm[] {
-  const forms = entries.flatMap(({ entry }) => nameForm(entry.name) ?? []);
-  return [...new Map(forms.map((form) => [form.key, form])).values()];
 }
 
 function candidatesOf(draft: Draft, calendar: Calendar): Candidate[] {

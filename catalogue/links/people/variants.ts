@@ -101,7 +101,7 @@ function neverMet(one: Draft, other: Draft): boolean {
 const shareParty: Rule = (one, other) => !one.parties.isDisjointFrom(other.parties);
 const lackParty: Rule = (one, other) => one.parties.size === 0 || other.parties.size === 0;
 
-function areNear(one: Draft, other: Draft): boolean {
+export function areNear(one: Draft, other: Draft): boolean {
   const [first = [], second = []] = [one, other].map(({ entries }) =>
     entries.flatMap(({ entry }) => (entry.date === null ? [] : entry)),
   );

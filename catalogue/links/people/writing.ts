@@ -10,6 +10,7 @@ import { editPeople, mergedPrefix, type Person, printedName } from '../edits/peo
 import type { LinkEdit } from '../edits/repository.ts';
 import { byFrequency } from '../frequency.ts';
 import { slug } from '../names.ts';
+import { isScannedPage } from '../signature.ts';
 import { textOrNull } from '../values.ts';
 import type { Entry } from './drafts.ts';
 import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
@@ -43,7 +44,8 @@ const idDigits = 12;
 export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
   const rows = db
     .prepare(
-      `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.status, a.confidence, a.person, a.person_reason, a.confirmed
+      `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.status, a.confidence, a.person, a.person_reason, a.confirmed,
+        ${isScannedPage('a.page')} AS scanned
         FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
         ORDER BY m.date, m.id, a.position`,
@@ -51,6 +53,7 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     .all(keyOf(group));
   const attendance = rows.map((row) => ({
     ...entryOf(row),
+    confidence: Number(row.confidence),
     role: String(row.role),
     status: String(row.status),
     initials: printedInitials(String(row.verbatim)),
@@ -79,7 +82,7 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     people.map((person) => personRow(group, person, mentioned.get(person.id) ?? [], roster.terms.has(person))),
   );
   const update = db.prepare('UPDATE attendance SET person = ?, person_reason = ?, confirmed = ? WHERE id = ?');
-  const confident = new Set<Entry>(attendance.filter((_, at) => Number(rows[at]?.confidence) >= lowConfidence));
+  const confident = new Set<Entry>(attendance.filter(({ confidence }) => confidence >= lowConfidence));
   const confirmed = confirmedEntries(roster, confident);
   for (const [at, entry] of attendance.entries()) {
     const { id = null, reason = null } = links.get(entry) ?? {};
@@ -115,13 +118,14 @@ function mentionRows(db: DatabaseSync, group: Group): Row[] {
   const selects = [
     ...mentionTables.map(
       ({ table, owner, mention, party, isPerson }) =>
-        `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, i.meeting, m.date AS date, x.name, ${party} AS party, x.person
+        `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, i.meeting, m.date AS date, x.name, ${party} AS party, x.person,
+          ${isScannedPage('o.page')} AS scanned
           ${items} CROSS JOIN ${owner}s o ON o.item = i.id CROSS JOIN ${table} x ON x.${owner} = o.id
           WHERE +x.attendance IS NULL AND ${isPerson} AND ${meetingsOf(group)}`,
     ),
     ...proposers.map(
       (column) =>
-        `SELECT 'votes.${column}_person', 'mover', x.id, i.meeting, m.date, x.${column}, NULL, x.${column}_person
+        `SELECT 'votes.${column}_person', 'mover', x.id, i.meeting, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
           ${items} CROSS JOIN votes x ON x.item = i.id WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}`,
     ),
   ];
@@ -144,6 +148,7 @@ function entryOf(row: Row): Entry {
     date: textOrNull(row.date),
     name: String(row.name),
     party: textOrNull(row.party),
+    isScanned: row.scanned === 1,
   };
 }
 
