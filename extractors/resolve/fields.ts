@@ -3,6 +3,7 @@ import { type FieldAnnotation, meetingFields } from '../annotations/annotation.t
 import { hull, spansIn, withinLine } from '../annotations/spans.ts';
 import { perLexicon } from '../languages/lexicon.ts';
 import { meetingMatchers } from '../languages/matchers/meeting.ts';
+import { pageWords } from '../layout/furniture/page-labels.ts';
 import type { Segmented } from '../outline/model.ts';
 import { labelRole } from '../outline/sections/labels.ts';
 import { isTextField, valueAround, valuesIn } from '../parse/meeting/field-values.ts';
@@ -74,6 +75,15 @@ function isPageCount(number: Span, { layout: { text } }: Segmented): boolean {
   return pages !== null && at >= pages.index && at < pages.index + pages[0].length;
 }
 
+/** "~Page 2~", "~Page~ 2 of 3": the label of a page, which layout does not take for one if the file is an excerpt. */
+function isPageLabel(name: Span, { folded }: Segmented): boolean {
+  const [, word] = /^(\p{L}{1,10}\.?)? ?(?:\d{1,4}(?: ?(?:\p{L}{2,3}|\/) ?\d{1,4})?)?$/u.exec(
+    sliceOf(folded, name),
+  ) ?? ['', ''];
+  const isNumbered = /\d/u.test(folded.slice(name.start, name.end + 2));
+  return isNumbered && (word === undefined || pageWords.has(word));
+}
+
 /** "held in ~the~ Pavilion" */
 function withoutArticle(place: Span, { layout, lexicon }: Segmented): Span {
   const [word = '', more] = layout.text.slice(place.start, place.end).split(' ');
@@ -134,6 +144,7 @@ function likeliestFields(tagging: Tagging): FieldAnnotation[] {
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (role === 'date' && isInHistory(candidate, acceptedOnce(tagging, role), segmented)) return false;
+      if ((role === 'organization' || role === 'body') && isPageLabel(candidate, segmented)) return false;
       if (candidate.verdict) return true;
       if (role === 'date' && isMovedFrom(candidate, tagging)) return false;
       if (role === 'endTime' && isPause(candidate, segmented)) return false;

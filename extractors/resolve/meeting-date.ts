@@ -3,12 +3,20 @@ import type { FieldAnnotation } from '../annotations/annotation.ts';
 import { hull, spansIn, withinLine } from '../annotations/spans.ts';
 import { weekdayBefore } from '../languages/dates/short-dates.ts';
 import { meetingMatchers } from '../languages/matchers/meeting.ts';
+import { linesIn } from '../layout/evidence.ts';
 import { isIndexOfMeetings } from '../outline/document/kind.ts';
 import type { Segmented } from '../outline/model.ts';
 import { labelKindOf } from '../outline/sections/attendance-labels.ts';
 import { valueAround } from '../parse/meeting/field-values.ts';
 import { headZoneOf } from '../parse/meeting/head-zone.ts';
-import { datesOfHeading, headingOf, isStamped, titleLinesOf } from '../parse/meeting/heading.ts';
+import {
+  datesOfHeading,
+  headingOf,
+  isStamped,
+  isStampLine,
+  mayBeStampLine,
+  titleLinesOf,
+} from '../parse/meeting/heading.ts';
 import { type HeadDate, headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../parse/meeting/thresholds.ts';
 import type { Tagging } from '../tagger/decode/choice.ts';
@@ -18,6 +26,10 @@ import { overlaps, type Span, sliceOf } from '../text/span.ts';
 
 /** Minutes are approved within so many days, even those of an annual meeting. */
 const approvalDays = 550;
+/** Lines at the top that hold a note of approval and the typed date below it. */
+const noteLines = 8;
+/** OCR is less sure than this of handwriting. */
+const handwritingConfidence = 0.6;
 /** A heading without a year takes that of a date in the text that is at most so many days away. */
 const nearDays = 60;
 /** Before calibration, for a date that the tagger did not choose. */
@@ -48,7 +60,8 @@ export function resolveDate(likeliest: FieldAnnotation | undefined, tagging: Tag
     return only[0] && new Set(only.map(({ iso }) => iso)).size === 1 ? fieldOf(only[0], 'date-heading') : likeliest;
   }
   const choice = { segmented, heading, dates, likeliest: value };
-  return stampIsNotTheMeeting(choice) ?? headingOutranksText(choice) ?? weekdayFits(choice) ?? likeliest;
+  const unapproved = stampIsNotTheMeeting(choice) ?? noteIsNotTheMeeting(choice) ?? approvedMinutesAreEarlier(choice);
+  return unapproved ?? headingOutranksText(choice) ?? weekdayFits(choice) ?? likeliest;
 }
 
 const hasYear = (date: HeadDate): date is Dated => date.iso !== null;
@@ -68,11 +81,53 @@ function stampIsNotTheMeeting({ segmented, heading, dates, likeliest }: Choice):
   const top = hull(titleLinesOf(segmented));
   if (!isStamped(segmented, likeliest, heading ?? top) || dates.some(({ iso }) => iso === likeliest.value))
     return undefined;
-  const earlier = (dates.length > 0 ? dates : datesOfHeading(segmented, top)).filter(hasYear).find(({ iso }) => {
-    const days = daysBetween(iso, likeliest.value);
-    return days > 0 && days <= approvalDays;
-  });
+  const earlier = (dates.length > 0 ? dates : datesOfHeading(segmented, top))
+    .filter(hasYear)
+    .find(({ iso }) => mayBeApproved(iso, likeliest.value));
   return earlier && fieldOf(earlier, 'date-below-stamp');
+}
+
+/** "~Nov. 7, 1988~⏎Apprvcd as read⏎Harbour Club, October 3, 1988": the next meeting's note by hand, above the typed date. */
+function noteIsNotTheMeeting({ segmented, likeliest }: Choice): FieldAnnotation | undefined {
+  const { layout, folded, lexicon } = segmented;
+  const lines = headZoneOf(segmented)
+    .head.slice(0, noteLines)
+    .map(({ span }) => span);
+  const at = lines.findIndex((line) => overlaps(line, likeliest));
+  const { titleWords, previous } = meetingMatchers(lexicon);
+  if (at < 0 || lines.slice(0, at + 1).some((line) => hasPhrase(titleWords, sliceOf(folded, line)))) return undefined;
+  const isUnsure = linesIn(layout, likeliest).some(({ words }) =>
+    words.some((each) => overlaps(each, likeliest) && (each.word.confidence ?? 1) < handwritingConfidence),
+  );
+  if (!isUnsure && !lines.slice(0, at + 2).some((line) => mayBeStampLine(segmented, line))) return undefined;
+  const typed = lines.slice(at + 1).flatMap((line) =>
+    headDatesIn(segmented, line, false).filter(({ span }) => {
+      const around = layout.text.slice(line.start, span.start) + layout.text.slice(span.end, line.end);
+      // A sentence or an account may mention any earlier day.
+      return !/\d|(?<!\p{L})\p{Ll}{4}/u.test(around) && !hasPhrase(previous, sliceOf(folded, line));
+    }),
+  );
+  const earlier = typed.filter(hasYear).find(({ iso }) => mayBeApproved(iso, likeliest.value));
+  return earlier && fieldOf(earlier, 'date-below-stamp');
+}
+
+/** "Nov. 7, 1988⏎Minutes of ~October 3, 1988~ were approved.": the sentence only looks like the title that is missing. */
+function approvedMinutesAreEarlier({ segmented, likeliest }: Choice): FieldAnnotation | undefined {
+  const { layout, folded, lexicon } = segmented;
+  const line = withinLine(layout.text, likeliest, t.titleLineChars);
+  const [clause = ''] = /^,?(?: \p{Ll}{1,20}){2,8}\./u.exec(layout.text.slice(likeliest.end, line.end)) ?? [];
+  const isPrevious = hasPhrase(meetingMatchers(lexicon).previous, folded.slice(line.start, likeliest.start));
+  if (!isPrevious || !isStampLine(segmented, { start: likeliest.end, end: likeliest.end + clause.length }))
+    return undefined;
+  const above = titleLinesOf(segmented).filter(({ end }) => end < line.start);
+  const dates = above.flatMap((span) => datesOfHeading(segmented, span, false));
+  const later = dates.filter(hasYear).find(({ iso }) => mayBeApproved(likeliest.value, iso));
+  return later && fieldOf(later, 'date-heading');
+}
+
+function mayBeApproved(held: string, on: string): boolean {
+  const days = daysBetween(held, on);
+  return days > 0 && days <= approvalDays;
 }
 
 /** "Minutes, Monday 31 October⏎The agenda was sent out on ~28 October 2011~": a preamble or an item mentions another day. */

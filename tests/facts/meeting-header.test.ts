@@ -21,6 +21,29 @@ testFacts([
     ['ACORNDB BOARD MEETING\n\nTuesday, 8 December 2015\n\nApproved by Board, January 7th, 2016', '2015-12-08'],
     ['MINUTES OF THE ANNUAL MEETING\n\n12 – 13 September 1995', '1995-09-12'],
   ]),
+  ...rows('en note of approval', reader('en', asHeader, field('date')), [
+    ['Approved as printed\nNov. 7, 1988\n\nHarbour Club       October 3, 1988       Library', '1988-10-03'],
+    ['Nov. 7, 1988\nApproved as printed\n\nOctober 3, 1988\n\nThe Harbour Club met at the Library.', '1988-10-03'],
+    ['Apprvcd ao prnted\nNov. 7, 1988\n\nHarbour Club       October 3, 1988       Library', '1988-10-03'],
+    ['Harbour Club\nNov. 7, 1988\n\nMinutes of October 3, 1988 were approved.', '1988-11-07'],
+  ]),
+  ...rows('da note of approval', reader('da', asHeader, field('date')), [
+    ['Godkcnat som oplæst\n7. november 1988\n\nHavneklubben     3. oktober 1988', '1988-10-03'],
+  ]),
+  ...rows('de note of approval', reader('de', asHeader, field('date')), [
+    ['7. November 1988\nGenehmigt wie verlesen\n\nHafenverein     3. Oktober 1988', '1988-10-03'],
+  ]),
+  ...rows('en page label', reader('en', dated('January 12, 1988'), field('organization')), [
+    ['Page 2\n\nMinutes of Board Meeting', '-'],
+    ['!Page 2 of 4\n!Minutes of Board Meeting', '-'],
+    ['!Page Rowing Club\n!Minutes of Board Meeting', 'Page Rowing Club'],
+  ]),
+  ...rows('da page label', reader('da', dated('12. januar 1988'), field('organization')), [
+    ['!Side 2\n!Referat af bestyrelsesmøde', '-'],
+  ]),
+  ...rows('de page label', reader('de', dated('12. Januar 1988'), field('organization')), [
+    ['!Seite 2\n!Protokoll der Vorstandssitzung', '-'],
+  ]),
   ...rows('en subtitle', reader('en', dated('May 3, 2021'), field('body')), [
     ['Elm Township Zoning Commission\n\nPublic Hearing - Special Meeting', 'Zoning Commission'],
   ]),

@@ -5,6 +5,7 @@
 //   Minutes of the Harbour Board          ← the heading, from its title …
 //   Wednesday 21 February 2024
 //   Present: …                            ← … down to the attendees
+import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
 import { hull, withinLine } from '../../annotations/spans.ts';
 import { weekdayBefore } from '../../languages/dates/short-dates.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
@@ -88,11 +89,21 @@ export function isStamped(segmented: Segmented, date: Span, heading: Span): bool
 }
 
 /** "Minutes approved" and "Approved at the meeting of" are, but the title "Approved minutes" is not. */
-function isStampLine({ folded, lexicon }: Segmented, span: Span): boolean {
+export function isStampLine({ folded, lexicon }: Segmented, span: Span): boolean {
   const text = sliceOf(folded, span);
   const titles = findPhrases(stampMatchers(lexicon).titles, text);
   const filing = findPhrases(stampMatchers(lexicon).filing, text).at(-1);
   return filing !== undefined && text.length <= t.titleLineChars && !titles.some(({ end }) => end > filing.end);
+}
+
+/** Letters of a word of filing in which OCR may misread two and leave it recognisable. */
+const minMisreadWord = 7;
+
+/** Also if it is handwritten, and OCR has misread its first word: "Apprvcd as read". */
+export function mayBeStampLine(segmented: Segmented, span: Span): boolean {
+  const [word = ''] = /\p{L}{5,20}/u.exec(sliceOf(segmented.folded, span)) ?? [];
+  const isNear = (filing: string): boolean => filing.length >= minMisreadWord && LevenshteinDistance(word, filing) <= 2;
+  return isStampLine(segmented, span) || segmented.lexicon.language.meeting.filing.some(isNear);
 }
 
 /** "Next meeting: 4 May", "Agenda circulated 2 April". A title may hold such words too, so only those after it count. */
