@@ -57,7 +57,10 @@ function voterIssues(ballot: Vote['ballots'][number], at: string, attendance: re
 /** The same name twice in the attendance: two people, or one printed in two lists. */
 function namesakes(attendance: readonly Attendance[]): Issue[] {
   return attendance.flatMap((person, i) => {
-    const earlier = attendance.slice(0, i).find((other) => other.name === person.name);
+    // The entry "Mr and Mrs Roe" is that of her husband.
+    const isSpouse = ({ verbatim }: Attendance): boolean =>
+      person.verbatim !== person.name && verbatim.includes(` ${person.verbatim}`);
+    const earlier = attendance.slice(0, i).find((other) => other.name === person.name && !isSpouse(other));
     if (!earlier) return [];
     return [
       issueOf(

@@ -3,12 +3,14 @@ absences:
   - other: [undskyld* for]
   - partial: [meld* forsinke*]
   - excused: [afbud, afbuddet, forfald, forhindret, forhindrede,
-      'kunne [desværre] ikke (deltage|komme|være til stede|være med)', havde ikke mulighed for at (deltage|komme),
+      'kunne [desværre] ikke (deltage|komme|møde|give møde|være til stede|være tilstede|være med)',
+      havde ikke mulighed for at (deltage|komme|være til stede), afbuddene,
       fraværende (med afbud|pga*|på grund af|grundet), sygemeldt, meld* fra, (er|var) undskyldt, (har|havde) orlov]
-  - absent: [fraværende, uden afbud, fraværende uden afbud, '(udeblev|udeblevet|udeblevne) [uden afbud]',
-      ikke (til stede|tilstede|mødt|fremmødt), mødte ikke, deltog ikke i mødet]
+  - absent: ['[blandt de] fraværende', uden afbud, fraværende uden afbud, '(udeblev|udeblevet|udeblevne) [uden afbud]',
+      ikke (til stede|tilstede|mødt|fremmødt), mødte ikke, deltog ikke i mødet, (fraværet|fravær) omfattede]
 onBehalf: [fra, på vegne af]
 visitors: [landbetjent*, politiassistent*]
 titles: []
+couples: ['(hr|hr.) (og|&) (fru|fr.)']
 sentBy: [fra]
 councillors: []

@@ -5,11 +5,13 @@ absences:
   - excused: [entschuldigt, entschuldigte, entschuldigung*,
       (hat|haben|hatte|hatten|lässt|lassen|ließ|ließen) sich … entschuldig*,
       (ist|sind|war|waren) … (entschuldigt|verhindert), (fehlt|fehlen|fehlte|fehlten) … entschuldigt, verhindert,
-      '(kann|können|konnte|konnten) … nicht [an der sitzung] (teilnehmen|anwesend sein|kommen)',
+      '(kann|können|konnte|konnten) … nicht [an der sitzung] (teilnehmen|anwesend sein|zugegen sein|erscheinen|kommen)',
       (hat|haben|hatte|hatten) abgesagt, beurlaubt]
-  - absent: [abwesend, unentschuldigt, nicht (anwesend|erschienen), es (fehlen|fehlten)]
+  - absent: [abwesend, unentschuldigt, nicht (anwesend|erschienen), es (fehlen|fehlten|fehlte), (zu den|unter den|die) abwesenden,
+      gefehlt (hat|haben)]
 onBehalf: [von, vom]
 visitors: [polizei*]
 titles: []
+couples: ['(herr|herrn|hr.) (und|u.|&) (frau|fr.)']
 sentBy: [vom]
 councillors: []

@@ -5,13 +5,15 @@ absences:
   - excused: [excusa*, excusó,
       '(excus*|justific*|disculp*) [su|la|sus|las] (asistencia|ausencia*|inasistencia*|no asistencia)',
       (ausencia*|inasistencia*) (justificad*|excusad*),
-      no (pudo|pudieron|puede|pueden|ha podido|han podido) (asistir|acudir), se (excusa|excusan|excusó|excusaron),
+      no (pudo|pudieron|puede|pueden|ha podido|han podido) (asistir|acudir|estar presente*),
+      se (excusa|excusan|excusó|excusaron),
       (excusándose|excusando)]
-  - absent: [ausente*, con la* ausencia*,
+  - absent: [ausente*, con la* ausencia*, entre las ausencias, las ausencias (incluyeron|fueron),
       'no (asiste|asisten|asistió|asistieron|acude|acuden|acudió|acudieron) [sin excusa*]', sin (excusa*|justificar),
       no (concurre|concurren|comparece|comparecen)]
 onBehalf: [de, del]
 visitors: [guardia civil]
 titles: []
+couples: ['(sr|sr.|señor) (y|&) (sra|sra.|señora)']
 sentBy: [representando]
 councillors: []

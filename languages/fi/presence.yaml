@@ -2,11 +2,14 @@
 absences:
   - partial: [ilmoitt* myöhästyvänsä]
   - excused: [estynyt, estyneet, estyneitä, estyneenä, estyneinä, esteen, esteestä*,
-      ilmoitt* (poissaolosta*|poissaolonsa), (ei|eivät) (päässyt|päässeet) (paikalle|kokoukseen|osallistumaan)]
-  - absent: [poissa, (ei|eivät) (ollut|olleet) (läsnä|paikalla), (ei|eivät) (osallistunut|osallistuneet) kokoukseen,
+      ilmoitt* (poissaolosta*|poissaolonsa), (ei|eivät) (päässyt|päässeet) (paikalle|kokoukseen|osallistumaan),
+      (ei|eivät) (voinut|voineet) (olla läsnä|olla paikalla|osallistua|saapua)]
+  - absent: [poissa, poissaolijoi*, poissaolijat,
+      (ei|eivät) (ollut|olleet) (läsnä|paikalla), (ei|eivät) (osallistunut|osallistuneet) kokoukseen,
       ei (ollut|ole) (läsnä|paikalla|saapuvilla)]
 onBehalf: [seuraavilta]
 visitors: [poliisi*]
 titles: []
+couples: ['herra (ja|&) rouva']
 sentBy: []
 councillors: []

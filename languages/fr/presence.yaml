@@ -4,10 +4,12 @@ absences:
   - partial: [(s'excuse|s'excusent|excusé*) (pour|de) (son|leur) retard]
   - excused: [excusé*, excuser, excuses, s'excuse*, 'absent* [et] excusé*', excuse* (l'absence|les absences), empêché*,
       '(n''a|n''ont) [pas] pu (être présent*|assister|venir|participer)',
-      'ne (peut|peuvent|pouvait|pouvaient) [pas] (être présent*|assister|venir|participer)']
-  - absent: [absent*, '[absent*] non excusé*', (n'était|n'étaient|n'est|ne sont) pas présent*, en l'absence]
+      'ne (peut|peuvent|pouvait|pouvaient|put|purent) [pas] (être présent*|assister|venir|participer)']
+  - absent: [absent*, '[absent*] non excusé*', (n'était|n'étaient|n'est|ne sont) pas présent*, en l'absence,
+      parmi les (absent*|absences)]
 onBehalf: [de, des, du]
 visitors: [sous-préf*, gendarmerie]
 titles: []
+couples: ['(m|m.|mr|mr.|monsieur) (et|&) (mme|mme.|madame)']
 sentBy: [représentant]
 councillors: []

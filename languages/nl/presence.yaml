@@ -5,11 +5,13 @@ absences:
   - excused: [afgemeld, afmelding*, afbericht*, verhinderd, verhindering, verontschuldig*,
       (heeft|hebben|had|hadden) zich … (afgemeld|verontschuldigd),
       '(afwezig met|met) (kennisgeving|bericht) [afwezig]',
-      '(kan|kon|kunnen|konden) [helaas|vandaag|vanavond] niet (aanwezig zijn|komen|deelnemen)',
+      '(kan|kon|kunnen|konden) [helaas|vandaag|vanavond] niet (aanwezig zijn|tegenwoordig zijn|komen|deelnemen)',
       ontbreekt met kennisgeving, afwezig (wegens|i.v.m.)]
-  - absent: [afwezig, afwezig zonder (kennisgeving|bericht|afmelding), niet aanwezig, (ontbreekt|ontbreken)]
+  - absent: [afwezig, afwezig zonder (kennisgeving|bericht|afmelding), niet aanwezig, (ontbreekt|ontbreken|ontbraken),
+      (tot de|onder de|de) afwezigen]
 onBehalf: [van, namens]
 visitors: [wijkagent*]
 titles: []
+couples: ['(de heer|dhr|dhr.|meneer) (en|&) (mevrouw|mevr|mevr.|mw|mw.)']
 sentBy: [namens]
 councillors: []

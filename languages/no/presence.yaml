@@ -2,13 +2,16 @@
 absences:
   - partial: [meld* forsinke*]
   - excused: [forfall, avbud, forhindret, forhindra,
-      'kunne [dessverre] (ikke|ikkje) (møte|delta|komme|kome|stille|være til stede)',
+      'kunne [dessverre] (ikke|ikkje) (møte|delta|komme|kome|stille|være til stede|være tilstede|vere til stades)',
       hadde (ikke|ikkje) (anledning|høve) til å (møte|delta|komme), sykmeldt, sykemeldt,
       (hadde|fikk|har|fekk) permisjon]
-  - absent: [fraværende, fråverande, 'uten [å melde|meldt] forfall', '(uteble|uteblitt) [uten forfall]',
-      (ikke|ikkje) (til stede|tilstede|til stades|møtt), møtte (ikke|ikkje), 'deltok ikke [på|i] møtet', som ikke møtte]
+  - absent: ['[blant de] fraværende', '[blant dei] fråverande',
+      'uten [å melde|meldt] forfall', '(uteble|uteblitt) [uten forfall]',
+      (ikke|ikkje) (til stede|tilstede|til stades|møtt), møtte (ikke|ikkje), 'deltok ikke [på|i] møtet', som ikke møtte,
+      (fraværet|fravær) (omfattet|gjaldt)]
 onBehalf: [fra, frå, for, på vegne av]
 visitors: [politikontakt*]
 titles: []
+couples: ['(herr|hr|hr.) (og|&) fru']
 sentBy: [fra, frå]
 councillors: []

@@ -10,5 +10,6 @@ absences:
 onBehalf: [de, do, da, dos, das]
 visitors: [polícia]
 titles: [ver., vers., verª, verª., ver.ª]
+couples: ['(sr|sr.|senhor) (e|&) (sra|sra.|senhora)']
 sentBy: [representando]
 councillors: []

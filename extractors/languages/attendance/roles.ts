@@ -24,7 +24,9 @@ export const rolePrecedence: readonly AttendanceRole[] = [
 ];
 
 const officesOf = perLexicon(({ language }) => phraseMatcher(language.attendance.offices));
-const addressOf = perLexicon(({ language }) => listMatcher(language.attendance.honorifics));
+const addressOf = perLexicon(({ language }) =>
+  listMatcher([...language.attendance.honorifics, ...language.presence.couples]),
+);
 const wordsOf = perLexicon(({ language }) => phraseMatcher(language.attendance.titleWords));
 
 /** Fast pre-check: false if the folded text cannot name an office. */

@@ -5,7 +5,7 @@
 
 import { isSpaceAt, isWordAt } from '../../text/characters.ts';
 import { isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
-import { longestAt } from '../../text/phrases/matcher.ts';
+import { findPhrases, longestAt } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { NameWords } from './name-words.ts';
 
@@ -101,7 +101,11 @@ function cutAt(text: string, folded: string, at: number, span: Span, words: Name
   const character = text[at] ?? '';
   if (character === '→' || text.startsWith('->', at))
     return { next: at + (character === '-' ? 2 : 1), separator: 'colon' };
-  if (character === ',') return isBeforeSuffix(text, at, span.end) ? null : { next: at + 1, separator: 'comma' };
+  if (character === ',') {
+    const isInName =
+      isBeforeSuffix(text, at, span.end) && longestAt(words.couples, folded, at + 2, span.end) === at + 2;
+    return isInName ? null : { next: at + 1, separator: 'comma' };
+  }
   if (character === ';' || character === '\n' || character === '\t' || bullets.includes(character))
     return { next: at + 1, separator: 'strong' };
   if (character === ':') return /[\d\p{Ll}]/u.test(text[at + 1] ?? '') ? null : { next: at + 1, separator: 'colon' };
@@ -134,7 +138,16 @@ function andAt(folded: string, at: number, span: Span, words: NameWords): Cut | 
   const word = shortWordAt(folded, at, span.end);
   if (word === '' || !words.and.has(word)) return null;
   const suspended = /-\s{1,3}$/u.test(folded.slice(Math.max(span.start, at - 4), at));
-  return suspended ? null : { next: at + word.length, separator: 'and' };
+  return suspended || joinsCouple(folded, at, span, words) ? null : { next: at + word.length, separator: 'and' };
+}
+
+/** Characters on either side of the "and" in "Monsieur et Madame". */
+const coupleReach = 14;
+
+function joinsCouple(folded: string, and: number, span: Span, { couples }: NameWords): boolean {
+  const from = Math.max(span.start, and - coupleReach);
+  const matches = findPhrases(couples, folded.slice(from, Math.min(span.end, and + coupleReach)));
+  return matches.some(({ start, end }) => from + start < and && and < from + end);
 }
 
 /** Characters of the longest word for "and". */

@@ -6,7 +6,7 @@ import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '../../tex
 import { noKeys, type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { afterHouseNumber, type Piece } from './name-pieces.ts';
-import { isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
+import { isCallSign, isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';
 import { representingEnd } from './representing.ts';
 
@@ -58,6 +58,8 @@ export function readingOf(text: string, folded: string, whole: Piece, all: ListW
   if (bare === '') return { kind: piece.brackets.length ? 'remark' : 'other', piece };
   if (all.none.has(bare)) return { kind: 'none', piece };
   if (all.honours.has(bare)) return { kind: 'honour', piece };
+  const signed = /\d/u.test(bare) ? signedReading(text, folded, piece, core, all) : null;
+  if (signed) return signed;
   if (/^(?:\p{L}{1,2})?\d/u.test(bare) && isAddress(bare)) return { kind: 'address', piece };
   const printed = wordKeys(folded.slice(piece.start, piece.end));
   const held = applicableWords(all, printed);
@@ -74,6 +76,20 @@ export function readingOf(text: string, folded: string, whole: Piece, all: ListW
   const represented = representingEnd(text, folded, core, words, keys);
   if (represented > core.start && !isAddressed(source, represented)) return { kind: 'organization', piece };
   return personReading(source);
+}
+
+/** `K2ABC` is a name, and so is what precedes it in `Ann Holm K2ABC`. In `Chairman K2ABC`, that is its title. */
+function signedReading(text: string, folded: string, piece: Piece, core: Span, words: ListWords): Reading | null {
+  const tokens = wordsIn(text, core);
+  const [before, last] = [tokens.at(-2), tokens.at(-1)];
+  const sign = last && { start: last.start, end: last.end - Number(text[last.end - 1] === '.') };
+  if (!sign || !isCallSign(sliceOf(text, sign))) return null;
+  if (!before) return { kind: 'name', piece, prefixes: [], name: sign, rest: null };
+  const lead = { start: core.start, end: before.end };
+  if (/\d/u.test(sliceOf(text, lead))) return null;
+  const reading = readingOf(text, folded, { ...piece, ...lead, brackets: [] }, words);
+  if (reading.kind === 'title') return { kind: 'name', piece, prefixes: [lead], name: sign, rest: null };
+  return reading.kind === 'name' && !reading.rest ? { ...reading, piece } : null;
 }
 
 /** An e-mail address or telephone number, unlike remarks such as "§§ 41-50" or "until 4 pm". */

@@ -90,6 +90,11 @@ export function isInitials(word: string): boolean {
   return /^\p{Lu}{2,4}$/u.test(word);
 }
 
+/** `K2ABC`, `OZ7XYZ`: radio amateurs name each other by their call signs. */
+export function isCallSign(word: string): boolean {
+  return /^(?:[A-Z]{1,2}\d{1,2}[A-Z]{2,4}|[A-Z]{2}\d[A-Z])$/u.test(word);
+}
+
 /** One or two capital letters alone are a party or the initials of someone named before. */
 export function isTooBare(word: string): boolean {
   return isInitials(word) && word.length < 3;

@@ -14,6 +14,8 @@ export interface NameWords extends NameMatchers {
   readonly functionWords: ReadonlySet<string>;
   readonly abbreviations: ReadonlySet<string>;
   readonly parties: PhraseMatcher<true>;
+  /** "Mr and Mrs" */
+  readonly couples: PhraseMatcher<true>;
 }
 
 interface NameMatchers {
@@ -38,11 +40,11 @@ export interface ListWords extends NameWords {
 }
 
 export const nameWordsOf = perLexicon((lexicon): ListWords => {
-  const { attendance: words, general } = lexicon.language;
+  const { attendance: words, general, presence } = lexicon.language;
   const offices = words.offices.flatMap(([, list]) => list);
   const titles = words.titleWords.flatMap(([, list]) => list);
   const lists = {
-    prefixes: [...words.honorifics, ...offices],
+    prefixes: [...words.honorifics, ...presence.couples, ...offices],
     titles: [...titles, ...offices],
     stops: [...titles, ...words.notNames],
     representing: words.representing,
@@ -59,6 +61,7 @@ export const nameWordsOf = perLexicon((lexicon): ListWords => {
     functionWords: new Set(general.functionWords),
     abbreviations: lexicon.abbreviations,
     parties: listMatcher([...lexicon.language.details.parties, ...words.parties]),
+    couples: listMatcher(presence.couples),
   };
   const all = Object.values(matchers).flatMap(({ phrases }) => phrases);
   const keyed = mapLists(

@@ -30,6 +30,8 @@ export interface NameSpan {
   readonly organization: string | null;
   /** `AQD`, where printed with the name. */
   readonly initials: string | null;
+  /** Set for the first of a couple, whose name is completed by words that are printed with the second. */
+  readonly sharesName?: true;
 }
 
 /** A stretch of a list: a person, a word for "none", a group or number of people (`aside`), a title without a name, other text. */

@@ -15,6 +15,8 @@ export const presenceWords = z.strictObject({
   visitors: phrases,
   /** Titles that are dropped from the start of a name, besides those in attendance.yaml. */
   titles: phrases,
+  /** The two forms of address before the name of a married couple: "Mr and Mrs". */
+  couples: phrases,
   /** Words between a visitor and the organisation that sent them: "was present from". */
   sentBy: phrases,
   /** Titles of members, in countries where councillors of other councils are listed below them with its initials. */

@@ -18,8 +18,11 @@ import { personFinder } from './person-finder.ts';
 /** Characters on either side of a name that may belong to its entry. */
 const entryReach = 120;
 
+const isEntryOf = (entry: NameSpan, attendee: Span): boolean =>
+  sameSpan(entry.sharesName ? entry.nameSpan : entry.span, attendee);
+
 export function nameOf(attendee: AttendeeAnnotation, { layout, lexicon }: Segmented): string {
-  if (attendee.entry && sameSpan(attendee.entry.span, attendee)) return attendee.entry.name;
+  if (attendee.entry && isEntryOf(attendee.entry, attendee)) return attendee.entry.name;
   const [first, second] =
     attendee.source === 'correction'
       ? peopleOf(partsAt(unwrapped(layout.text, attendee), 0, lexicon))
@@ -44,7 +47,7 @@ export function attendeeFinder(
 /** The entry of an attendee. `others` are the other attendees, in printed order. */
 export function entryOf(attendee: AttendeeAnnotation, others: readonly Span[], segmented: Segmented): NameSpan {
   const { entry: listed } = attendee;
-  if (listed && sameSpan(listed.span, attendee)) return listed;
+  if (listed && isEntryOf(listed, attendee)) return listed;
   const near = entryAround(attendee, others, segmented);
   const name = near && sameSpan(near.nameSpan, attendee) ? near.name : nameOf(attendee, segmented);
   if (listed && isSameName(listed.name, name)) return listed;

@@ -122,6 +122,8 @@ export function nameMatchesIn(source: WordedText, name: PersonName): Match[] {
     const isUninflected = word.key.slice(0, 2) === surname.key.slice(0, 2) && inflectionTest(word, language)(surname);
     if (!(isUninflected || isMiddle(word) || (given && isSameWord(given, word)))) return [];
     if (isInitial(word) || neighbour(source, index, 1)) return [];
+    if (sharesSurname(source, index, name))
+      return [{ start: word.start, end: word.end, reason: 'other-form', isHidden: true }];
     const full = given && isSameWord(given, word) ? null : fullMatch(source, index, name);
     const alone = {
       start: word.start,
@@ -132,6 +134,16 @@ export function nameMatchesIn(source: WordedText, name: PersonName): Match[] {
     } as const;
     return full ? [full] : neighbour(source, index, -1) && !isMiddle(word) ? [] : [alone];
   });
+}
+
+/** "~Amy~ and Ben Cole" */
+function sharesSurname(source: WordedText, index: number, { surname, language }: PersonName): boolean {
+  const { text, words } = source;
+  const and = words[index + 1];
+  const hasWord = and !== undefined && lexiconsFor(language).some((each) => nameWordsOf(each).and.has(and.key));
+  const partner = index + (hasWord ? 2 : 1);
+  const isJoined = hasWord || text.slice(words[index]?.end, and?.start).trim() === '&';
+  return isJoined && runFrom(source, partner, 1).some((word) => isSameWord(surname, word));
 }
 
 /** The surname at `index`, with the given name or its initial before or after it. */

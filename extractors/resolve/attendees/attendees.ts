@@ -8,6 +8,7 @@ import { type Constraints, constrained, type Reading, type Resolved } from '../c
 import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
+import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
 import { chairHasGrounds, labelIsNoPerson, namedOnce, nameInOneRow, officerHasOffice, onlyPeople } from './names.ts';
 import { employerIsNoPerson, rowNamesReplaced, substituteReplacesPerson } from './neighbours.ts';
@@ -50,6 +51,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   officerIsNamedSo,
   visitorIsGuest,
   signatureNamesChair,
+  coupleIsTwoPeople,
   totalEqualsCount,
 };
 

@@ -3,6 +3,7 @@ import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { overlapIndex } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
+import { isCallSign } from '../../languages/names/name-shape.ts';
 import type { Mention } from '../../parse/people/mentions.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
@@ -52,7 +53,7 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     // Old minutes seldom print lists, so there the network must have found one of the names.
     const isList = !isOld || list.some(({ person }) => namesAt(person.nameSpan).length > 0);
     const isTrusted = ruled.rule !== 'attendance-sentence' || isConfirmed(list, nameSpan);
-    const isRegular = !isAdapted && isList && hasFormOf(list, name) && isTrusted;
+    const isRegular = !isAdapted && ((isList && hasFormOf(list, name) && isTrusted) || hasCallSigns(list));
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
     const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);
     const isFused =
@@ -86,6 +87,12 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     ];
   });
   return [...listed, ...readings.filter((each) => !replaced.has(each))];
+}
+
+/** The network does not know call signs. OCR may have turned the digit of some into a letter. */
+function hasCallSigns(list: readonly Mention[]): boolean {
+  const names = list.map(({ person }) => person.name);
+  return names.some(isCallSign) && 2 * names.filter((name) => /^[A-Z\d]{4,7}$/u.test(name)).length > names.length;
 }
 
 /** The median number of words in the names of a list. */

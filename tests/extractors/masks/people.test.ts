@@ -93,3 +93,8 @@ it('hides a similar spelling in a scan, and only points it out in real text', ()
   const words = pages[0]?.words.map((word) => ({ ...word, confidence: 0.9 }));
   expect(find({ textSource: 'ocr', words })).toMatchObject([{ isHidden: true }]);
 });
+
+it('hides the given name of a partner whose surname is printed once', () => {
+  expect(hidden('en', 'Una Pike', 'Present: Una and Ben Pike (late); Una & Tom Reed')).toEqual(['Una']);
+  expect(hidden('da', 'Mie Holm', 'Til stede: Mie & Karsten Holm')).toEqual(['Mie']);
+});

@@ -21,7 +21,7 @@ export interface Person {
 /** Merges mentions into people, in the order in which they are first printed. */
 export function peopleOf(mentions: readonly Mention[]): Person[] {
   const people: Person[] = [];
-  for (const mention of mentions) add(people, mention);
+  for (const [i, mention] of mentions.entries()) add(people, mention, mayBeAbsentSpouse(mention, mentions[i + 1]));
   people.sort((a, b) => firstPlace(a) - firstPlace(b));
   settleSubstitutes(people);
   for (const person of people) settle(person);
@@ -32,11 +32,25 @@ export function peopleOf(mentions: readonly Mention[]): Person[] {
 
 const firstPlace = (person: Person): number => Math.min(...person.mentions.map(({ person: { span } }) => span.start));
 
-function add(people: Person[], mention: Mention): void {
+/** "~Ann~ and Bert Roe were absent" says nothing of an Ann Holm who is present. A comma is shorter than any "and". */
+function mayBeAbsentSpouse({ person, status, list }: Mention, next: Mention | undefined): boolean {
+  const isJoined = next?.list === list && next.person.span.start - person.span.end > ', '.length;
+  return (
+    isAway(status) &&
+    isJoined &&
+    /^\S{2,30}$/u.test(person.name) &&
+    person.titles.length === 0 &&
+    next.person.name.includes(' ')
+  );
+}
+
+function add(people: Person[], mention: Mention, isAbsentSpouse: boolean): void {
+  const isOther = ({ list, status, of }: Mention): boolean =>
+    list === mention.list || (isAbsentSpouse && status === 'present' && of !== 'roster');
   const key = nameKey(mention.person.name, mention.person.initials);
   const found =
     samePlace(people, mention) ??
-    findPerson(people, key, (person) => person.mentions.every(({ list }) => list !== mention.list)) ??
+    findPerson(people, key, (person) => !person.mentions.some(isOther)) ??
     repeated(people, mention);
   if (!found) {
     people.push({
