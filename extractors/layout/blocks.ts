@@ -157,7 +157,7 @@ function joinOverBreak(before: readonly Block[], page: Block[], edge: number, tr
   if (!last || !first || first.cell || last.cell) return;
   const goesOn = transcribed
     ? goesOnTranscribed(last.lines, first.lines, page[1]?.lines[0])
-    : goesOnOverBreak(last.lines, first.lines, edge);
+    : goesOnOverBreak(last.lines, first.lines, edge, last.print?.to ?? Math.max(edge, rightEdgeOf(last.lines)));
   if (!goesOn) return;
   last.lines.push(...first.lines);
   page.shift();

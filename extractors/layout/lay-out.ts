@@ -17,13 +17,14 @@ import type { PageRows } from './furniture/page-labels.ts';
 import { runningLinesOf, type SideColumn, sideColumns } from './furniture/side-columns.ts';
 import { logicalPages } from './geometry/logical-pages.ts';
 import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
-import { withScannedStyles } from './geometry/scanned-styles.ts';
 import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { lineOf } from './lines.ts';
 import type { Furniture, FurnitureKind, Layout, Line, PagePart, PageStamp } from './model.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
-import { rowsOf } from './rows.ts';
+import { type Row, rowsOf } from './rows.ts';
+import { withPrintedWidths } from './scans/layer-widths.ts';
+import { withScannedStyles } from './scans/styles.ts';
 import { withSuperscripts } from './superscripts.ts';
 import { type RowPart, withContinuedTables } from './tables/continued-tables.ts';
 import { type Margin, marginsOf } from './transcriptions/margins.ts';
@@ -36,6 +37,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   const logical = logicalPages(pdfPages, info.slice?.origins);
   const pages = withoutMarks(
     logical.pages
+      .map(withPrintedWidths)
       .map(withScannedStyles)
       .map((page, i) => levelled(page, logical.origins[i]?.slope))
       .map(withSuperscripts),
@@ -98,7 +100,7 @@ function findBlocks(
     if (ordered.length > 0) printed.set(page.number, ordered);
   }
   const wholeRows = pages.map((page) => rowsOf(page, uprightWords(page)));
-  const transcribed = !parallel && isTranscription(pages, wholeRows);
+  const transcribed = !parallel && !isTypescript(wholeRows) && isTranscription(pages, wholeRows);
   const twoColumns = new Set(transcribed ? pages.filter((_, i) => hasMatterColumns(wholeRows[i] ?? [])) : []);
   for (const [i, page] of pages.entries()) {
     const stated = statedParts(page, uprightWords(page), margins[i]?.insets ?? []);
@@ -157,6 +159,12 @@ function findBlocks(
     }
   });
   return { blocks: blocksOf(parts, transcribed), furniture: [...furniture, ...(parallel?.translation ?? [])] };
+}
+
+/** A typist's lines are ragged too, but show their paragraphs. Minute books in two columns are read alike in both forms. */
+function isTypescript(pages: readonly (readonly Row[])[]): boolean {
+  const lines = pages.flat().flatMap((row) => row.lines);
+  return 2 * lines.filter(({ typewritten }) => typewritten).length > lines.length && !pages.some(hasMatterColumns);
 }
 
 /**

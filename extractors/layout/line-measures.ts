@@ -66,3 +66,10 @@ export function linePitch(lines: readonly Line[], wrapped: readonly number[]): (
     return hasBlankLine ? half : usual(size);
   };
 }
+
+/** `1.`, `a)`, `•`, `–`, `§ 4`: the start of an entry of a list or an item. */
+export function opensEntry(text: string): boolean {
+  return /^(?:[•·●▪■◦○‣➢►\-–—*\u{F0B7}\u{F0A7}\u{F0D8}\u{F076}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§\.?)\s/iu.test(
+    text,
+  );
+}

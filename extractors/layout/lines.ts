@@ -1,6 +1,7 @@
 // Words of one baseline → a line with its look: size, bold, italic, underlined, and a lead that is set apart.
 import type { PageModel, Word } from '../../schemas/pages.ts';
 import { enclosing, type Line, right, typewriterFont } from './model.ts';
+import { isScan } from './scans/scan.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 
 /** Font size of a word in points. */
@@ -29,6 +30,7 @@ export function lineOf(page: PageModel, words: readonly Word[]): Line {
     boldLead: look.bold || !look.turns ? 0 : Math.max(0, firstPlain),
     underlinedLead: underlinedLead(page, words, underlines),
     typewritten: page.styles[words[0]?.style ?? -1]?.font === typewriterFont,
+    scanned: isScan(page),
     source: words.some((word) => word.confidence !== undefined) ? 'ocr' : 'text-layer',
   };
 }

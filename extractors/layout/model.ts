@@ -51,6 +51,8 @@ export interface Line {
   /** The same for underlined words. */
   readonly underlinedLead: number;
   readonly typewritten: boolean;
+  /** It is on a scan, so its position, size and weight are estimates, also if they come from a text layer. */
+  readonly scanned: boolean;
   readonly source: 'text-layer' | 'ocr';
 }
 

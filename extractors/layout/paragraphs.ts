@@ -5,8 +5,9 @@
 //   2. Regnskab
 
 import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
-import { endsSentence, isProse, linePitch, wrapDistances } from './line-measures.ts';
+import { endsSentence, isProse, linePitch, opensEntry, wrapDistances } from './line-measures.ts';
 import { type Line, right } from './model.ts';
+import { indentTolerance, scannedSpacing, wrapsOnScan } from './scans/wraps.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { continuesHandwritten } from './transcriptions/transcriptions.ts';
 import { isUnfinished, wrapEdge } from './unfinished.ts';
@@ -14,7 +15,8 @@ import { isUnfinished, wrapEdge } from './unfinished.ts';
 /** Given the lines of a column from top to bottom and its right edge (points), returns its paragraphs. */
 export function paragraphsOf(lines: readonly Line[], rightEdge: number): Line[][] {
   const wrapped = wrapDistances(lines);
-  const pitch = linePitch(lines, wrapped);
+  const spacing = scannedSpacing(lines);
+  const pitch = spacing ? () => spacing : linePitch(lines, wrapped);
   const numbered = numberedLines(lines);
   const paragraphs: Line[][] = [];
   for (const [i, line] of lines.entries()) {
@@ -71,6 +73,7 @@ function continues(
   const above = paragraph.at(-1);
   const first = paragraph[0];
   if (!above || !first || isFilledUp(above.text) || opensFilled(line.text)) return false;
+  if (wrapsOnScan(paragraph, line, rightEdge, pitch(line.size))) return true;
   if (above.page === line.page) {
     const distance = line.baseline - above.baseline;
     const usual = pitch(line.size);
@@ -239,13 +242,6 @@ function isInitial(first: Line, above: Line, line: Line): boolean {
   return (above.text.endsWith(':') || isInName) && /^[B-HJ-Z]\.\s\p{Lu}/u.test(line.text);
 }
 
-/** `1.`, `a)`, `•`, `–`, `§ 4`: the start of an entry of a list or an item. */
-function opensEntry(text: string): boolean {
-  return /^(?:[•·●▪■◦○‣➢►\-–—*\u{F0B7}\u{F0A7}\u{F0D8}\u{F076}]|[*(]{0,2}(?:\d{1,3}(?:\.\d{1,2}){0,3}|\d{2,4}-\d{2,4}|[a-zæøå]|[ivx]{1,5})[.):]|§\.?)\s/iu.test(
-    text,
-  );
-}
-
 function alignsWithEntry(first: Line, line: Line): boolean {
   const isSubtitle = first.bold && /^\d/u.test(first.text) && /^[-–]/u.test(line.text);
   return opensEntry(first.text) && !isSubtitle && Math.abs(first.box[0] - line.box[0]) < t.indentPt;
@@ -257,8 +253,11 @@ function indentAgrees(paragraph: readonly Line[], line: Line): boolean {
   const shift = (other: Line) => line.box[0] - other.box[0];
   if (second && isCentred(first, line) && isCentred(second, line) && /^\p{Ll}/u.test(line.text)) return true;
   if (second)
-    return Math.abs(shift(second)) <= t.indentPt || (second.page !== line.page && Math.abs(shift(first)) <= t.hangPt);
-  if (Math.abs(shift(first)) <= t.indentPt) return true;
+    return (
+      Math.abs(shift(second)) <= indentTolerance(line) ||
+      (second.page !== line.page && Math.abs(shift(first)) <= t.hangPt)
+    );
+  if (Math.abs(shift(first)) <= indentTolerance(line)) return true;
   if (shift(first) > 0) {
     const isAside = shift(first) > Math.max(t.deepIndentPt, first.box[2] / 2) && !/^\p{Ll}/u.test(line.text);
     return isCentred(first, line) || (!isAside && (opensEntry(first.text) || !endsSentence(first.text)));
@@ -271,11 +270,17 @@ function isCentred(a: Line, b: Line): boolean {
   return Math.abs(a.box[0] + a.box[2] / 2 - (b.box[0] + b.box[2] / 2)) < t.indentPt;
 }
 
-/** True where a paragraph at the foot of a page or column goes on at the head of the next. */
-export function goesOnOverBreak(last: readonly Line[], next: readonly Line[], rightEdge: number): boolean {
+/** True where a paragraph at the foot of a page or column, which ends at `lastEdge`, goes on at the head of the next. */
+export function goesOnOverBreak(
+  last: readonly Line[],
+  next: readonly Line[],
+  rightEdge: number,
+  lastEdge: number,
+): boolean {
   const above = last.at(-1);
   const line = next[0];
   if (!above || !line || (line.page === above.page && line.baseline > above.baseline)) return false;
+  if (wrapsOnScan(last, line, lastEdge, null)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || above.bold !== line.bold) return false;
   if (completes(last, line, rightEdge)) return true;
   if (opensEntry(line.text) || isFilledUp(above.text) || opensFilled(line.text)) return false;

@@ -8,6 +8,7 @@ import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { joinJustified } from './justified.ts';
 import { baselineOf, lineOf, sizeOf } from './lines.ts';
 import { type Line, right, typewriterFont } from './model.ts';
+import { joinScannedGaps } from './scans/gaps.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { joinWideGaps } from './wide-gaps.ts';
 
@@ -39,7 +40,7 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
   const rows = groups.map((group) => rowOf(page, group));
   const found = withRaisedNumbers(page, rows);
   if (found.every(({ lines }) => lines.length < 2)) return found;
-  return splitAtGutters(page, joinWideGaps(page, joinJustified(page, found)));
+  return splitAtGutters(page, joinScannedGaps(page, joinWideGaps(page, joinJustified(page, found))));
 }
 
 /**
@@ -123,6 +124,8 @@ function partedAt(page: PageModel, line: Line, gutters: readonly number[], heade
     if (bullet.test(words[i - 1]?.text ?? '') || (i === 1 && /^[-–—*]$/u.test(words[0]?.text ?? ''))) return false;
     if (i === 1 && hangingMark.test(words[0]?.text ?? '') && !groupedNumber.test(line.text))
       return headed.some((x) => Math.abs(x - word.box[0]) < t.gutterPt);
+    // On a typewriter's grid, the two spaces after a sentence often end where a column begins.
+    if (line.typewritten && /[.!?,]$/u.test(words[i - 1]?.text ?? '')) return false;
     return (
       gap > t.gutterEm * line.size &&
       gutters.some((x) => Math.abs(x - word.box[0]) < t.gutterPt) &&

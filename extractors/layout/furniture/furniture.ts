@@ -12,7 +12,8 @@ import { transcriptionThresholds } from '../transcriptions/transcription-thresho
 import { endsSentence, isWrap } from '../transcriptions/transcriptions.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import { restatedTitles } from './restated-titles.ts';
-import { isMisread, runningKey } from './running-keys.ts';
+import { isMisread, isRecognised, runningKey } from './running-keys.ts';
+import { scannedFurniture } from './scanned-headers.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
@@ -26,6 +27,7 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
   }
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
   for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
+  for (const [line, kind] of scannedFurniture(pages, found)) found.set(line, kind);
   return found;
 }
 
@@ -97,7 +99,7 @@ interface EdgeLine {
 function edgeLines(page: PageRows, edge: 'top' | 'bottom', found: ReadonlyMap<Line, FurnitureKind>): EdgeLine[] {
   const rows = edge === 'top' ? page.rows : page.rows.toReversed();
   const open = rows.filter(({ lines }) => lines.some((line) => !found.has(line)));
-  const reach = open[0]?.lines.some(({ source }) => source === 'ocr') ? t.furnitureDepth : 1;
+  const reach = open[0]?.lines.some(isRecognised) ? t.furnitureDepth : 1;
   return open.slice(0, reach).flatMap((row) => {
     const { baseline, lines } = row;
     const at = baseline / page.height;
@@ -219,10 +221,10 @@ function isAmongRunning({ line, row }: EdgeLine, found: ReadonlyMap<Line, Furnit
  * same to the letter and lies a little off: sheets lie on the glass as they are put.
  */
 function markMisread(lines: readonly EdgeLine[], found: Map<Line, FurnitureKind>): void {
-  const running = lines.filter(({ line }) => line.source === 'ocr' && found.get(line) === 'running-line');
+  const running = lines.filter(({ line }) => isRecognised(line) && found.get(line) === 'running-line');
   const kinds = [...new Map(running.map((line) => [line.key, line])).values()];
   for (const { line, at, key } of lines) {
-    if (found.has(line) || line.source !== 'ocr') continue;
+    if (found.has(line) || !isRecognised(line)) continue;
     const known = kinds.some((other) => {
       const off = Math.abs(other.at - at);
       const isSame = key === other.key && key.length >= t.longRunningLine && off < t.sheetDrift;

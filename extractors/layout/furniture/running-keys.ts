@@ -4,10 +4,17 @@ import { skeletonOf, withDigits } from '../../text/look-alikes.ts';
 import type { Line } from '../model.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 
+type Reading = Pick<Line, 'text' | 'source'> & Partial<Pick<Line, 'scanned'>>;
+
+/** Read by our OCR, or by the one that made a scan's text layer. */
+export function isRecognised({ source, scanned }: Reading): boolean {
+  return source === 'ocr' || scanned === true;
+}
+
 /** Digits vary from page to page, letters do not; letters that a recogniser takes for one another count as the same, a dash that it may pass over for nothing. */
-export function runningKey({ text, source }: Pick<Line, 'text' | 'source'>): string {
-  const folded = text.toLowerCase();
-  if (source === 'text-layer') return withoutNumbers(folded, /\d+/gu);
+export function runningKey(line: Reading): string {
+  const folded = line.text.toLowerCase();
+  if (!isRecognised(line)) return withoutNumbers(folded, /\d+/gu);
   const plain = folded.replace(/\s[–—-](?=\s)/gu, '');
   return skeletonOf(withoutNumbers(withDigits(plain), /(?<!\p{L})\d+(?!\p{L})/gu));
 }
@@ -17,9 +24,9 @@ function withoutNumbers(text: string, number: RegExp): string {
 }
 
 /** True where so few letters of a recognised line differ that it is the other one, misread. */
-export function isMisread(key: string, other: string): boolean {
+export function isMisread(key: string, other: string, share: number = t.misreadShare): boolean {
   const longer = Math.max(key.length, other.length);
-  const most = Math.floor(longer * t.misreadShare);
+  const most = Math.floor(longer * share);
   if (most === 0 || longer > t.misreadReach || Math.abs(key.length - other.length) > most) return false;
   return LevenshteinDistance(key, other) <= most;
 }

@@ -3,6 +3,7 @@ import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import { type Block, type Furniture, firstLine, type Line, lastLine, type PlacedWord } from '../model.ts';
 import { rowsOf } from '../rows.ts';
+import { specksOn } from '../scans/specks.ts';
 import type { Margin } from '../transcriptions/margins.ts';
 import { completesWord, pageMarkLines } from '../transcriptions/source-breaks.ts';
 import { continuesTranscribed } from '../transcriptions/transcriptions.ts';
@@ -19,7 +20,7 @@ export function overlaysOf(
   const watermarks = watermarksOf(pages, wordsOn);
   return pages.map((page, i) => {
     const stamps = (watermarks[i] ?? []).map((words): Furniture => ({ kind: 'watermark', line: lineOf(page, words) }));
-    stamps.push(...tableRules(page, wordsOn(page)), ...commentsOn(page, wordsOn(page), stamps));
+    stamps.push(...strayMarks(page, wordsOn(page)), ...commentsOn(page, wordsOn(page), stamps));
     const taken = wordsIn(stamps);
     const notes = margins[i]?.notes.filter(({ words }) => !words.some(({ word }) => taken.has(word))) ?? [];
     stamps.push(...notes.map((line): Furniture => ({ kind: 'margin', line })));
@@ -49,10 +50,11 @@ function markedFurniture(page: PageModel, words: readonly Word[], taken: Readonl
 /** Fewer bars on a page may be misread letters. */
 const minBars = 5;
 
-/** The vertical lines of a table that OCR read as `|`: left in, they join the cells on either side. */
-function tableRules(page: PageModel, words: readonly Word[]): Furniture[] {
+/** Specks, and the vertical lines of a table that OCR read as `|`: left in, they join the cells on either side. */
+function strayMarks(page: PageModel, words: readonly Word[]): Furniture[] {
   const bars = page.textSource === 'text-layer' ? [] : words.filter(({ text }) => text === '|');
-  return bars.length < minBars ? [] : [{ kind: 'margin', line: lineOf(page, bars) }];
+  const marks = new Set([...(bars.length < minBars ? [] : bars), ...specksOn(page, words)]);
+  return marks.size === 0 ? [] : [{ kind: 'margin', line: lineOf(page, [...marks]) }];
 }
 
 export function wordsIn(furniture: readonly Furniture[]): Set<Word> {

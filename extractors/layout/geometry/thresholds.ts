@@ -60,16 +60,3 @@ export const footnoteThresholds = {
   /** Ems between baselines. A wider gap separates the notes from the page footer. */
   pitchEm: 2,
 } as const;
-
-export const scanThresholds = {
-  /** On a typewritten page, `pitchShare` of the words are within `pitchError` of one width per letter. In print, under half are. */
-  pitchError: 0.05,
-  pitchShare: 0.75,
-  minWords: 15,
-  /** Share by which OCR misjudges the size of a typed line. A printed letterhead differs by more. */
-  sizeError: 0.22,
-  /** Ems above the baseline. Serifs that run together form false rules below and above this range. */
-  strikeHeight: [0.16, 0.38],
-  /** Share of a word that a strike covers, and of the strike that is over words. */
-  strikeCover: 0.8,
-} as const;
