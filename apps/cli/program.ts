@@ -16,6 +16,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     retry: async () => (await import('./commands/process/retry.ts')).addRetry,
     reextract: async () => (await import('./commands/process/reextract.ts')).addReextract,
     assist: async () => (await import('./assist/command.ts')).addAssist,
+    'download-ocr-models': async () => (await import('./commands/download-ocr-models.ts')).addDownloadOcrModels,
     remove: async () => (await import('./commands/process/remove.ts')).addRemove,
   },
   'Inspect results:': {

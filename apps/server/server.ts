@@ -30,6 +30,7 @@ import { addDocuments } from './routes/documents.ts';
 import { addLookAlikes } from './routes/look-alikes.ts';
 import { addMaskRoutes } from './routes/masks.ts';
 import { addMetadataRoutes } from './routes/metadata.ts';
+import { addOcrModels } from './routes/ocr-models.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPages } from './routes/pages.ts';
 import { addPresigned } from './routes/presigned.ts';
@@ -115,6 +116,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addCheckUpRoutes(inner, context);
     addLookAlikes(inner, context);
     addAssistRoutes(inner, context);
+    addOcrModels(inner, context);
     addTeaching(inner, context);
     addPublicationRoutes(inner, context);
     await addBuildRoutes(inner, context, builds);

@@ -1,6 +1,5 @@
 // Sends requests to the configured endpoint with its key, through the proxy if there is one, and to no other address.
-import { BlockList, isIPv4 } from 'node:net';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { proxyDispatcher } from '../../pipeline/proxy.ts';
 import { type Diagnosis, diagnosisAdvice } from './diagnosis.ts';
 import { providerAt } from './providers.ts';
 import { checkedUrl, type Endpoint, isAzure } from './settings.ts';
@@ -54,9 +53,8 @@ async function connectionTo(endpoint: Endpoint): Promise<Connection> {
     // Azure's deployments take a key only in this header, and an Entra ID token (a JWT) only in the other.
     ...(key && isAzure(url) && !key.startsWith('eyJ') && { 'api-key': key }),
   };
-  const { EnvHttpProxyAgent, request } = await import('undici');
-  const proxy = proxyFor(url);
-  const dispatcher = new EnvHttpProxyAgent({ httpProxy: proxy, httpsProxy: proxy, noProxy: exemptHosts() });
+  const { request } = await import('undici');
+  const { dispatcher, hasProxy } = await proxyDispatcher(url);
   // By default undici gives up after five minutes, which a model on a CPU often exceeds.
   const options = { dispatcher, headersTimeout: 0, bodyTimeout: 0 };
   const send = async (to: URL, init: object, signal: AbortSignal): Promise<HttpResponse | NoResponse> => {
@@ -67,7 +65,7 @@ async function connectionTo(endpoint: Endpoint): Promise<Connection> {
     } catch (error) {
       signal.throwIfAborted();
       if (timeout.aborted) return { failure: 'timeout', wasSent: true, isTransient: true };
-      return unreachable(error as NodeJS.ErrnoException, proxy !== '');
+      return unreachable(error as NodeJS.ErrnoException, hasProxy);
     }
   };
   // Anthropic's list is part of its own API, which has other headers and gives 20 models at a time.
@@ -77,26 +75,6 @@ async function connectionTo(endpoint: Endpoint): Promise<Connection> {
     getModels: (signal) => send(listUrl, providerAt(endpoint.url) === 'anthropic' ? anthropic : { headers }, signal),
     withoutKey: (message) => withoutKey(message, key),
   };
-}
-
-const variable = (name: string): string | undefined => process.env[name] || process.env[name.toUpperCase()];
-
-/** A proxy cannot reach a model on this machine, and should not see its requests. */
-function exemptHosts(): string {
-  const { no_proxy: lower, NO_PROXY: upper } = process.env;
-  return (lower ?? upper) === undefined ? '127.0.0.0/8,::1' : [lower, upper].join(',');
-}
-
-/** Empty for none. undici matches the names in NO_PROXY, but not its address ranges. */
-function proxyFor({ protocol, hostname }: URL): string {
-  const proxy = ((protocol === 'https:' && variable('https_proxy')) || variable('http_proxy'))?.trim();
-  const ranges = new BlockList();
-  for (const [, address = '', bits] of exemptHosts().matchAll(/([\d.]{7,15})\/(3[0-2]|[12]?\d)\b/g))
-    if (isIPv4(address)) ranges.addSubnet(address, Number(bits));
-  if (!proxy || hostname === 'localhost' || ranges.check(hostname)) return '';
-  const address = proxy.includes('://') ? proxy : `http://${proxy}`;
-  if (/^(?:https?|socks5?):$/.test(URL.parse(address)?.protocol ?? '')) return address;
-  throw new MinutebookError('bad_args', 'HTTPS_PROXY or HTTP_PROXY must be a URL such as http://proxy.example:8080.');
 }
 
 /** By Node's error code. A retry cannot solve these. */

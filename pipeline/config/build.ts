@@ -1,9 +1,9 @@
 // Derives the versions in store keys from the stage versions and the configuration.
 import { createHash } from 'node:crypto';
 import packageFile from '../../package.json' with { type: 'json' };
-import { paddleVersion } from '../ocr/models/installed.ts';
 import type { Configuration, OcrEngine } from './configuration.ts';
 import { nativeVersion } from './native-ocr-version.ts';
+import { paddleVersion } from './ocr-models/installed.ts';
 
 /** Hex digits of a digest in a version: enough that two builds of one project do not collide. */
 const digestLength = 8;

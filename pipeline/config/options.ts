@@ -1,7 +1,8 @@
 // Turns the options of the CLI and the library into a configuration.
-import { requirePaddleModels } from '../ocr/models/installed.ts';
+
 import type { Configuration } from './configuration.ts';
 import { resolveLimits } from './limit-overrides.ts';
+import { requirePaddleModels } from './ocr-models/installed.ts';
 
 export interface ConfigurationOptions {
   readonly ocr?: Configuration['ocr'] | undefined;

@@ -1,7 +1,7 @@
 // What an OCR process is asked.
 import type { OcrEngine } from '../config/configuration.ts';
+import type { ModelPaths } from '../config/ocr-models/installed.ts';
 import type { OcrLimits } from '../limits.ts';
-import type { ModelPaths } from './models/installed.ts';
 import type { OcrRequest } from './request.ts';
 
 export interface OcrChildRequest extends OcrRequest {

@@ -3,6 +3,7 @@ import path from 'node:path';
 import PQueue from 'p-queue';
 import type { OcrEngine } from '../config/configuration.ts';
 import { programPath } from '../config/installation.ts';
+import { requirePaddleModels } from '../config/ocr-models/installed.ts';
 import { onPinnedRuntime } from '../config/runtime.ts';
 import { MinutebookError } from '../errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
@@ -10,7 +11,6 @@ import { describeSandbox } from '../processes/sandbox/sandbox.ts';
 import { openSandboxPool } from '../processes/sandbox/sandbox-pool.ts';
 import type { SandboxCall } from '../processes/sandbox/supervisor.ts';
 import type { OcrChildRequest } from './messages.ts';
-import { requirePaddleModels } from './models/installed.ts';
 import { failedPage, type OcrPage, ocrPage, pageErrorCode } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
 

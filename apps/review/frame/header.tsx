@@ -34,6 +34,7 @@ export function Header(): ReactNode {
         <NavLink href="/open-matters" label={t.openMatters} />
         {canReview && <NavLink href="/teach" label={t.teach} />}
         {canReview && <NavLink href="/publish" label={t.publish} />}
+        {scopes.includes('admin') && <NavLink href="/settings" label={t.settings} />}
       </nav>
       {isLoading && <span className="spinner" role="img" aria-label={loading} />}
       <CatalogueMonitor />

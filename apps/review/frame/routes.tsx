@@ -10,6 +10,7 @@ import { PeopleList } from '../people/people-list.tsx';
 import { PersonPage } from '../people/person-page.tsx';
 import { PublishPage } from '../publish/publish-page.tsx';
 import { SearchPage } from '../search/search-page.tsx';
+import { SettingsPage } from '../settings/settings-page.tsx';
 import { SpendingPage } from '../spending/spending-page.tsx';
 import { TeachPage } from '../teach/page.tsx';
 import { EmptyState } from '../ui/states.tsx';
@@ -30,6 +31,7 @@ export function Routes(): ReactNode {
       <Route path="/check-up" component={CheckUpPage} />
       <Route path="/teach" component={TeachPage} />
       <Route path="/publish" component={PublishPage} />
+      <Route path="/settings" component={SettingsPage} />
       <Route path="/documents/:id" component={DocumentPage} />
       <Route>
         <EmptyState title={t.notFound}>

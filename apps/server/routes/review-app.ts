@@ -19,6 +19,7 @@ const pages = [
   '/spending',
   '/check-up',
   '/publish',
+  '/settings',
   '/teach',
   '/teach/*',
 ];

@@ -50,7 +50,7 @@ const rapidOcr: Layout = {
 export function modelsFolder(): string {
   const { MINUTEBOOK_OCR_MODELS: named, XDG_CACHE_HOME: cache } = process.env;
   // Windows keeps the quotes of `set NAME="C:\a folder"` in the value.
-  const chosen = named?.trim().replace(/^"(.*)"$/, '$1');
+  const chosen = named?.trim().replace(/^"|"$/g, '');
   return path.resolve(chosen || path.join(cache || path.join(os.homedir(), '.cache'), 'minutebook', 'ocr-models'));
 }
 

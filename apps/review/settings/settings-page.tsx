@@ -1,0 +1,19 @@
+// The page for what is set up once on this machine.
+import type { ReactNode } from 'react';
+import { useMessages } from '../frame/language.tsx';
+import { useTitle } from '../frame/title.ts';
+import { messages } from './messages.ts';
+import { OcrModelsDownload } from './ocr-models.tsx';
+
+export function SettingsPage(): ReactNode {
+  const t = useMessages(messages);
+  useTitle(t.title);
+  return (
+    <div className="page stack">
+      <h1>{t.title}</h1>
+      <h2>{t.ocr}</h2>
+      <p className="muted">{t.ocrHelp}</p>
+      <OcrModelsDownload />
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+// The settings page in Chromium: downloading the OCR models.
+import fs from 'node:fs/promises';
+import path from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { startHub } from '../../pipeline/ocr/paddle/mock-hub.ts';
+import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
+import { scratchFolder } from '../../scratch.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+
+it('downloads the OCR models only when asked, and shows the progress, a failure and installed models', async () => {
+  const folder = await fs.mkdtemp(path.join(scratchFolder(), 'settings-'));
+  const finish = Promise.withResolvers<void>();
+  const hub = await startHub((_, response) => {
+    response.write(Buffer.alloc(4_000_000));
+    void finish.promise.then(() => response.end());
+  });
+  vi.stubEnv('MINUTEBOOK_OCR_MODELS', path.join(folder, 'models'));
+  const server = await startReview(path.join(folder, 'store'));
+  onTestFinished(() => server.close());
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  await page.getByRole('link', { name: 'Settings' }).click();
+  const button = page.getByRole('button', { name: 'Download the OCR models (31 MB)' });
+  await button.waitFor();
+  expect(hub.requests).toEqual([]);
+
+  await button.click();
+  await page.getByRole('progressbar', { name: '4 of 31 MB' }).waitFor();
+  expect(await axeFindings(page, 'settings-downloading')).toEqual([]);
+  finish.resolve();
+  expect(await page.getByRole('alert').textContent()).toContain('wrong checksum');
+  expect(await axeFindings(page, 'settings-failed')).toEqual([]);
+
+  await fs.cp(testModels(), path.join(folder, 'models'), { recursive: true });
+  await page.reload();
+  await page.getByText('The OCR models are installed.').waitFor();
+  expect(await button.count()).toBe(0);
+});
