@@ -10,15 +10,17 @@ import type { OcrPage } from './ocr-page.ts';
 import { processPage } from './process-page.ts';
 import { PageImageError } from './render/page-image.ts';
 import { checkRenderer } from './render/renderer-check.ts';
+import type { SecondReader } from './second-engine/second-reading.ts';
 
 /** All requests of a pool name the same engine. */
 let engine: Engine | undefined;
-let second: Engine | undefined;
+let second: SecondReader | undefined;
 
 async function read(request: OcrChildRequest): Promise<OcrPage> {
   engine ??= request.engine === 'native' ? openNative(request.hasSetpriv) : openTesseractJs();
-  // Imported only here, since ONNX Runtime would delay every other process.
-  if (request.paddleModels) second ??= (await import('./engine/paddle/paddle.ts')).openPaddle(request.paddleModels);
+  // Imported only here, since ONNX Runtime and the dictionaries would delay every other process.
+  if (request.paddleModels)
+    second ??= (await import('./second-engine/second-reading.ts')).paddleReader(request.paddleModels);
   const page = await processPage(request, engine, second).catch(async (error: unknown) => {
     if (error instanceof PageImageError && error.code === 'malformed') await checkRenderer(request.limits);
     throw error;
@@ -32,4 +34,3 @@ await serveSandboxed({ read }, (error) => {
   throw error;
 });
 await engine?.close();
-await second?.close();

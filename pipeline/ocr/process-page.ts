@@ -17,7 +17,7 @@ import { readWords } from './read-words.ts';
 import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
 import { erased, resolutionOf } from './render/placed-image.ts';
-import { withSecondReading } from './second-reading.ts';
+import type { SecondReader } from './second-engine/second-reading.ts';
 import { rendering } from './thresholds.ts';
 
 const pdfCache = openPdfCache();
@@ -26,7 +26,7 @@ const pdfCache = openPdfCache();
 export async function processPage(
   { path, page, images, languages, limits: given, words, erase = [], inspection, sureLetters }: OcrChildRequest,
   engine: Engine,
-  second?: Engine,
+  withSecondReading?: SecondReader,
 ): Promise<OcrPage> {
   const limits = inspection ? { ...given, imageMegapixels: inspectionFactor * given.imageMegapixels } : given;
   const resolution = inspection ? inspecting.resolution : undefined;
@@ -47,7 +47,7 @@ export async function processPage(
   }
   // With a page's own words erased, a picture that recurs in the same place leaves the same image.
   const first = await readImage(placed, erase.length > 0 ? withCache(engine) : engine, languages);
-  const reading = second ? await withSecondReading(first, withCache(second), languages) : first;
+  const reading = (await withSecondReading?.(first, languages)) ?? first;
   const text = wordsInPoints(reading);
   return {
     page,

@@ -17,6 +17,12 @@ export interface HocrLine {
   readonly words: readonly HocrWord[];
 }
 
+/** Around one or more words. */
+export function boundsOf(words: readonly HocrWord[]): PixelBounds {
+  const edge = (side: 0 | 1 | 2 | 3): number[] => words.map(({ bounds }) => bounds[side]);
+  return [Math.min(...edge(0)), Math.min(...edge(1)), Math.max(...edge(2)), Math.max(...edge(3))];
+}
+
 /**
  *     <span class='ocr_line' … title="bbox 204 309 1457 339; baseline 0.002 -8; x_size 29; …">
  *      <span class='ocrx_word' … title='bbox 204 309 252 331; x_wconf 96'>The</span>

@@ -36,7 +36,7 @@ export function charactersInYaml(yaml: string): string[] {
   return rest
     .slice(0, end === -1 ? undefined : end)
     .map((line) => line.replace(/^ *- /, ''))
-    .map((item) => /^'(.+)'$/su.exec(item)?.[1]?.replaceAll("''", "'") ?? item);
+    .map((item) => /^'(.{1,4})'$/su.exec(item)?.[1]?.replaceAll("''", "'") ?? item);
 }
 
 /** The entry `character` ends the file. In Protocol Buffers, its key is followed by the value's tag and length. */

@@ -1,13 +1,13 @@
 // The paddle OCR engine: PP-OCRv6 in WebAssembly. It reads all languages alike. The models load with the first image.
 import fs from 'node:fs';
-import type { ModelPaths } from '../../models/installed.ts';
+import type { ModelPaths } from '../../../config/ocr-models/installed.ts';
 import type { Engine } from '../engine.ts';
 import type { HocrLine } from '../hocr.ts';
 import { type Alphabet, alphabetOf, charactersInModel, charactersInYaml } from './alphabet.ts';
 import { detectLines } from './detection.ts';
 import { type Network, openNetwork } from './network.ts';
 import { readCharacters } from './recognition.ts';
-import { stripOf } from './strip.ts';
+import { isWithin, stripOf } from './strip.ts';
 import { lineOf } from './words.ts';
 
 interface Models {
@@ -24,7 +24,7 @@ export function openPaddle(paths: ModelPaths): Engine {
       const whole = { left: 0, right: image.width, middle: image.height / 2, slope: 0, height: image.height };
       const regions = options?.layout === 'line' ? [whole] : await detectLines(image, resolution, models.detection);
       const lines: HocrLine[] = [];
-      for (const region of regions) {
+      for (const region of regions.filter((each) => !isWithin(each, options?.skip ?? []))) {
         const strip = stripOf(image, region);
         const line = lineOf(await readCharacters(strip, models.recognition, models.alphabet), strip, region);
         if (line !== null) lines.push(line);

@@ -17,11 +17,13 @@ const channels: Normalisation = Array.from({ length: 3 }, () => ({ mean: 0.5, de
 const inputHeight = 48;
 /** The model gives one set of probabilities for so many columns. */
 const stepWidth = 8;
-/** Some 300 letters. It bounds time and memory; a longer line is compressed. */
+/** Lines are narrowed by this factor. That saves time, and wide typewritten letters are read better. */
+const compression = 0.75;
+/** Some 400 letters. It bounds time and memory; a longer line is compressed. */
 const maxInputWidth = 4_800;
 
 export async function readCharacters(strip: GreyImage, network: Network, alphabet: Alphabet): Promise<ReadCharacter[]> {
-  const steps = Math.ceil((strip.width * inputHeight) / strip.height / stepWidth);
+  const steps = Math.ceil((compression * strip.width * inputHeight) / strip.height / stepWidth);
   const width = Math.min(maxInputWidth, Math.max(2, steps) * stepWidth);
   // Interpolation alone would skip pixels of large print.
   const source = strip.height > 2 * inputHeight ? scaled(strip, inputHeight / strip.height) : strip;

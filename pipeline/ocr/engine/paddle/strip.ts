@@ -1,5 +1,6 @@
 // Cuts a line of text, which may slope a little, out of a page.
 import { type GreyImage, white } from '../../preprocess/grey-image.ts';
+import type { PixelBounds } from '../hocr.ts';
 
 /** In pixels of the page. */
 export interface LineRegion {
@@ -27,4 +28,12 @@ export function stripOf(page: GreyImage, region: LineRegion): GreyImage {
     for (let y = 0; y < height; y += 1) pixels[y * width + x] = page.pixels[start + y * page.width] ?? white;
   }
   return { width, height, pixels };
+}
+
+/** Whether the boxes cover the line, except for its margins. Both together are narrower than its height. */
+export function isWithin({ left, right, middle, height }: LineRegion, boxes: readonly PixelBounds[]): boolean {
+  const covered = boxes
+    .filter(([, top, , bottom]) => top < middle && middle < bottom)
+    .reduce((sum, [from, , to]) => sum + Math.max(0, Math.min(right, to) - Math.max(left, from)), 0);
+  return covered > 0 && right - left - covered < height;
 }

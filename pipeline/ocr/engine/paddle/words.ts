@@ -2,7 +2,7 @@
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import type { GreyImage } from '../../preprocess/grey-image.ts';
 import { type Ink, inkOf } from '../../preprocess/ink.ts';
-import type { HocrLine, HocrWord, PixelBounds } from '../hocr.ts';
+import { boundsOf, type HocrLine, type HocrWord, type PixelBounds } from '../hocr.ts';
 import type { ReadCharacter } from './recognition.ts';
 import { type LineRegion, topOfColumn } from './strip.ts';
 
@@ -29,7 +29,7 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   const ink = ownInk(strip);
   const pitch = pitchOf(characters, strip.height);
   const groups: { characters: ReadCharacter[]; start: number; end: number }[] = [];
-  for (const character of characters) {
+  for (const character of withoutFillers(characters)) {
     const group = groups.at(-1);
     const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
     const isSpace = spaces.some(([width, min]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= min);
@@ -54,11 +54,22 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
     }),
   );
   if (words.length === 0) return null;
-  const edge = (side: 0 | 1 | 2 | 3): number[] => words.map(({ bounds }) => bounds[side]);
-  const bounds = [Math.min(...edge(0)), Math.min(...edge(1)), Math.max(...edge(2)), Math.max(...edge(3))] as const;
+  const bounds = boundsOf(words);
   const row = baselineRow(ink);
   const baselineAt = (x: number): number => topOfColumn(region, x - region.left) + row;
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
+}
+
+/** A row of dashes or dots leads from one word to the next, and counts as a space. */
+function withoutFillers(characters: readonly ReadCharacter[]): ReadCharacter[] {
+  const marked = characters
+    .map(({ text }) => text)
+    .join('')
+    .replace(/[-_.–—]{4,}/g, (row) => ' '.repeat(row.length));
+  return characters.flatMap((character, at) => {
+    if (marked[at] === ' ') return [];
+    return marked[at - 1] === ' ' ? { ...character, spaceBefore: 1 } : character;
+  });
 }
 
 /** The ink of the line, without what reaches in from the lines above and below. */
@@ -92,7 +103,6 @@ function widestGap(ink: Ink, from: number, to: number): Gap {
   return widest;
 }
 
-/** Only the upper part counts, because an underline goes on between words. */
 function hasInkInColumn({ width, height, pixels }: Ink, x: number): boolean {
   for (let y = 0; y < height; y += 1) if (pixels[y * width + x] === 1) return true;
   return false;
