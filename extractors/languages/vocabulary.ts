@@ -65,7 +65,7 @@ export const vocabularyOf: (lexicon: Lexicon) => Vocabulary = perLexicon(({ lang
 const phraseWord = /(?<![{\p{L}*])\*?\p{L}{1,40}\*?(?![\p{L}}\d])/gu;
 
 /** The strings of all lists that hold strings only: the first of a row such as `['approved', ['godkend*']]` is a meaning. */
-function phrasesIn(data: unknown): string[] {
+export function phrasesIn(data: unknown): string[] {
   if (Array.isArray(data)) {
     return data.every((entry) => typeof entry === 'string') ? data : data.flatMap(phrasesIn);
   }

@@ -1,15 +1,22 @@
 // Judges whether the text of a scanned page is poor. OCR's confidence alone stays high on worn type.
+import type { Word } from '../../schemas/pages.ts';
 import { isMisread } from './non-words.ts';
 import type { ScannedPage } from './scanned-pages.ts';
 import { poorText as t } from './thresholds.ts';
 
-export function isPoor({ page, tokens, dictionary }: ScannedPage): boolean {
+/** `corrected` maps the tokens' words to their corrections. Those count too, since they show wear that hides other errors. */
+export function isPoor({ page, tokens, dictionary }: ScannedPage, corrected: ReadonlyMap<Word, Word>): boolean {
   // Specks that were read as signs harm no sentence.
   const words = tokens.filter(({ core }) => /[\p{L}\p{N}]{2}/u.test(core));
-  const misread = words.filter((token) => isMisread(token, dictionary)).length;
+  const misread = words.reduce((sum, token) => {
+    const correction = corrected.get(token.word)?.text;
+    const hasOtherLetters = correction !== undefined && !correction.includes(token.core);
+    return sum + (hasOtherLetters ? t.correctedWeight : Number(!correction && isMisread(token, dictionary)));
+  }, 0);
   const unread = (page.unreadInk ?? []).reduce(
     (sum, [, , width, height]) => sum + Math.min(t.wordsPerLine, width / (t.wordWidth * Math.max(1, height))),
     0,
   );
+
   return misread + unread >= Math.max(t.fewestWords, t.share * (words.length + unread));
 }

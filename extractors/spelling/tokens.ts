@@ -36,7 +36,7 @@ const parts = /^([^\p{L}\p{N}]{0,8})(.{0,60}?)([^\p{L}\p{N}]{0,8})$/u;
 
 function tokenised(words: readonly Word[]): Token[] {
   const endsLine = (at: number): boolean => !isOnLine(words[at], words[at + 1]);
-  const isHyphenated = (at: number): boolean => /\p{L}[-‐¬=⸗\u00AD]$/u.test(words[at]?.text ?? '') && endsLine(at);
+  const isHyphenated = (at: number): boolean => /\p{L}[-‐¬=⸗\u00AD]{1,2}$/u.test(words[at]?.text ?? '') && endsLine(at);
   return words.map((word, at) => {
     const [, before = word.text, core = '', after = ''] = parts.exec(word.text) ?? [];
     const isHalf = isHyphenated(at) || isHyphenated(at - 1);
@@ -51,3 +51,4 @@ function isOnLine(word: Word | undefined, next: Word | undefined): boolean {
 
 export const isLetters = (text: string): boolean => /^\p{L}{1,60}$/u.test(text);
 export const isLowercase = (text: string): boolean => /^\p{Ll}{1,60}$/u.test(text);
+export const hasUsualCase = (text: string): boolean => /^(?:\p{Lu}?\p{Ll}{1,60}|\p{Lu}{2,60})$/u.test(text);

@@ -34,25 +34,25 @@ function parsed(data: Buffer): WordList {
   );
   const [, ...lines] = data.toString('utf8', offsetOf(components.characters)).split('\n', count + 1);
   const ids = new Map(lines.map((line, id) => [line.slice(0, line.indexOf(' ')), id]));
-  return {
-    has: (word) =>
-      accepts(
-        edges,
-        characterBits,
-        Array.from(word, (character) => ids.get(character)),
-      ),
-  };
-}
-
-function accepts(edges: Uint32Array, characterBits: number, word: readonly (number | undefined)[]): boolean {
   const characterMask = (1 << characterBits) - 1;
-  let [at, edge] = [0, 0];
-  for (const [index, character] of word.entries()) {
-    // Only the first letter starts at the root; elsewhere, 0 means that no edge follows.
-    if (character === undefined || (index > 0 && at === 0)) return false;
-    for (edge = edges[at] ?? 0; (edge & characterMask) !== character; edge = edges[++at] ?? 0)
-      if ((edge >>> characterBits) & flags.lastOfNode || at >= edges.length) return false;
-    at = edge >>> (characterBits + flags.bits);
-  }
-  return ((edge >>> characterBits) & flags.endsWord) !== 0;
+  /** The edge for a character in the node that starts at `at`, or null. */
+  const edgeFor = (id: number | undefined, at: number): number | null => {
+    for (let edge = edges[at]; edge !== undefined; edge = edges[++at]) {
+      if ((edge & characterMask) === id) return edge >>> characterBits;
+      if ((edge >>> characterBits) & flags.lastOfNode) break;
+    }
+    return null;
+  };
+  return {
+    has(word) {
+      let edge: number | null = null;
+      for (const character of word) {
+        // The root is node 0, so an edge that leads there has no successors.
+        if (edge !== null && edge >>> flags.bits === 0) return false;
+        edge = edgeFor(ids.get(character), (edge ?? 0) >>> flags.bits);
+        if (edge === null) return false;
+      }
+      return ((edge ?? 0) & flags.endsWord) !== 0;
+    },
+  };
 }

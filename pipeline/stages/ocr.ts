@@ -17,8 +17,8 @@ import { cachedOrNew, cachedPage, isCacheable, withScriptChecked } from '../ocr/
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts';
+import { betterOf, pagesWithPoorLayer } from '../ocr/poor-layers.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
-import { withTitlesCorrected } from '../ocr/postprocess/misread-titles.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import { wordListOf } from '../ocr/word-lists.ts';
 import type { Original } from '../store/originals/original.ts';
@@ -135,7 +135,8 @@ async function processPages(
     document: { ...before.document, pages: pages.map(({ page }) => page) },
     judgements: pages.map(({ judgement }) => judgement),
   };
-  const toRead = pagesToRead(judged, configuration).filter((page) => wanted.has(page));
+  const retried = configuration.ocr === 'auto' ? pagesWithPoorLayer(judged, wanted) : [];
+  const toRead = [...pagesToRead(judged, configuration).filter((page) => wanted.has(page)), ...retried];
   const scans = new Map(
     pages.flatMap(({ page, judgement }) =>
       isMostlySound(judgement) || judgement.reason === 'text-picture' ? [] : [[page.number, page]],
@@ -249,13 +250,16 @@ function merged(
 ): ReadDocument {
   const byPage = new Map(found.map((page) => [page.page, page]));
   const judged = new Map(judgements.map((judgement) => [judgement.page, judgement]));
+  const better = betterOf(document.pages);
   const pages = document.pages.map((page) => {
     if (ocr === 'never') return isInspected ? page : markedUnchecked(page, 'ocr-off');
     const read = byPage.get(page.number) ?? null;
-    const result = mergedPage(page, judged.get(page.number) ?? null, read, ocr === 'force');
+    const judgement = judged.get(page.number) ?? null;
+    if (read && ocr === 'auto' && judgement?.reason === 'hidden-layer') return better(page, judgement, read);
+    const result = mergedPage(page, judgement, read, ocr === 'force');
     // Where OCR fails, the layer that it should have replaced is read.
     return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
   });
-  const read = withoutTypedCopies(pages.map(withTitlesCorrected).map(withEstimatedBoxes));
+  const read = withoutTypedCopies(pages.map(withEstimatedBoxes));
   return { info: document.info, pages: withSpellingChecked(read, wordListOf) };
 }

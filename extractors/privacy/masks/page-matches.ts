@@ -2,10 +2,12 @@
 import { hull } from '../../annotations/spans.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import { enclosing, type Layout, type Line, right } from '../../layout/model.ts';
+import { memoised } from '../../text/memoised.ts';
 import { runsOf } from '../../text/runs.ts';
 import type { Span } from '../../text/span.ts';
-import { matchesIn, type Searchable, searchable } from './matches.ts';
+import { covers, matchesIn, type Searchable, searchable } from './matches.ts';
 import type { Match } from './person-names.ts';
+import { uncorrectedText } from './uncorrected-text.ts';
 
 /** In font sizes: the least gap between two cells, and the greatest distance between the lines of one. */
 const minCellGap = 0.8;
@@ -36,7 +38,21 @@ export function matchesOnPages(layout: Layout, quote: string, language: string, 
       )
       .filter(({ isHidden }) => isHidden);
   });
-  return [...matchesIn(plain, quote, language, isNamed || wrapped.length > 0).map(judged), ...wrapped];
+  const found = [...matchesIn(plain, quote, language, isNamed || wrapped.length > 0).map(judged), ...wrapped];
+  const isFound = (match: Match): boolean => found.some((other) => other.isHidden && covers(other, match));
+  const asRead = matchesAsRead(layout, quote, language, isNamed).map(judged);
+  return [...found, ...asRead.filter((match) => match.isHidden && !isFound(match))];
+}
+
+const uncorrected = memoised((layout: Layout) => {
+  const read = uncorrectedText(layout);
+  return read && { ...read, source: searchable(read.text) };
+});
+
+function matchesAsRead(layout: Layout, quote: string, language: string, isNamed: boolean): Match[] {
+  const read = uncorrected(layout);
+  if (!read) return [];
+  return matchesIn(read.source, quote, language, isNamed).map((match) => ({ ...match, ...read.placeOf(match) }));
 }
 
 /** The text of a searchable scan comes from OCR too, and so does a name with a digit. */

@@ -1,0 +1,146 @@
+// Corrects the abbreviated titles and the initials in front of names.
+//
+//   Mre Je Oo Keller,  lire Quill,  Hr, Pe Holm   →   Mr. J. O. Keller,  Mr. Quill,  Hr. P. Holm
+//   Clir Holm,  M1le Roy                          →   Cllr Holm,  Mlle Roy
+import { lexicons } from '../languages/languages.ts';
+import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
+import { nameParticles } from '../text/international.ts';
+import type { Dictionary } from './dictionary.ts';
+import type { OwnWords } from './own-words.ts';
+import { fullStops as t } from './thresholds.ts';
+import type { Token } from './tokens.ts';
+
+let doubleL: ReadonlySet<string> | undefined;
+
+/** A capital, two or three upright strokes, the rest of the title, and punctuation. */
+const strokes = /^(\p{Lu})[lIi1|!]{2,3}(\p{Ll}{1,3})(?=[.,:;]{0,2}$)/u;
+/** `Mile` and `Mille` are words. */
+const pronounceable = /^\p{Lu}[il]{2,3}[aeouy]/u;
+
+/** A double `l` is misread in clean print too, so this needs no evidence from the document. */
+export function withDoubleL(text: string): string {
+  if (pronounceable.test(text)) return text;
+  return text.replace(strokes, (misread, first: string, rest: string) => {
+    doubleL ??= new Set(
+      lexicons.flatMap(({ language }) => [...language.general.abbreviations, ...language.attendance.honorifics]),
+    );
+    return doubleL.has(`${first}ll${rest}`.toLowerCase()) ? `${first}ll${rest}` : misread;
+  });
+}
+
+/** In lowercase, without their full stops. */
+const abbreviatedTitles = perLexicon(
+  ({ language }) =>
+    new Set(language.attendance.honorifics.flatMap((title) => /^(\p{L}{2,6})\.$/u.exec(title)?.[1] ?? [])),
+);
+
+export const isTitle = (lower: string, lexicon: Lexicon): boolean => abbreviatedTitles(lexicon).has(lower);
+
+export const isTitleOrInitial = (token: Token, lexicon: Lexicon): boolean =>
+  isTitle(token.lower, lexicon) || initial.test(writtenOf(token));
+
+/** A title or an initial, and what was read in place of its full stop. */
+export interface Abbreviation {
+  readonly at: number;
+  readonly letters: string;
+  readonly stop: string;
+}
+
+const writtenOf = ({ core, after }: Token): string => core + after;
+const initial = /^([\p{Lu}0])([.,]{1,2}|[eosac][.,]?)$/u;
+const surname = /^\p{Lu}['’\p{L}]\p{L}/u;
+
+/** The titles of a page, if a name follows them. `Mrs` without a stop may also be `Mr.`. */
+export function titlesIn(tokens: readonly Token[], dictionary: Dictionary): Abbreviation[] {
+  const { lexicon } = dictionary;
+  return tokens.flatMap((token, at) => {
+    const { core, lower, after } = token;
+    if (!/^\p{Lu}\p{Ll}/u.test(core) || !/^[.,]{0,2}$/u.test(after) || !isName(tokens, at + 1, dictionary)) return [];
+    if (isTitle(lower, lexicon)) return { at, letters: core, stop: after };
+    const isMisread = /[eosac]$/u.test(core) && isTitle(lower.slice(0, -1), lexicon) && !dictionary.isKeyword(lower);
+    return isMisread ? { at, letters: core.slice(0, -1), stop: core.slice(-1) + after } : [];
+  });
+}
+
+/** Whether initials or a capitalised word that may be a name start here. */
+function isName(tokens: readonly Token[], at: number, { lexicon }: Dictionary): boolean {
+  const token = tokens[at];
+  if (!token) return false;
+  if (initial.test(writtenOf(token)) || /^\p{Lu}$/u.test(token.core))
+    return /^[\p{Lu}0]/u.test(tokens[at + 1]?.core ?? '');
+  return surname.test(token.core) && !lexicon.language.general.functionWords.includes(token.lower);
+}
+
+/** Given names and surnames that look like an initial with a misread stop. */
+const shortNames: ReadonlySet<string> = new Set('bo jo mo lo yo io'.split(' '));
+
+/** The initials of a page. `titles` are the places of its titles. */
+export function initialsIn(
+  tokens: readonly Token[],
+  titles: ReadonlySet<number>,
+  dictionary: Dictionary,
+  own: OwnWords,
+): Abbreviation[] {
+  const found: Abbreviation[] = [];
+  for (let start = 0; start < tokens.length; start++) {
+    const run: Abbreviation[] = [];
+    for (let token = tokens[start]; token && !titles.has(start + run.length); token = tokens[start + run.length]) {
+      const [, letters, stop] = initial.exec(writtenOf(token)) ?? [];
+      if (!letters || !stop || run.length > t.mostInitials) break;
+      run.push({ at: start + run.length, letters, stop });
+    }
+    if (run.length === 0) continue;
+    const hasTitle = titles.has(start - 1);
+    if (run.length <= t.mostInitials && areInitials(tokens, run, hasTitle, dictionary, own)) found.push(...run);
+    start += run.length;
+  }
+  return found;
+}
+
+function areInitials(
+  tokens: readonly Token[],
+  run: Abbreviation[],
+  hasTitle: boolean,
+  dictionary: Dictionary,
+  own: OwnWords,
+): boolean {
+  const start = run[0]?.at ?? 0;
+  const end = start + run.length;
+  const [letters, name] = [tokens.slice(start, end), tokens[end]];
+  if (!name || !surname.test(name.core) || !isName(tokens, end, dictionary) || isTitle(name.lower, dictionary.lexicon))
+    return false;
+  if (!hasTitle && run.some((each) => each.letters === '0')) return false;
+  if (hasTitle && run.length > 1) return true;
+  // "Mr. De Witt", "Plan B, Harbour Road" and a row of votes, "No No Quill", have no initials.
+  const isSure = ({ lower, after }: Token): boolean => {
+    if (shortNames.has(lower) || nameParticles.has(lower) || /^.[ac]/u.test(lower)) return false;
+    return hasTitle || (lower.length === 1 ? after === '.' : after === '' && !dictionary.isKeyword(lower));
+  };
+  const isKnown = own.pairs(run.at(-1)?.letters.toLowerCase(), name.lower) > Number(letters.at(-1)?.lower.length === 1);
+  return isKnown || letters.some(isSure);
+}
+
+/** One capital or sign, or a few strokes, in place of a title's first letter. */
+const brokenCapital = /^(?:[\p{Lu}¥]{1,2}|[lIiL1!|ftJ]{1,3})$/u;
+
+/** The titles whose first letter is broken. `usual` are those that the pages use, the commonest first. */
+export function brokenTitlesIn(
+  tokens: readonly Token[],
+  usual: readonly string[],
+  dictionary: Dictionary,
+): Abbreviation[] {
+  return tokens.flatMap((token, at) => {
+    const { before, core, lower, after, word } = token;
+    if ((word.confidence ?? 0) >= t.sureTitle || !/^[.,]{0,2}$/u.test(after) || token.isHalf) return [];
+    const written = (before.endsWith('¥') ? '¥' : '') + core;
+    const [stopless, last] = /[eos]$/u.test(core) ? [written.slice(0, -1), core.slice(-1)] : [written, ''];
+    const isKnown = dictionary.isKeyword(lower) && written === core;
+    if (isKnown || isTitle(stopless.toLowerCase(), dictionary.lexicon) || !isName(tokens, at + 1, dictionary))
+      return [];
+    const fits = (text: string) => (title: string) =>
+      text.endsWith(title.slice(1)) && brokenCapital.test(text.slice(0, 1 - title.length));
+    const whole = after === '' ? undefined : usual.find(fits(written));
+    const letters = whole ?? (last === '' ? undefined : usual.find(fits(stopless)));
+    return letters ? { at, letters, stop: whole ? after : last + after } : [];
+  });
+}
