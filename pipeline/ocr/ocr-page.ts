@@ -10,6 +10,7 @@ const ocrWord = z.strictObject({
   baseline: z.number(),
   style: z.int().nonnegative(),
   confidence: z.number().min(0).max(1),
+  underMarker: z.literal(true).optional(),
 });
 export type OcrWord = z.infer<typeof ocrWord>;
 
@@ -31,6 +32,7 @@ export const ocrPage = z.strictObject({
   styles: z.array(textStyle),
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
+  unreadInk: z.array(boxSchema).max(5_000).optional().describe('lines of print in which no words were read'),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
   handwritten: z.boolean().optional().describe('only if the confidence is low; earlier releases did not check'),
   inspection: z

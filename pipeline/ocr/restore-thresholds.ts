@@ -1,22 +1,31 @@
 // The thresholds for restoring old typescripts, each with its unit and reason.
 
-/** Which pages are restored and read again. Lengths are in inches. */
+/** Which pages are restored and read line by line. Lengths are in inches. */
 export const restoring = {
   /** Mean OCR confidence: clean scans have 0.95, and photographed typescripts 0.85 to 0.92. */
   doubtful: 0.94,
-  /** Below this it is a picture or in another script, and more passes only cost time. */
-  hopeless: 0.4,
+  /** Below this, specks and ticks are read as words. */
+  poor: 0.9,
+  /** With so many lines below this confidence it is upside down or in another script, and its lines are not read again. */
+  hopeless: { lines: 3, confidence: 0.4 },
+  /** What a title in large or light letters must have on a restored page, and its distance from the edge. */
+  title: { confidence: 0.8, letters: 3, edge: 0.2 },
+  /** If a larger share of its lines stays unread, a restored page is also read as a whole. */
+  unreadShare: 0.3,
   /** A page that an earlier release cached with less is read again. */
   outdated: 0.89,
-  /** Height of letters: from lowercase letters of 8 points to capitals of 18. */
-  letter: { min: 0.05, max: 0.22 },
+  /** At least `minLetters` letters, with `lineShare` of the ink of all, are in lines of `lineLetters`. In a picture few are. */
   minLetters: 100,
+  lineShare: 0.6,
+  lineLetters: 8,
   /** Greys of the letters, 0..255. A worn ribbon has a median of 90 and a spread of 70, and blurred print 45 and 55. */
   wornRibbon: { median: 60, spread: 50 },
+  /** A carbon copy is evenly faint, with a median of 120. */
+  faintInk: 100,
+  /** Heavy full stops per letter. A typescript has one full stop in 50 to 100 letters. */
+  heavyStops: 0.004,
   /** A row of dashes does harm if a letter is this near. */
   dashReach: 0.25,
-  /** Radius of the blur: less than a stroke. */
-  blur: 0.005,
 } as const;
 
 /** Typewritten letters of uneven darkness. Greys are 0..255. */
@@ -33,13 +42,12 @@ export const unevenInk = {
 /** A typewritten hyphen, in inches. */
 export const dashes = { width: { min: 0.03, max: 0.15 }, thickness: 0.03 } as const;
 
-/** Several readings of one word. */
+/** Two readings of one word. */
 export const voting = {
-  /** Intersection over union of their boxes, along each axis. */
+  /** Intersection over union of their boxes, from left to right. */
   sameWidth: 0.75,
-  sameHeight: 0.4,
-  /** What a reading counts besides its confidence, which can be 0 for a correct word. */
-  vote: 0.3,
+  /** By how much the other reading must be more confident to replace a word. */
+  lead: 0.15,
   /** The highest confidence of a number on which the readings differ: low enough for a warning. */
   disputed: 0.7,
 } as const;
@@ -57,4 +65,57 @@ export const dewarping = {
   /** The share of letters on such a slope is 0.12 to 0.33 in photographs, and at most 0.01 in flatbed scans. */
   slope: 0.014,
   slopingShare: 0.08,
+  /** A page is measured only if that share of its lines slopes this much. */
+  lineSlope: 0.004,
+} as const;
+
+/** The black dots that stand for grey on a photocopy. */
+export const grain = {
+  /** Changes between dark and light along a row of pixels. The strokes of small print make up to 30. */
+  changesPerInch: 40,
+  /** Inches: the radius of the blur, less than a stroke. */
+  blur: 0.005,
+} as const;
+
+/** Highlighter and black marker. Greys are shares of the grey of the paper, and lengths are in inches. */
+export const markers = {
+  /** Below `black` a marker is a redaction, and from `dark` on it is highlighter. Between them it could be either. */
+  black: 0.33,
+  dark: 0.55,
+  /** Lighter highlighter does not survive binarisation anyway. */
+  harmless: 0.8,
+  /** dpi and pixels: the filter spans 3 to 6 points, more than a stroke of text and less than one of a marker. */
+  resolution: 120,
+  radius: 2,
+  /** An area is this much darker than the paper within `paperReach`, and than the pixels `edge` beyond its edge. */
+  shaded: 0.85,
+  paperReach: 0.4,
+  edge: 2,
+  /** Paper is at least `dimmestPaper` times as light as this quantile of the whole page. */
+  paperQuantile: 0.95,
+  dimmestPaper: 0.7,
+  /** The sides of a stroke over one short word. */
+  smallest: { short: 0.09, long: 0.25 },
+  /** An area at the edge of the image that fills more of it is a desk or a shadow. */
+  surroundings: 0.1,
+  /** An area has text on it if `textShare` of it is darker than `textGrey` times its own grey. */
+  textShare: 0.015,
+  textGrey: 0.75,
+  /** At least `evenShare` of a marker is within `unevenness` of its median, unlike a photograph. */
+  evenShare: 0.5,
+  unevenness: 0.15,
+  /** Neighbouring pixels of grain differ by this much. Its grey is this quantile, since letters darken the rest. */
+  grainContrast: 0.25,
+  grainQuantile: 0.6,
+  /** A light area that is this large and not oblong may be a letter of a watermark. */
+  watermark: { side: 0.4, oblong: 2.5 },
+  /** So many light shapes of this size make a dark area a banner with light text. */
+  lightLetters: 2,
+  lightLetter: { min: 0.04, max: 0.4 },
+  /** A black bar has at least these sides, unlike the stem of a large letter, and fills this share of its bounds. */
+  bar: { short: 0.12, long: 0.35, fill: 0.7 },
+  /** Shares of the marker's grey that become black and white. */
+  lifting: { black: 0.35, white: 0.85 },
+  /** Share of a word's box: with so much of it under a dark marker, the word is withheld. */
+  wordShare: 0.15,
 } as const;

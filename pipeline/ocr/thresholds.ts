@@ -135,6 +135,8 @@ export const noise = {
   /** From this confidence on a word of so many letters is a word wherever it is on the page. */
   sure: 0.8,
   longWord: 5,
+  /** One or two characters at the end of a line on a poor page are a tick or a speck below this. */
+  tick: 0.7,
   /** Symbols alone below this are specks and pieces of borders. */
   symbols: 0.5,
   /** Of a line's height: how far the foot of a row of dots may be from its baseline. */
@@ -143,30 +145,6 @@ export const noise = {
   leaderOverlap: 1,
   /** The most dots emitted for one leader. */
   maxDots: 150,
-} as const;
-
-/** Ink that Tesseract skipped. Shares are of the height of the letters. */
-export const missedText = {
-  /** Height of letters in inches: from lowercase letters of 6 points to capitals of 16. */
-  letter: { min: 0.04, max: 0.2 },
-  /** Pixels by which boxes of words are short of their ink. */
-  edge: 3,
-  /** Letters of one word or line are no further apart, and share so much of their height. */
-  blank: 1.5,
-  level: 0.5,
-  /** An item number's maximum width, distance from its line, and offset from the baseline. */
-  markWidth: 3.5,
-  hanging: 7,
-  footing: 0.4,
-  /** Room for the stop or bracket after a number. */
-  sign: 1.2,
-  /** Letters of a line that is read by itself: fewer are noise, stamps and signatures. */
-  lineLetters: 8,
-  /** Confidence 0..1 from which on a number and a line count. */
-  minMarkConfidence: 0.6,
-  minLineConfidence: 0.75,
-  /** Parts of one page that are read so: a page with more is a photograph. */
-  maxParts: 60,
 } as const;
 
 /** How a broken text layer and what OCR read over it are joined. */
@@ -201,21 +179,6 @@ export const bullets = {
   gap: 0.25,
   /** The longest text that a bullet is misread as: `*`, `°`, `°*`. */
   maxSymbolLength: 2,
-} as const;
-
-/** Text so faint that it is treated as paper. */
-export const faintText = {
-  /** Of 255: what is lighter is paper; what is as dark as `black` is made black. */
-  paper: 232,
-  black: 185,
-  /** Share of a piece that may be ink: letters of ordinary text have grey edges, faint ones have no ink. */
-  darkShare: 0.15,
-  /** A page with more pieces is grained paper or a photograph. */
-  maxBlobs: 6_000,
-  /** Letters of a line: fewer are stains. */
-  lineLetters: 6,
-  /** Lines of one page that are read so: a page with more shows its back. */
-  maxLines: 24,
 } as const;
 
 /** Light letters on a dark background; inches unless said otherwise. */

@@ -1,11 +1,15 @@
 // Converts OCR lines in pixels to page words in points, with horizontal baselines and font styles.
-import type { TextStyle } from '../../../schemas/pages.ts';
+import type { Box, TextStyle } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
-import type { HocrLine, HocrWord } from '../engine/hocr.ts';
+import type { HocrLine, HocrWord, PixelBounds } from '../engine/hocr.ts';
+import { unreadLines } from '../lines/coverage.ts';
 import type { OcrWord } from '../ocr-page.ts';
 import { curvedBounds } from '../preprocess/dewarp.ts';
-import type { PageReading, ReadLeader } from '../read-image.ts';
+import { cropped, type GreyImage, white } from '../preprocess/grey-image.ts';
+import type { PageReading } from '../read-image.ts';
+import type { ReadLeader } from '../read-level.ts';
 import { boxOfPixels, type PlacedImage, pointOf } from '../render/placed-image.ts';
+import { markers } from '../restore-thresholds.ts';
 import { noise } from '../thresholds.ts';
 import { fixConfusables } from './confusable-characters.ts';
 import { sizesOf } from './line-sizes.ts';
@@ -14,9 +18,12 @@ import { boldWords } from './stroke-width.ts';
 export interface PageWords {
   readonly words: OcrWord[];
   readonly styles: TextStyle[];
+  readonly unreadInk?: Box[];
 }
 
-export function wordsInPoints({ lines, leaders, placed, watermark, warp }: PageReading): PageWords {
+export function wordsInPoints(reading: PageReading): PageWords {
+  const { lines, inkLines, leaders, placed, watermark, warp, doubtful, handwritten } = reading;
+  const onPage = (bounds: PixelBounds): Box => boxOfPixels(placed, ...(warp ? curvedBounds(bounds, warp) : bounds));
   const sure = confidentWords(lines);
   const print = lines.map((line) => withoutSpecks(line, sure)).filter(({ words }) => words.length > 0);
   const whole = withLeaders(print.map(fixConfusables), leaders);
@@ -33,10 +40,11 @@ export function wordsInPoints({ lines, leaders, placed, watermark, warp }: PageR
       );
       return {
         text: text.replaceAll('ſ', 's'),
-        box: boxOfPixels(placed, ...(warp ? curvedBounds(bounds, warp) : bounds)),
+        box: onPage(bounds),
         baseline: rounded(level),
         style,
         confidence,
+        ...(doubtful && isUnder(doubtful, bounds) && { underMarker: true }),
       };
     });
   });
@@ -53,7 +61,18 @@ export function wordsInPoints({ lines, leaders, placed, watermark, warp }: PageR
     };
     words.push({ text, box, baseline: rounded(box[1] + box[3]), style, confidence });
   }
-  return { words, styles };
+  const unreadInk = handwritten ? [] : unreadLines(inkLines, whole).map(({ bounds }) => onPage(bounds));
+  return { words, styles, ...(unreadInk.length > 0 && { unreadInk }) };
+}
+
+/** `marker` is black where a marker was. */
+function isUnder(marker: GreyImage, bounds: PixelBounds): boolean {
+  const { pixels } = cropped(
+    marker,
+    [Math.floor(bounds[0]), Math.floor(bounds[1]), Math.ceil(bounds[2]), Math.ceil(bounds[3])],
+    0,
+  );
+  return pixels.filter((grey) => grey < white / 2).length >= markers.wordShare * pixels.length;
 }
 
 /** Half points: what scanning leaves of a size is not finer. */

@@ -40,6 +40,7 @@ export function mergedPage(
     ...(found.blank && words.length === 0 ? { layerFinding: 'blank' } : {}),
     ...(found.languages.includes('frk') ? { fraktur: true } : {}),
     ...(found.handwritten && visible.length <= added.length ? { handwritten: true } : {}),
+    ...(found.unreadInk && visible.length <= added.length ? { unreadInk: found.unreadInk } : {}),
     styles: [...layer.styles, ...found.styles],
     words,
     rules: [...layer.rules, ...found.rules.filter((rule) => !layer.rules.some((drawn) => isSameRule(drawn, rule)))],

@@ -1,5 +1,5 @@
 // Straightens the curved lines of a photographed page, by aligning each vertical strip with its neighbour.
-import type { HocrLine, PixelBounds } from '../engine/hocr.ts';
+import type { PixelBounds } from '../engine/hocr.ts';
 import { dewarping as t } from '../restore-thresholds.ts';
 import type { Blob } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
@@ -75,20 +75,6 @@ export function dewarped({ width, height, pixels }: GreyImage, warp: Warp): Grey
       }
     }
   return { width, height, pixels: result };
-}
-
-/** The reverse of `curvedBounds` for a line and its words, to within a pixel or two. */
-export function straightLine({ bounds, baseline, words }: HocrLine, warp: Warp): HocrLine {
-  const moved = ([left, top, right, bottom]: PixelBounds): PixelBounds => {
-    const drop = Math.round(dropAt(warp, (left + right) / 2, bottom));
-    return [left, top - drop, right, bottom - drop];
-  };
-  const rise = bounds[3] - moved(bounds)[3];
-  return {
-    bounds: moved(bounds),
-    baseline: [baseline[0] - rise, baseline[1] - rise],
-    words: words.map((word) => ({ ...word, bounds: moved(word.bounds) })),
-  };
 }
 
 /** Given bounds in the straightened image, those that enclose the same ink in the curved one. */

@@ -68,6 +68,14 @@ export function greyOfBits(bytes: Uint8Array | Uint8ClampedArray, width: number,
   return { width, height, pixels };
 }
 
+/** The image with each grey replaced by another. */
+export function withGreys({ width, height, pixels }: GreyImage, replace: (grey: number) => number): GreyImage {
+  const greys = Uint8Array.from({ length: white + 1 }, (_, grey) => replace(grey));
+  const result = new Uint8Array(pixels.length);
+  for (let at = 0; at < pixels.length; at += 1) result[at] = greys[pixels[at] ?? white] ?? white;
+  return { width, height, pixels: result };
+}
+
 /** The image rotated clockwise. */
 export function turned(image: GreyImage, turn: QuarterTurn): GreyImage {
   if (turn === 0) return image;

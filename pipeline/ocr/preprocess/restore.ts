@@ -1,43 +1,56 @@
-// Detects the faults of an old typescript, and makes images without them for further OCR passes.
-import { restoring as t } from '../restore-thresholds.ts';
+// Detects the faults of an old typescript, and makes an image without them, which is then read line by line.
+
+import { isPrint } from '../lines/page-lines.ts';
+import { heavyStopsIn } from '../lines/punctuation.ts';
+import { lettersAmong, type TextLine, textLinesOf } from '../lines/text-lines.ts';
+import { dewarping, restoring as t } from '../restore-thresholds.ts';
 import { type Blob, blobsOf } from './blobs.ts';
 import { dewarped, type Warp, warpOf } from './dewarp.ts';
 import type { GreyImage } from './grey-image.ts';
 import { inkOf } from './ink.ts';
 import { dashRowsOf, erased } from './leaders.ts';
-import { blurred, inkGreysOf, withEvenInk } from './uneven-ink.ts';
+import { inkGreysOf, withEvenInk } from './uneven-ink.ts';
 
 export interface Restored {
+  /** With straight lines, and without rows of dashes. */
+  readonly flat: GreyImage;
+  /** The same with black letters. */
   readonly sharp: GreyImage;
-  /** Without the weave of the ribbon. OCR misreads other letters in it than in the sharp image. */
-  readonly soft: GreyImage;
   /** Null if the lines were straight. */
   readonly warp: Warp | null;
 }
 
-/** Null unless the page has uneven ink, curved lines or rows of dashes. `resolution` is in dpi. */
+/**
+ * Null unless the page consists of lines of text with uneven or faint ink, heavy full stops, a curve or rows of dashes.
+ * `resolution` is in dpi.
+ */
 export function restored(image: GreyImage, blobs: readonly Blob[], resolution: number): Restored | null {
-  const letters = blobs.filter(
-    ({ left, top, right, bottom }) =>
-      bottom - top >= t.letter.min * resolution &&
-      bottom - top <= t.letter.max * resolution &&
-      right - left < resolution,
-  );
-  if (letters.length < t.minLetters) return null;
-  const warp = warpOf(image, letters, resolution);
-  const flat = warp ? dewarped(image, warp) : image;
+  const candidates = lettersAmong(blobs, resolution);
+  const lines = textLinesOf(candidates).filter((line) => line.letters.length >= t.lineLetters);
+  const letters = lines.flatMap((line) => line.letters);
+  if (letters.length < t.minLetters || inkIn(letters) < t.lineShare * inkIn(candidates)) return null;
+  const warp = mayBeCurved(lines) ? warpOf(image, letters, resolution) : null;
+  const straight = warp ? dewarped(image, warp) : image;
   const reach = t.dashReach * resolution;
-  const dashes = dashRowsOf(warp ? blobsOf(inkOf(flat)) : blobs, resolution).filter(([from, y, to]) =>
+  const dashes = dashRowsOf(warp ? blobsOf(inkOf(straight)) : blobs, resolution).filter(([from, y, to]) =>
     letters.some(({ left, top, right, bottom }) => top < y && y < bottom && right > from - reach && left < to + reach),
   );
   const { median, spread } = inkGreysOf(image, letters);
-  const isWorn = median >= t.wornRibbon.median && spread >= t.wornRibbon.spread;
-  if (!warp && !isWorn && dashes.length === 0) return null;
-  const plain = erased(flat, dashes);
-  const radius = Math.max(1, Math.round(t.blur * resolution));
-  return {
-    sharp: withEvenInk(plain, median, resolution),
-    soft: withEvenInk(blurred(blurred(plain, radius), radius), median, resolution),
-    warp,
-  };
+  const isWorn = median >= t.faintInk || (median >= t.wornRibbon.median && spread >= t.wornRibbon.spread);
+  const hasHeavyStops = (): boolean => heavyStopsIn(lines.filter(isPrint)) >= t.heavyStops * letters.length;
+  if (!warp && !isWorn && dashes.length === 0 && !hasHeavyStops()) return null;
+  const flat = erased(straight, dashes);
+  return { flat, sharp: withEvenInk(flat, median, resolution), warp };
+}
+
+function inkIn(blobs: readonly Blob[]): number {
+  return blobs.reduce((sum, { ink }) => sum + ink, 0);
+}
+
+/** A quick test, since measuring the curve takes long. */
+function mayBeCurved(lines: readonly TextLine[]): boolean {
+  const isBent = (line: TextLine): boolean =>
+    !isPrint(line) ||
+    Math.abs(line.baseline[1] - line.baseline[0]) > dewarping.lineSlope * (line.bounds[2] - line.bounds[0]);
+  return lines.filter(isBent).length > dewarping.slopingShare * lines.length;
 }

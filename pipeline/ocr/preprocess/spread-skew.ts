@@ -28,14 +28,12 @@ export function skewedHalves(image: GreyImage, resolution: number): Half[] | nul
   return Math.max(...angles) - Math.min(...angles) < t.difference ? null : halves;
 }
 
-/** Null if there are no `skewedHalves`. */
-export function deskewedSpread(image: GreyImage, resolution: number): GreyImage | null {
-  const halves = skewedHalves(image, resolution);
-  if (halves === null) return null;
+/** Deskews each half of an image. `halves` may have been measured on another image of the same size. */
+export function deskewedSpread(image: GreyImage, halves: readonly Half[]): GreyImage {
   const { width, height } = image;
   const pixels = new Uint8Array(width * height);
   for (const { left, part, degrees } of halves) {
-    const straight = deskewed(part, degrees).pixels;
+    const straight = deskewed(cropped(image, [left, 0, left + part.width, height], 0), degrees).pixels;
     for (let y = 0; y < height; y += 1)
       pixels.set(straight.subarray(y * part.width, (y + 1) * part.width), y * width + left);
   }

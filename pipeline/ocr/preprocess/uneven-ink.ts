@@ -24,11 +24,13 @@ export function withEvenInk(image: GreyImage, usualInk: number, resolution: numb
   const nearest = darkest(image, reach);
   const inks = blurred(nearest, reach).pixels;
   const showThrough = usualInk + t.showThrough * (white - usualInk);
-  const pixels = image.pixels.map((grey, at) => {
-    if (grey >= t.paper || (nearest.pixels[at] ?? white) > showThrough) return white;
+  const pixels = new Uint8Array(image.pixels.length).fill(white);
+  for (let at = 0; at < pixels.length; at += 1) {
+    const grey = image.pixels[at] ?? white;
+    if (grey >= t.paper || (nearest.pixels[at] ?? white) > showThrough) continue;
     const ink = Math.min(inks[at] ?? 0, t.faintest);
-    return Math.max(0, (white * (grey - ink)) / (t.paper - ink));
-  });
+    pixels[at] = Math.max(0, (white * (grey - ink)) / (t.paper - ink));
+  }
   return { ...image, pixels };
 }
 

@@ -1,0 +1,38 @@
+// Reads one line of ink with an OCR engine.
+import type { HocrWord } from '../engine/hocr.ts';
+import { type GreyImage, white, withGreys } from '../preprocess/grey-image.ts';
+import type { Reading } from '../preprocess/orientation.ts';
+import { grown } from '../preprocess/resize.ts';
+import { cleanLine } from './clean-line.ts';
+import { lineImage } from './line-image.ts';
+import { withLightPunctuation } from './punctuation.ts';
+import type { TextLine } from './text-lines.ts';
+import { attempts } from './thresholds.ts';
+
+/** The two attempts prepare the line differently, so that they misread different letters. */
+export type Attempt = keyof typeof attempts;
+
+/** Resolves to words in pixels of the page. */
+export type LineReader = (line: TextLine, attempt: Attempt) => Promise<readonly HocrWord[]>;
+
+/** `images` has the page from which each attempt cuts its line. `usualXHeight` is that of the page, in pixels. */
+export function lineReader(
+  images: Readonly<Record<Attempt, GreyImage>>,
+  usualXHeight: number,
+  { engine, resolution, languages }: Reading,
+): LineReader {
+  return async (line, attempt) => {
+    const { stretch, gamma } = attempts[attempt];
+    const { image, baseline, onPage } = lineImage(images[attempt], line);
+    const xHeight = Math.min(usualXHeight || line.size, line.size) - 1;
+    const clean = withLightPunctuation(cleanLine(image, baseline, xHeight, resolution), { baseline, xHeight });
+    const stretched = grown(clean, Math.round(stretch * clean.width), clean.height);
+    const wide = withGreys(stretched, (grey) => Math.round(white * (grey / white) ** gamma));
+    const lines = await engine.read(wide, resolution, languages, { layout: 'line' });
+    return lines
+      .flatMap(({ words }) => words)
+      .map(({ bounds: [left, top, right, bottom], ...word }) =>
+        onPage({ ...word, bounds: [left / stretch, top, right / stretch, bottom] }),
+      );
+  };
+}

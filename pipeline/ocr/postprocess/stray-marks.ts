@@ -1,0 +1,39 @@
+// Drops the specks, ticks and binder rings of a poor page that OCR has read as words.
+//
+//    ip   ‘Mr. Anton Holm  v      a ring in the margin, a speck, and a tick after the name
+import type { HocrLine, HocrWord } from '../engine/hocr.ts';
+import { noise } from '../thresholds.ts';
+
+export function withoutStrayMarks(lines: readonly HocrLine[]): HocrLine[] {
+  const sure = lines
+    .flatMap(({ words }) => words)
+    .filter(({ text, confidence }) => confidence >= noise.sure && text.length >= noise.longWord);
+  const left = Math.min(...sure.map(({ bounds }) => bounds[0]));
+  const right = Math.max(...sure.map(({ bounds }) => bounds[2]));
+  const isInMargin = ({ bounds }: HocrWord): boolean => sure.length > 0 && (bounds[2] < left || bounds[0] > right);
+  const isStray = (word: HocrWord, at: number, all: readonly HocrWord[]): boolean =>
+    speck.test(word.text) || (isInMargin(word) && isScrap(word)) || (at > 0 && at === all.length - 1 && isTick(word));
+  return lines
+    .map((line) => ({ ...line, words: line.words.filter((...word) => !isStray(...word)).map(trimmed) }))
+    .filter(({ words }) => words.length > 0);
+}
+
+/** Symbols that are never a word of minutes. */
+const speck = /^[‘’'`´~°¬^_|\\,]{1,3}$/u;
+
+/** Item numbers and letters also stand in the margin. */
+function isScrap({ text, confidence }: HocrWord): boolean {
+  return confidence < noise.sure && text.length < noise.longWord && !/\d|^\p{L}[.)]$|^[IVXl]{1,3}[.)]$/u.test(text);
+}
+
+/** A cross, a number, an initial or a short name can end a line. */
+function isTick({ text, confidence }: HocrWord): boolean {
+  if (/^[•/✓√]$/u.test(text)) return true;
+  return text.length <= 2 && confidence < noise.tick && (/^[VY]$/u.test(text) || !/[\p{Lu}\p{N}x]/u.test(text));
+}
+
+/** Without what is left of a row of faded dashes, and without specks that were joined to it. */
+function trimmed(word: HocrWord): HocrWord {
+  const text = word.text.replace(/^[-–—]{3,40}|[-–—]{3,40}$|^[~_|¬]{1,3}|[~_|¬]{1,3}$/gu, '');
+  return text === '' ? word : { ...word, text };
+}

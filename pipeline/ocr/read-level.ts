@@ -1,0 +1,172 @@
+// Reads an upright, deskewed page: a clean one as a whole, and a worn typescript line by line.
+
+import type { HocrLine, HocrWord, PixelBounds } from './engine/hocr.ts';
+import { isHandwriting } from './inspect/handwriting.ts';
+import { unreadLines } from './lines/coverage.ts';
+import { lineReader } from './lines/line-reader.ts';
+import { isPrint, pageLinesOf } from './lines/page-lines.ts';
+import { readLines } from './lines/read-lines.ts';
+import { hasLargeLetters, type TextLine } from './lines/text-lines.ts';
+import { meanConfidence } from './ocr-page.ts';
+import { withBullets } from './postprocess/bullets.ts';
+import { withoutStrayMarks } from './postprocess/stray-marks.ts';
+import { withoutFootnoteMarks } from './postprocess/superscripts.ts';
+import { sureLetters } from './postprocess/voting.ts';
+import { tightenBounds } from './postprocess/word-bounds.ts';
+import { type Blob, blobsOf } from './preprocess/blobs.ts';
+import type { Warp } from './preprocess/dewarp.ts';
+import { cropped, type GreyImage } from './preprocess/grey-image.ts';
+import { type Ink, inkOf } from './preprocess/ink.ts';
+import { hasInvertedText } from './preprocess/inverted-text.ts';
+import { erased, type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
+import { confidenceOf, type Reading } from './preprocess/orientation.ts';
+import { type Restored, restored } from './preprocess/restore.ts';
+import { blurred } from './preprocess/uneven-ink.ts';
+import { restoring as t } from './restore-thresholds.ts';
+import { leaders as leaderThresholds } from './thresholds.ts';
+
+/** A row of dots with the number it leads to. */
+export interface ReadLeader extends Leader {
+  readonly number: readonly HocrWord[];
+}
+
+export interface LevelReading {
+  /** The image that was read, without its leaders. */
+  readonly image: GreyImage;
+  readonly ink: Ink;
+  /** The lines of ink, whether or not they were read. */
+  readonly inkLines: readonly TextLine[];
+  readonly lines: readonly HocrLine[];
+  readonly leaders: readonly ReadLeader[];
+  /** Set if curved lines were straightened. Word boxes must then be moved back to where the page shows them. */
+  readonly warp?: Warp | null;
+  /** Set if OCR was unsure of the page. */
+  readonly handwritten?: boolean;
+}
+
+/** An image with its dark pixels and their connected pieces. */
+interface Binarised {
+  readonly image: GreyImage;
+  readonly ink: Ink;
+  readonly blobs: readonly Blob[];
+}
+
+export async function readLevel(image: GreyImage, reading: Reading): Promise<LevelReading> {
+  const ink = inkOf(image);
+  const page = { image, ink, blobs: blobsOf(ink) };
+  const worn = isHandwriting(page.blobs, reading.resolution, 0)
+    ? null
+    : restored(image, page.blobs, reading.resolution);
+  const byLine = worn && (await readWorn(worn, reading));
+  if (byLine && isMostlyRead(byLine)) return byLine;
+  const whole = await readWhole(page, reading);
+  const sureIn = ({ lines }: LevelReading): number => sureLetters(lines.flatMap(({ words }) => words));
+  return byLine && !whole.handwritten && sureIn(byLine) > sureIn(whole) ? byLine : whole;
+}
+
+function isMostlyRead({ inkLines, lines }: LevelReading): boolean {
+  return unreadLines(inkLines, lines).length < t.unreadShare * inkLines.filter(isPrint).length;
+}
+
+/** Tesseract's layout analysis scrambles worn type. */
+async function readWorn({ flat, sharp, warp }: Restored, reading: Reading): Promise<LevelReading> {
+  const { resolution } = reading;
+  // Blurring joins the pieces of a broken letter.
+  const ink = inkOf(blurred(sharp, 1));
+  const blobs = blobsOf(ink);
+  const { image, leaders, others } = await readLeaders({ image: sharp, ink, blobs }, reading);
+  const found = pageLinesOf(flat, ink, others, resolution);
+  const read = lineReader({ first: image, second: withoutLeaders(flat, leaders) }, found.xHeight, reading);
+  const typed = await readLines(null, found, read);
+  const titles = await readTitles({ image, ink, blobs }, [...typed, ...found.showThrough], reading);
+  const lines = withoutStrayMarks(tightenBounds([...titles, ...typed], ink));
+  return {
+    image,
+    ink,
+    inkLines: found.own,
+    lines: withBullets(lines, blobs, resolution),
+    leaders,
+    warp,
+    handwritten: false,
+  };
+}
+
+/** Light and large letters form no chain, so they are looked for in the rest of the page. */
+async function readTitles(
+  { image, ink, blobs }: Binarised,
+  done: readonly Pick<HocrLine, 'bounds'>[],
+  { engine, resolution, languages }: Reading,
+): Promise<HocrLine[]> {
+  const edge = t.title.edge * resolution;
+  const inner = blobs.filter(
+    ({ left, top, right, bottom }) => Math.min(left, top, image.width - right, image.height - bottom) > edge,
+  );
+  const invertedText = hasInvertedText(ink, inner, resolution);
+  if (!invertedText && !hasLargeLetters(inner, resolution)) return [];
+  const rest = erased(
+    image,
+    done.map(({ bounds }) => bounds),
+  );
+  const lines = await engine.read(rest, resolution, languages, { invertedText });
+  return lines.filter(
+    ({ words }) => meanConfidence(words) >= t.title.confidence && sureLetters(words) >= t.title.letters,
+  );
+}
+
+/** Reads the whole page at once, and then each line that this leaves unsure or unread. */
+async function readWhole(page: Binarised, reading: Reading): Promise<LevelReading> {
+  const { engine, resolution, languages } = reading;
+  const { ink, blobs } = page;
+  const { image, leaders, others } = await readLeaders(page, reading);
+  const invertedText = hasInvertedText(ink, blobs, resolution);
+  const first = tightenBounds(await engine.read(image, resolution, languages, { invertedText }), ink);
+  const confidence = confidenceOf(first);
+  const handwritten = isHandwriting(blobs, resolution, confidence);
+  const found = pageLinesOf(image, ink, others, resolution);
+  const isHopeless = handwritten || (first.length >= t.hopeless.lines && confidence < t.hopeless.confidence);
+  const read = lineReader({ first: image, second: image }, found.xHeight, reading);
+  const all = isHopeless ? first : tightenBounds(await readLines(first, found, read), ink);
+  const unmarked = await withoutFootnoteMarks(all, blobs, (part) => readAlone(page.image, part, reading));
+  const lines = withBullets(confidence < t.poor ? withoutStrayMarks(unmarked) : unmarked, blobs, resolution);
+  return { image, ink, inkLines: found.own, lines, leaders, ...(confidence < t.doubtful && { handwritten }) };
+}
+
+/** Reads the number after each row of dots. Returns the image and the blobs without both. */
+async function readLeaders(
+  { image, blobs }: Binarised,
+  reading: Reading,
+): Promise<{ image: GreyImage; leaders: ReadLeader[]; others: Blob[] }> {
+  const leaders: ReadLeader[] = [];
+  for (const leader of leadersOf(blobs, reading.resolution)) {
+    const lines = leader.target === null ? [] : await readAlone(image, leader.target, reading);
+    leaders.push({ ...leader, number: lines.flatMap(({ words }) => words) });
+  }
+  const others = blobs.filter((blob) => !leaders.some(({ target }) => target !== null && touches(blob, target)));
+  return { image: withoutLeaders(image, leaders), leaders, others };
+}
+
+function touches({ left, top, right, bottom }: Blob, [from, above, to, below]: PixelBounds): boolean {
+  return left < to && right > from && top < below && bottom > above;
+}
+
+/** A small part of an image, read as one line. */
+async function readAlone(
+  image: GreyImage,
+  part: PixelBounds,
+  { engine, resolution, languages }: Reading,
+): Promise<readonly HocrLine[]> {
+  const cut = cropped(image, part, leaderThresholds.margin);
+  const [shiftX, shiftY] = [part[0] - leaderThresholds.margin, part[1] - leaderThresholds.margin];
+  const moved = ([left, top, right, bottom]: PixelBounds): PixelBounds => [
+    left + shiftX,
+    top + shiftY,
+    right + shiftX,
+    bottom + shiftY,
+  ];
+  const lines = await engine.read(cut, resolution, languages, { layout: 'line' });
+  return lines.map(({ bounds, baseline, words }) => ({
+    bounds: moved(bounds),
+    baseline: [baseline[0] + shiftY, baseline[1] + shiftY],
+    words: words.map((word) => ({ ...word, bounds: moved(word.bounds) })),
+  }));
+}
