@@ -76,7 +76,7 @@ async function readWorn({ flat, sharp, warp }: Restored, reading: Reading): Prom
   const blobs = blobsOf(ink);
   const { image, leaders, others } = await readLeaders({ image: sharp, ink, blobs }, reading);
   const found = pageLinesOf(flat, ink, others, resolution);
-  const read = lineReader({ first: image, second: withoutLeaders(flat, leaders) }, found.xHeight, reading);
+  const read = lineReader({ first: image, second: withoutLeaders(flat, leaders) }, found, reading);
   const typed = await readLines(null, found, read);
   const titles = await readTitles({ image, ink, blobs }, [...typed, ...found.showThrough], reading);
   const lines = withoutStrayMarks(tightenBounds([...titles, ...typed], ink));
@@ -124,7 +124,7 @@ async function readWhole(page: Binarised, reading: Reading): Promise<LevelReadin
   const handwritten = isHandwriting(blobs, resolution, confidence);
   const found = pageLinesOf(image, ink, others, resolution);
   const isHopeless = handwritten || (first.length >= t.hopeless.lines && confidence < t.hopeless.confidence);
-  const read = lineReader({ first: image, second: image }, found.xHeight, reading);
+  const read = lineReader({ first: image, second: image }, found, reading);
   const all = isHopeless ? first : tightenBounds(await readLines(first, found, read), ink);
   const unmarked = await withoutFootnoteMarks(all, blobs, (part) => readAlone(page.image, part, reading));
   const lines = withBullets(confidence < t.poor ? withoutStrayMarks(unmarked) : unmarked, blobs, resolution);

@@ -71,8 +71,9 @@ export const dewarping = {
 
 /** The black dots that stand for grey on a photocopy. */
 export const grain = {
-  /** Changes between dark and light along a row of pixels. The strokes of small print make up to 30. */
-  changesPerInch: 40,
+  /** Grain has so many dots and holes in a square with this side in inches. Small print has up to 8. */
+  square: 0.1,
+  dots: 13,
   /** Inches: the radius of the blur, less than a stroke. */
   blur: 0.005,
 } as const;
@@ -104,9 +105,10 @@ export const markers = {
   /** At least `evenShare` of a marker is within `unevenness` of its median, unlike a photograph. */
   evenShare: 0.5,
   unevenness: 0.15,
-  /** Neighbouring pixels of grain differ by this much. Its grey is this quantile, since letters darken the rest. */
-  grainContrast: 0.25,
+  /** The grey of grain is this quantile, since letters darken the rest. */
   grainQuantile: 0.6,
+  /** Grain harms OCR more than an even grey, so its ground counts as this much darker. */
+  grainGround: 0.92,
   /** A light area that is this large and not oblong may be a letter of a watermark. */
   watermark: { side: 0.4, oblong: 2.5 },
   /** So many light shapes of this size make a dark area a banner with light text. */
@@ -115,7 +117,7 @@ export const markers = {
   /** A black bar has at least these sides, unlike the stem of a large letter, and fills this share of its bounds. */
   bar: { short: 0.12, long: 0.35, fill: 0.7 },
   /** Shares of the marker's grey that become black and white. */
-  lifting: { black: 0.35, white: 0.85 },
+  lifting: { plain: { black: 0.35, white: 0.85 }, grainy: { black: 0.2, white: 0.65 } },
   /** Share of a word's box: with so much of it under a dark marker, the word is withheld. */
   wordShare: 0.15,
 } as const;

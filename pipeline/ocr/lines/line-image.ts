@@ -1,7 +1,7 @@
 // Cuts one line from a page as an image of its own, and puts the words that are read in it back on the page.
 import type { HocrWord, PixelBounds } from '../engine/hocr.ts';
 import { type GreyImage, white } from '../preprocess/grey-image.ts';
-import { baselineAt, type TextLine } from './text-lines.ts';
+import { baselineAt, quantile, type TextLine } from './text-lines.ts';
 import { cutting as t } from './thresholds.ts';
 
 export interface LineImage {
@@ -43,8 +43,10 @@ export function lineImage(page: GreyImage, line: TextLine): LineImage {
 
 /** The rows above and below the baseline that belong to the line. */
 function extentOf(line: TextLine): [above: number, below: number] {
-  const rises = line.letters.map(({ left, top }) => baselineAt(line, left) - top).sort((one, other) => one - other);
-  const tall = rises[Math.floor(t.tallShare * rises.length)] ?? line.size;
+  const tall = quantile(
+    line.letters.map(({ left, top }) => baselineAt(line, left) - top),
+    t.tallShare,
+  );
   return [Math.ceil(t.above * tall), Math.ceil(t.below * tall)];
 }
 

@@ -5,6 +5,7 @@ import type { Reading } from '../preprocess/orientation.ts';
 import { grown } from '../preprocess/resize.ts';
 import { cleanLine } from './clean-line.ts';
 import { lineImage } from './line-image.ts';
+import type { PageLines } from './page-lines.ts';
 import { withLightPunctuation } from './punctuation.ts';
 import type { TextLine } from './text-lines.ts';
 import { attempts } from './thresholds.ts';
@@ -15,16 +16,17 @@ export type Attempt = keyof typeof attempts;
 /** Resolves to words in pixels of the page. */
 export type LineReader = (line: TextLine, attempt: Attempt) => Promise<readonly HocrWord[]>;
 
-/** `images` has the page from which each attempt cuts its line. `usualXHeight` is that of the page, in pixels. */
+/** `images` has the page from which each attempt cuts its line. */
 export function lineReader(
   images: Readonly<Record<Attempt, GreyImage>>,
-  usualXHeight: number,
+  usual: Pick<PageLines, 'xHeight' | 'aspect'>,
   { engine, resolution, languages }: Reading,
 ): LineReader {
   return async (line, attempt) => {
-    const { stretch, gamma } = attempts[attempt];
+    const { aspect, stretch: widest, gamma } = attempts[attempt];
+    const stretch = Math.max(1, Math.min(widest, aspect / usual.aspect));
     const { image, baseline, onPage } = lineImage(images[attempt], line);
-    const xHeight = Math.min(usualXHeight || line.size, line.size) - 1;
+    const xHeight = Math.min(usual.xHeight || line.size, line.size) - 1;
     const clean = withLightPunctuation(cleanLine(image, baseline, xHeight, resolution), { baseline, xHeight });
     const stretched = grown(clean, Math.round(stretch * clean.width), clean.height);
     const wide = withGreys(stretched, (grey) => Math.round(white * (grey / white) ** gamma));

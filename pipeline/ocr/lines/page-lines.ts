@@ -4,7 +4,7 @@ import type { GreyImage } from '../preprocess/grey-image.ts';
 import { type Ink, rowOf, upTo } from '../preprocess/ink.ts';
 import { halved } from '../preprocess/resize.ts';
 import { inkGreysOf } from '../preprocess/uneven-ink.ts';
-import { baselineAt, lettersAmong, type TextLine, textLinesOf } from './text-lines.ts';
+import { baselineAt, lettersAmong, quantile, type TextLine, textLinesOf } from './text-lines.ts';
 import { faintText, pageLines as t } from './thresholds.ts';
 
 export interface PageLines {
@@ -13,6 +13,8 @@ export interface PageLines {
   readonly showThrough: readonly TextLine[];
   /** Pixels: the usual height of lowercase letters. */
   readonly xHeight: number;
+  /** The usual distance from one letter to the next, in heights of a capital. */
+  readonly aspect: number;
 }
 
 /** `blobs` are those of `ink`, which is the dark part of `grey`, or all of its letters if their ink was evened out. */
@@ -24,11 +26,14 @@ export function pageLinesOf(grey: GreyImage, ink: Ink, blobs: readonly Blob[], r
   const isPale = (line: TextLine): boolean => inkGreysOf(grey, line.letters).median > usual + t.pale * (255 - usual);
   const [pale, firm] = [[...dark.filter(isPale), ...faint], dark.filter((line) => !isPale(line))];
   const showsThrough = pale.some((line) => line.letters.length >= t.collidingLetters && collides(line, firm));
-  const heights = letters.map(({ top, bottom }) => bottom - top).sort((one, other) => one - other);
+  const inLines = firm.filter((line) => line.letters.length >= t.lineLetters).map((line) => line.letters);
+  const heights = (inLines.length > 0 ? inLines.flat() : letters).map(({ top, bottom }) => bottom - top);
+  const steps = inLines.flatMap((row) => row.slice(1).map(({ left }, at) => left - (row[at]?.left ?? left)));
   return {
     own: showsThrough ? firm : [...dark, ...faint.slice(0, faintText.maxLines)],
     showThrough: showsThrough ? pale : [],
-    xHeight: heights[Math.floor(t.xHeightQuantile * heights.length)] ?? 0,
+    xHeight: quantile(heights, t.quantiles.xHeight),
+    aspect: quantile(steps, t.quantiles.step) / Math.max(1, quantile(heights, t.quantiles.capital)),
   };
 }
 

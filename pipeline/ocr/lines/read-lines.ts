@@ -21,7 +21,7 @@ interface Task {
 /** `known` is the reading of the whole page, or null if the page is read by line alone. */
 export async function readLines(
   known: readonly HocrLine[] | null,
-  { own, showThrough, xHeight }: PageLines,
+  { own, showThrough, xHeight }: Omit<PageLines, 'aspect'>,
   read: LineReader,
 ): Promise<HocrLine[]> {
   const whole = known ?? [];
@@ -37,14 +37,17 @@ export async function readLines(
     const { line } = task;
     // A broken letter or an accent can form a chain of its own, which was read with the longer line.
     if (lettersOutside(line, wordsNear(line, added)).length <= line.letters.length / 2) continue;
-    const place = placeOf(line, [...whole, ...added]);
+    const mayBeMark = isBeforeLine(line, [...whole, ...added]);
     if (line.letters.length < t.lineLetters) {
-      if (!mayBeWord(line, place, xHeight, known === null) || shortOnes >= t.maxShortLines) continue;
+      const mayBeWord = line.letters.length >= t.rereadLetters || (known === null && hasLetterSize(line, xHeight));
+      if (!(mayBeMark || mayBeWord) || shortOnes >= t.maxShortLines) continue;
       shortOnes += 1;
     }
+    const reading = await bestReading(task, read);
     const beside = wordsNear(widened(line), whole).filter((word) => !task.known.includes(word));
-    const words = (await bestReading(task, read)).filter((word) => !beside.some((other) => repeats(word, other)));
-    if (!isAcceptable(words, task, place, known === null)) continue;
+    const isNumber = mayBeMark && isMark(reading);
+    const words = isNumber ? reading : reading.filter((word) => !beside.some((other) => repeats(word, other)));
+    if (!(task.known.length > 0 ? words.length > 0 : isNumber || isText(words, line, known === null))) continue;
     for (const word of task.known) replaced.add(word);
     added.push({ bounds: line.bounds, baseline: line.baseline, words });
   }
@@ -91,17 +94,12 @@ function repeats({ text, bounds }: HocrWord, other: HocrWord): boolean {
   );
 }
 
-/** Where some letters stand: just before a line, elsewhere on the level of a line, or by themselves. */
-type Place = 'before-line' | 'level' | 'alone';
-
-function placeOf(line: TextLine, lines: readonly HocrLine[]): Place {
-  const level = lines.filter((other) => isLevel(line, other, line.size));
-  const isBefore = ({ words }: HocrLine): boolean => {
-    const gap = (words[0]?.bounds[0] ?? 0) - line.bounds[2];
-    return gap > 0 && gap < t.hanging * line.size;
-  };
-  if (level.some(isBefore)) return 'before-line';
-  return level.length > 0 ? 'level' : 'alone';
+/** Whether some letters stand where the number of a line would. */
+function isBeforeLine(line: TextLine, lines: readonly HocrLine[]): boolean {
+  return lines.some((other) => {
+    const gap = (other.words[0]?.bounds[0] ?? 0) - line.bounds[2];
+    return gap > 0 && gap < t.hanging * line.size && isLevel(line, other, line.size);
+  });
 }
 
 function isLevel(line: Pick<TextLine, 'bounds' | 'baseline'>, other: HocrLine, size: number): boolean {
@@ -109,12 +107,9 @@ function isLevel(line: Pick<TextLine, 'bounds' | 'baseline'>, other: HocrLine, s
   return Math.abs(baselineAt(other, x) - line.baseline[0]) < t.footing * size;
 }
 
-/** A few blobs are read only if they have the size of the page's letters. Most are specks. */
-function mayBeWord({ letters, size }: TextLine, place: Place, xHeight: number, isOnlyReading: boolean): boolean {
-  if (place === 'before-line' || letters.length >= t.rereadLetters) return true;
-  return (
-    (place === 'level' || isOnlyReading) && size >= t.letterSize.min * xHeight && size <= t.letterSize.max * xHeight
-  );
+/** Most lone blobs are specks. */
+function hasLetterSize({ size }: TextLine, xHeight: number): boolean {
+  return size >= t.letterSize.min * xHeight && size <= t.letterSize.max * xHeight;
 }
 
 /** A second reading is needed if the first is unsure, or has a number, which no dictionary can confirm. */
@@ -130,21 +125,21 @@ async function bestReading({ line, known }: Task, read: LineReader): Promise<rea
 
 const mark = /^\(?(?:§\s?)?(?:\d{1,3}(?:[.-]\d{1,2}){0,2}(?:[.-]?[a-h])?|[a-h]|[ivx]{1,4})(?:\s?§)?[.):]{0,2}$/iu;
 
+function isMark(words: readonly HocrWord[]): boolean {
+  return mark.test(textOf(words)) && words.every(({ confidence }) => confidence >= t.minMark);
+}
+
 /** Signatures, stamps and specks are read with little confidence, or as no word. */
-function isAcceptable(
-  words: readonly HocrWord[],
-  { line, known }: Task,
-  place: Place,
-  isOnlyReading: boolean,
-): boolean {
-  if (known.length > 0) return words.length > 0;
-  const text = words.map((word) => word.text).join(' ');
-  const confidence = meanConfidence(words);
-  if (place === 'before-line' && mark.test(text)) return words.every((word) => word.confidence >= t.minMark);
-  const hasWord = /\p{L}{3}|\d[\d.,:/-]{1,20}\d/u.test(text);
-  if (hasWord && isOnlyReading) return confidence >= t.minTypedLine;
-  if (hasWord) return confidence >= (line.letters.length >= t.lineLetters ? t.minLine : t.minWord);
-  return /\d|\p{L}{2}|^[xX]$|^\p{Lu}\./u.test(text) && confidence >= t.minWord;
+function isText(words: readonly HocrWord[], { letters }: TextLine, isOnlyReading: boolean): boolean {
+  const [text, confidence] = [textOf(words), meanConfidence(words)];
+  if (!/\p{L}{3}|\d[\d.,:/-]{1,20}\d/u.test(text))
+    return isOnlyReading && /\d|\p{L}{2}|^[xX]$|^\p{Lu}\./u.test(text) && confidence >= t.minWord;
+  if (isOnlyReading) return confidence >= t.minTypedLine;
+  return confidence >= (letters.length >= t.lineLetters ? t.minLine : t.minWord);
+}
+
+function textOf(words: readonly HocrWord[]): string {
+  return words.map(({ text }) => text).join(' ');
 }
 
 /** New words join the line that they continue, so that they share its baseline and size. */
@@ -159,7 +154,7 @@ function joined(lines: readonly HocrLine[], added: readonly HocrLine[]): HocrLin
         line.bounds[2] - line.bounds[0] < t.longestPart * height,
     );
     const other = result[at];
-    if (other) result[at] = { ...other, words: [...other.words, ...line.words].sort(byPlace) };
+    if (other) result[at] = { ...other, words: inserted(line, other.words) };
     else result.splice(indexFor(line, result), 0, line);
   }
   return result;
@@ -170,6 +165,6 @@ function indexFor({ bounds, baseline }: HocrLine, lines: readonly HocrLine[]): n
   return lines.findLastIndex((other) => other.baseline[0] <= baseline[0] + t.edge && other.bounds[0] < bounds[2]) + 1;
 }
 
-function byPlace(one: HocrWord, other: HocrWord): number {
-  return one.bounds[0] - other.bounds[0];
+function inserted({ bounds, words }: HocrLine, others: readonly HocrWord[]): HocrWord[] {
+  return others.toSpliced(others.filter((other) => other.bounds[0] < bounds[0]).length, 0, ...words);
 }

@@ -114,6 +114,10 @@ export function baselineAt({ bounds, baseline }: Pick<TextLine, 'bounds' | 'base
   return baseline[0] + ((baseline[1] - baseline[0]) * (x - bounds[0])) / Math.max(1, bounds[2] - bounds[0]);
 }
 
+export function quantile(values: readonly number[], share: number): number {
+  return values.toSorted((one, other) => one - other)[Math.floor(share * values.length)] ?? 0;
+}
+
 /** Of an even number of values, the lower of the middle two. */
 function median(values: readonly number[]): number {
   return values.toSorted((one, other) => one - other)[(values.length - 1) >> 1] ?? 0;

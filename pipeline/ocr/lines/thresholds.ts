@@ -67,8 +67,8 @@ export const punctuation = {
 
 /** The lines of a page. Shares are of the height of a line's letters. */
 export const pageLines = {
-  /** The letter at this quantile of height is a lowercase one without an ascender. */
-  xHeightQuantile: 0.3,
+  /** The heights of lowercase letters and of capitals, and the step between two letters of a word. */
+  quantiles: { xHeight: 0.3, capital: 0.85, step: 0.4 },
   /** A line of print has `lineLetters` letters, and `standingShare` of them end within `footing` of its baseline. */
   lineLetters: 8,
   standingShare: 0.6,
@@ -121,10 +121,14 @@ export const lineCleaning = {
 } as const;
 
 /**
- * How much wider a line is made, and the gamma that darkens its greys. Tesseract reads a line in steps of a fixed width,
- * and with more steps it misreads a fifth fewer words of worn type.
+ * A line is widened until its letters are `aspect` heights of a capital apart, but at most by `stretch`. Tesseract reads
+ * a line in steps of a fixed width: with more steps it misreads fewer worn letters, and with too many it doubles some.
+ * `gamma` darkens the greys.
  */
-export const attempts = { first: { stretch: 1.45, gamma: 1.4 }, second: { stretch: 1.15, gamma: 1 } } as const;
+export const attempts = {
+  first: { aspect: 1.08, stretch: 1.45, gamma: 1.4 },
+  second: { aspect: 0.9, stretch: 1.15, gamma: 1 },
+} as const;
 
 /** Which lines are read, and which readings count. Lengths are in heights of the letters, and confidences are 0..1. */
 export const rereading = {

@@ -1,11 +1,42 @@
 // Detects and removes the grain of black dots that a photocopier or a bilevel scan makes of a grey area.
 import { grain as t } from '../restore-thresholds.ts';
 import type { GreyImage } from './grey-image.ts';
+import { upTo } from './ink.ts';
 import { blurred } from './uneven-ink.ts';
 
-/** Given how often some rows of pixels change between dark and light, and their total length in inches. */
-export function isGrainy(changes: number, inches: number): boolean {
-  return changes > t.changesPerInch * inches;
+/**
+ * Returns whether a place of the page is in or beside a square of grain, or null if there is too little for a marker.
+ * `paper` is the grey of the paper, and `resolution` is in dpi.
+ */
+export function grainOf(
+  page: GreyImage,
+  paper: number,
+  resolution: number,
+): ((x: number, y: number) => boolean) | null {
+  const side = Math.max(1, Math.round(t.square * resolution));
+  const across = Math.ceil(page.width / side);
+  const dots = dotsInSquares(upTo(paper >> 1, page), side, across);
+  const squares = [...dots.keys()].filter((at) => (dots[at] ?? 0) >= t.dots);
+  const grainy = new Set(squares);
+  const inRows = squares.filter((at) => [1, across].some((way) => grainy.has(at - way) && grainy.has(at + way)));
+  if (inRows.length === 0) return null;
+  const near = new Uint8Array(dots.length);
+  for (const at of inRows)
+    for (const row of [-across, 0, across]) near.fill(1, Math.max(0, at + row - 2), Math.max(0, at + row + 3));
+  return (x, y) => near[Math.floor(y / side) * across + Math.floor(x / side)] === 1;
+}
+
+/** Counts the pixels that differ from all four neighbours before them: each begins a dot, or a hole in the ink. */
+function dotsInSquares({ width, height, pixels }: GreyImage, side: number, across: number): Uint16Array {
+  const counts = new Uint16Array(across * Math.ceil(height / side));
+  const beginsDot = (at: number): boolean =>
+    pixels[at - width - 1] !== pixels[at] && pixels[at - width] !== pixels[at] && pixels[at - width + 1] !== pixels[at];
+  for (let start = pixels.indexOf(1, width + 1), end = 0; start !== -1; start = pixels.indexOf(1, end)) {
+    for (end = start; pixels[end] === 1; ) end += 1;
+    const square = Math.floor(start / width / side) * across + Math.floor((start % width) / side);
+    counts[square] = (counts[square] ?? 0) + Number(beginsDot(start)) + Number(beginsDot(end));
+  }
+  return counts;
 }
 
 /** The dots merge into a grey, in which the strokes of letters stay darker. `resolution` is in dpi. */

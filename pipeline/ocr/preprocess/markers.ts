@@ -7,7 +7,7 @@
 // This comes before the background is whitened, which would bring out the text under a large black area.
 import { markers as t } from '../restore-thresholds.ts';
 import { blobsOf } from './blobs.ts';
-import { isGrainy, withoutGrain } from './grain.ts';
+import { withoutGrain } from './grain.ts';
 import { cropped, type GreyImage, white } from './grey-image.ts';
 import { upTo } from './ink.ts';
 import { darkest } from './morphology.ts';
@@ -33,7 +33,7 @@ interface Marker extends ShadedArea {
 export function withoutMarkers(page: GreyImage, resolution: number): Unmarked {
   const overview = overviewOf(page, resolution);
   const markers = shadedAreasOf(overview)
-    .map((area) => markerOf(area, page, overview))
+    .map((area) => markerOf(area, overview))
     .filter((marker) => needsTreatment(marker, overview));
   if (markers.length === 0) return { image: page, doubtful: null };
   const treatment: Treatment = {
@@ -51,33 +51,20 @@ export function withoutMarkers(page: GreyImage, resolution: number): Unmarked {
   };
 }
 
-function markerOf(area: ShadedArea, page: GreyImage, overview: Overview): Marker {
-  const { image, ground } = overview;
+function markerOf(area: ShadedArea, { image, ground, grain, paper }: Overview): Marker {
   const greysIn = ({ pixels }: GreyImage): Uint8Array => Uint8Array.from(area.pixels, (at) => pixels[at] ?? white);
   const [greys, grounds] = [greysIn(image), greysIn(ground)];
   const usualGround = quantileOf(grounds, 0.5);
   const shareOf = (test: (at: number) => boolean): number => greys.filter((_, at) => test(at)).length / greys.length;
-  const grainy = hasGrain(area, page, overview);
+  const grainy = grain !== null && area.pixels.filter((at) => grain[at]).length > area.pixels.length / 2;
   return {
     ...area,
+    paper: grainy ? Math.max(area.paper, paper) : area.paper,
     grey: grainy ? quantileOf(greys, t.grainQuantile) : usualGround,
     grainy,
     text: shareOf((at) => (greys[at] ?? white) < t.textGrey * Math.min(usualGround, grounds[at] ?? 0)),
     even: shareOf((at) => Math.abs((grounds[at] ?? 0) - usualGround) <= t.unevenness * area.paper),
   };
-}
-
-function hasGrain({ pixels, paper }: ShadedArea, page: GreyImage, { image, step, resolution }: Overview): boolean {
-  const isDark = (at: number): boolean => (page.pixels[at] ?? white) < paper / 2;
-  let changes = 0;
-  for (const at of pixels) {
-    const start = step * (Math.floor(at / image.width) * page.width + (at % image.width));
-    for (let x = start; x < start + step; x += 1) {
-      const contrast = Math.abs((page.pixels[x] ?? white) - (page.pixels[x + 1] ?? white));
-      if (isDark(x) !== isDark(x + 1) && contrast > t.grainContrast * paper) changes += 1;
-    }
-  }
-  return isGrainy(changes, pixels.length / resolution);
 }
 
 /** Leaves alone the surroundings of a photographed sheet, light text on a dark banner, pictures and watermarks. */
@@ -89,7 +76,7 @@ function needsTreatment(marker: Marker, overview: Overview): boolean {
   if (grey < t.dark * paper) return true;
   const [short, long] = sidesOf(marker);
   const mayBeWatermark = short >= t.watermark.side * overview.resolution && long < t.watermark.oblong * short;
-  return grainy || (!mayBeWatermark && text >= t.textShare && even >= t.evenShare && grey < t.harmless * paper);
+  return even >= t.evenShare && (grainy || (!mayBeWatermark && text >= t.textShare && grey < t.harmless * paper));
 }
 
 function sidesOf({ left, top, right, bottom }: ShadedArea): [short: number, long: number] {
@@ -123,18 +110,18 @@ function treat(marker: Marker, treatment: Treatment): void {
   const { overview, page, smooth, widened, result, doubtful } = treatment;
   const { paper, grainy } = marker;
   const isBanner = !grainy && hasLightLetters(marker, treatment);
-  const hasText = grainy || (!isBanner && marker.text >= t.textShare && marker.even >= t.evenShare);
+  const hasText = !isBanner && (grainy || marker.text >= t.textShare) && marker.even >= t.evenShare;
   const isErased = !isBanner && isBlackBar(marker, overview.resolution);
   for (const cell of withEdge(marker, overview.image)) {
     const own = overview.ground.pixels[cell] ?? white;
-    const ground = grainy && own >= t.black * paper ? marker.grey : (widened.pixels[cell] ?? white);
+    const ground = grainy && overview.grain?.[cell] ? Math.max(marker.grey, own) : (widened.pixels[cell] ?? white);
     const isLegible = hasText && ground >= t.black * paper;
     const isDark = (grainy ? ground : own) < t.dark * paper;
     eachPixel(cell, overview, page, (at) => {
       const grey = smooth.pixels[at] ?? white;
       if (isErased) result[at] = paper;
       else if (isLegible) {
-        result[at] = lifted((grainy ? grey : (page.pixels[at] ?? white)) / ground, paper);
+        result[at] = lifted((grainy ? grey : (page.pixels[at] ?? white)) / ground, marker);
         if (isDark) doubtful[at] = 0;
       } else if (isDark && (page.pixels[at] ?? white) < (own + paper) / 2)
         // Nothing darker than the area stays visible in it.
@@ -155,8 +142,9 @@ function isBlackBar(marker: Marker, resolution: number): boolean {
 }
 
 /** Given a pixel's grey as a share of the marker's, its grey on paper. */
-function lifted(share: number, paper: number): number {
-  return paper * Math.max(0, Math.min(1, (share - t.lifting.black) / (t.lifting.white - t.lifting.black)));
+function lifted(share: number, { paper, grainy }: Marker): number {
+  const range = t.lifting[grainy ? 'grainy' : 'plain'];
+  return paper * Math.max(0, Math.min(1, (share - range.black) / (range.white - range.black)));
 }
 
 /** The pixels of an area, and those beside it, which its edge may cross. */

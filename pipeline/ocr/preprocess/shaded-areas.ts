@@ -1,14 +1,20 @@
 // Finds the areas of a page that are darker than the paper around them and have a sharp edge, unlike a shadow.
 import { markers as t } from '../restore-thresholds.ts';
+import { grainOf } from './grain.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { darkest, lightest } from './morphology.ts';
 import { halved } from './resize.ts';
+import { blurred } from './uneven-ink.ts';
 
 /** A page at a low resolution. */
 export interface Overview {
   readonly image: GreyImage;
   /** What lies behind the strokes of the letters. */
   readonly ground: GreyImage;
+  /** The grey of the lightest paper. */
+  readonly paper: number;
+  /** 1 in and beside grain; null if there is none. */
+  readonly grain: Uint8Array | null;
   /** Pixels of the page in one of the overview, along each side. */
   readonly step: number;
   /** Dpi. */
@@ -30,8 +36,22 @@ export interface ShadedArea {
 export function overviewOf(page: GreyImage, resolution: number): Overview {
   let [image, step] = [page, 1];
   while (resolution / step > t.resolution) [image, step] = [halved(image), 2 * step];
-  // A morphological closing erases the strokes of letters and leaves what is behind them.
-  return { image, ground: darkest(lightest(image, t.radius), t.radius), step, resolution: resolution / step };
+  const paper = quantileOf(halved(halved(image)).pixels, t.paperQuantile);
+  const overview = { image, ground: closed(image), paper, grain: null, step, resolution: resolution / step };
+  const isGrain = grainOf(page, paper, resolution);
+  if (isGrain === null) return overview;
+  // A closing keeps the lightest pixels, so the white between the dots would hide the grain.
+  const smooth = closed(blurred(blurred(image, 1), 1)).pixels;
+  const grain = image.pixels.map((_, at) =>
+    Number(isGrain(step * (at % image.width), step * Math.floor(at / image.width))),
+  );
+  const pixels = overview.ground.pixels.map((grey, at) => (grain[at] ? t.grainGround * (smooth[at] ?? grey) : grey));
+  return { ...overview, ground: { ...image, pixels }, grain };
+}
+
+/** A morphological closing erases the strokes of letters and leaves what is behind them. */
+function closed(image: GreyImage): GreyImage {
+  return darkest(lightest(image, t.radius), t.radius);
 }
 
 export function shadedAreasOf(overview: Overview): ShadedArea[] {
@@ -52,12 +72,12 @@ export function shadedAreasOf(overview: Overview): ShadedArea[] {
 }
 
 /** 1 where the ground is darker than the lightest paper nearby. */
-function shadedPixels({ ground, resolution }: Overview): Uint8Array {
+function shadedPixels({ ground, paper: lightestPaper, resolution }: Overview): Uint8Array {
   const { width, height, pixels } = ground;
   const coarse = halved(halved(halved(ground)));
   const nearby = lightest(coarse, Math.ceil((t.paperReach * resolution) / 8)).pixels;
   // The middle of a large block has no paper nearby.
-  const least = t.dimmestPaper * quantileOf(coarse.pixels, t.paperQuantile);
+  const least = t.dimmestPaper * lightestPaper;
   const shaded = new Uint8Array(pixels.length);
   for (let y = 0; y < height; y += 1) {
     const row = Math.min(y >> 3, coarse.height - 1) * coarse.width;

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { chanceOf } from '../../../fixtures/chance.ts';
 import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
 import { hasUnreadScript, isHandwriting } from '../../../pipeline/ocr/inspect/handwriting.ts';
+import { withoutStrayMarks } from '../../../pipeline/ocr/postprocess/stray-marks.ts';
 import { voted } from '../../../pipeline/ocr/postprocess/voting.ts';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import { cropped, type GreyImage, turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
@@ -82,19 +83,22 @@ describe('voting', () => {
   });
   const wordsOf = (lines: HocrLine[]) => lines.flatMap(({ words }) => words.map((w) => `${w.text} ${w.confidence}`));
 
-  it('takes the word with most support, and doubts a disputed number', () => {
-    const first = line(0, ['Narch', 0.9], ['1957', 0.96]);
-    const others = [[line(0, ['March', 0.7], ['1951', 0.9])], [line(0, ['March', 0.8], ['1951', 0.95])]];
-    expect(wordsOf(voted([first], others))).toEqual(['March 0.8', '1951 0.7']);
-  });
+  const votedWords = (one: HocrLine, other: HocrLine) => wordsOf([{ ...one, words: voted(one.words, other.words) }]);
 
-  it('keeps a line that only another reading has, once', () => {
-    const faint = [line(50, ['Confidential', 0.9])];
-    expect(wordsOf(voted([line(0, ['Minutes', 0.9])], [faint, faint]))).toEqual(['Minutes 0.9', 'Confidential 0.9']);
+  it('takes the word of which a reading is much surer, and doubts a disputed number', () => {
+    const first = line(0, ['Narch', 0.6], ['meeting', 0.8], ['1951', 0.96], ['14', 0.9]);
+    const second = line(0, ['March', 0.8], ['meating', 0.85], ['1957', 0.9], ['14,', 0.8]);
+    expect(votedWords(first, second)).toEqual(['March 0.8', 'meeting 0.8', '1951 0.7', '14 0.9']);
   });
 
   it('drops noise in the margin, but not item numbers', () => {
     const lines = [line(0, ['ny', 0.3], ['Roads', 0.9], ['ip', 0.5]), line(50, ['b)', 0.4], ['Drains', 0.9])];
-    expect(wordsOf(voted(lines, []))).toEqual(['Roads 0.9', 'b) 0.4', 'Drains 0.9']);
+    expect(wordsOf(withoutStrayMarks(lines))).toEqual(['Roads 0.9', 'b) 0.4', 'Drains 0.9']);
+  });
+
+  it('drops a tick after a name, but not a cross, a number or a short surname', () => {
+    const ends = ['v', '~', 'X', '4', 'Ek'].map((end, row) => line(50 * row, ['Anton', 0.9], [end, 0.5]));
+    const kept = withoutStrayMarks([...ends, line(300, ['Signed', 0.9], ['Chairman', 0.9])]).slice(0, -1);
+    expect(kept.map(({ words }) => words[1]?.text)).toEqual([undefined, undefined, 'X', '4', 'Ek']);
   });
 });

@@ -1,0 +1,86 @@
+// The lines of ink on a page: pale ones, underlined ones, and those of another sheet.
+import { describe, expect, it } from 'vitest';
+import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
+import { lineReader } from '../../../pipeline/ocr/lines/line-reader.ts';
+import { pageLinesOf } from '../../../pipeline/ocr/lines/page-lines.ts';
+import { readLines } from '../../../pipeline/ocr/lines/read-lines.ts';
+import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
+import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
+
+const resolution = 200;
+
+/** A white page with rows of letters, each 12 dots wide and 18 high, 18 dots from one to the next. */
+function page(rows: readonly { y: number; grey: number; letters: number }[]): GreyImage {
+  const [width, height] = [600, 400];
+  const pixels = new Uint8Array(width * height).fill(255);
+  for (const { y, grey, letters } of rows)
+    for (let letter = 0; letter < letters; letter += 1)
+      for (let row = y; row < y + 18; row += 1) {
+        const left = row * width + 100 + 18 * letter;
+        pixels.fill(grey, left, left + 12);
+      }
+  return { width, height, pixels };
+}
+
+const black = { y: 100, grey: 20, letters: 20 };
+
+function linesOf(image: GreyImage) {
+  const ink = inkOf(image);
+  return pageLinesOf(image, ink, blobsOf(ink), resolution);
+}
+
+/** What is read besides the black line, and the darkest grey of each image that the engine is given. */
+async function found(image: GreyImage, confidence = 0.95) {
+  const darkest: number[] = [];
+  const read = async ({ width, height, pixels }: GreyImage): Promise<HocrLine[]> => {
+    darkest.push(pixels.reduce((min, grey) => Math.min(min, grey)));
+    const bounds = [12, 12, width - 12, height - 12] as const;
+    return [{ bounds, baseline: [height, height], words: [{ text: 'Registered', bounds, confidence }] }];
+  };
+  const bounds = [100, 100, 460, 118] as const;
+  const known: HocrLine = { bounds, baseline: [118, 118], words: [{ text: 'Minutes', bounds, confidence: 0.95 }] };
+  const reading = { engine: { read, close: async () => {} }, resolution, languages: [] };
+  const lines = await readLines(
+    [known],
+    linesOf(image),
+    lineReader({ first: image, second: image }, linesOf(image), reading),
+  );
+  return { darkest, lines: lines.slice(1) };
+}
+
+describe('a line of pale print', () => {
+  it('is read by itself, with its ink made dark', async () => {
+    const { darkest, lines } = await found(page([black, { y: 300, grey: 190, letters: 12 }]));
+    expect(lines).toMatchObject([{ bounds: [100, 300, 310, 318], words: [{ text: 'Registered' }] }]);
+    expect(darkest).toEqual([expect.toSatisfy((grey: number) => grey < 30)]);
+  });
+
+  it.each([
+    ['as light as paper', { y: 300, grey: 245, letters: 12 }],
+    ['of a few letters, as stains are', { y: 300, grey: 190, letters: 3 }],
+  ])('is not looked for where it is %s', async (_, row) =>
+    expect((await found(page([black, row]))).darkest).toEqual([]),
+  );
+
+  it('is none when its words are doubtful, as those from the back of the sheet are', async () =>
+    expect((await found(page([black, { y: 300, grey: 190, letters: 12 }]), 0.5)).lines).toEqual([]));
+
+  it('is on another sheet, like all pale lines, if one of them runs into a dark line', () => {
+    const { own, showThrough } = linesOf(page([black, ...[80, 300].map((y) => ({ y, grey: 190, letters: 12 }))]));
+    expect([own, showThrough].map((lines) => lines.map(({ bounds }) => bounds[1]))).toEqual([[100], [80, 300]]);
+  });
+});
+
+describe('a dark line', () => {
+  it('is found once', () => {
+    const { own } = linesOf(page([black, { y: 300, grey: 30, letters: 12 }]));
+    expect(own.map(({ letters }) => letters.length)).toEqual([20, 12]);
+  });
+
+  it('is found if its letters touch an underline', () => {
+    const image = page([black]);
+    for (const y of [118, 119]) image.pixels.fill(20, y * image.width + 100, y * image.width + 460);
+    expect(linesOf(image).own).toMatchObject([{ bounds: [100, 100, 454, 118] }]);
+  });
+});
