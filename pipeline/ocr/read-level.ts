@@ -57,7 +57,7 @@ export async function readLevel(image: GreyImage, reading: Reading): Promise<Lev
   const worn = isHandwriting(page.blobs, reading.resolution, 0)
     ? null
     : restored(image, page.blobs, reading.resolution);
-  const byLine = worn && (await readWorn(worn, reading));
+  const byLine = worn && (await readWorn(worn, page, reading));
   if (byLine && isMostlyRead(byLine)) return byLine;
   const whole = await readWhole(page, reading);
   const sureIn = ({ lines }: LevelReading): number => sureLetters(lines.flatMap(({ words }) => words));
@@ -69,7 +69,7 @@ function isMostlyRead({ inkLines, lines }: LevelReading): boolean {
 }
 
 /** Tesseract's layout analysis scrambles worn type. */
-async function readWorn({ flat, sharp, warp }: Restored, reading: Reading): Promise<LevelReading> {
+async function readWorn({ flat, sharp, warp }: Restored, original: Binarised, reading: Reading): Promise<LevelReading> {
   const { resolution } = reading;
   // Blurring joins the pieces of a broken letter.
   const ink = inkOf(blurred(sharp, 1));
@@ -78,7 +78,7 @@ async function readWorn({ flat, sharp, warp }: Restored, reading: Reading): Prom
   const found = pageLinesOf(flat, ink, others, resolution);
   const read = lineReader({ first: image, second: withoutLeaders(flat, leaders) }, found, reading);
   const typed = await readLines(null, found, read);
-  const titles = await readTitles({ image, ink, blobs }, [...typed, ...found.showThrough], reading);
+  const titles = await readTitles({ ...original, image: flat }, [...typed, ...found.showThrough], reading);
   const lines = withoutStrayMarks(tightenBounds([...titles, ...typed], ink));
   return {
     image,

@@ -5,6 +5,7 @@ import { cropped, type GreyImage, white, withGreys } from '../preprocess/grey-im
 import { type Ink, inkOf } from '../preprocess/ink.ts';
 import { darkest, lightest } from '../preprocess/morphology.ts';
 import { quantileOf } from '../preprocess/shaded-areas.ts';
+import { inkGreysOf } from '../preprocess/uneven-ink.ts';
 import { cutting, lineCleaning as t } from './thresholds.ts';
 
 /** `baseline` is a row of the image, `xHeight` the height of lowercase letters in pixels, and `resolution` in dpi. */
@@ -18,12 +19,22 @@ export function cleanLine(cut: GreyImage, baseline: number, xHeight: number, res
   const isOfOtherLine = ({ top, bottom }: Blob): boolean =>
     (top <= cutting.margin && bottom < baseline - t.clearAbove * xHeight) || top > baseline + t.clearBelow * xHeight;
   const ink = hasGrain ? inkOf(image) : plainInk;
-  const blobs = (hasGrain ? blobsOf(ink) : found).filter((blob) => !isSpeck(blob) && !isOfOtherLine(blob));
+  const own = (hasGrain ? blobsOf(ink) : found).filter((blob) => !isSpeck(blob) && !isOfOtherLine(blob));
+  const blobs = withoutPaleSpots(own, image, xHeight);
   const tick = tickAmong(blobs, ink, xHeight);
   return onlyAround(
     blobs.filter(({ left }) => tick === undefined || left < tick.left),
     image,
   );
+}
+
+/** Spots in the paper have the size of punctuation, but are paler than type. Those close to a letter may be a part of it. */
+function withoutPaleSpots(blobs: readonly Blob[], image: GreyImage, xHeight: number): Blob[] {
+  const letters = blobs.filter(({ top, bottom }) => bottom - top >= t.spot.height * xHeight);
+  const usual = inkGreysOf(image, letters).median;
+  const isInLetter = ({ left, right }: Blob): boolean =>
+    letters.some((letter) => letter.left < right && letter.right > left);
+  return blobs.filter((blob) => isInLetter(blob) || inkGreysOf(image, [blob]).median < usual + t.spot.paler);
 }
 
 /** A tick after a name is a wide, thin stroke that rises to the right, so that two corners of its bounds are empty. */

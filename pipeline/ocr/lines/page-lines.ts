@@ -28,12 +28,18 @@ export function pageLinesOf(grey: GreyImage, ink: Ink, blobs: readonly Blob[], r
   const showsThrough = pale.some((line) => line.letters.length >= t.collidingLetters && collides(line, firm));
   const inLines = firm.filter((line) => line.letters.length >= t.lineLetters).map((line) => line.letters);
   const heights = (inLines.length > 0 ? inLines.flat() : letters).map(({ top, bottom }) => bottom - top);
-  const steps = inLines.flatMap((row) => row.slice(1).map(({ left }, at) => left - (row[at]?.left ?? left)));
+  const capital = Math.max(1, quantile(heights, t.quantiles.capital));
+  // A wider blob is several letters that touch.
+  const steps = inLines.flatMap((row) =>
+    row
+      .slice(0, -1)
+      .flatMap(({ left, right }, at) => (right - left > capital ? [] : (row[at + 1]?.left ?? left) - left)),
+  );
   return {
     own: showsThrough ? firm : [...dark, ...faint.slice(0, faintText.maxLines)],
     showThrough: showsThrough ? pale : [],
     xHeight: quantile(heights, t.quantiles.xHeight),
-    aspect: quantile(steps, t.quantiles.step) / Math.max(1, quantile(heights, t.quantiles.capital)),
+    aspect: quantile(steps, t.quantiles.step) / capital,
   };
 }
 

@@ -114,6 +114,8 @@ export const lineCleaning = {
   /** A horizontal stroke of this length above or below the lowercase letters is an underline or a rule. */
   rule: 3,
   ruleGrey: 180,
+  /** A spot is lower than this, and its darkest grey is so much lighter than that of the letters. */
+  spot: { height: 0.6, paler: 35 },
   /** A tick's least width and gap before it, the most that it fills of its bounds, and the side of its empty corners. */
   tick: { width: 0.8, gap: 0.25, fill: 0.36, corner: 0.28 },
   /** Pixels that are kept around a blob: its grey edge, and faint serifs. */

@@ -57,7 +57,9 @@ function isOnLevel({ left, right, top, bottom }: Blob, line: HocrLine): boolean 
 
 /** Symbols that are one disc and nothing else are bullets, whatever they were read as. */
 function renamed(words: readonly HocrWord[], discs: readonly Blob[], blobs: readonly Blob[]): readonly HocrWord[] {
-  return words.map((word) => {
+  return words.map((word, at) => {
+    // A clogged letter within a sentence is a disc, too.
+    if (at > 0 && /^\p{L}/u.test(word.text) && /^\p{Ll}/u.test(words[at + 1]?.text ?? '')) return word;
     if (word.text.length > t.maxSymbolLength || !discs.some((disc) => isWithin(disc, word))) return word;
     return blobs.filter((blob) => isWithin(blob, word)).length === 1 ? { ...word, text: bullet, confidence: 1 } : word;
   });
