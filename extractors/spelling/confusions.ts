@@ -5,7 +5,7 @@ import { type Confusion, respellings } from './look-alikes.ts';
 import { isNonWord } from './non-words.ts';
 import type { OwnWords } from './own-words.ts';
 import type { ScannedPage } from './scanned-pages.ts';
-import { learning as t } from './thresholds.ts';
+import { misreading, learning as t } from './thresholds.ts';
 
 /** A non-word that one confusion explains, with the probability 0..1 of that explanation. */
 interface Sighting {
@@ -14,6 +14,8 @@ interface Sighting {
   readonly weight: number;
   /** The document also has the right spelling. An old or foreign spelling is used throughout instead. */
   readonly isSpelledBothWays: boolean;
+  /** OCR is unsure of the word, which it is not of an old spelling in clean print. */
+  readonly isDoubted: boolean;
 }
 
 export interface PageEvidence {
@@ -26,7 +28,7 @@ export function evidenceOf({ tokens, dictionary }: ScannedPage, own: OwnWords): 
   const text = tokens.map(({ core }) => core).join(' ');
   if (dictionary === null) return { sightings: [], text };
   const nonWords = tokens.filter((token) => isNonWord(token, dictionary)).slice(0, t.nonWordsOfPage);
-  const sightings = nonWords.flatMap(({ core, lower }) => {
+  const sightings = nonWords.flatMap(({ core, lower, word: { confidence = 1 } }) => {
     const sources = respellings(core).flatMap(({ text: printed, confusion }) => {
       const word = printed.toLowerCase();
       if (!dictionary.isListed(word) && own.count(word) <= own.count(lower) + 1) return [];
@@ -34,7 +36,12 @@ export function evidenceOf({ tokens, dictionary }: ScannedPage, own: OwnWords): 
       return { confusion, chance, isSpelledBothWays: own.count(word) > 0 };
     });
     const total = sources.reduce((sum, { chance }) => sum + chance, dictionary.frequency(lower));
-    return sources.map(({ chance, ...source }) => ({ ...source, word: lower, weight: chance / total }));
+    return sources.map(({ chance, ...source }) => ({
+      ...source,
+      word: lower,
+      weight: chance / total,
+      isDoubted: confidence < misreading.sure,
+    }));
   });
   return { sightings: sightings.filter(({ weight }) => weight >= t.leastWeight), text };
 }
@@ -48,7 +55,10 @@ export function confusionRates(page: PageEvidence, around: readonly PageEvidence
     ({ confusion }) => confusion,
   );
   for (const [confusion, sightings] of all) {
-    if (distinctWeight(sightings) < t.words || !sightings.some((each) => each.isSpelledBothWays)) continue;
+    const isError =
+      sightings.some((each) => each.isSpelledBothWays) ||
+      distinctWeight(sightings.filter((each) => each.isDoubted)) >= t.doubtedWords;
+    if (!isError || distinctWeight(sightings) < t.words) continue;
     const rate = rateOf(confusion, { sightings, text });
     // A ribbon or a carbon copy makes one page much worse than the next.
     if (rate >= t.leastRate) rates.set(confusion, Math.max(rate, (rate + rateOf(confusion, page)) / 2));

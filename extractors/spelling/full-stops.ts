@@ -19,12 +19,14 @@ export interface StopEvidence {
   readonly stops: readonly string[];
 }
 
+function named(title: Abbreviation, tokens: readonly Token[]): NamedTitle {
+  const following = tokens.slice(title.at + 1, title.at + 2 + t.mostInitials);
+  return { ...title, name: following.find(({ core }) => core.length > 2)?.lower };
+}
+
 export function stopEvidenceOf({ tokens, dictionary }: ScannedPage, own: OwnWords): StopEvidence {
   if (dictionary === null) return { titles: [], stops: [] };
-  const titles = titlesIn(tokens, dictionary).map((title) => ({
-    ...title,
-    name: tokens.slice(title.at + 1, title.at + 2 + t.mostInitials).find(({ core }) => core.length > 2)?.lower,
-  }));
+  const titles = titlesIn(tokens, dictionary).map((title) => named(title, tokens));
   const initials = initialsIn(tokens, new Set(titles.map(({ at }) => at)), dictionary, own);
   const ends = tokens.flatMap((token, at) => {
     if (!startsSentence(tokens, at + 1, dictionary) || token.core.length < t.shortestWord) return [];
@@ -65,8 +67,12 @@ export function restoredStops(
   if (dictionary === null || !(faults.letters || faults.commas)) return texts;
   const isFault = (stop: string): boolean => (/^\p{L}/u.test(stop) ? faults.letters : stop !== '');
   const all = around.flatMap((each) => each.titles);
-  const broken = brokenTitlesIn(tokens, usualTitles(all), dictionary).filter(({ stop }) => isFault(stop));
-  const titles = [...page.titles.map((title) => (faults.letters ? withoutStrayS(title, all) : title)), ...broken];
+  const broken = brokenTitlesIn(tokens, usualTitles(all), dictionary)
+    .filter(({ stop }) => isFault(stop))
+    .map((title) => named(title, tokens));
+  const titles = [...page.titles, ...broken].map((title) =>
+    faults.letters ? likelierTitle(title, [...all, ...broken]) : title,
+  );
   const initials = initialsIn(tokens, new Set(titles.map(({ at }) => at)), dictionary, own);
   const abbreviations = new Map([...titles, ...initials].map((each) => [each.at, each]));
   for (const [at, token] of tokens.entries()) {
@@ -90,18 +96,25 @@ function usualTitles(titles: readonly Abbreviation[]): string[] {
     .map(([letters]) => letters);
 }
 
-/** Where titles have a stop, "Mrs Quill" is "Mr. Quill", unless the pages speak for a Mrs. Quill. */
-function withoutStrayS(title: NamedTitle, all: readonly NamedTitle[]): Abbreviation {
-  if (title.stop !== '' || !title.letters.endsWith('s')) return title;
-  const letters = title.letters.slice(0, -1);
-  const count = (wanted: string, name?: string): number =>
-    all.filter((each) => each.letters === wanted && each.stop !== '' && (name ?? each.name) === each.name).length;
-  const bare = all.filter((each) => each.letters === letters && each.stop === '').length;
-  if (count(letters) < Math.max(t.usualTitle, t.commonerTitle * bare)) return title;
-  const isShorter =
-    count(title.letters, title.name) === 0 &&
-    (count(letters, title.name) > 0 || count(letters) >= t.commonerTitle * count(title.letters));
-  return isShorter ? { ...title, letters, stop: 's' } : title;
+/** "Mrs" without a stop may be "Mr.", and "Mre," may be "Mrs.". The other titles before the same name decide. */
+function likelierTitle(title: NamedTitle, all: readonly NamedTitle[]): Abbreviation {
+  const isBare = title.stop === '' && title.letters.endsWith('s');
+  if (!isBare && !/^\p{L}[.,]/u.test(title.stop)) return title;
+  const short = isBare ? title.letters.slice(0, -1) : title.letters;
+  const long = `${short}s`;
+  const certain = all.filter(({ stop }) => stop.length === 1);
+  const count = (letters: string, name?: string): number =>
+    certain.filter((each) => each.letters === letters && (name ?? each.name) === each.name).length;
+  const hasLong = count(long, title.name) > 0;
+  if (!isBare) {
+    if (hasLong) return { ...title, letters: long };
+    // Without a stop to correct, the title stays as it was read.
+    return count(long) > 0 && count(short, title.name) === 0 ? { ...title, stop: '' } : title;
+  }
+  const withoutStop = all.filter((each) => each.letters === short && each.stop === '').length;
+  if (hasLong || count(short) < Math.max(t.usualTitle, t.commonerTitle * withoutStop)) return title;
+  const isShort = count(short, title.name) > 0 || count(short) >= t.commonerTitle * count(long);
+  return isShort ? { ...title, letters: short, stop: 's' } : title;
 }
 
 /** A capitalised function word or a title. */

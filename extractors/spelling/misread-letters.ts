@@ -132,11 +132,9 @@ function mayReplaceName(
     return (
       isInContext && own.count(printed) > 0 && (dictionary.isKeyword(printed) || (isCommoner && !isWellRead(token)))
     );
+  if (own.count(printed) > 0 && dictionary.isListed(printed)) return true;
   const followsTitle = !!previous && isTitleOrInitial(previous, dictionary.lexicon);
-  return (
-    isCommoner ||
-    (followsTitle ? dictionary.isCommon(printed) && own.count(printed) > 0 : isOrdinary(printed, dictionary))
-  );
+  return isCommoner || (!followsTitle && isOrdinary(printed, dictionary));
 }
 
 /** A noun, which German and old Danish capitalise, and no rare name. */

@@ -68,6 +68,8 @@ export const learning = {
   /** Different words, weighted by that probability, that must show a confusion: on these pages, and on the page itself. */
   words: 1.6,
   wordsOfPage: 0.8,
+  /** The same for words of which OCR is unsure, if the document spells none of them correctly. */
+  doubtedWords: 2.5,
   /** Share of a letter's occurrences: typing errors and rare words stay below it. */
   leastRate: 0.001,
 } as const;
@@ -127,8 +129,11 @@ export const fullStops = {
   usualTitle: 3,
   /** Factor by which a title must outnumber the same with an `s`, such as `Mrs.`, to be the likelier source of `Mrs`. */
   commonerTitle: 4,
-  /** From this confidence, a word is no broken title. */
+  /** A common word is no broken title from this confidence, or with more letters than this. */
   sureTitle: 0.92,
+  shortestBroken: 3,
+  /** Letters of the longest broken title. */
+  longestTitle: 8,
   /** A longer run of letters with stops is a list of options. */
   mostInitials: 4,
   /** Letters of the shortest word that can end in a misread stop. */

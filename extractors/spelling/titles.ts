@@ -120,8 +120,8 @@ function areInitials(
   return isKnown || letters.some(isSure);
 }
 
-/** One capital or sign, or a few strokes, in place of a title's first letter. */
-const brokenCapital = /^(?:[\p{Lu}¥]{1,2}|[lIiL1!|ftJ]{1,3})$/u;
+/** What the upright strokes of a broken `M` or `H` are read as. */
+const brokenCapital = /^(?:[MNHWVUYKIL¥]{1,2}|[lIiL1!|ftJ]{1,3})$/u;
 
 /** The titles whose first letter is broken. `usual` are those that the pages use, the commonest first. */
 export function brokenTitlesIn(
@@ -131,14 +131,17 @@ export function brokenTitlesIn(
 ): Abbreviation[] {
   return tokens.flatMap((token, at) => {
     const { before, core, lower, after, word } = token;
-    if ((word.confidence ?? 0) >= t.sureTitle || !/^[.,]{0,2}$/u.test(after) || token.isHalf) return [];
+    if (!/^[.,]{0,2}$/u.test(after) || token.isHalf || core.length > t.longestTitle) return [];
+    // "the fire Department" has no title.
+    const mayBeWord = core.length > t.shortestBroken || (word.confidence ?? 0) >= t.sureTitle;
+    if (mayBeWord && dictionary.isCommon(lower)) return [];
     const written = (before.endsWith('¥') ? '¥' : '') + core;
     const [stopless, last] = /[eos]$/u.test(core) ? [written.slice(0, -1), core.slice(-1)] : [written, ''];
     const isKnown = dictionary.isKeyword(lower) && written === core;
     if (isKnown || isTitle(stopless.toLowerCase(), dictionary.lexicon) || !isName(tokens, at + 1, dictionary))
       return [];
     const fits = (text: string) => (title: string) =>
-      text.endsWith(title.slice(1)) && brokenCapital.test(text.slice(0, 1 - title.length));
+      /^[MH]/u.test(title) && text.endsWith(title.slice(1)) && brokenCapital.test(text.slice(0, 1 - title.length));
     const whole = after === '' ? undefined : usual.find(fits(written));
     const letters = whole ?? (last === '' ? undefined : usual.find(fits(stopless)));
     return letters ? { at, letters, stop: whole ? after : last + after } : [];

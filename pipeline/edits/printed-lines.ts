@@ -59,11 +59,12 @@ export function withPictureText(
     .map((word) => ({ ...word, style: word.style + page.styles.length, corrected: number }));
   const kept = [...shown].filter(isCorrected).map(({ line: _, ...word }) => word);
   const { textSource, ocrConfidence, rules } = read;
-  const { unchecked, ...rest } = page;
+  const { unchecked, poorText: _, ...rest } = page;
   return {
     ...rest,
     ...(unchecked && kept.length > 0 && { unchecked }),
     ...{ textSource, ocrConfidence, rules, isReread: true },
+    ...(read.poorText && { poorText: true }),
     styles: [...page.styles, ...read.styles],
     words: [...hidden, ...kept, ...found],
   };
