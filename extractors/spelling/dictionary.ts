@@ -32,7 +32,7 @@ export interface Dictionary {
   frequency(word: string): number;
 }
 
-const capitalised = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+export const capitalised = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** The vocabulary has no words of two letters, but "no", "ej" and "ja" decide a vote. */
 const shortKeywords = perLexicon(({ language: { general, votes, decisions } }) => {

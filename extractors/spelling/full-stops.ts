@@ -15,6 +15,7 @@ type NamedTitle = Abbreviation & { readonly name: string | undefined };
 
 export interface StopEvidence {
   readonly titles: readonly NamedTitle[];
+  readonly brokenTitles: readonly NamedTitle[];
   /** What was read in place of each full stop that is certain to be one. */
   readonly stops: readonly string[];
 }
@@ -25,7 +26,7 @@ function named(title: Abbreviation, tokens: readonly Token[]): NamedTitle {
 }
 
 export function stopEvidenceOf({ tokens, dictionary }: ScannedPage, own: OwnWords): StopEvidence {
-  if (dictionary === null) return { titles: [], stops: [] };
+  if (dictionary === null) return { titles: [], brokenTitles: [], stops: [] };
   const titles = titlesIn(tokens, dictionary).map((title) => named(title, tokens));
   const initials = initialsIn(tokens, new Set(titles.map(({ at }) => at)), dictionary, own);
   const ends = tokens.flatMap((token, at) => {
@@ -34,13 +35,15 @@ export function stopEvidenceOf({ tokens, dictionary }: ScannedPage, own: OwnWord
     const isStop = !dictionary.isWord(token.lower) && endsInStop(token, token.core.slice(0, -1), dictionary, own);
     return isStop ? token.core.slice(-1) : [];
   });
-  return { titles, stops: [...[...titles, ...initials].flatMap(({ stop }) => stop || []), ...ends] };
+  const brokenTitles = brokenTitlesIn(tokens, dictionary, own).map((title) => named(title, tokens));
+  return { titles, brokenTitles, stops: [...[...titles, ...initials].flatMap(({ stop }) => stop || []), ...ends] };
 }
 
-/** Whether full stops are often read as letters, and as commas. */
+/** Whether full stops are often read as letters, or as commas, and whether titles are often broken. */
 interface StopFaults {
   readonly letters: boolean;
   readonly commas: boolean;
+  readonly titles: boolean;
 }
 
 function faultsOf(page: StopEvidence, around: readonly StopEvidence[]): StopFaults {
@@ -48,7 +51,9 @@ function faultsOf(page: StopEvidence, around: readonly StopEvidence[]): StopFaul
   const isFrequent = (misread: RegExp): boolean =>
     stops.filter((stop) => misread.test(stop)).length >= Math.max(t.sightings, t.share * stops.length);
   const isWorn = page.stops.some((stop) => stop !== '.');
-  return { letters: isWorn && isFrequent(/^\p{L}/u), commas: isWorn && isFrequent(/^,/u) };
+  const broken = around.flatMap((each) => each.brokenTitles).length;
+  const titles = page.brokenTitles.length > 0 && broken >= t.sightings;
+  return { titles, letters: isWorn && isFrequent(/^\p{L}/u), commas: isWorn && isFrequent(/^,/u) };
 }
 
 /**
@@ -64,14 +69,11 @@ export function restoredStops(
 ): Map<number, string> {
   const texts = new Map<number, string>();
   const faults = faultsOf(page, around);
-  if (dictionary === null || !(faults.letters || faults.commas)) return texts;
+  if (dictionary === null || !(faults.letters || faults.commas || faults.titles)) return texts;
   const isFault = (stop: string): boolean => (/^\p{L}/u.test(stop) ? faults.letters : stop !== '');
-  const all = around.flatMap((each) => each.titles);
-  const broken = brokenTitlesIn(tokens, usualTitles(all), dictionary)
-    .filter(({ stop }) => isFault(stop))
-    .map((title) => named(title, tokens));
-  const titles = [...page.titles, ...broken].map((title) =>
-    faults.letters ? likelierTitle(title, [...all, ...broken]) : title,
+  const all = around.flatMap((each) => [...each.titles, ...each.brokenTitles]);
+  const titles = [...page.titles, ...page.brokenTitles].map((title) =>
+    faults.letters ? likelierTitle(title, all) : title,
   );
   const initials = initialsIn(tokens, new Set(titles.map(({ at }) => at)), dictionary, own);
   const abbreviations = new Map([...titles, ...initials].map((each) => [each.at, each]));
@@ -87,13 +89,6 @@ export function restoredStops(
     }
   }
   return texts;
-}
-
-function usualTitles(titles: readonly Abbreviation[]): string[] {
-  return [...Map.groupBy(titles, ({ letters }) => letters)]
-    .filter(([, same]) => same.length >= t.usualTitle)
-    .sort(([, one], [, other]) => other.length - one.length)
-    .map(([letters]) => letters);
 }
 
 /** "Mrs" without a stop may be "Mr.", and "Mre," may be "Mrs.". The other titles before the same name decide. */

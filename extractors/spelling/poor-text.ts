@@ -8,11 +8,11 @@ import { poorText as t } from './thresholds.ts';
 export function isPoor({ page, tokens, dictionary }: ScannedPage, corrected: ReadonlyMap<Word, Word>): boolean {
   // Specks that were read as signs harm no sentence.
   const words = tokens.filter(({ core }) => /[\p{L}\p{N}]{2}/u.test(core));
-  const misread = words.reduce((sum, token) => {
-    const correction = corrected.get(token.word)?.text;
-    const hasOtherLetters = correction !== undefined && !correction.includes(token.core);
-    return sum + (hasOtherLetters ? t.correctedWeight : Number(!correction && isMisread(token, dictionary)));
-  }, 0);
+  const misread = words.filter((token) => {
+    const correction = corrected.get(token.word);
+    // A corrected comma is no sign of wrong words.
+    return correction ? !correction.text.includes(token.core) : isMisread(token, dictionary);
+  }).length;
   const unread = (page.unreadInk ?? []).reduce(
     (sum, [, , width, height]) => sum + Math.min(t.wordsPerLine, width / (t.wordWidth * Math.max(1, height))),
     0,

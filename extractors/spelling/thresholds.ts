@@ -44,9 +44,8 @@ export const misreading = {
 
 export const poorText = {
   /** Share of a page's words that are misread or unread. Clean scans stay below it. */
-  share: 0.045,
-  /** What a corrected word counts for. */
-  correctedWeight: 0.7,
+  share: 0.04,
+
   /** Words: a signature or a stamp on a nearly empty page gives fewer. */
   fewestWords: 6,
   /** In heights of a line of ink: the width of a word with its space. */

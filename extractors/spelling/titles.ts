@@ -5,7 +5,7 @@
 import { lexicons } from '../languages/languages.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { nameParticles } from '../text/international.ts';
-import type { Dictionary } from './dictionary.ts';
+import { capitalised, type Dictionary } from './dictionary.ts';
 import type { OwnWords } from './own-words.ts';
 import { fullStops as t } from './thresholds.ts';
 import type { Token } from './tokens.ts';
@@ -123,27 +123,40 @@ function areInitials(
 /** What the upright strokes of a broken `M` or `H` are read as. */
 const brokenCapital = /^(?:[MNHWVUYKIL¥]{1,2}|[lIiL1!|ftJ]{1,3})$/u;
 
-/** The titles whose first letter is broken. `usual` are those that the pages use, the commonest first. */
-export function brokenTitlesIn(
-  tokens: readonly Token[],
-  usual: readonly string[],
-  dictionary: Dictionary,
-): Abbreviation[] {
+/** What a broken `r` at the end of a title is read as. */
+const brokenR = /[xypei]$/u;
+
+/** The titles with broken letters, of those that the document often has. */
+export function brokenTitlesIn(tokens: readonly Token[], dictionary: Dictionary, own: OwnWords): Abbreviation[] {
+  const usual = [...abbreviatedTitles(dictionary.lexicon)]
+    .filter((title) => /^[mh]/u.test(title) && own.count(title) + own.count(`${title}e`) >= t.usualTitle)
+    .sort((one, other) => own.count(other) - own.count(one));
+  const titleOf = (text: string): string | undefined =>
+    usual.find((title) => text.endsWith(title.slice(1)) && brokenCapital.test(text.slice(0, 1 - title.length)));
   return tokens.flatMap((token, at) => {
-    const { before, core, lower, after, word } = token;
-    if (!/^[.,]{0,2}$/u.test(after) || token.isHalf || core.length > t.longestTitle) return [];
-    // "the fire Department" has no title.
-    const mayBeWord = core.length > t.shortestBroken || (word.confidence ?? 0) >= t.sureTitle;
-    if (mayBeWord && dictionary.isCommon(lower)) return [];
+    if (usual.length === 0 || !mayBeBroken(token, dictionary) || !isName(tokens, at + 1, dictionary)) return [];
+    // Within a name, it is an initial.
+    const previous = tokens[at - 1];
+    if (previous && !previous.endsLine && isTitleOrInitial(previous, dictionary.lexicon)) return [];
+    const { before, core, after } = token;
     const written = (before.endsWith('¥') ? '¥' : '') + core;
-    const [stopless, last] = /[eos]$/u.test(core) ? [written.slice(0, -1), core.slice(-1)] : [written, ''];
-    const isKnown = dictionary.isKeyword(lower) && written === core;
-    if (isKnown || isTitle(stopless.toLowerCase(), dictionary.lexicon) || !isName(tokens, at + 1, dictionary))
-      return [];
-    const fits = (text: string) => (title: string) =>
-      /^[MH]/u.test(title) && text.endsWith(title.slice(1)) && brokenCapital.test(text.slice(0, 1 - title.length));
-    const whole = after === '' ? undefined : usual.find(fits(written));
-    const letters = whole ?? (last === '' ? undefined : usual.find(fits(stopless)));
-    return letters ? { at, letters, stop: whole ? after : last + after } : [];
+    const found = (title: string, stop: string): Abbreviation => ({ at, letters: capitalised(title), stop });
+    const whole = after !== '' && titleOf(written);
+    if (whole) return found(whole, after);
+    // Two broken letters leave little of a title, so the document must have it before the same word.
+    const worn = after !== '' && brokenR.test(written) && titleOf(written.replace(brokenR, 'r'));
+    if (worn && own.pairs(worn, tokens[at + 1]?.lower) > 0) return found(worn, after);
+    const stopless = /[eos]$/u.test(core) && !isTitle(token.lower.slice(0, -1), dictionary.lexicon);
+    const title = stopless && titleOf(written.slice(0, -1));
+    return title ? found(title, core.slice(-1) + after) : [];
   });
+}
+
+function mayBeBroken({ before, core, lower, after, isHalf, word }: Token, dictionary: Dictionary): boolean {
+  if (!/^[.,]{0,2}$/u.test(after) || isHalf || core.length > t.longestTitle) return false;
+  if (before.endsWith('¥')) return true;
+  if (isTitle(lower, dictionary.lexicon) || dictionary.isKeyword(lower) || /^[ivx]{2,4}$/u.test(lower)) return false;
+  // "the fire Department" has no title.
+  const mayBeWord = core.length > t.shortestBroken || (after === '' && (word.confidence ?? 0) >= t.sureTitle);
+  return !(mayBeWord && dictionary.isCommon(lower));
 }

@@ -149,6 +149,13 @@ describe('a heavy full stop', () => {
     ['da', 'Hr. Bo Holm og Per Lund, Kr. Friis'],
   ] as const)('%s: "%s" stays', (code, line) => expect(readAfter(present[code], line)).toEqual([line]));
 
+  it('is not needed for broken titles, if they recur', () => {
+    const lead = [...minutes.en, 'Mr. Quill, Mr. Lind and Mr. Holm'];
+    const read = 'Ir. Nandy, ¥r. Oakes, Vr. J. 0. Ferris and My. Quill';
+    expect(readAfter(lead, read)).toEqual(['Mr. Nandy, Mr. Oakes, Mr. J. O. Ferris and Mr. Quill']);
+    expect(readAfter(lead, 'Ir. Nandy')).toEqual(['Ir. Nandy']);
+  });
+
   it('is not assumed where the other stops are read well', () => {
     const line = 'Mr. A. Quill, Mr. B. Lind, Mrs Quill and Mr. Je Holm';
     expect(readAfter(minutes.en, line)).toEqual([line]);
