@@ -4,6 +4,7 @@ import { readWords } from '../judgement/scan-layer.ts';
 import { memoised } from '../text/memoised.ts';
 import { type BodyPart, blocksOf, isTranscription } from './blocks.ts';
 import { writeCanonical } from './canonical.ts';
+import { bandsOf, partsInBands } from './columns/bands.ts';
 import { captionParts } from './columns/margin-captions.ts';
 import { numbersItems } from './columns/margin-notes.ts';
 import { hasMatterColumns } from './columns/matter-columns.ts';
@@ -20,7 +21,7 @@ import { overlaysOf, withoutStruck, wordsIn } from './geometry/overlays.ts';
 import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { lineOf } from './lines.ts';
-import type { Furniture, FurnitureKind, Layout, Line, PagePart, PageStamp } from './model.ts';
+import type { ColumnBand, Furniture, FurnitureKind, Layout, Line, PagePart, PageStamp } from './model.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
 import { type Row, rowsOf } from './rows.ts';
 import { withPrintedWidths } from './scans/layer-widths.ts';
@@ -54,6 +55,9 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     memoised((page: PageModel) => without(visibleOn(page), wordsIn(overlays[page.number - 1] ?? []))),
     logical.origins.map((origin) => info.slice?.sharedStamps.filter(({ page }) => page === origin.page) ?? []),
     margins,
+    logical.origins.map(
+      ({ page, side }) => info.slice?.sharedBands?.find((own) => own.page === page && own.side === side)?.bands ?? [],
+    ),
   );
   const { blocks: kept, furniture } = withoutStruck(
     pages,
@@ -69,6 +73,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     pdfPages,
     pages,
     origins: logical.origins,
+    bands: found.bands,
     blocks,
     furniture,
     hidden,
@@ -88,12 +93,19 @@ function findBlocks(
   wordsOn: (page: PageModel) => readonly Word[],
   stamps: readonly (readonly PageStamp[])[],
   margins: readonly Margin[],
-): Pick<Layout, 'blocks' | 'furniture'> {
+  sharedBands: readonly (readonly ColumnBand[])[],
+): Pick<Layout, 'blocks' | 'furniture' | 'bands'> {
   const numbers = lineNumbers(pages, wordsOn);
   const textWords = memoised((page: PageModel) => without(wordsOn(page), numbers.get(page.number)));
   const uprightWords = memoised((page: PageModel) => textWords(page).filter((word) => !word.turned));
   const parallel = parallelText(pages, uprightWords);
-  const columns = parallel?.parts ?? printColumns(pages, uprightWords);
+  const columns = new Map(parallel?.parts ?? printColumns(pages, uprightWords));
+  const bands = new Map<number, readonly ColumnBand[]>();
+  for (const [i, page] of parallel ? [] : pages.entries()) {
+    const shared = sharedBands[i] ?? [];
+    if (shared.length > 0) columns.set(page.number, partsInBands(uprightWords(page), shared));
+    bands.set(page.number, shared.length > 0 ? shared : bandsOf(page, columns.get(page.number) ?? []));
+  }
   const printed = new Map(columns.size > 0 ? columns : captionParts(pages, uprightWords));
   for (const page of pages.filter(({ transcription, number }) => transcription && !printed.has(number))) {
     const ordered = orderedColumns(uprightWords(page));
@@ -109,6 +121,8 @@ function findBlocks(
     twoColumns.delete(page);
   }
   for (const { number } of twoColumns) printed.delete(number);
+  for (const { number } of pages)
+    if (!printed.has(number) || printed.get(number) !== columns.get(number)) bands.delete(number);
   const sides = sideColumns(
     pages.filter((page) => !printed.has(page.number) && !twoColumns.has(page)),
     textWords,
@@ -158,7 +172,7 @@ function findBlocks(
       });
     }
   });
-  return { blocks: blocksOf(parts, transcribed), furniture: [...furniture, ...(parallel?.translation ?? [])] };
+  return { blocks: blocksOf(parts, transcribed), furniture: [...furniture, ...(parallel?.translation ?? [])], bands };
 }
 
 /** A typist's lines are ragged too, but show their paragraphs. Minute books in two columns are read alike in both forms. */

@@ -13,6 +13,13 @@ export interface PrintColumn {
   readonly shift: number;
 }
 
+/** Columns of print side by side, between two heights in points. */
+export interface ColumnBand {
+  readonly top: number;
+  readonly bottom: number;
+  readonly columns: readonly PrintColumn[];
+}
+
 /** A word whose `text` is without a transcriber's marks. */
 export interface MarkedWord extends Word {
   readonly transcribed?: string;
@@ -126,6 +133,10 @@ export interface PageStamp {
   readonly page: number;
 }
 
+export interface PageBands extends Pick<PageOrigin, 'page' | 'side'> {
+  readonly bands: readonly ColumnBand[];
+}
+
 /** A logical page, or its lines with a baseline between two heights, in points. */
 export type PagePart = PageOrigin & { readonly between?: readonly [number, number] };
 
@@ -142,6 +153,8 @@ export interface SliceInfo extends DocumentInfo {
     readonly cover: readonly string[];
     /** If it shares a page with another meeting: the volume's furniture on its pages, including what was cut off. */
     readonly sharedStamps: readonly PageStamp[];
+    /** The columns of the logical pages on which it starts or ends within one. */
+    readonly sharedBands?: readonly PageBands[];
     /** Pages of this meeting beyond the page limit. */
     readonly unreadPages: number;
   };
@@ -156,6 +169,8 @@ export interface Layout {
   readonly pages: readonly PageModel[];
   /** One for each logical page. */
   readonly origins: readonly PageOrigin[];
+  /** By the number of the logical page, if it has columns of print. */
+  readonly bands: ReadonlyMap<number, readonly ColumnBand[]>;
   /** Body blocks in reading order. */
   readonly blocks: Block[];
   readonly furniture: Furniture[];

@@ -236,6 +236,8 @@ export const printThresholds = {
   alignedPt: 1,
   /** Their headings may have this much space above them (em). */
   headingWhiteEm: 5,
+  /** A running header is at least this far (em) above the first line of every column. */
+  headerEm: 2.2,
   /** So many lines above the first line of another column are a title. */
   titleLines: 6,
   /** Baselines further apart than this (em) leave white; cells of a table leave it again and again, columns hardly. */

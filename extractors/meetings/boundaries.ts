@@ -18,7 +18,7 @@ import { splitThresholds as t } from './thresholds.ts';
 import { wholeMinutes } from './whole-minutes.ts';
 
 export interface MeetingStart {
-  /** Null within newspaper columns, where no horizontal cut separates the meetings. */
+  /** Null within columns that are read side by side, such as two languages, where no cut separates the meetings. */
   readonly position: Position | null;
   readonly title: Line;
 }
@@ -77,9 +77,9 @@ function startsOf(layout: Layout, headers: readonly Header[]): MeetingStart[] {
   return headers.flatMap(({ rows, from, title, opensPage }) => {
     const [first, line] = [rows[0]?.lines[0], rows[title - from]?.lines[0]];
     if (!first || !line) return [];
-    return [
-      { position: !opensPage && inColumns.has(line) ? null : boundaryAbove(layout, first, opensPage), title: line },
-    ];
+    const position = boundaryAbove(layout, first, opensPage);
+    const isUncut = !opensPage && inColumns.has(line) && !layout.bands.has(line.page);
+    return { position: isUncut ? null : position, title: line };
   });
 }
 

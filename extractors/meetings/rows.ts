@@ -1,4 +1,4 @@
-// The printed rows of a file from top to bottom. They include running headers, because in a volume the title of every
+// The printed rows of a file from top to bottom, column by column. They include running headers, because in a volume the title of every
 // meeting looks like one.
 
 import { detectLanguage } from '../languages/detection.ts';
@@ -6,9 +6,11 @@ import { fallbackLexicon, lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { meetingMatchers } from '../languages/matchers/meeting.ts';
 import { withModernSpelling } from '../languages/old-spelling.ts';
-import type { Layout, Line } from '../layout/model.ts';
+import { columnAt } from '../layout/columns/bands.ts';
+import type { ColumnBand, Layout, Line } from '../layout/model.ts';
 import { ownLanguageEnd } from '../layout/own-language.ts';
 import { fold } from '../text/folding.ts';
+import { runsOf } from '../text/runs.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface TextRow {
@@ -56,8 +58,8 @@ function readRows(layout: Layout): RowText {
   const thousands = Object.entries(lexicon.language.general.numberWords).filter(([, value]) => value === 1000);
   const runningLines = new Set(running.map(({ line }) => line));
   const rows: TextRow[] = [];
-  for (const page of Map.groupBy(all, (line) => line.page).values()) {
-    const groups = groupByBaseline(page);
+  for (const [number, page] of Map.groupBy(all, (line) => line.page)) {
+    const groups = inColumns(page, layout.bands.get(number) ?? []).flatMap(groupByBaseline);
     const texts = groups.map((lines) => lines.map((line) => line.text).join(' '));
     const folded = withModernSpelling(fold(texts.join(' ')), lexicon);
     const [pageStart, pageEnd] = [rows.length, rows.length + groups.length];
@@ -72,6 +74,16 @@ function readRows(layout: Layout): RowText {
     }
   }
   return { rows, lexicon };
+}
+
+/** Divides the lines of a page, which are sorted by height, into its columns and what lies between them. */
+function inColumns(lines: readonly Line[], bands: readonly ColumnBand[]): Line[][] {
+  const placed = lines.map((line) => ({ line, area: columnAt(bands, line.box[0], line.baseline) }));
+  return runsOf(placed, (one, next) => one.area?.band === next.area?.band).flatMap((run) =>
+    [...Map.groupBy(run, ({ area }) => Math.max(0, area?.left ?? 0))]
+      .sort(([one], [other]) => one - other)
+      .map(([, column]) => column.map(({ line }) => line)),
+  );
 }
 
 function groupByBaseline(lines: readonly Line[]): [Line, ...Line[]][] {
@@ -104,9 +116,9 @@ export function keyOf({ lexicon }: RowText, row: TextRow): string {
   return key;
 }
 
-/** The distance from the row above, in font sizes; infinite at the top of a page. */
+/** The distance from the row above, in font sizes; infinite at the top of a page or column. */
 export function gapAbove(rows: readonly TextRow[], at: number): number {
   const [above, line] = [rows[at - 1]?.lines[0], rows[at]?.lines[0]];
-  if (!above || above.page !== line?.page) return Infinity;
+  if (!above || above.page !== line?.page || line.baseline < above.baseline) return Infinity;
   return (line.baseline - above.baseline) / Math.min(line.size, above.size);
 }

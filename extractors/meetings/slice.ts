@@ -4,7 +4,7 @@ import type { Box, PageModel, ReadDocument, Rule, Word } from '../../schemas/pag
 import { logicalPage } from '../layout/geometry/logical-pages.ts';
 import { quarterTurn, turnedBox } from '../layout/geometry/rotation.ts';
 import type { PageOrigin, SliceInfo } from '../layout/model.ts';
-import { comparePositions, isInRange, positionOn, startOfFile } from './position.ts';
+import { comparePositions, isInRange, positionOfPoint, positionOn, startOfFile } from './position.ts';
 import { type Volume, volumeOf } from './volume.ts';
 
 const cache = new WeakMap<readonly PageModel[], Volume>();
@@ -13,7 +13,7 @@ const cache = new WeakMap<readonly PageModel[], Volume>();
 export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument & { info: SliceInfo } {
   const volume = cache.get(pages) ?? volumeOf({ info, pages });
   cache.set(pages, volume);
-  const { byPage, cover, stampsOn } = volume;
+  const { byPage, cover, stampsOn, bandsOn } = volume;
   const { from, to } = range;
   const isFirst = to !== null && comparePositions(from, startOfFile) === 0;
   const indexPages = [...volume.indexPages, ...(isFirst ? volume.prefaceBefore(to) : [])];
@@ -30,7 +30,9 @@ export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange
   const unreadPages = Math.max(0, lastPage - Math.max(pages.at(-1)?.number ?? 0, from.page - 1));
   const origins = parts.flatMap((part) => part.origins);
   const sharedStamps = parts.every(({ isWhole }) => isWhole) ? [] : parts.flatMap(({ page }) => stampsOn(page.number));
-  const sliced: SliceInfo = { ...info, slice: { from, to, unreadPages, origins, indexPages, cover, sharedStamps } };
+  const sharedBands = [from, to].flatMap((edge) => (edge?.column ? bandsOn(edge.page) : []));
+  const slice = { from, to, unreadPages, origins, indexPages, cover, sharedStamps };
+  const sliced: SliceInfo = { ...info, slice: sharedBands.length > 0 ? { ...slice, sharedBands } : slice };
   return { info: sliced, pages: parts.map(({ page }) => page) };
 }
 
@@ -64,15 +66,16 @@ function cropPage(page: PageModel, origins: readonly PageOrigin[], range: Meetin
 /** Null if the word is on another logical page. */
 function positionOfWord(page: PageModel, word: Word, origin: PageOrigin): Position | null {
   const [placed] = logicalPage({ ...page, words: [word] }, origin).words;
-  return placed ? positionOn(origin, placed.baseline - origin.slope * placed.box[0]) : null;
+  return placed ? positionOfPoint(origin, placed.box[0], placed.baseline - origin.slope * placed.box[0]) : null;
 }
 
-/** The area of a logical page that is in the range, on the PDF page as displayed. */
+/** The area of a logical page that is in the range, with all the columns that it shares, on the PDF page as displayed. */
 function windowOf(origin: PageOrigin, { from, to }: MeetingRange): Box {
-  const heightOf = (position: Position | null, otherwise: number): number =>
-    origin.height * (position?.page === origin.page && position.side === origin.side ? position.y : otherwise);
-  const top = heightOf(from, 0);
-  const box: Box = [origin.left, top, origin.right - origin.left, heightOf(to, 1) - top];
+  const own = (position: Position | null): Position | undefined =>
+    position?.page === origin.page && position.side === origin.side ? position : undefined;
+  const top = origin.height * (own(from)?.column?.top ?? own(from)?.y ?? 0);
+  const bottom = origin.height * (own(to)?.column?.bottom ?? own(to)?.y ?? 1);
+  const box: Box = [origin.left, top, origin.right - origin.left, bottom - top];
   return turnedBox(origin, box, quarterTurn(360 - origin.turn));
 }
 

@@ -1,22 +1,22 @@
 // What all slices of a file have in common: the geometry of its pages, its cover and its indexes.
 import type { Position } from '../../schemas/edits/input.ts';
 import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+import { columnAt } from '../layout/columns/bands.ts';
 import { originsOf } from '../layout/geometry/logical-pages.ts';
 import { layOut } from '../layout/lay-out.ts';
-import type { Layout, PageOrigin, PagePart, PageStamp } from '../layout/model.ts';
+import type { Layout, PageOrigin, PagePart } from '../layout/model.ts';
 import { backMatterStart, frontMatterEnd, isCover, prefaceEnd } from './front-matter.ts';
 import { rowAt, startOfFile } from './position.ts';
 import { rowTextOf } from './rows.ts';
-import { stampReader } from './shared-pages.ts';
+import { type SharedPages, sharedPages } from './shared-pages.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
-export interface Volume {
+export interface Volume extends SharedPages {
   readonly byPage: ReadonlyMap<number, readonly PageOrigin[]>;
   readonly indexPages: readonly PagePart[];
   /** What precedes the first meeting, given where the second starts. */
   readonly prefaceBefore: (second: Position) => PagePart[];
   readonly cover: readonly string[];
-  readonly stampsOn: (page: number) => PageStamp[];
 }
 
 export function volumeOf({ info, pages }: ReadDocument): Volume {
@@ -38,21 +38,23 @@ export function volumeOf({ info, pages }: ReadDocument): Volume {
       return end < rowAt(front, second) ? partsOf(front, 0, end) : [];
     },
     cover: coverLines.map(({ text }) => text),
-    stampsOn: stampReader(pages, layoutOf),
+    ...sharedPages(pages, layoutOf),
   };
 }
 
 /** The parts of pages that hold the rows from one index up to another. */
 function partsOf(layout: Layout, from: number, to: number): PagePart[] {
   const { rows } = rowTextOf(layout);
-  const topOf = (at: number, page: number): number | undefined => {
-    const row = rows[at];
-    return row?.lines[0].page === page && row.pageStart !== at
-      ? row.lines[0].baseline - row.lines[0].size / 2
-      : undefined;
+  // Columns are left whole, since a horizontal cut would take lines of the meetings beside it.
+  const topOf = (at: number, page: number, edge: 'top' | 'bottom'): number | undefined => {
+    const line = rows[at]?.pageStart === at ? undefined : rows[at]?.lines[0];
+    if (line?.page !== page) return undefined;
+    return columnAt(layout.bands.get(page), line.box[0], line.baseline)?.band[edge] ?? line.baseline - line.size / 2;
   };
   return [...new Set(rows.slice(from, to).map(({ lines }) => lines[0].page))].flatMap((page) => {
     const origin = layout.origins[page - 1];
-    return origin ? { ...origin, between: [topOf(from, page) ?? -Infinity, topOf(to, page) ?? Infinity] as const } : [];
+    return origin
+      ? { ...origin, between: [topOf(from, page, 'bottom') ?? -Infinity, topOf(to, page, 'top') ?? Infinity] as const }
+      : [];
   });
 }

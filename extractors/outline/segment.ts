@@ -73,9 +73,11 @@ export function segment({ layout, folded, lexicon, language }: PreparedText): Se
 function laterMeetingBlocks(layout: Layout): Block[] {
   return laterMeetings(layout).flatMap(
     ({ title }) =>
+      layout.blocks.find(({ lines, print }) => print && lines.includes(title)) ??
       layout.blocks.find(
         (block) => (firstLine(block).page - title.page || firstLine(block).baseline - title.baseline) >= 0,
-      ) ?? [],
+      ) ??
+      [],
   );
 }
 

@@ -4,7 +4,7 @@ import { wordsAt } from '../../extractors/annotations/anchor.ts';
 import { hull } from '../../extractors/annotations/spans.ts';
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
-import { isInRange, positionOfPlace, positionOn, startOfFile } from '../../extractors/meetings/position.ts';
+import { isInRange, positionOfLine, positionOfPlace, startOfFile } from '../../extractors/meetings/position.ts';
 import { isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { pagesOf } from '../../extractors/privacy/closures/unchecked.ts';
@@ -194,10 +194,9 @@ function withheldSpans(record: MinutesRecord, range: MeetingRange, layout: Layou
     ...unplaced.filter((number) => closures.some(({ evidence }) => evidence.some(({ page }) => page === number))),
   ]);
   const runs: Span[][] = [[]];
-  for (const { page, baseline, words } of layout.blocks.flatMap(({ lines }) => lines)) {
-    const origin = layout.origins[page - 1];
-    const isInClosed =
-      origin && (closedPages.has(origin.page) || ranges.some((each) => isInRange(positionOn(origin, baseline), each)));
+  for (const line of layout.blocks.flatMap(({ lines }) => lines)) {
+    const [{ words }, position] = [line, positionOfLine(layout, line)];
+    const isInClosed = position && (closedPages.has(position.page) || ranges.some((each) => isInRange(position, each)));
     if (isInClosed || words.some(({ start }) => quoted.has(start))) runs.at(-1)?.push(hull(words));
     else if (runs.at(-1)?.length) runs.push([]);
   }

@@ -5,7 +5,14 @@ import * as z from 'zod';
 import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
 import { meetingDates, type VolumeDate } from '../../extractors/meetings/dates.ts';
-import { apartFrom, comparePositions, isInRange, startOfFile } from '../../extractors/meetings/position.ts';
+import {
+  apartFrom,
+  compareColumns,
+  comparePositions,
+  isInRange,
+  isOnEitherSide,
+  startOfFile,
+} from '../../extractors/meetings/position.ts';
 import { type DocumentInput, type MeetingRange, type Position, position } from '../../schemas/edits/input.ts';
 import { sortedJson } from '../config/build.ts';
 import type { ListedMeeting } from '../store/records/manifest.ts';
@@ -40,7 +47,7 @@ export function planMeetings(
   const retries = inputs
     .filter(({ kind, data }) => kind === 'boundary' && Object(data).retry)
     .map(({ number }) => number);
-  const starts = [startOfFile, ...correctedBoundaries(detected, inputs, layout)];
+  const starts = [startOfFile, ...correctedBoundaries(assignable(detected, inputs), inputs, layout)];
   const ranges = starts.map((from, index) => ({ from, to: starts[index + 1] ?? null }));
   const dates = layout && ranges.length > 1 ? meetingDates(layout, ranges) : [];
   const routed = routeCorrections(inputs, layout?.origins ?? []);
@@ -89,6 +96,19 @@ function changesOf(data: unknown): Reach {
   return changes;
 }
 
+/** Columns stay uncut if an earlier release has stored an input in them, since its meeting would be unknown. */
+function assignable(detected: readonly Position[], inputs: readonly DocumentInput[]): readonly Position[] {
+  if (!detected.some(({ column }) => column)) return detected;
+  const stored = [
+    ...inputs.flatMap(({ at, data }) => [
+      at,
+      ...changesOf(data).flatMap(({ lines = [] }) => lines.map(({ at }) => at)),
+    ]),
+    ...boundaryEditsIn(inputs).flatMap(({ add }) => add),
+  ];
+  return detected.filter((boundary) => !stored.some((at) => at && isOnEitherSide(at, boundary)));
+}
+
 /** An earlier edit also overrules a boundary that a later version newly detects a few lines away. */
 function correctedBoundaries(
   detected: readonly Position[],
@@ -114,5 +134,6 @@ function correctedBoundaries(
 }
 
 function isSameBoundary(one: Position, other: Position): boolean {
+  if (compareColumns(one, other) !== 0) return false;
   return one.page === other.page && one.side === other.side && Math.abs(one.y - other.y) < sameBoundaryDistance;
 }

@@ -87,9 +87,10 @@ function startsIn([first]: readonly Anchor[], otherwise: Position, { range, posi
 
 /** Whether any of the text from the first anchor to the last is in the meeting. */
 function reaches(anchors: readonly Anchor[], { range, at, positionOf }: Route): boolean {
-  const places = anchors.flatMap((anchor) => [anchor, anchor.last].map(positionOf)).sort(comparePositions);
-  const [from = at, last = from] = [places[0], places.at(-1)];
-  return isInRange(from, range) || (comparePositions(from, range.from) < 0 && comparePositions(range.from, last) <= 0);
+  const places = anchors.flatMap((anchor) => [anchor, anchor.last].map(positionOf));
+  if (places.length === 0) return isInRange(at, range);
+  const before = places.filter((place) => comparePositions(place, range.from) < 0);
+  return places.some((place) => isInRange(place, range)) || (before.length > 0 && before.length < places.length);
 }
 
 export function overlaps(one: MeetingRange, other: MeetingRange): boolean {

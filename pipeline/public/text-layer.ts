@@ -68,15 +68,24 @@ function displayedWords(layout: Layout, { page, words }: Line): LayerWord[] {
 }
 
 /** The part of a page before or after a boundary. On a spread it may include the whole other half. */
-function areasBeside({ origins }: Layout, { page, side, y }: Position, part: 'before' | 'after'): Box[] {
+function areasBeside({ origins }: Layout, { page, side, y, column }: Position, part: 'before' | 'after'): Box[] {
   const own = origins.filter((origin) => origin.page === page);
   const origin = own.at(part === 'before' ? 0 : -1);
   if (!origin) return [];
   const { width, height, left, right } = origin;
-  const top = y * height;
-  const sameHalf: Box = part === 'before' ? [left, 0, right - left, top] : [left, top, right - left, height - top];
+  const area = (x1: number, y1: number, x2: number, y2: number): Box => [
+    left + x1 * (right - left),
+    y1 * height,
+    (x2 - x1) * (right - left),
+    y2 * height - y1 * height,
+  ];
+  const { left: from, right: to, top, bottom } = column ?? { left: 0, right: 1, top: y, bottom: y };
+  const sameHalf =
+    part === 'before'
+      ? [area(0, 0, 1, top), area(0, top, from, bottom), area(from, top, to, y)]
+      : [area(0, bottom, 1, 1), area(to, top, 1, bottom), area(from, y, to, bottom)];
   const otherHalf: Box = part === 'before' ? [0, 0, left, height] : [right, 0, width - right, height];
-  return (origin.side === side ? [sameHalf, otherHalf] : [otherHalf])
+  return (origin.side === side ? [...sameHalf, otherHalf] : [otherHalf])
     .filter(([, , wide, high]) => wide >= 1 && high >= 1)
     .map((box) => turnedBox(origin, box, quarterTurn(360 - origin.turn)));
 }

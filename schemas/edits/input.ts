@@ -1,6 +1,8 @@
 // Stored inputs: what is known about a file besides its bytes.
 import * as z from 'zod';
 
+const share = z.number().min(0).max(1);
+
 export const position = z.strictObject({
   page: z.int().positive().describe('1-based page of the PDF'),
   side: z
@@ -8,6 +10,10 @@ export const position = z.strictObject({
     .nonnegative()
     .describe('0, or 1 for the right half of a spread; 2 and 3 for sideways text on the same page'),
   y: z.number().min(0).max(1).describe('distance from the top of the upright page, as a share of its height'),
+  column: z
+    .strictObject({ left: share, right: share, top: share, bottom: share })
+    .optional()
+    .describe('on a page set like a newspaper, the column that it is in, as shares of the width and height'),
 });
 export type Position = z.infer<typeof position>;
 

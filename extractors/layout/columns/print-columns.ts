@@ -7,9 +7,11 @@
 
 import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { extentOf, rowsBy, rulesAcross } from '../geometry/measures.ts';
+import { bodySize } from '../geometry/watermarks.ts';
 import { baselineOf, sizeOf } from '../lines.ts';
 import { type PrintColumn, right } from '../model.ts';
-import { printThresholds as t } from '../thresholds.ts';
+import { isScan } from '../scans/scan.ts';
+import { layoutThresholds, printThresholds as t } from '../thresholds.ts';
 import { beginsOf, crowded } from './begins.ts';
 
 export interface PrintPart {
@@ -89,7 +91,7 @@ function guttersFor(edges: readonly number[], left: number, to: number, count: n
 
 /** The longest stretch in which no word stands in a gutter, if all its columns are full of lines. */
 function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly number[], rows: number): Band | null {
-  const inside = belowTitle(openStretch(words, gutters), gutters);
+  const inside = belowTitle(belowHeader(page, openStretch(words, gutters)), gutters);
   const columns = columnsOf(inside, gutters);
   const edges = columns.map(extentOf);
   const width = Math.max(...edges.map(({ from, to }) => to - from));
@@ -139,6 +141,14 @@ function columnsOf(words: readonly Word[], gutters: readonly number[]): Word[][]
   return [0, ...gutters].map((from, i) =>
     words.filter(({ box }) => box[0] >= from && box[0] < (gutters[i] ?? Infinity)),
   );
+}
+
+/** Without the running header of a scan, whose parts may each stand above one column. */
+function belowHeader(page: PageModel, words: readonly Word[]): readonly Word[] {
+  const [first, second] = isScan(page) ? rowsBy(words, (word) => sizeOf(page, word) / 2) : [];
+  if (!first?.[0] || !second?.[0] || first[0].baseline > layoutThresholds.furnitureZone * page.height) return words;
+  const isApart = second[0].baseline - first[0].baseline > t.headerEm * bodySize(page, words);
+  return isApart ? words.filter((word) => !first.includes(word)) : words;
 }
 
 /** Without the few lines at the head that stand above one column only: a short title in the middle. */

@@ -22,12 +22,23 @@ export function unrepeatedFurniture(page: PageRows, found: ReadonlyMap<Line, Fur
   const zone = t.furnitureZone * page.height;
   const rows = page.rows.filter(({ lines }) => lines.some((line) => !found.has(line)));
   const head = rows.slice(0, 1).filter((row) => page.page > 1 && row.baseline < zone && hasLabel(row, page.page));
+  const [top] = rows;
+  if (top && top.baseline < zone && isExcerptHeader(top)) head.push(top);
   const foot = page.rows.filter(({ baseline }) => baseline > page.height - zone).slice(-t.footerRows);
   const labelled = foot.findIndex((row) => hasLabel(row, page.page));
   const smallPrint = smallPrintOf(rows, page.height);
   return [...head, ...(labelled < 0 ? [] : foot.slice(labelled)), ...smallPrint]
     .flatMap(({ lines }) => lines.filter((line) => !found.has(line)))
     .map((line) => [line, isPageLabel(line.text, page.page) ? 'page-number' : 'running-line']);
+}
+
+/** `Page 12    The Courier    May 1961`: a page scanned from a periodical keeps its own number. */
+function isExcerptHeader({ lines }: Row): boolean {
+  const isLabel = ({ text, scanned }: Line): boolean => {
+    const number = Number(/\d{1,4}/u.exec(text)?.[0]);
+    return scanned && number > 1 && isPageLabel(text, number);
+  };
+  return lines.length > 2 && lines.some(isLabel);
 }
 
 /** A label by itself, or after a dash or bar at the end of a line. A sentence that refers to a page has neither. */

@@ -54,7 +54,8 @@ export function windowsOf(
   const placed = runs.map((lines) => ({ lines, open: lines.every(isOpen), bounds: boundsOf(lines) }));
   const [textLeft, , textRight] = boundsOf(body);
   const [left, right] = [Math.min(inset, textLeft - sideMargin), Math.max(width - inset, textRight + sideMargin)];
-  const isShared = columns.size > 0 || layout.origins[number - 1]?.words !== 'all';
+  const hasColumns = columns.size > 0 || Boolean(layout.bands.get(number)?.length);
+  const isShared = hasColumns || layout.origins[number - 1]?.words !== 'all';
   const windows: Bounds[] = [];
   const bands: Bounds[] = [];
   for (const [index, run] of placed.entries()) {
