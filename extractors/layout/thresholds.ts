@@ -224,6 +224,11 @@ export const printThresholds = {
   /** Lines of each column at least; and on a page of a document that is set so elsewhere. */
   rows: 10,
   fewRows: 3,
+  /** So many suffice on a page of few words, nearly all in columns, if this share of the lines begins in lowercase. */
+  shortRows: 5,
+  shortPageWords: 800,
+  shortPageShare: 0.85,
+  wrapShare: 0.2,
   /** A full line has so many words and takes this share of the column; at least this share of the lines are full, in each column. */
   lineWords: 3,
   fullShare: 0.82,
@@ -238,6 +243,9 @@ export const printThresholds = {
   headingWhiteEm: 5,
   /** A running header is at least this far (em) above the first line of every column. */
   headerEm: 2.2,
+  /** Columns may begin so many lines apart, and their paragraphs be indented by so much (em). */
+  unevenLines: 2,
+  indentEm: 2,
   /** So many lines above the first line of another column are a title. */
   titleLines: 6,
   /** Baselines further apart than this (em) leave white; cells of a table leave it again and again, columns hardly. */

@@ -34,9 +34,25 @@ export function printColumns(
   const counts = new Set(full.flatMap((parts) => columnCounts(parts)));
   const found = pages.map((page, i) => {
     const parts = full[i] ?? [];
-    return counts.size === 0 || parts.length > 1 ? parts : partsOf(page, wordsOf(page), t.fewRows, counts);
+    if (parts.length > 1) return parts;
+    return counts.size === 0 ? shortColumns(page, wordsOf(page)) : partsOf(page, wordsOf(page), t.fewRows, counts);
   });
   return new Map(pages.flatMap((page, i) => ((found[i]?.length ?? 0) > 1 ? [[page.number, found[i] ?? []]] : [])));
+}
+
+/** A page that has little else needs fewer lines in a column, if sentences plainly wrap in each. */
+function shortColumns(page: PageModel, words: readonly Word[]): PrintPart[] {
+  if (words.length > t.shortPageWords) return [];
+  const parts = partsOf(page, words, t.shortRows);
+  const columns = parts.flatMap((part) => (part.column ? [part.words] : []));
+  const wraps = (column: readonly Word[]): boolean => {
+    const lines = linesOf(column);
+    const lowercase = lines.filter(([word]) => /^\p{Ll}/u.test(word?.text ?? '')).length;
+    return (
+      lowercase >= t.wrapShare * lines.length && fullCount(lines, extentOf(column).width) >= t.fullLines * lines.length
+    );
+  };
+  return columns.flat().length >= t.shortPageShare * words.length && columns.every(wraps) ? parts : [];
 }
 
 /** How many columns stand beside each other. */
@@ -91,7 +107,7 @@ function guttersFor(edges: readonly number[], left: number, to: number, count: n
 
 /** The longest stretch in which no word stands in a gutter, if all its columns are full of lines. */
 function bandBetween(page: PageModel, words: readonly Word[], gutters: readonly number[], rows: number): Band | null {
-  const inside = belowTitle(belowHeader(page, openStretch(words, gutters)), gutters);
+  const inside = belowTitle(page, belowHeader(page, openStretch(words, gutters)), gutters);
   const columns = columnsOf(inside, gutters);
   const edges = columns.map(extentOf);
   const width = Math.max(...edges.map(({ from, to }) => to - from));
@@ -152,11 +168,26 @@ function belowHeader(page: PageModel, words: readonly Word[]): readonly Word[] {
 }
 
 /** Without the few lines at the head that stand above one column only: a short title in the middle. */
-function belowTitle(words: readonly Word[], gutters: readonly number[]): readonly Word[] {
-  const heads = columnsOf(words, gutters).map((column) => Math.min(...column.map(({ baseline }) => baseline)));
+function belowTitle(page: PageModel, words: readonly Word[], gutters: readonly number[]): readonly Word[] {
+  const columns = columnsOf(words, gutters);
+  const heads = columns.map((column) => Math.min(...column.map(({ baseline }) => baseline)));
   const top = Math.max(...heads) - t.sameRowPt;
   const title = words.filter(({ baseline }) => baseline < top);
-  return linesOf(title).length <= t.titleLines ? words.filter(({ baseline }) => baseline >= top) : words;
+  if (linesOf(title).length > t.titleLines || columns.slice(1).some((own) => runsFromAbove(page, own, top)))
+    return words;
+  return words.filter(({ baseline }) => baseline >= top);
+}
+
+/** The column's text begins a line or two above a height, as it does if another column begins with a blank line. */
+function runsFromAbove(page: PageModel, column: readonly Word[], top: number): boolean {
+  const starts = linesOf(column).flatMap(([word]) => word ?? []);
+  const count = starts.findIndex(({ baseline }) => baseline >= top);
+  if (count < 1 || count > t.unevenLines) return false;
+  const { from } = extentOf(column);
+  return starts.slice(0, count).every((word, i) => {
+    const [em, next] = [sizeOf(page, word), starts[i + 1] ?? word];
+    return word.box[0] - from < t.indentEm * em && next.baseline - word.baseline < t.whiteEm * em;
+  });
 }
 
 /** Share of the lines that are as wide as the column and of several words; 0 for few lines or wide white between them. */
