@@ -28,10 +28,14 @@ export function lettersOutside(line: TextLine, words: readonly HocrWord[]): Blob
   });
 }
 
+export function isMostlyOutside(line: TextLine, words: readonly HocrWord[]): boolean {
+  return lettersOutside(line, words).length > line.letters.length / 2;
+}
+
 /** The lines of print of which less than half has been read. */
 export function unreadLines(inkLines: readonly TextLine[], lines: readonly HocrLine[]): TextLine[] {
   return inkLines.filter(isPrint).filter((line) => {
     const words = wordsNear(line, lines).filter(({ confidence }) => confidence >= t.readWord);
-    return lettersOutside(line, words).length > line.letters.length / 2;
+    return isMostlyOutside(line, words);
   });
 }

@@ -5,7 +5,7 @@ import { type Ink, rowOf, upTo } from '../preprocess/ink.ts';
 import { halved } from '../preprocess/resize.ts';
 import { inkGreysOf } from '../preprocess/uneven-ink.ts';
 import { baselineAt, lettersAmong, quantile, type TextLine, textLinesOf } from './text-lines.ts';
-import { faintText, pageLines as t } from './thresholds.ts';
+import { chaining, faintText, pageLines as t } from './thresholds.ts';
 
 export interface PageLines {
   /** The lines of this side of this sheet. */
@@ -20,7 +20,9 @@ export interface PageLines {
 /** `blobs` are those of `ink`, which is the dark part of `grey`, or all of its letters if their ink was evened out. */
 export function pageLinesOf(grey: GreyImage, ink: Ink, blobs: readonly Blob[], resolution: number): PageLines {
   const letters = [...lettersAmong(blobs, resolution), ...underlinedLetters(ink, blobs, resolution)];
-  const dark = textLinesOf(letters);
+  const chained = textLinesOf(letters);
+  const touching = touchingLetters(chained, blobs, resolution);
+  const dark = touching.length === 0 ? chained : textLinesOf([...letters, ...touching]);
   const faint = faintLines(grey, ink, resolution);
   const usual = inkGreysOf(grey, letters).median;
   const isPale = (line: TextLine): boolean => inkGreysOf(grey, line.letters).median > usual + t.pale * (255 - usual);
@@ -49,6 +51,27 @@ export function isPrint(line: TextLine): boolean {
     ({ left, right, bottom }) => Math.abs(bottom - baselineAt(line, (left + right) / 2)) <= t.footing * line.size,
   );
   return line.letters.length >= t.lineLetters && standing.length >= t.standingShare * line.letters.length;
+}
+
+/** Letters that touch those of the next line form one tall blob with them. Each line gets the part at its level. */
+function touchingLetters(lines: readonly TextLine[], blobs: readonly Blob[], resolution: number): Blob[] {
+  const tall = blobs.filter(
+    ({ left, top, right, bottom }) =>
+      bottom - top > chaining.letter.max * resolution &&
+      bottom - top <= t.touching.height * resolution &&
+      right - left >= chaining.letter.min * resolution &&
+      right - left < chaining.widestBlob * resolution,
+  );
+  const long = lines.filter(({ letters }) => letters.length >= t.collidingLetters);
+  return tall.flatMap((blob) => {
+    const parts = long.flatMap((line) => {
+      const bottom = Math.round(baselineAt(line, blob.left));
+      const gap = Math.max(blob.left - line.bounds[2], line.bounds[0] - blob.right);
+      const crosses = blob.top < bottom - line.size / 2 && blob.bottom > bottom - line.size / 2;
+      return crosses && gap <= t.touching.gap * line.size ? { ...blob, top: bottom - line.size, bottom } : [];
+    });
+    return parts.length > 1 ? parts : [];
+  });
 }
 
 /** Letters that touch a line under them form one wide blob with it. */

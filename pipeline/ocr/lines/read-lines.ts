@@ -6,10 +6,13 @@
 import type { HocrLine, HocrWord } from '../engine/hocr.ts';
 import { meanConfidence } from '../ocr-page.ts';
 import { sureLetters, voted } from '../postprocess/voting.ts';
-import { lettersOutside, liesOn, wordsNear } from './coverage.ts';
+import { confidenceOf } from '../preprocess/orientation.ts';
+import { restoring } from '../restore-thresholds.ts';
+import { isMostlyOutside, lettersOutside, liesOn, wordsNear } from './coverage.ts';
 import type { LineReader } from './line-reader.ts';
 import type { PageLines } from './page-lines.ts';
-import { baselineAt, extended, type TextLine, textLinesOf } from './text-lines.ts';
+import { isBeforeLine, joined } from './placement.ts';
+import { extended, type TextLine, textLinesOf } from './text-lines.ts';
 import { rereading as t } from './thresholds.ts';
 
 /** A line of ink to be read, and the words that a better reading replaces. */
@@ -18,59 +21,80 @@ interface Task {
   readonly known: readonly HocrWord[];
 }
 
+interface Page {
+  /** The reading of the whole page; empty if reading by line is the only reading. */
+  readonly whole: readonly HocrLine[];
+  readonly isOnlyReading: boolean;
+  readonly xHeight: number;
+}
+
 /** `known` is the reading of the whole page, or null if the page is read by line alone. */
 export async function readLines(
   known: readonly HocrLine[] | null,
-  { own, showThrough, xHeight }: Omit<PageLines, 'aspect'>,
+  inkLines: Omit<PageLines, 'aspect'>,
   read: LineReader,
 ): Promise<HocrLine[]> {
-  const whole = known ?? [];
-  const wordsOn = (line: TextLine): HocrWord[] => wordsNear(line, whole).filter((word) => liesOn(line, word));
-  const ownWords = new Set(showThrough.length === 0 ? [] : own.flatMap(wordsOn));
-  const replaced = new Set(showThrough.flatMap(wordsOn).filter((word) => !ownWords.has(word)));
+  const page = { whole: known ?? [], isOnlyReading: known === null, xHeight: inkLines.xHeight };
+  const isPoor = known !== null && confidenceOf(known) < restoring.poor;
+  const replaced = new Set(strayWords(page.whole, inkLines, isPoor));
   const added: HocrLine[] = [];
-  const tasks = own
-    .flatMap((line) => tasksOf(line, wordsNear(line, whole)))
+  const tasks = inkLines.own
+    .flatMap((line) => tasksOf(line, wordsNear(line, page.whole), isPoor ? t.sureOnPoorPage : t.sureLine))
     .sort((one, other) => other.line.letters.length - one.line.letters.length);
-  let shortOnes = 0;
+  let shortOnes = page.isOnlyReading ? t.maxShortLines.byLine : t.maxShortLines.skipped;
   for (const task of tasks) {
     const { line } = task;
+    const mayBeMark = isBeforeLine(line, [...page.whole, ...added]);
     // A broken letter or an accent can form a chain of its own, which was read with the longer line.
-    if (lettersOutside(line, wordsNear(line, added)).length <= line.letters.length / 2) continue;
-    const mayBeMark = isBeforeLine(line, [...whole, ...added]);
-    if (line.letters.length < t.lineLetters) {
-      const mayBeWord = line.letters.length >= t.rereadLetters || (known === null && hasLetterSize(line, xHeight));
-      if (!(mayBeMark || mayBeWord) || shortOnes >= t.maxShortLines) continue;
-      shortOnes += 1;
-    }
-    const reading = await bestReading(task, read);
-    const beside = wordsNear(widened(line), whole).filter((word) => !task.known.includes(word));
-    const isNumber = mayBeMark && isMark(reading);
-    const words = isNumber ? reading : reading.filter((word) => !beside.some((other) => repeats(word, other)));
-    if (!(task.known.length > 0 ? words.length > 0 : isNumber || isText(words, line, known === null))) continue;
+    if (!isMostlyOutside(line, wordsNear(line, added)) || !(mayBeMark || mayBeWord(line, page))) continue;
+    if (line.letters.length < t.lineLetters) shortOnes -= 1;
+    if (shortOnes < 0) break;
+    const words = accepted(await bestReading(task, read), task, mayBeMark, page);
+    if (words.length === 0) continue;
     for (const word of task.known) replaced.add(word);
     added.push({ bounds: line.bounds, baseline: line.baseline, words });
   }
-  const kept = whole.map((line) => ({ ...line, words: line.words.filter((word) => !replaced.has(word)) }));
+  const kept = page.whole.map((line) => ({ ...line, words: line.words.filter((word) => !replaced.has(word)) }));
   return joined(
     kept.filter(({ words }) => words.length > 0),
     added,
   );
 }
 
+/** The words that show through from another sheet, and on a poor page the unsure ones that are in no line of ink. */
+function strayWords(
+  whole: readonly HocrLine[],
+  { own, showThrough }: Omit<PageLines, 'aspect'>,
+  isPoor: boolean,
+): HocrWord[] {
+  if (showThrough.length === 0 && !isPoor) return [];
+  const wordsOn = (line: TextLine): HocrWord[] => wordsNear(line, whole).filter((word) => liesOn(line, word));
+  const ownWords = new Set(own.flatMap(wordsOn));
+  const inked = new Set(own.filter(({ letters }) => letters.length > 1).flatMap((line) => wordsNear(line, whole)));
+  const isSpeck = (word: HocrWord): boolean => !inked.has(word) && word.confidence < t.minMark && !mark.test(word.text);
+  const specks = isPoor ? whole.flatMap(({ words }) => words).filter(isSpeck) : [];
+  return [...showThrough.flatMap(wordsOn).filter((word) => !ownWords.has(word)), ...specks];
+}
+
+/** The words of a new reading that are kept: none, if the ink seems to be no text. */
+function accepted(
+  reading: readonly HocrWord[],
+  { line, known }: Task,
+  mayBeMark: boolean,
+  page: Page,
+): readonly HocrWord[] {
+  if (mayBeMark && isMark(reading)) return reading;
+  const beside = wordsNear(widened(line), page.whole).filter((word) => !known.includes(word));
+  const words = reading.filter((word) => !beside.some((other) => repeats(word, other)));
+  return known.length > 0 || isText(words, line, page.isOnlyReading) ? words : [];
+}
+
 /** An unsure line is read again as a whole. Of a sure one, only the letters that no word covers are read. */
-function tasksOf(line: TextLine, near: readonly HocrWord[]): Task[] {
+function tasksOf(line: TextLine, near: readonly HocrWord[], sure: number): Task[] {
   const known = near.filter((word) => liesOn(line, word));
-  const isUnsure = line.letters.length >= t.rereadLetters && meanConfidence(known) < t.sureLine;
-  if (
-    isUnsure &&
-    lettersOutside(
-      line,
-      near.filter((word) => !known.includes(word)),
-    ).length >
-      line.letters.length / 2
-  )
-    return [{ line: withWords(line, known), known }];
+  const others = near.filter((word) => !known.includes(word));
+  const isUnsure = line.letters.length >= t.rereadLetters && meanConfidence(known) < sure;
+  if (isUnsure && isMostlyOutside(line, others)) return [{ line: withWords(line, known), known }];
   return textLinesOf(lettersOutside(line, near)).map((part) => ({ line: part, known: [] }));
 }
 
@@ -94,22 +118,10 @@ function repeats({ text, bounds }: HocrWord, other: HocrWord): boolean {
   );
 }
 
-/** Whether some letters stand where the number of a line would. */
-function isBeforeLine(line: TextLine, lines: readonly HocrLine[]): boolean {
-  return lines.some((other) => {
-    const gap = (other.words[0]?.bounds[0] ?? 0) - line.bounds[2];
-    return gap > 0 && gap < t.hanging * line.size && isLevel(line, other, line.size);
-  });
-}
-
-function isLevel(line: Pick<TextLine, 'bounds' | 'baseline'>, other: HocrLine, size: number): boolean {
-  const x = Math.max(other.bounds[0], Math.min(other.bounds[2], line.bounds[0]));
-  return Math.abs(baselineAt(other, x) - line.baseline[0]) < t.footing * size;
-}
-
 /** Most lone blobs are specks. */
-function hasLetterSize({ size }: TextLine, xHeight: number): boolean {
-  return size >= t.letterSize.min * xHeight && size <= t.letterSize.max * xHeight;
+function mayBeWord({ letters, size }: TextLine, { isOnlyReading, xHeight }: Page): boolean {
+  if (letters.length >= t.rereadLetters) return true;
+  return isOnlyReading && size >= t.letterSize.min * xHeight && size <= t.letterSize.max * xHeight;
 }
 
 /** A second reading is needed if the first is unsure, or has a number, which no dictionary can confirm. */
@@ -140,31 +152,4 @@ function isText(words: readonly HocrWord[], { letters }: TextLine, isOnlyReading
 
 function textOf(words: readonly HocrWord[]): string {
   return words.map(({ text }) => text).join(' ');
-}
-
-/** New words join the line that they continue, so that they share its baseline and size. */
-function joined(lines: readonly HocrLine[], added: readonly HocrLine[]): HocrLine[] {
-  const result = [...lines];
-  for (const line of added) {
-    const height = line.bounds[3] - line.bounds[1];
-    const at = result.findIndex(
-      (other) =>
-        isLevel(line, other, height) &&
-        Math.max(other.bounds[0] - line.bounds[2], line.bounds[0] - other.bounds[2]) < t.hanging * height &&
-        line.bounds[2] - line.bounds[0] < t.longestPart * height,
-    );
-    const other = result[at];
-    if (other) result[at] = { ...other, words: inserted(line, other.words) };
-    else result.splice(indexFor(line, result), 0, line);
-  }
-  return result;
-}
-
-/** After the nearest line above it in its column. */
-function indexFor({ bounds, baseline }: HocrLine, lines: readonly HocrLine[]): number {
-  return lines.findLastIndex((other) => other.baseline[0] <= baseline[0] + t.edge && other.bounds[0] < bounds[2]) + 1;
-}
-
-function inserted({ bounds, words }: HocrLine, others: readonly HocrWord[]): HocrWord[] {
-  return others.toSpliced(others.filter((other) => other.bounds[0] < bounds[0]).length, 0, ...words);
 }

@@ -78,6 +78,8 @@ export const pageLines = {
   /** It is on another sheet if so many dark letters are within this share of its height. */
   collidingLetters: 6,
   collisionReach: 0.25,
+  /** Inches: the height of a blob in which letters of two or three lines touch. It lies within `gap` of a line. */
+  touching: { height: 0.6, gap: 2 },
   /** Inches: the size of a blob of underlined letters, and the longest horizontal stroke of a letter. */
   underlined: { minLength: 1, height: { min: 0.06, max: 0.25 }, run: 0.2 },
 } as const;
@@ -137,9 +139,11 @@ export const rereading = {
   /** A line of at least `rereadLetters` letters is read again below this mean confidence. Clean print has 0.95. */
   sureLine: 0.8,
   rereadLetters: 4,
+  /** On a poor page, most lines read better by themselves. */
+  sureOnPoorPage: 0.92,
   /** Shorter lines may be noise, and only so many of them are read on one page. */
   lineLetters: 8,
-  maxShortLines: 80,
+  maxShortLines: { skipped: 60, byLine: 600 },
   /** The height of a short word, in heights of the page's lowercase letters. */
   letterSize: { min: 0.85, max: 1.8 },
   /** How far the middle of a word is above the baseline of its line, and how high the word is at most. */

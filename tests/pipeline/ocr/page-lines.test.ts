@@ -78,6 +78,15 @@ describe('a dark line', () => {
     expect(own.map(({ letters }) => letters.length)).toEqual([20, 12]);
   });
 
+  it('keeps a first letter that touches the next line', () => {
+    const image = page([black, { ...black, y: 134 }]);
+    for (let y = 118; y < 134; y += 1) image.pixels.fill(20, y * image.width + 100, y * image.width + 103);
+    expect(linesOf(image).own.map(({ bounds }) => bounds)).toEqual([
+      [100, 100, 454, 118],
+      [100, 134, 454, 152],
+    ]);
+  });
+
   it('is found if its letters touch an underline', () => {
     const image = page([black]);
     for (const y of [118, 119]) image.pixels.fill(20, y * image.width + 100, y * image.width + 460);
