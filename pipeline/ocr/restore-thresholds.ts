@@ -71,11 +71,15 @@ export const dewarping = {
 
 /** The black dots that stand for grey on a photocopy. */
 export const grain = {
-  /** Grain has so many dots and holes in a square with this side in inches. Small print has up to 8. */
+  /** Grain has so many dots and holes in a square with this side in inches. Print has fewer. */
   square: 0.1,
-  dots: 13,
+  dots: 10,
+  /** The ragged edges of letters never raise the estimate this far. */
+  surely: 18,
+  /** Pixels within this share of half the paper's grey are neither black nor white. */
+  grey: 0.15,
   /** Inches: the radius of the blur, less than a stroke. */
-  blur: 0.005,
+  blur: 0.004,
 } as const;
 
 /** Highlighter and black marker. Greys are shares of the grey of the paper, and lengths are in inches. */
@@ -105,19 +109,28 @@ export const markers = {
   /** At least `evenShare` of a marker is within `unevenness` of its median, unlike a photograph. */
   evenShare: 0.5,
   unevenness: 0.15,
-  /** The grey of grain is this quantile, since letters darken the rest. */
-  grainQuantile: 0.6,
+  /** A marker's grey is this quantile, since letters darken the rest. Its letters are below `textQuantile`. */
+  greyQuantile: 0.6,
+  textQuantile: 0.04,
+  /** The mean width of a grainy stroke, with the letters beside it. */
+  widestStroke: 0.5,
+  /** Share of an area that must be grain. */
+  grainShare: 0.25,
   /** Grain harms OCR more than an even grey, so its ground counts as this much darker. */
   grainGround: 0.92,
   /** A light area that is this large and not oblong may be a letter of a watermark. */
   watermark: { side: 0.4, oblong: 2.5 },
-  /** So many light shapes of this size make a dark area a banner with light text. */
+  /** So many light shapes of this size, which leave a part of their bounds dark, make a dark area a banner with light text. */
   lightLetters: 2,
-  lightLetter: { min: 0.04, max: 0.4 },
+  lightLetter: { short: 0.03, long: 0.055, max: 0.4, fill: 0.7 },
   /** A black bar has at least these sides, unlike the stem of a large letter, and fills this share of its bounds. */
   bar: { short: 0.12, long: 0.35, fill: 0.7 },
-  /** Shares of the marker's grey that become black and white. */
-  lifting: { plain: { black: 0.35, white: 0.85 }, grainy: { black: 0.2, white: 0.65 } },
+  /** Share of the way from the grey of its letters to that of a marker, from which a pixel becomes white. */
+  lifting: { plain: 0.75, grainy: 0.55 },
+  /** Letters are taken to have at most this share of the marker's grey, so that its streaks do not become black. */
+  palestText: 0.4,
+  /** Dense letters darken their ground, but not below this share of the marker's grey. */
+  denseLetters: 0.75,
   /** Share of a word's box: with so much of it under a dark marker, the word is withheld. */
   wordShare: 0.15,
 } as const;

@@ -1,32 +1,50 @@
 // Detects and removes the grain of black dots that a photocopier or a bilevel scan makes of a grey area.
 import { grain as t } from '../restore-thresholds.ts';
-import type { GreyImage } from './grey-image.ts';
+import { blobsOf } from './blobs.ts';
+import { cropped, type GreyImage } from './grey-image.ts';
 import { upTo } from './ink.ts';
 import { blurred } from './uneven-ink.ts';
 
+/** What a place of a page is. The edge of a marker lies in a square beside its grain. */
+export const graininess = { none: 0, beside: 1, grain: 2 } as const;
+
 /**
- * Returns whether a place of the page is in or beside a square of grain, or null if there is too little for a marker.
- * `paper` is the grey of the paper, and `resolution` is in dpi.
+ * Returns the `graininess` of a place of the page, or null if there is too little grain for a marker. `paper` is the
+ * grey of the paper, and `resolution` is in dpi.
  */
-export function grainOf(
-  page: GreyImage,
-  paper: number,
-  resolution: number,
-): ((x: number, y: number) => boolean) | null {
+export function grainOf(page: GreyImage, paper: number, resolution: number): ((x: number, y: number) => number) | null {
   const side = Math.max(1, Math.round(t.square * resolution));
   const across = Math.ceil(page.width / side);
   const dots = dotsInSquares(upTo(paper >> 1, page), side, across);
-  const squares = [...dots.keys()].filter((at) => (dots[at] ?? 0) >= t.dots);
+  const squareAt = (at: number): GreyImage => {
+    const [left, top] = [side * (at % across), side * Math.floor(at / across)];
+    return cropped(page, [left, top, left + side, top + side], 0);
+  };
+  const squares = [...dots.keys()].filter(
+    (at) => (dots[at] ?? 0) >= t.dots && isGrain(squareAt(at), dots[at] ?? 0, paper),
+  );
   const grainy = new Set(squares);
   const inRows = squares.filter((at) => [1, across].some((way) => grainy.has(at - way) && grainy.has(at + way)));
   if (inRows.length === 0) return null;
-  const near = new Uint8Array(dots.length);
+  const kinds = new Uint8Array(dots.length);
   for (const at of inRows)
-    for (const row of [-across, 0, across]) near.fill(1, Math.max(0, at + row - 2), Math.max(0, at + row + 3));
-  return (x, y) => near[Math.floor(y / side) * across + Math.floor(x / side)] === 1;
+    for (const row of [-across, 0, across])
+      kinds.fill(graininess.beside, Math.max(0, at + row - 2), Math.max(0, at + row + 3));
+  for (const at of squares) if (kinds[at]) kinds[at] = graininess.grain;
+  return (x, y) => kinds[Math.floor(y / side) * across + Math.floor(x / side)] ?? graininess.none;
 }
 
-/** Counts the pixels that differ from all four neighbours before them: each begins a dot, or a hole in the ink. */
+/** Letters with ragged edges are few pieces, and the noise of an even grey is neither black nor white. */
+function isGrain(square: GreyImage, estimate: number, paper: number): boolean {
+  const greys = square.pixels.filter((grey) => Math.abs(grey - paper / 2) < t.grey * paper);
+  if (greys.length > square.pixels.length / 2) return false;
+  // The dots of dense grain touch each other.
+  if (estimate >= t.surely) return true;
+  const ink = upTo(paper >> 1, square);
+  return blobsOf(ink).length + blobsOf({ ...ink, pixels: ink.pixels.map((dark) => 1 - dark) }).length >= t.dots;
+}
+
+/** A quick estimate: counts the pixels that differ from all four neighbours before them, which begin a dot or a hole. */
 function dotsInSquares({ width, height, pixels }: GreyImage, side: number, across: number): Uint16Array {
   const counts = new Uint16Array(across * Math.ceil(height / side));
   const beginsDot = (at: number): boolean =>

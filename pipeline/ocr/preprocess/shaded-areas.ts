@@ -1,6 +1,6 @@
 // Finds the areas of a page that are darker than the paper around them and have a sharp edge, unlike a shadow.
 import { markers as t } from '../restore-thresholds.ts';
-import { grainOf } from './grain.ts';
+import { graininess, grainOf } from './grain.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { darkest, lightest } from './morphology.ts';
 import { halved } from './resize.ts';
@@ -13,7 +13,7 @@ export interface Overview {
   readonly ground: GreyImage;
   /** The grey of the lightest paper. */
   readonly paper: number;
-  /** 1 in and beside grain; null if there is none. */
+  /** The `graininess` of each pixel; null if there is none. */
   readonly grain: Uint8Array | null;
   /** Pixels of the page in one of the overview, along each side. */
   readonly step: number;
@@ -38,13 +38,11 @@ export function overviewOf(page: GreyImage, resolution: number): Overview {
   while (resolution / step > t.resolution) [image, step] = [halved(image), 2 * step];
   const paper = quantileOf(halved(halved(image)).pixels, t.paperQuantile);
   const overview = { image, ground: closed(image), paper, grain: null, step, resolution: resolution / step };
-  const isGrain = grainOf(page, paper, resolution);
-  if (isGrain === null) return overview;
+  const grainAt = grainOf(page, paper, resolution);
+  if (grainAt === null) return overview;
   // A closing keeps the lightest pixels, so the white between the dots would hide the grain.
   const smooth = closed(blurred(blurred(image, 1), 1)).pixels;
-  const grain = image.pixels.map((_, at) =>
-    Number(isGrain(step * (at % image.width), step * Math.floor(at / image.width))),
-  );
+  const grain = image.pixels.map((_, at) => grainAt(step * (at % image.width), step * Math.floor(at / image.width)));
   const pixels = overview.ground.pixels.map((grey, at) => (grain[at] ? t.grainGround * (smooth[at] ?? grey) : grey));
   return { ...overview, ground: { ...image, pixels }, grain };
 }
@@ -62,10 +60,10 @@ export function shadedAreasOf(overview: Overview): ShadedArea[] {
   for (let at = unvisited.indexOf(1); at !== -1; at = unvisited.indexOf(1, at)) {
     const pixels = flooded(unvisited, ground.width, at);
     const bounds = boundsOf(pixels, ground.width);
-    const sides = [bounds.right - bounds.left, bounds.bottom - bounds.top];
-    if (Math.min(...sides) < t.smallest.short * resolution || Math.max(...sides) < t.smallest.long * resolution)
-      continue;
-    const paper = paperAround(pixels, shaded, ground);
+    const [short, long] = sidesOf(bounds);
+    if (short < t.smallest.short * resolution || long < t.smallest.long * resolution) continue;
+    const isGrain = pixels.some((at) => overview.grain?.[at] === graininess.grain);
+    const paper = isGrain ? overview.paper : paperAround(pixels, shaded, ground);
     if (paper !== null) areas.push({ pixels, ...bounds, paper });
   }
   return areas;
@@ -133,4 +131,13 @@ function paperAround(pixels: readonly number[], shaded: Uint8Array, ground: Grey
 
 export function quantileOf(greys: Uint8Array, share: number): number {
   return greys.toSorted()[Math.floor(share * greys.length)] ?? white;
+}
+
+export function sidesOf({
+  left,
+  top,
+  right,
+  bottom,
+}: Omit<ShadedArea, 'pixels' | 'paper'>): [short: number, long: number] {
+  return [Math.min(right - left, bottom - top), Math.max(right - left, bottom - top)];
 }
