@@ -11,9 +11,11 @@ import { optionsOfVersion } from './edits/stored-options.ts';
 import { MinutebookError } from './errors.ts';
 import { openReaderPool } from './formats/pdf-reader/pool.ts';
 import { transcriptionKey } from './formats/transcriptions/repository.ts';
+import type { OcrPage } from './ocr/ocr-page.ts';
 import { type OcrPool, openOcrPool } from './ocr/pool.ts';
 import { pageReading, reading } from './pipeline.ts';
 import { openFetching } from './stages/fetched-original.ts';
+import { processPages } from './stages/ocr.ts';
 import type { Carried, Context, Pipeline } from './stages/stage.ts';
 import { readInputs } from './store/edits/repository.ts';
 import type { Store } from './store/objects/store.ts';
@@ -86,6 +88,27 @@ export async function previewPages(
 export async function readJudgedPages(store: Store, file: DocumentState): Promise<ReadDocument['pages']> {
   const configuration = await optionsOfVersion(store, (file.record ?? file.failure)?.version);
   return (await readPages(store, file, configuration, reading)).document.pages;
+}
+
+/** Some pages of a file as the second OCR engine reads them. `recognise` runs that engine, and its results are cached. */
+export function readWithSecondEngine(
+  store: Store,
+  file: DocumentState,
+  numbers: readonly number[],
+  recognise: Context['recognise'],
+  own: Configuration,
+): Promise<readonly OcrPage[]> {
+  const stages = reading.to({
+    async run({ original, content }, context): Promise<Carried<readonly OcrPage[]>> {
+      // The cached first reading of a page has the languages, which then need not be detected again.
+      const [first] = (await processPages(original, content, numbers.slice(0, 1), context)).found;
+      const languages = first?.languages.length ? { ocrLanguages: first.languages } : {};
+      const configuration: Configuration = { ...own, ...languages, ocr: 'force', ocrEngine: 'paddle' };
+      const second = { ...context, configuration, build: describeBuild(stageLabels, configuration), recognise };
+      return { original, content: (await processPages(original, content, numbers, second)).found };
+    },
+  });
+  return readPages(store, file, own, stages);
 }
 
 async function readPages<Content>(

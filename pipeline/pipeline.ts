@@ -49,10 +49,10 @@ export const ruleExtraction = pageReading.to(layout).join(rules);
 export const factExtraction = pageReading.to(layout).join(facts);
 
 /** From a stored PDF to the record and canonical text of each meeting. */
-export const extraction = laidOut.to(split).join(eachMeeting(meeting));
+export const extraction = laidOut.to(split(meeting)).join(eachMeeting(meeting));
 
 /** The part of `extraction` that follows `reading`. */
-export const afterReading = recognition.to(layout).to(split).join(eachMeeting(meeting));
+export const afterReading = recognition.to(layout).to(split(meeting)).join(eachMeeting(meeting));
 
 /** From a file to its stored records. */
 export const pipeline = startWith(intake).join(extraction).to(emit);

@@ -163,6 +163,10 @@ export const pageModel = z.strictObject({
   handwritten: z.literal(true).optional().describe('OCR found handwriting, which it cannot read'),
   unreadInk: z.array(boxSchema).optional().describe('lines of ink in which OCR read no words; omitted when empty'),
   poorText: z.literal(true).optional().describe('a scan with many misread words or much unread ink'),
+  placesChanged: z
+    .literal(true)
+    .optional()
+    .describe('OCR replaced a text layer or transcription that may have had its words in other places'),
   secondEngine: z.literal(true).optional().describe('the second OCR engine has read it'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),

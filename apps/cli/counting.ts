@@ -18,9 +18,10 @@ export function startCounting(
   { quiet }: Pick<Settings, 'quiet'>,
   signal: AbortSignal,
   suffix: () => string = () => '',
+  unit = 'document',
 ): Counting {
   if (quiet || total < 2) return { add: () => undefined, end: () => undefined };
-  const counting = process.stderr.isTTY ? countingBar(total, suffix) : countingLines(total, suffix);
+  const counting = process.stderr.isTTY ? countingBar(total, suffix, unit) : countingLines(total, suffix, unit);
   signal.addEventListener('abort', counting.end);
   return {
     add: counting.add,
@@ -31,15 +32,15 @@ export function startCounting(
   };
 }
 
-function countingBar(total: number, suffix: () => string): Counting {
-  const format = ' {bar} {value} of {total} documents{suffix} · {eta_formatted} left';
+function countingBar(total: number, suffix: () => string, unit: string): Counting {
+  const format = ` {bar} {value} of {total} ${unit}s{suffix} · {eta_formatted} left`;
   const options = { format, stream: process.stderr, barsize: 24, clearOnComplete: true, hideCursor: true };
   const bar = new SingleBar(options, Presets.shades_classic);
   bar.start(total, 0, { suffix: suffix() });
   return { add: () => void (bar.isActive && bar.increment({ suffix: suffix() })), end: () => bar.stop() };
 }
 
-function countingLines(total: number, suffix: () => string): Counting {
+function countingLines(total: number, suffix: () => string, unit: string): Counting {
   let done = 0;
   let lastLine = performance.now();
   return {
@@ -47,7 +48,7 @@ function countingLines(total: number, suffix: () => string): Counting {
       done += 1;
       if ((performance.now() - lastLine) / 1000 < lineEvery) return;
       lastLine = performance.now();
-      notice(`${done.toLocaleString('en')} of ${counted(total, 'document')}${suffix()}`);
+      notice(`${done.toLocaleString('en')} of ${counted(total, unit)}${suffix()}`);
     },
     end: () => undefined,
   };

@@ -14,6 +14,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     import: async () => (await import('./commands/process/import.ts')).addImport,
     metadata: async () => (await import('./commands/process/metadata.ts')).addMetadata,
     retry: async () => (await import('./commands/process/retry.ts')).addRetry,
+    reread: async () => (await import('./commands/process/reread.ts')).addReread,
     reextract: async () => (await import('./commands/process/reextract.ts')).addReextract,
     assist: async () => (await import('./assist/command.ts')).addAssist,
     'download-ocr-models': async () => (await import('./commands/download-ocr-models.ts')).addDownloadOcrModels,

@@ -33,6 +33,7 @@ import { addMetadataRoutes } from './routes/metadata.ts';
 import { addOcrModels } from './routes/ocr-models.ts';
 import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPages } from './routes/pages.ts';
+import { addPoorPages } from './routes/poor-pages.ts';
 import { addPresigned } from './routes/presigned.ts';
 import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
@@ -110,6 +111,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addRemoval(inner, context, builds);
     addCorrections(inner, context);
     addMaskRoutes(inner, context);
+    addPoorPages(inner, context);
     addArchiveRoutes(inner, context);
     addSearchRoutes(inner, context);
     addLinkRoutes(inner, context);

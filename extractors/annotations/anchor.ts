@@ -1,7 +1,6 @@
 // Converts spans of the canonical text to anchors and back. The text may have changed in between, as after new OCR.
 
 import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { Box, PageModel } from '../../schemas/pages.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
 import { rowAt } from '../layout/tables/table-view.ts';
@@ -10,6 +9,7 @@ import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import { wordsIn } from '../text/word-changes.ts';
 import { findQuote, textKey, tokenize, tokensOf, withPunctuation } from './quotes.ts';
+import { isSameInk, keepsPlaces } from './scan-places.ts';
 import { hull, overlap, spansIn } from './spans.ts';
 
 type Place = Anchor['last'];
@@ -23,6 +23,9 @@ const minQuoteSimilarity = 0.6;
 const maxShift = 3;
 /** Alignment takes quadratic time. */
 const maxAlignedLength = 5000;
+
+/** How much longer than its quote the text in a place may be, as when OCR now reads what it skipped. */
+const maxGrowth = { factor: 2, characters: 40 } as const;
 
 /** Null if the span holds no word. */
 export function anchorOf(layout: Layout, span: Span): Anchor | null {
@@ -38,7 +41,7 @@ export function anchorOf(layout: Layout, span: Span): Anchor | null {
   };
 }
 
-/** Null if the quote is no longer in its place. Only in a revised text may it have moved. */
+/** Null if the quote is no longer in its place. On a scan it may be read differently, and in a revised text it may have moved. */
 export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
   const { text } = layout;
   const { quote } = anchor;
@@ -56,25 +59,20 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
     .flatMap(({ start }) => lasts.map(({ end }) => ({ start, end, score: bigramDice(text.slice(start, end), quote) })))
     .sort((a, b) => b.score - a.score);
   if (best && best.score >= minSimilarityInPlace) return { start: best.start, end: best.end };
-  return alignedNear(layout, quote, [...firsts, ...lasts]) ?? repairedInPlace(layout, anchor, firsts, lasts);
+  return alignedNear(layout, quote, [...firsts, ...lasts]) ?? byPlace(layout, anchor);
 }
 
-/** A quote of garbled words has nothing in common with what OCR has since read in their place. */
-function repairedInPlace(
-  layout: Layout,
-  { page, box, last }: Anchor,
-  firsts: PlacedSpan[],
-  lasts: PlacedSpan[],
-): Span | null {
-  const isRepaired = ({ number, layerFinding, textSource }: PageModel): boolean =>
-    number === page && layerFinding === 'broken-letters' && textSource !== 'text-layer';
-  if (!layout.pdfPages.some(isRepaired)) return null;
-  const within = (words: PlacedSpan[], [x, y, width, height]: Box): PlacedSpan[] =>
-    words.filter(
-      ({ box: [left, top, wide] }) => Math.abs(top - y) < height / 2 && left < x + width - 1 && x + 1 < left + wide,
-    );
-  const ends = [within(firsts, box), within(lasts, last.box)];
-  return ends.every((words) => words.length > 0) ? hull(ends.flat()) : null;
+/** A misread or garbled quote may have nothing in common with what OCR has since read in its place. */
+function byPlace(layout: Layout, anchor: Anchor): Span | null {
+  const ends = [anchor, anchor.last].map(({ page, box }) =>
+    keepsPlaces(layout.pdfPages.find(({ number }) => number === page))
+      ? wordsOnPage(layout, page).filter((word) => isSameInk(word.box, box))
+      : [],
+  );
+  if (ends.some((words) => words.length === 0)) return null;
+  const span = hull(ends.flat());
+  // In another reading order, other text may lie between the two ends.
+  return span.end - span.start <= maxGrowth.factor * anchor.quote.length + maxGrowth.characters ? span : null;
 }
 
 /** Where a quote from the stored pages of a text is, now that the text is typeset afresh. */

@@ -96,6 +96,7 @@ export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'
 /** The masks and clearances that are in force. */
 export interface Publication {
   readonly masks: NonNullable<Review['masks']>;
+  readonly areas: NonNullable<Review['maskedAreas']>;
   readonly quotes: string[];
   readonly doubts: NonNullable<Review['doubtfulMatches']>;
   /** Numbers of corrections. */

@@ -37,7 +37,8 @@ const gapAfter = ({ word: { box } }: Token, next: Token | undefined): number =>
 function joined(first: Word, words: readonly Word[]): Word {
   const texts = words.map(({ text }) => text);
   const box = around(words.map((word) => word.box)) ?? first.box;
-  return { ...first, text: texts.join(''), readAs: texts.join(' '), box };
+  const marked = words.some(({ underMarker }) => underMarker) && ({ underMarker: true } as const);
+  return { ...first, ...marked, text: texts.join(''), readAs: texts.join(' '), box };
 }
 
 function isOneWord(pieces: readonly Token[], usualGap: number, dictionary: Dictionary): boolean {

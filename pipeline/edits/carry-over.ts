@@ -1,37 +1,32 @@
-// Keeps corrections in effect, and withheld text withheld, when another version splits a stored file differently.
+// Keeps corrections in effect, and withheld text withheld, when another version splits or reads a stored file differently.
 import { isDeepStrictEqual } from 'node:util';
-import { wordsAt } from '../../extractors/annotations/anchor.ts';
-import { hull } from '../../extractors/annotations/spans.ts';
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { isInRange, positionOfLine, positionOfPlace, startOfFile } from '../../extractors/meetings/position.ts';
-import { isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
+import { startOfFile } from '../../extractors/meetings/position.ts';
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import { pagesOf } from '../../extractors/privacy/closures/unchecked.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import type { Span } from '../../extractors/text/span.ts';
 import { type Change, correctionVersion } from '../../schemas/edits/correction.ts';
-import type { DocumentInput, MeetingRange, NewInput, Position } from '../../schemas/edits/input.ts';
+import type { DocumentInput, MeetingRange, Position } from '../../schemas/edits/input.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { appendInput, readInputs } from '../store/edits/repository.ts';
+import { readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { ListedMeeting } from '../store/records/manifest.ts';
 import { documentState, hasRecord, listedMeetings, readRecord, readText } from '../store/records/repository.ts';
 import { baseVersion, isNewer } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
+import { appendOnce } from './added-corrections.ts';
+import { keepHiddenInScans, type NewReading } from './changed-scans.ts';
+import { withheldSpans } from './withheld-spans.ts';
 import { inputsIn } from './plan.ts';
 import { overlaps } from './routing.ts';
 import { textTarget } from './targets.ts';
 
-export interface NewSplit {
+export interface NewSplit extends NewReading {
   /** False if the file is to be one record. */
   readonly isSplit: boolean;
   /** The text was typeset afresh, so positions in the stored PDF do not apply to it. */
   readonly isReflowed: boolean;
   /** The number of the input that the text comes from. */
   readonly transcriptionInput?: number | undefined;
-  plan(inputs: readonly DocumentInput[]): ListedMeeting[];
-  layoutOf(range: MeetingRange | null): Layout;
 }
 
 /** The last release whose revised pages kept the stored places of menus, tables and footers. */
@@ -39,12 +34,13 @@ const lastInPlace = '0.9.0';
 
 const wholeFile: MeetingRange = { from: startOfFile, to: null };
 
-/** Appends inputs if the current records are of another version or transcription, and have other ranges. Repeating it appends nothing. */
+/** Appends inputs if the current records are of another version or transcription, and have other ranges or scanned text. Repeating it appends nothing. */
 export async function carryOver(store: Store, fileId: string, version: string, split: NewSplit): Promise<void> {
   if (!(await hasRecord(store, fileId))) return;
   const file = await documentState(store, fileId);
   if (file.record === null) return;
-  const hasNewText = (split.transcriptionInput ?? 0) > (file.history.manifests.get(version)?.revision ?? 0);
+  const applied = file.history.manifests.get(version)?.revision ?? 0;
+  const hasNewText = (split.transcriptionInput ?? 0) > applied;
   if (baseVersion(file.record.version) === version && !hasNewText) return;
   const earlier = await orCorruption(listedMeetings(store, file));
   const inputs = await readInputs(store, fileId);
@@ -54,9 +50,25 @@ export async function carryOver(store: Store, fileId: string, version: string, s
     !record.file.revised || hasNewText || !isNewer(record.extraction.pipelineVersion, lastInPlace);
   if (old && (old instanceof Error || isAfresh(old.record)))
     return closeReflowed(store, fileId, earlier instanceof Error ? [] : earlier, split);
-  if (earlier instanceof Error || changed(earlier, split.plan(inputs)).length === 0) return;
+  if (earlier instanceof Error) return;
+  if (changed(earlier, split.plan(inputs)).length > 0) await keepRanges(store, fileId, earlier, inputs, split);
+  const isReread = rereadNumbers(inputs).some((number) => number > applied);
+  if (baseVersion(file.record.version) !== version || isReread) await keepHiddenInScans(store, fileId, earlier, split);
+}
+
+/** Of the rereadings of pages, and of their undoing. */
+function rereadNumbers(inputs: readonly DocumentInput[]): number[] {
+  const numbers: number[] = [];
+  for (const { number, changes: [first] } of correctionLog(inputs))
+    if (first?.op === 'reread' || (first?.op === 'undo' && numbers.includes(first.number))) numbers.push(number);
+  return numbers;
+}
+
+/** Keeps the boundaries of corrected meetings, and closes again what the meetings with other ranges withheld. */
+async function keepRanges(store: Store, fileId: string, earlier: readonly ListedMeeting[], inputs: readonly DocumentInput[], split: NewSplit): Promise<void> {
+  const rereads = rereadNumbers(inputs);
   const isCorrected = ({ range }: ListedMeeting): boolean =>
-    inputsIn(range, inputs).some(({ kind, data }) => kind === 'correction' && !isCarriedOver(data));
+    inputsIn(range, inputs).some(({ kind, data, number }) => kind === 'correction' && !isCarriedOver(data) && !rereads.includes(number));
   const corrected = earlier.filter(isCorrected);
   if (corrected.length > 0 || inputs.some(({ kind }) => kind === 'boundary')) {
     // Joining a corrected meeting to another would mix their header fields and outdate its review.
@@ -120,20 +132,6 @@ function changed(earlier: readonly ListedMeeting[], later: readonly ListedMeetin
   return earlier.filter(({ range }) => !kept.has(JSON.stringify(range)));
 }
 
-/** A job may run twice. An input that someone has undone since does not count. */
-async function appendOnce(
-  store: Store,
-  fileId: string,
-  input: NewInput & { data: object },
-  range: MeetingRange | null = null,
-): Promise<void> {
-  const untimed = (data: unknown): string => JSON.stringify(data, (key, value) => (key === 'time' ? undefined : value));
-  const inputsOf = (all: readonly DocumentInput[]): readonly DocumentInput[] => (range ? inputsIn(range, all) : all);
-  await appendInput(store, fileId, (inputs) =>
-    untimed(inputsOf(inputs).findLast(({ kind }) => kind === input.kind)?.data) === untimed(input.data) ? null : input,
-  );
-}
-
 /** Closes what an earlier record withheld, since the wording that closed it may now be in another meeting. */
 async function closingsOf(
   store: Store,
@@ -149,56 +147,13 @@ async function closingsOf(
   const text = record.closures ? null : await orCorruption(readText(store, record, ref.version));
   const closures = closuresOf(record, text instanceof Uint8Array ? Buffer.from(text).toString() : null);
   if (record.supplied?.restricted || (closures.length === 0 && withheldItems(record, closures).size === 0)) return [];
+  // A reviewer's `close` follows its text by itself, and must stay undoable.
+  const byHand = closures.flatMap((closure) => (record.review && closure.evidence.length === 0 ? closure.items : []));
   return meetings
     .filter((meeting) => overlaps(meeting.range ?? wholeFile, range ?? wholeFile))
     .flatMap((meeting) => {
       const layout = layoutOf(meeting.range);
-      const spans = withheldSpans({ ...record, closures }, range ?? wholeFile, layout);
+      const spans = withheldSpans({ ...record, closures }, range ?? wholeFile, layout, byHand);
       return spans.map((span): Change => ({ op: 'close', ...textTarget(layout, span) }));
     });
-}
-
-/** The runs of lines in `layout` that `record`, which covered `range`, withheld for their wording. */
-function withheldSpans(record: MinutesRecord, range: MeetingRange, layout: Layout): Span[] {
-  const { closures = [], items } = record;
-  // A reviewer's `close` follows its text by itself, and must stay undoable.
-  const byHand = closures.flatMap((closure) => (record.review && closure.evidence.length === 0 ? closure.items : []));
-  const withheld = new Set(withheldItems(record, closures).keys()).difference(new Set(byHand));
-  const placed = items.flatMap(({ id, evidence: [heading] }) => {
-    const top = heading && { page: heading.page, box: heading.box.with(3, 0) as typeof heading.box };
-    return top ? { id, from: positionOfPlace(layout.origins, top) } : [];
-  });
-  const ranges = isClosedDocument(record, closures)
-    ? [range]
-    : placed.flatMap(({ id, from }, i) => (withheld.has(id) ? { from, to: placed[i + 1]?.from ?? range.to } : []));
-  const end = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
-  // A closure without items covers what follows the last one.
-  if (end && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0)) {
-    const [x, y, width, height] = end.box;
-    ranges.push({ from: positionOfPlace(layout.origins, { ...end, box: [x, y + height, width, 0] }), to: range.to });
-  }
-  // Beside another column, positions do not follow the reading order.
-  const quoted = new Set(
-    items
-      .filter(({ id }) => withheld.has(id))
-      .flatMap((item) => [item, ...item.sections, ...item.decisions].flatMap(({ evidence }) => evidence))
-      .flatMap(({ page, box: [x, y, width, height] }) => wordsAt(layout, { page, box: [x, y + height / 2, width, 0] }))
-      .map(({ start }) => start),
-  );
-  // Evidence that is a whole page does not say where closed text begins or ends on it.
-  const unplaced = record.extraction.pages.flatMap((page) =>
-    page.machineTranscription?.placed === false ? page.number : [],
-  );
-  const closedPages = new Set([
-    ...items.flatMap((item) => (withheld.has(item.id) ? pagesOf(item, unplaced) : [])),
-    ...unplaced.filter((number) => closures.some(({ evidence }) => evidence.some(({ page }) => page === number))),
-  ]);
-  const runs: Span[][] = [[]];
-  for (const line of layout.blocks.flatMap(({ lines }) => lines)) {
-    const [{ words }, position] = [line, positionOfLine(layout, line)];
-    const isInClosed = position && (closedPages.has(position.page) || ranges.some((each) => isInRange(position, each)));
-    if (isInClosed || words.some(({ start }) => quoted.has(start))) runs.at(-1)?.push(hull(words));
-    else if (runs.at(-1)?.length) runs.push([]);
-  }
-  return runs.filter((run) => run.length > 0).map(hull);
 }

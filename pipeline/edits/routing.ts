@@ -5,7 +5,7 @@ import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { PageOrigin } from '../../extractors/layout/model.ts';
 import { comparePositions, isInRange, positionOfPlace } from '../../extractors/meetings/position.ts';
 import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { Change, Target } from '../../schemas/edits/correction.ts';
+import type { Change, Correction, Target } from '../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, Position } from '../../schemas/edits/input.ts';
 import { boundaryEditsIn } from './boundary-edits.ts';
 
@@ -20,7 +20,7 @@ interface Route {
 
 /**
  * Returns the inputs as a meeting sees them: each correction that concerns it has only its own changes, and a position
- * in it. Masks are left to `inputsIn`.
+ * in it. Masks are left to `inputsIn`, which goes by the positions of their lines.
  */
 export function routeCorrections(
   inputs: readonly DocumentInput[],
@@ -34,7 +34,13 @@ export function routeCorrections(
     const reached = new Set<number>();
     return inputs.flatMap((input) => {
       const [{ number, at }, data] = [input, log.get(input.number)];
-      if (!data || !at || data.changes.some(({ op }) => op === 'mask' || op === 'dismiss-mask')) return input;
+      if (!data || !at) return input;
+      if (data.changes.some(({ op }) => op === 'mask' || op === 'dismiss-mask'))
+        {
+        const routed = routedMasks(input, data, { range, at, home: undefined, positionOf });
+        if (routed !== input) reached.add(number);
+        return routed;
+      }
       const [first] = data.changes;
       if (first?.op === 'undo' && !reached.has(first.number)) return input;
       const starts = splits.find((split) => split.number > number)?.earlierStarts;
@@ -47,9 +53,20 @@ export function routeCorrections(
   };
 }
 
+/** A new reading of a scan may put masked or released words into another meeting than their stored position says. */
+function routedMasks(input: DocumentInput, data: Correction, { range, at, positionOf }: Route): DocumentInput {
+  const hasMoved = (stored: Position, anchor: Anchor): boolean => !isInRange(stored, range) && isInRange(positionOf(anchor), range);
+  const isReached = data.changes.some((change) =>
+    change.op === 'mask'
+      ? change.lines.some((line) => hasMoved(line.at, line.anchor))
+      : change.op === 'dismiss-mask' && change.anchors.some((anchor) => hasMoved(at, anchor)),
+  );
+  return isReached ? { ...input, at: range.from } : input;
+}
+
 function partIn(change: Change, route: Route): Change[] {
   const { range, at, home } = route;
-  if (change.op === 'undo' || change.op === 'mask') return [change];
+  if (change.op === 'undo' || change.op === 'mask' || change.op === 'keep-masks' || change.op === 'reread') return [change];
   if (change.op === 'line') return isInRange(at, range) ? [change] : [];
   if (change.op === 'release') return overlaps(change, range) ? [change] : [];
   if (change.op === 'clear' || change.op === 'review')

@@ -5,6 +5,8 @@ import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
 import { enclosing } from '../../extractors/layout/model.ts';
 import type { LineChange } from '../../schemas/edits/line-change.ts';
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
+import { keepsPlaces } from '../../extractors/annotations/scan-places.ts';
+import { withLineInPlace } from '../edits/line-in-place.ts';
 import { keepingHidden, withLineNumbers, withPictureText } from '../edits/printed-lines.ts';
 import { transcribedWords, withLineText, writtenWords } from '../formats/transcriptions/line-words.ts';
 import { overlaps } from '../formats/transcriptions/regions.ts';
@@ -17,11 +19,11 @@ export function withCorrectedLines(stage: Stage<Carried<JudgedDocument>, Carried
   return {
     ...stage,
     async run(input, context) {
-      const { original, content } = await stage.run(input, context);
+      // Read once, because the OCR stage applies the rereadings among them.
+      const inputs = context.inputs ?? (await readInputs(context.store, input.original.sha256));
+      const { original, content } = await stage.run(input, { ...context, inputs });
       if (content.info.lineInput) return { original, content };
-      const { inForce, numbers } = lineCorrections(
-        context.inputs ?? (await readInputs(context.store, original.sha256)),
-      );
+      const { inForce, numbers } = lineCorrections(inputs);
       if (numbers.length === 0) return { original, content };
       let lost: typeof inForce = [];
       const pages = new Map(content.pages.map((page) => [page.number, page]));
@@ -41,11 +43,14 @@ export function withCorrectedLines(stage: Stage<Carried<JudgedDocument>, Carried
         }
         const line = findLine(page, change);
         // A newer transcription or reading may have this correction already, and so the earlier ones of its line.
-        const isFound = line ?? findLine(page, { ...change, before: change.text });
+        const isDone = !line && findLine(page, { ...change, before: change.text });
+        const byPlace = !line && !isDone && keepsPlaces(page) && withLineInPlace(page, change, change.number);
+        const corrected = line ? withLineText(page, line, change.text, change.number) : byPlace;
+        const isFound = corrected || isDone;
         lost = isFound
           ? lost.filter((one) => one.page !== change.page || !overlaps(one.box, change.box))
           : [...lost, change];
-        if (line) pages.set(change.page, keepingHidden(page, withLineText(page, line, change.text, change.number)));
+        if (corrected) pages.set(change.page, keepingHidden(page, corrected));
       }
       const info = { ...content.info, lineInput: numbers.at(-1), lostLines: lost.map(({ number }) => number) };
       return { original, content: { ...content, info, pages: [...pages.values()] } };

@@ -18,8 +18,10 @@ import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts';
 import { betterOf, pagesWithPoorLayer } from '../ocr/poor-layers.ts';
+import { hasMovedLayer } from '../ocr/postprocess/layer-places.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
 import type { OcrRequest } from '../ocr/request.ts';
+import { rereadPagesOf } from '../ocr/rereadings.ts';
 import { wordListOf } from '../ocr/word-lists.ts';
 import type { Original } from '../store/originals/original.ts';
 import type { Carried, Context, Stage } from './stage.ts';
@@ -28,9 +30,10 @@ import type { Carried, Context, Stage } from './stage.ts';
 export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
   ...labelOf('recognise'),
   async run({ original, content }, context) {
-    const numbers = pagesNeedingOcr(content, context.configuration);
+    const reread = await rereadPagesOf(original.sha256, content.document, context);
+    const numbers = pagesNeedingOcr(content, context.configuration).filter((page) => !reread.has(page));
     const { judged, found } = await processPages(original, content, numbers, context);
-    const document = merged(judged, found, context);
+    const document = merged(judged, found, context, reread);
     if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
     return { original, content: document };
   },
@@ -114,7 +117,7 @@ export async function forcedPage(
 }
 
 /** Inspects those of the pages that need it, then runs OCR on those that need that. */
-async function processPages(
+export async function processPages(
   original: Original,
   before: JudgedDocument,
   numbers: readonly number[],
@@ -246,7 +249,8 @@ function exceeds({ images }: PageModel, maxPixels: number): boolean {
 function merged(
   { document, judgements }: JudgedDocument,
   found: readonly OcrPage[],
-  { configuration: { ocr }, isInspected }: Context,
+  { configuration: { ocr, ocrEngine }, isInspected }: Context,
+  reread: ReadonlyMap<number, OcrPage> = new Map(),
 ): ReadDocument {
   const byPage = new Map(found.map((page) => [page.page, page]));
   const judged = new Map(judgements.map((judgement) => [judgement.page, judgement]));
@@ -260,6 +264,18 @@ function merged(
     // Where OCR fails, the layer that it should have replaced is read.
     return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
   });
-  const read = withoutTypedCopies(pages.map(withEstimatedBoxes));
+  // Forced OCR also replaces the transcriptions of a file.
+  const dropsTranscription = ocr === 'force' && document.info.transcriptionInput !== undefined;
+  const noted = document.pages.map((before, i): PageModel => {
+    const again = reread.get(before.number);
+    const page = again ? mergedPage(before, judged.get(before.number) ?? null, again, true) : (pages[i] ?? before);
+    const isSecond = again !== undefined || (ocrEngine === 'paddle' && byPage.has(page.number));
+    return {
+      ...page,
+      ...(isSecond && { secondEngine: true }),
+      ...((hasMovedLayer(before, page) || (dropsTranscription && !page.transcription)) && { placesChanged: true }),
+    };
+  });
+  const read = withoutTypedCopies(noted.map(withEstimatedBoxes));
   return { info: document.info, pages: withSpellingChecked(read, wordListOf) };
 }

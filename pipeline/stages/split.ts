@@ -1,5 +1,6 @@
 // Stage: splits a file into its meetings, each of which passes the following stages by itself.
 
+import { isReadFromInk } from '../../extractors/annotations/scan-places.ts';
 import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
 import { layOut } from '../../extractors/layout/lay-out.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
@@ -38,7 +39,8 @@ interface Split {
   layoutOf(range: MeetingRange | null): Layout;
 }
 
-export const split: Stage<Carried<Layout>, Carried<Split>> = {
+/** `stages` extract one meeting. They are tried here only if a scan with closed business is read differently. */
+export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stage<Carried<Layout>, Carried<Split>> => ({
   ...labelOf('split'),
   async run({ original, content: layout }, context) {
     const { store, configuration, changedOnly, only } = context;
@@ -54,6 +56,11 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
         isReflowed: layout.info.typeset?.revised === 'reflowed',
         plan,
         layoutOf: slices,
+        scans: new Map(layout.pdfPages.filter(isReadFromInk).map((page) => [page.number, page])),
+        async recordOf(meeting, content) {
+          const trial = { ...context, meeting, onAnnotated: undefined };
+          return (await stages.run({ original, content }, trial, () => undefined)).content.record;
+        },
         transcriptionInput: Math.max(layout.info.transcriptionInput ?? 0, layout.info.lineInput ?? 0),
       });
     if (isStored) await copyArchiveMasks(store, original.sha256, original.name, layout);
@@ -74,7 +81,7 @@ export const split: Stage<Carried<Layout>, Carried<Split>> = {
     };
     return { original: await withStoredPath(store, original), content };
   },
-};
+});
 
 /** A transcription or corrected line that arrived after the pages were read is left, with all later inputs, for the next run. */
 function asRead(inputs: DocumentInput[], { info }: Layout): DocumentInput[] {

@@ -23,6 +23,9 @@ export const inheritedCorrectionVersion = '1.5.0';
 /** Likewise, only corrections of text that is not from a transcription, and those of look-alikes, have it. */
 export const printedCorrectionVersion = '1.6.0';
 
+/** Likewise, only the readings of the second OCR engine and the kept places of masks have it. */
+export const scanCorrectionVersion = '1.7.0';
+
 export const factSummary = z.strictObject({ role, values });
 export type FactSummary = z.infer<typeof factSummary>;
 
@@ -127,7 +130,16 @@ export type Mask = z.infer<typeof mask>;
 
 const change = z.discriminatedUnion('op', [
   lineChange,
+  z
+    .strictObject({
+      op: z.literal('reread'),
+      pages: z.array(z.strictObject({ page: z.int().positive(), content: z.string().regex(/^[0-9a-f]{64}$/) })),
+    })
+    .describe('replaces the text of scanned pages with stored readings of the second OCR engine, named by their hashes'),
   mask,
+  z
+    .strictObject({ op: z.literal('keep-masks'), masks: lineChange.shape.masks })
+    .describe('the lines that earlier masks covered before a scan was read differently'),
   z.strictObject({ op: z.literal('dismiss-mask'), anchors: z.array(anchor) }),
   meetingRange.extend({ op: z.literal('clear'), ...cleared }),
   meetingRange.extend({ op: z.literal('release'), page: z.int().positive() }),
@@ -165,6 +177,7 @@ const signed = z.strictObject({
     secondaryCorrectionVersion,
     inheritedCorrectionVersion,
     printedCorrectionVersion,
+    scanCorrectionVersion,
   ]),
   author: z.string(),
   time: z.string().describe('ISO 8601, UTC'),
@@ -224,6 +237,7 @@ const correctionEntry = z.strictObject({
       quote: z.string().optional(),
       line: z.literal(true).optional().describe('a `set` of the text of a line'),
       picture: z.literal(true).optional().describe('a `set` that reads the page from its image'),
+      reread: z.array(z.int().positive()).optional().describe('a `set` of these pages, read by the second OCR engine'),
       everywhere: z.boolean().optional().describe('of a mask'),
       archive: z.string().optional().describe('the id of an archive mask'),
       unplaced: z.literal(true).optional().describe('a mask that withholds the meeting until it is undone'),

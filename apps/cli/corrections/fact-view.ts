@@ -22,11 +22,12 @@ export function correctionText(entry: CorrectionEntry): string {
   const { number, time, author, state, inherited, returned, batch, changes } = entry;
   const cause = returned ? '(the file was removed and imported again)' : '(a lost correction may have hidden text)';
   const lines = changes.map(
-    ({ op, role, secondary, line, picture, code, page, quote, everywhere, unplaced, values, number: undone }) =>
+    ({ op, role, secondary, line, picture, reread, code, page, quote, everywhere, unplaced, values, number: undone }) =>
       [
         op,
         undone,
         line ? 'line' : picture ? 'text from the picture' : (role ?? secondary),
+        reread && `text from the second OCR engine (p. ${reread.join(', ')})`,
         code,
         quoted(quote),
         everywhere && 'everywhere',

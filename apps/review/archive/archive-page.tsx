@@ -19,6 +19,7 @@ import { FailuresDialog } from './failures-dialog.tsx';
 import { messages } from './messages.ts';
 import { ModelNotice } from './model/notice.tsx';
 import { ModelRunButton } from './model/run-dialog.tsx';
+import { ArchivePoorPages } from './poor-pages/notice.tsx';
 import { UploadButton } from './upload/upload-button.tsx';
 import { UploadList } from './upload/upload-list.tsx';
 
@@ -48,6 +49,9 @@ export function ArchivePage(): ReactNode {
       </div>
       <UploadList />
       {canReview && <ModelNotice hasFiles={hasFiles} onOpen={() => setShowsModel(true)} />}
+      {canReview && !!query.data?.documents && query.data.waiting === 0 && (
+        <ArchivePoorPages documents={query.data.documents} onModel={() => setShowsModel(true)} />
+      )}
       <QueryState query={query}>
         {(overview) =>
           overview.documents === 0 ? (

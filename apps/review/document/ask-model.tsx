@@ -1,11 +1,13 @@
-// The buttons that send one document, or its handwritten pages, to the language model.
+// The buttons that send one document, or its handwritten and poor pages, to the language model.
 import { type ReactNode, useState } from 'react';
 import { useModelSetup } from '../archive/model/notice.tsx';
+import { PoorPagesNotice } from '../archive/poor-pages/notice.tsx';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
 import { modelMessages } from './messages/model.ts';
 import { ModelDialog } from './model-dialog.tsx';
+import { useReload } from './reload.ts';
 import { useWorkspace } from './workspace.ts';
 
 /** Shown only if the server has a model, and the document has text for it. */
@@ -23,7 +25,7 @@ export function AskModel(): ReactNode {
   );
 }
 
-/** Shown above a handwritten page that has no transcription. */
+/** Shown above a handwritten page that has no transcription, and above a poorly read one. */
 export function TranscribeOffer(): ReactNode {
   return useCan('review') && <Offer />;
 }
@@ -31,7 +33,9 @@ export function TranscribeOffer(): ReactNode {
 function Offer(): ReactNode {
   const t = useMessages(modelMessages);
   const { record, view } = useWorkspace();
-  const { handwrittenPages: all = [] } = record.extraction.coverage;
+  const { handwrittenPages: all = [], poorPages = [], secondEnginePages = [] } = record.extraction.coverage;
+  const stillPoor = poorPages.filter((page) => secondEnginePages.includes(page));
+  const reload = useReload();
   const [pages, setPages] = useState<readonly number[]>();
   const { model, setup } = useModelSetup();
   const canTranscribe = model ? setup?.isLocal || setup?.choice.transcribe : setup?.canConnect;
@@ -55,6 +59,15 @@ function Offer(): ReactNode {
             </div>
           )}
         </div>
+      )}
+      {poorPages.includes(view.currentPage) && (
+        <PoorPagesNotice
+          document={record.id}
+          poorPages={poorPages.length}
+          stillPoorPages={stillPoor.length}
+          onModel={canTranscribe ? () => setPages(stillPoor) : undefined}
+          onRead={reload}
+        />
       )}
       {pages && <ModelDialog pages={pages} onClose={() => setPages(undefined)} />}
     </>

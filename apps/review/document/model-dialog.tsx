@@ -1,8 +1,7 @@
 // The dialog that estimates, and then sends, one document or some of its pages to the language model.
 import '../archive/model/model.css';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
-import { useLocation } from 'wouter';
 import type { ConfiguredModel } from '../../../schemas/assist/model.ts';
 import type { RunRequest, RunStatus } from '../../server/model/schemas.ts';
 import { ConnectForm } from '../archive/model/connect-form.tsx';
@@ -14,12 +13,11 @@ import { canSend, Estimate, Results, RunProgress } from '../archive/model/run-vi
 import { setupMessages } from '../archive/model/setup-messages.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
-import { links } from '../frame/links.ts';
 import { ProgressBar, pollInterval } from '../teach/progress.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { modelMessages } from './messages/model.ts';
-import { documentKey } from './queries.ts';
+import { useReload } from './reload.ts';
 import { useWorkspace } from './workspace.ts';
 
 interface Props {
@@ -115,17 +113,9 @@ interface DocumentRunState {
 
 /** Starts with the estimate. A run that was sent reloads the document when it ends, even if the dialog is closed. */
 function useDocumentRun(request: RunRequest): DocumentRunState {
-  const client = useQueryClient();
-  const [, navigate] = useLocation();
-  const { id, file } = useWorkspace().record;
+  const { id } = useWorkspace().record;
   const [run, setRun] = useState<RunStatus>();
-  const reload = async (): Promise<void> => {
-    void client.invalidateQueries({ queryKey: ['catalogue'] });
-    await client.refetchQueries({ queryKey: documentKey(id) });
-    // A transcription can divide its file into other meetings.
-    if (client.getQueryState(documentKey(id))?.error && location.pathname.endsWith(id))
-      navigate(links.document(file.sha256), { replace: true });
-  };
+  const reload = useReload();
   const follow = async (started: RunStatus): Promise<void> => {
     let status = started;
     while (status.state === 'running') {

@@ -1,8 +1,11 @@
 // Finds the text that corrections of lines have changed after another correction was made.
+import type { Anchor } from '../../../schemas/edits/anchor.ts';
+import { isSameInk, keepsPlaces } from '../../annotations/scan-places.ts';
+import { pageOf } from './masked-ink.ts';
 import type { Target } from '../../../schemas/edits/correction.ts';
 import { wordsAt } from '../../annotations/anchor.ts';
 import { hull, overlap } from '../../annotations/spans.ts';
-import type { Layout } from '../../layout/model.ts';
+import { enclosing, type Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
 
 export interface ChangedText {
@@ -12,10 +15,17 @@ export interface ChangedText {
   placeOf(target: Target, changed?: readonly Span[]): Span[] | null;
 }
 
-/** `pages` are those with a line that was corrected after correction `number`. */
-export function changedSince(layout: Layout, number: number, pages: readonly number[]): ChangedText {
+/** `corrected` are the lines that were corrected after correction `number`. */
+export function changedSince(layout: Layout, number: number, corrected: readonly Anchor['last'][]): ChangedText {
+  const pages = corrected.map(({ page }) => page);
   const lines = pages.length > 0 ? layout.lines : [];
   const words = lines.flatMap((line) => line.words).filter(({ word }) => (word.corrected ?? 0) > number);
+  // On a scan, words that no corrected line touches differ only because OCR reads them differently now.
+  const mayBeCorrected = (anchor: Anchor | undefined): boolean => {
+    if (!anchor || anchor.page !== anchor.last.page || !keepsPlaces(pageOf(layout, anchor))) return true;
+    const [, top, , height] = enclosing([anchor.box, anchor.last.box]);
+    return corrected.some(({ page, box }) => page === anchor.page && isSameInk(box, [box[0], top, box[2], height]));
+  };
   return {
     blocks: layout.blocks.filter((block) => words.some((word) => overlap(block, word) > 0)),
     placeOf({ anchors }, changed = words) {
@@ -25,7 +35,7 @@ export function changedSince(layout: Layout, number: number, pages: readonly num
       );
       const isChanged = (span: Span, i: number): boolean =>
         changed.some((each) => overlap(each, span) > 0) ||
-        !layout.text.slice(span.start, span.end).includes(anchors[i]?.quote ?? '');
+        (!layout.text.slice(span.start, span.end).includes(anchors[i]?.quote ?? '') && mayBeCorrected(anchors[i]));
       return spans.some(isChanged) ? spans : null;
     },
   };

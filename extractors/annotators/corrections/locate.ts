@@ -46,9 +46,9 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
     lost: [],
   };
   const lines = corrections.flatMap(({ number, changes: [first] }) =>
-    first?.op === 'line' ? { number, page: first.page } : [],
+    first?.op === 'line' ? { number, page: first.page, box: first.box } : [],
   );
-  const pagesSince = (number: number): number[] => lines.flatMap((line) => (line.number > number ? line.page : []));
+  const linesSince = (number: number): typeof lines => lines.filter((line) => line.number > number);
   const passagesOf = (target: Target, number: number): Span[] | null => {
     const passages = resolveInMeeting(layout, target.anchors, range);
     if (passages) return passages;
@@ -74,7 +74,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
     const isRenewed =
       op === 'close' &&
       corrections.some((later) => later.number > number && later.changes[0]?.op === 'line' && later.changes.length > 1);
-    if (isRenewed && changedSince(layout, number, pagesSince(number)).placeOf(target)) return;
+    if (isRenewed && changedSince(layout, number, linesSince(number)).placeOf(target)) return;
     const passages = passagesOf(target, number);
     if (passages) located.access.push({ op, role: target.role, ...hull(passages) });
     else if (op === 'close') located.access.push({ op, role: 'heading', ...pagesOf(layout, target) });
@@ -90,7 +90,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
     located.secondary.push({ ...cleaned, evidence, number, target });
   };
   const add = (change: Change, number: number): void => {
-    const changed = changedSince(layout, number, pagesSince(number));
+    const changed = changedSince(layout, number, linesSince(number));
     if (change.op === 'line' && layout.info.lostLines?.includes(number))
       located.lost.push({ number, target: { role: 'line', anchors: [change] } });
     else if (change.op === 'review') {
@@ -106,7 +106,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
         { changes, unseen, covers: (offset) => offset >= start && isInRange(positionAt(layout, offset), change) },
         { changes: pending },
       );
-      located.reviews.push({ ...change, isOwn, hasChanged: pagesSince(number).length > 0 });
+      located.reviews.push({ ...change, isOwn, hasChanged: linesSince(number).length > 0 });
       for (const target of change.closed) addAccess('close', target, number);
     } else if (change.op === 'dismiss') {
       // If its text is gone, so is the warning, or it needs a new look. Nothing is lost.

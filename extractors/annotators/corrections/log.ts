@@ -22,7 +22,7 @@ export function correctionLog(inputs: readonly DocumentInput[]): LoggedCorrectio
 
 export interface LineCorrections {
   readonly inForce: (LineChange & { readonly number: number })[];
-  /** Of every correction of a line, and of its undoing. */
+  /** Of every correction of a line or rereading of pages, and of its undoing. */
   readonly numbers: number[];
 }
 
@@ -31,12 +31,19 @@ export function lineCorrections(inputs: readonly DocumentInput[]): LineCorrectio
   for (const { number, undone, changes } of correctionLog(inputs)) {
     const [change] = changes;
     if (change?.op === 'line' && !undone) inForce.push({ ...change, number });
-    if (change?.op === 'line' || (change?.op === 'undo' && numbers.includes(change.number))) numbers.push(number);
+    if (change?.op === 'line' || change?.op === 'reread' || (change?.op === 'undo' && numbers.includes(change.number))) numbers.push(number);
   }
   return { inForce, numbers };
 }
 
+/** By page number: the hash of its latest reading by the second OCR engine. */
+export function rereadings(inputs: readonly DocumentInput[]): Map<number, string> {
+  const changes = correctionLog(inputs).flatMap(({ undone, changes }) => (undone ? [] : changes));
+  const pages = changes.flatMap((change) => (change.op === 'reread' ? change.pages : []));
+  return new Map(pages.map(({ page, content }) => [page, content]));
+}
+
 /** These concern the public output alone, and leave the facts and the review status as they are. */
 export function isPublicationOp(op: string | undefined): boolean {
-  return op === 'mask' || op === 'dismiss-mask' || op === 'clear' || op === 'release';
+  return op === 'mask' || op === 'keep-masks' || op === 'dismiss-mask' || op === 'clear' || op === 'release';
 }

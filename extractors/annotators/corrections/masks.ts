@@ -2,14 +2,16 @@
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { Mask } from '../../../schemas/edits/correction.ts';
 import type { MeetingRange } from '../../../schemas/edits/input.ts';
+import type { MaskedArea } from '../../../schemas/record.ts';
 import { afterReflow, resolveAnchor, wordsAt } from '../../annotations/anchor.ts';
 import { textKey } from '../../annotations/quotes.ts';
+import { keepsPlaces } from '../../annotations/scan-places.ts';
 import { byStart, disjoint, hull, overlap } from '../../annotations/spans.ts';
 import type { Publication } from '../../assemble/facts.ts';
 import { centreIn } from '../../judgement/pictures.ts';
 import { evidenceOf } from '../../layout/evidence.ts';
-import { enclosing } from '../../layout/model.ts';
-import { isInRange } from '../../meetings/position.ts';
+import { enclosing, type Layout } from '../../layout/model.ts';
+import { isInRange, positionOfPlace } from '../../meetings/position.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { covers } from '../../privacy/masks/matches.ts';
 import { merged, wholeWords } from '../../privacy/masks/occurrences.ts';
@@ -17,12 +19,13 @@ import { matchesOnPages } from '../../privacy/masks/page-matches.ts';
 import type { Match } from '../../privacy/masks/person-names.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import type { LoggedCorrection } from './log.ts';
+import { maskedInk, pageOf } from './masked-ink.ts';
 import { isRemoved } from './removed-words.ts';
 
 /** Characters between two lines of a mask that it covers too, since new OCR may find another word at a line's end. */
 const maxGap = 40;
 
-type Masks = Pick<Publication, 'masks' | 'quotes' | 'doubts' | 'lost' | 'dismissed'>;
+type Masks = Pick<Publication, 'masks' | 'areas' | 'quotes' | 'doubts' | 'lost' | 'dismissed'>;
 
 /** `log` has the corrections that are in force. */
 export function masksOf(segmented: Segmented, log: readonly LoggedCorrection[], range: MeetingRange | null): Masks {
@@ -33,11 +36,22 @@ export function masksOf(segmented: Segmented, log: readonly LoggedCorrection[], 
     return anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []).map((span) => ({ ...span, number }));
   });
   const carried = changes.flatMap(({ change }) => (change.op === 'line' ? change.masks : []));
+  const kept = changes.flatMap(({ change, number: since }) =>
+    change.op === 'keep-masks' ? change.masks.map((each) => ({ ...each, since })) : [],
+  );
   const located = changes.flatMap(({ change, number, formatVersion }) => {
     if (change.op !== 'mask') return [];
     const later = dismissed.filter((each) => each.number > number);
     const corrected = carried.flatMap((each) => (each.number === number ? each.anchors : []));
-    return { ...change, ...locateMask(segmented, { ...change, corrected }, range, later, formatVersion), number };
+    const others = [
+      { anchors: change.everywhere ?? [], since: number },
+      ...kept.filter((each) => each.number === number),
+    ].flatMap(({ anchors, since }) => anchors.filter((anchor) => !isReleased(layout, anchor, dismissed, since)));
+    return {
+      ...change,
+      ...locateMask(segmented, { ...change, corrected, others }, range, later, formatVersion),
+      number,
+    };
   });
   const settled = located.flatMap(({ certain }) => certain);
   const doubts = located
@@ -48,6 +62,7 @@ export function masksOf(segmented: Segmented, log: readonly LoggedCorrection[], 
     masks: located.flatMap(({ spans, number }) =>
       spans.map((span) => ({ ...span, correction: number, evidence: evidenceOf(layout, span, 'mask') })),
     ),
+    areas: [...new Map(located.flatMap(({ areas }) => areas.map((area) => [JSON.stringify(area), area]))).values()],
     quotes: [...new Set(located.flatMap(({ everywhere, quote }) => (everywhere ? quote : [])))],
     doubts: disjoint(doubts)
       .sort(byStart)
@@ -60,12 +75,32 @@ export function masksOf(segmented: Segmented, log: readonly LoggedCorrection[], 
   };
 }
 
+/** After new OCR, a doubtful match that was dismissed after correction `since` may be no match at all. */
+function isReleased(
+  layout: Layout,
+  anchor: Anchor,
+  dismissed: readonly (Span & { number: number })[],
+  since: number,
+): boolean {
+  const later = dismissed.filter(({ number }) => number > since);
+  const span = later.length > 0 && maskedInk(layout, anchor) && resolveAnchor(layout, anchor);
+  return !!span && later.some((each) => covers(each, span));
+}
+
+interface KnownMask extends Mask {
+  /** Its words in the lines that were corrected since. */
+  readonly corrected: readonly Anchor[];
+  /** The lines of the other occurrences that it has covered. */
+  readonly others: readonly Anchor[];
+}
+
 interface LocatedMask {
   /** All that is hidden. */
   readonly spans: Span[];
   /** The part of it that needs no decision. */
   readonly certain: Span[];
   readonly doubts: Match[];
+  readonly areas: MaskedArea[];
   /** A selected line of this meeting is not found. */
   readonly isLost: boolean;
 }
@@ -73,7 +108,7 @@ interface LocatedMask {
 /** `dismissed` are the spans that were dismissed after the mask was made, and `formatVersion` is its correction's. */
 function locateMask(
   { layout, language }: Segmented,
-  { quote, lines, everywhere, corrected, unplaced }: Mask & { readonly corrected: readonly Anchor[] },
+  { quote, lines, everywhere, corrected, others, unplaced }: KnownMask,
   range: MeetingRange | null,
   dismissed: readonly Span[],
   formatVersion: string,
@@ -101,7 +136,14 @@ function locateMask(
   });
   // In a text that was typeset afresh, another occurrence of the words may have moved into their place.
   selected.push(...lines.flatMap(({ anchor }) => afterReflow(layout, anchor) ?? []));
-  const seen = [...(everywhere ?? []), ...corrected].flatMap((anchor) => locate(anchor) ?? []);
+  const [ownInk = [], otherInk = []] = [lines.map(({ anchor }) => anchor), others].map((anchors) =>
+    anchors.flatMap((anchor) => maskedInk(layout, anchor) ?? []),
+  );
+  selected.push(...ownInk.flatMap(({ words }) => words));
+  const seen = [
+    ...[...others, ...corrected].flatMap((anchor) => locate(anchor) ?? []),
+    ...otherInk.flatMap(({ words }) => words),
+  ];
   const matches = everywhere ? matchesOnPages(layout, quote, language, selected.length + seen.length > 0) : [];
   const widened = (spans: readonly Span[]): Span[] => merged(spans.map((span) => wholeWords(layout.text, span)));
   const certain = widened([...selected, ...matches.filter(({ reason }) => !reason)]);
@@ -118,14 +160,26 @@ function locateMask(
     dismissed.some((span) => covers(span, match) || (!match.isHidden && keyOf(span) === keyOf(match)));
   const [released, doubts] = [doubtful.filter(isDismissed), doubtful.filter((match) => !isDismissed(match))];
   const kept = seen.filter((span) => !released.some((match) => overlap(span, match) > 0));
+  const isMissing = ({ at, anchor }: Mask['lines'][number], i: number): boolean =>
+    !found[i] &&
+    !keepsPlaces(pageOf(layout, anchor)) &&
+    !isRemoved(anchor.quote, layout) &&
+    (!range || isInRange(at, range));
+  // Where the words have moved, a place says nothing. Fewer matches than before may mean a misread name.
+  const hasVanished = (anchor: Anchor): boolean => {
+    if (!pageOf(layout, anchor)?.placesChanged || locate(anchor)) return false;
+    if (range && !isInRange(positionOfPlace(layout.origins, anchor), range)) return false;
+    const places = (everywhere?.length ? [...everywhere, ...lines.map((line) => line.anchor)] : others).filter(
+      ({ page }) => page === anchor.page,
+    );
+    const hidden = matches.filter(({ isHidden }) => isHidden).flatMap((match) => evidenceOf(layout, match, 'mask'));
+    return hidden.filter(({ page }) => page === anchor.page).length < Math.max(1, places.length);
+  };
   return {
     spans: widened([...certain, ...kept, ...doubts.filter(({ isHidden }) => isHidden)]),
     certain,
     doubts,
-    isLost:
-      !!unplaced ||
-      lines.some(
-        ({ at, anchor }, i) => !found[i] && !isRemoved(anchor.quote, layout) && (!range || isInRange(at, range)),
-      ),
+    areas: [...ownInk, ...otherInk].map(({ area }) => area),
+    isLost: !!unplaced || lines.some(isMissing) || others.some(hasVanished),
   };
 }

@@ -4,14 +4,15 @@
 
 import type { AnsweredPart } from '../../../schemas/assist/model.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
+import { correspondingWords } from '../../annotations/other-reading.ts';
 import { findQuote, tokenize, tokensOf } from '../../annotations/quotes.ts';
 import { spansIn } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
-import type { Span } from '../../text/span.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
 
-/** A block of a request, where it is now. Null if it is no longer found. */
-type PlacedBlock = (Span & { readonly run: number }) | null;
+/** A block of a request, where it is now and as the model saw it. Null if it is no longer found. */
+type PlacedBlock = (Span & { readonly run: number; readonly quote?: string }) | null;
 
 export interface Pointers {
   /** Null, and counted as dropped, if the pointer does not anchor. */
@@ -33,7 +34,7 @@ export function placeBlocks(layout: Layout, runs: AnsweredPart['runs']): PlacedB
   return runs.flatMap((anchors, run) =>
     anchors.map((anchor) => {
       const span = anchor && resolveAnchor(layout, anchor);
-      return span && { ...span, run };
+      return span && { ...span, run, quote: anchor.quote };
     }),
   );
 }
@@ -54,11 +55,28 @@ function spanOf(pointer: string, layout: Layout, blocks: readonly PlacedBlock[])
   if (!first || !last || first.run !== last.run) return undefined;
   if (first.start > last.start || pointer.length > maxPointerLength) return undefined;
   const whole = { start: first.start, end: last.end };
-  const head = opening === '' ? whole : findWords(layout, whole, opening)[0];
+  const find = (quote: string): Span[] => {
+    const found = findWords(layout, whole, quote);
+    if (found.length > 0) return found;
+    return blocks
+      .slice(Number(from) - 1, Number(to))
+      .flatMap((block) => (block ? respelled(layout, block, quote) : []));
+  };
+  const head = opening === '' ? whole : find(opening)[0];
   if (!head || closing === undefined) return head;
   const minEnd = Math.max(last.start + 1, opening === '' ? 0 : head.end);
-  const tail = closing === '' ? whole : findWords(layout, whole, closing).find(({ end }) => end >= minEnd);
+  const tail = closing === '' ? whole : find(closing).find(({ end }) => end >= minEnd);
   return tail && { start: head.start, end: tail.end };
+}
+
+/** Where words that the model quoted from a block are now, if OCR has read the block differently since. */
+function respelled(layout: Layout, block: NonNullable<PlacedBlock>, quote: string): Span[] {
+  const now = sliceOf(layout.text, block);
+  const { quote: seen = now } = block;
+  const start = seen.indexOf(quote);
+  if (start < 0 || now === seen) return [];
+  const span = correspondingWords(seen, { start, end: start + quote.length }, now);
+  return span ? [{ start: block.start + span.start, end: block.start + span.end }] : [];
 }
 
 /** The public view judges a name by its first line, so a name must not run on into another item. */

@@ -16,6 +16,7 @@ const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: 
 
 const unedited: Publication = {
   masks: [],
+  areas: [],
   quotes: [],
   doubts: [],
   lost: [],
@@ -29,7 +30,7 @@ const unedited: Publication = {
 /** `record` is finished, with its closures and its review status. */
 export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts): MinutesRecord {
   const { publication = unedited, segmented } = facts;
-  const { quotes, doubts, lost, dismissed, released } = publication;
+  const { areas, quotes, doubts, lost, dismissed, released } = publication;
   // A doubtful match is hidden only for now, so it decides nothing.
   const certain = publication.masks.filter((mask) => !doubts.some((doubt) => overlap(mask, doubt) > 0));
   const marked = markerMasks(segmented.layout, [...certain, ...dismissed]);
@@ -45,7 +46,8 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
     ...before,
     unanchored: [...before.unanchored, ...lost],
     ...(dismissals.length > 0 && { dismissedSuggestions: [...(before.dismissedSuggestions ?? []), ...dismissals] }),
-    ...(masks.length + quotes.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
+    ...(masks.length + quotes.length + areas.length > 0 && { masks: masks.toSorted(byStart), maskedQuotes: quotes }),
+    ...(areas.length > 0 && { maskedAreas: areas }),
     ...(doubts.length > 0 && { doubtfulMatches: doubts }),
     ...(lost.length > 0 && { lostMasks: lost }),
     ...(releasedPages.length > 0 && { releasedPages }),

@@ -6,10 +6,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { lineCorrections } from '../../../extractors/annotators/corrections/log.ts';
+import { lineCorrections, rereadings } from '../../../extractors/annotators/corrections/log.ts';
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
 import { machineTranscription, pageTranscription } from '../../../schemas/pages.ts';
 import { MinutebookError } from '../../errors.ts';
+import { readRereading } from '../../ocr/rereadings.ts';
 import { appendInput } from '../../store/edits/repository.ts';
 import { markFormat5, markTranscriptions } from '../../store/objects/format.ts';
 import { keys } from '../../store/objects/keys.ts';
@@ -160,7 +161,7 @@ export async function readTranscribedPage(store: Store, id: string, entry: PageE
   throw new MinutebookError('store_corrupt', `The transcription of page ${entry.page} is missing or damaged: ${key}.`);
 }
 
-/** The keys of the objects that the transcription in force needs, and that are missing or damaged. */
+/** The keys of the objects that the transcription and the rereadings in force need, and that are missing or damaged. */
 export async function* damagedObjects(
   store: Store,
   id: string,
@@ -170,6 +171,8 @@ export async function* damagedObjects(
   for (const entry of entries)
     if ((await orCorruption(readTranscribedPage(store, id, entry))) instanceof Error)
       yield keys.transcribedPage(id, entry.content);
+  for (const content of rereadings(inputs).values())
+    if ((await orCorruption(readRereading(store, id, content))) instanceof Error) yield keys.rereadPage(id, content);
   for (const digest of new Set(entries.map((entry) => entry.sha256))) {
     const bytes = await orCorruption(store.get(keys.transcriptionFile(id, digest)));
     if (!(bytes instanceof Uint8Array) || hash('sha256', bytes) !== digest) yield keys.transcriptionFile(id, digest);

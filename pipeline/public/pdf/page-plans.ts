@@ -1,11 +1,13 @@
 // Plans the pages of a public PDF: what is shown, what is painted out, and which words form the text layer.
 
+import { boxesAlong } from '../../../extractors/annotations/scan-places.ts';
 import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
 import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.ts';
+import type { MaskedArea } from '../../../schemas/record.ts';
 import { median } from '../../formats/transcriptions/measure.ts';
 import { ocrLimits } from '../../limits.ts';
-import { type Bounds, intersection } from '../../pdf/matrix.ts';
+import { type Bounds, identity, intersection } from '../../pdf/matrix.ts';
 import { type Skew, type TextLine, textLineOf } from '../pdf-writer/invisible-text.ts';
 import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../pdf-writer/messages.ts';
 import type { OpenLines } from './open-lines.ts';
@@ -30,6 +32,7 @@ export interface PublicMeeting {
   readonly shared: { readonly first: number | null; readonly last: number | null };
   /** A mask applies to the meeting, even if its text does not have the words. */
   readonly hasMasks: boolean;
+  readonly maskedAreas?: readonly MaskedArea[] | undefined;
   readonly isInVolume: boolean;
   readonly hasOcr: boolean;
   /** The pages that wait for a reviewer's release. */
@@ -85,7 +88,7 @@ export async function* pagePlans(
       bands: all('bands'),
       erased,
       closed: all('closed'),
-      masked: [...all('masked'), ...blackouts],
+      masked: [...all('masked'), ...blackouts, ...maskedInk(meeting, model, skew)],
       scan: scanOf(meeting, model, lines, { lines: scanLines, redacted: blackouts }),
     };
     const hidesAny = meeting.hasMasks || redactions.windows !== null || redactions.masked.length > 0;
@@ -111,6 +114,16 @@ export async function* pagePlans(
       text: { lines: parts.flatMap((part) => part.searchable), skew },
     };
   }
+}
+
+/** The boxes are taken as OCR gives them: without the skew of the image, unless the page's text layer is read. */
+function maskedInk({ maskedAreas = [] }: PublicMeeting, { number, ocrConfidence }: PageModel, skew: Skew): Quad[] {
+  return maskedAreas
+    .flatMap(({ page, first, last }) => (page === number ? boxesAlong(first, last) : []))
+    .map((box) => {
+      const [a, b, c, d, e, f] = ocrConfidence === null ? identity : skew(box);
+      return cornersOf(grown(box, hiddenMargin)).map(([x, y]) => [a * x + c * y + e, b * x + d * y + f]);
+    });
 }
 
 /** A masked name may also be in a signature, in a note that was not transcribed or on the facing page. */

@@ -24,7 +24,7 @@ import { openLinesOf } from './open-lines.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
 /** Raise it whenever the same record may give another PDF. */
-export const publicPdfVersion = '6';
+export const publicPdfVersion = '7';
 
 export interface PublicPdf {
   readonly bytes: Uint8Array;
@@ -109,6 +109,7 @@ export async function readPublicMeeting(
       last: areas.find(({ after }) => after.length > 0)?.number ?? null,
     },
     hasMasks: hasOwnMasks(record),
+    maskedAreas: record.review?.maskedAreas,
     isInVolume: range !== null,
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
     unchecked: uncheckedPages(record),

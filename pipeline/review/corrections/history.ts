@@ -21,7 +21,8 @@ export function correctionHistory(
   range: MeetingRange | null,
   unanchored: readonly number[] = [],
 ): CorrectionEntry[] {
-  const ofFacts = correctionLog(inputsIn(range, inputs)).map(
+  // The kept places of masks belong to those masks, and are undone with them.
+  const ofFacts = correctionLog(inputsIn(range, inputs)).filter(({ changes }) => changes[0]?.op !== 'keep-masks').map(
     ({ number, author, time, undone, changes, inherited, batch }): CorrectionEntry => {
       const state = unanchored.includes(number) ? 'unanchored' : 'applied';
       // The other changes of a line's correction only keep closed what was closed.
@@ -53,6 +54,8 @@ export function lastUndoable(history: readonly CorrectionEntry[]): number | null
 function summaryOf(change: Change): Summary {
   if (change.op === 'undo') return change;
   if (change.op === 'review' || change.op === 'clear') return { op: change.op };
+  if (change.op === 'keep-masks') return { op: 'mask' };
+  if (change.op === 'reread') return { op: 'set', reread: change.pages.map(({ page }) => page) };
   if (change.op === 'line' && change.picture) return { op: 'set', picture: true, page: change.page };
   if (change.op === 'line')
     return { op: 'set', line: true, page: change.page, quote: change.before, values: { text: change.text } };

@@ -1,7 +1,7 @@
 // Saves a correction: checks the revision, anchors the edits, appends them and rebuilds the record.
 
 import { isPublicationOp, lineCorrections } from '../../../extractors/annotators/corrections/log.ts';
-import { isInRange, positionAt } from '../../../extractors/meetings/position.ts';
+import { isInRange, positionAt, startOfFile } from '../../../extractors/meetings/position.ts';
 import {
   boundaryCorrection,
   type Change,
@@ -148,6 +148,10 @@ async function planLineUndo(archive: Archive, meeting: CorrectedMeeting, number:
   const { corrections, undoable } = meeting.state;
   const entry = corrections.find((each) => each.number === number && each.state === 'applied');
   if (!entry || !numbers.includes(entry.number)) return null;
+  if (entry.changes[0]?.reread) {
+    const undo: Unsigned = { kind: 'correction', at: null, data: { changes: [{ op: 'undo', number }] } };
+    return { inputs: [undo], follow: meeting.range?.from ?? startOfFile };
+  }
   const change = inForce.find((each) => each.number === number);
   if (!change) throw new MinutebookError('bad_args', 'This undo cannot be undone. Correct the line again.');
   if (change.picture && number !== undoable)

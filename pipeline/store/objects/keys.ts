@@ -15,11 +15,13 @@ const mostParts = 5;
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
   sourcePath: (id: string) => `sources/${id}/path.json`,
-  /** The common prefix of the next two. */
+  /** The common prefix of the next three. */
   transcriptions: (id: string) => `sources/${id}/transcription.`,
   /** An ALTO, PAGE or hOCR file as it was imported. */
   transcriptionFile: (id: string, sha256: string) => `sources/${id}/transcription.${sha256}.xml`,
   transcribedPage: (id: string, hash: string) => `sources/${id}/transcription.${hash}.json.gz`,
+  /** What the second OCR engine read on a page. Unlike a cached page, it cannot be made again without the models. */
+  rereadPage: (id: string, hash: string) => `sources/${id}/transcription.${hash}.ocr.json.gz`,
   /** Empty. Maps the hash of a scan to the id of its PDF, followed by the version of the decoders. */
   scan: (sha256: string, id: string) => `scans/${sha256}/${id}`,
   pages: (id: string, readVersion: string) => `pages/${id}/${readVersion}.json.gz`,

@@ -87,6 +87,8 @@ describe('the OpenAPI document', () => {
       '/v1/people',
       '/v1/person',
       '/v1/profiles/{hash}/rollback',
+      '/v1/poor-pages',
+      '/v1/poor-pages/rereading',
       '/v1/publication',
       '/v1/repairs',
       '/v1/review-queue',

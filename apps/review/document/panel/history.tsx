@@ -64,7 +64,7 @@ function Change({ change }: { readonly change: CorrectionEntry['changes'][number
   const { operations } = useMessages(historyMessages);
   const { kinds } = useMessages(factMessages);
   const titles = useMessages(issueTitles);
-  const { onPage, line, fromPicture } = useMessages(messages);
+  const { onPage, line, fromPicture, fromSecondEngine } = useMessages(messages);
   const { describe } = useValueNames();
   const { op, role = change.secondary, code, page, quote, values, number } = change;
   return (
@@ -74,6 +74,7 @@ function Change({ change }: { readonly change: CorrectionEntry['changes'][number
         number && `#${number}`,
         change.line && line,
         change.picture && fromPicture,
+        change.reread && fromSecondEngine(change.reread.join(', ')),
         role && kinds[role].toLowerCase(),
         code && (titles[code] ?? code),
         page && onPage(page),

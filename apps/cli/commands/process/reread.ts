@@ -1,0 +1,93 @@
+// `minutebook reread`: reads the poor pages of a store again with the second OCR engine.
+import { type Command, InvalidArgumentError } from 'commander';
+import pc from 'picocolors';
+import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
+import { localAuthor } from '../../../../pipeline/review/corrections/local.ts';
+import { findCorrections } from '../../../../pipeline/review/corrections/state.ts';
+import { type FilePages, poorFiles, poorPageCounts } from '../../../../pipeline/review/poor-pages.ts';
+import { type RereadFile, rereadFiles } from '../../../../pipeline/review/reread.ts';
+import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import type { Store } from '../../../../pipeline/store/objects/store.ts';
+import { openRebuilder } from '../../../../pipeline/workers/rebuild.ts';
+import { startCounting } from '../../counting.ts';
+import { addExamples } from '../../examples.ts';
+import { listenForInterruption } from '../../interruption.ts';
+import { storeOption } from '../../options.ts';
+import { settingsOf } from '../../settings.ts';
+import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { poorPagesText, row } from '../../views/report-view.ts';
+
+interface RereadOptions {
+  readonly store: string;
+  readonly pages?: readonly number[];
+  readonly author?: string;
+}
+
+export function addReread(program: Command): void {
+  const command = program
+    .command('reread')
+    .summary('read poor pages again with the second OCR engine')
+    .description(
+      'Reads the poor pages of scans again with the second OCR engine, and updates their records. Corrections, masks and closures keep their effect. ' +
+        'The new text is kept in the store, so later commands do not need the models, which `minutebook download-ocr-models` fetches.',
+    )
+    .argument('[id...]', 'the documents (default: all)')
+    .addOption(storeOption())
+    .option('--pages <list>', 'read these pages of one document, such as 2,5, whether or not they are poor', pagesFrom)
+    .option('--author <name>', 'name to save the change under (default: your user name)')
+    .action(reread);
+  addExamples(command, [
+    ['reread', 'reads all poor pages in ./minutes-store again'],
+    ['reread 47fd6b --pages 2,5', 'reads two pages of one document again'],
+  ]);
+}
+
+function pagesFrom(list: string): number[] {
+  const pages = list.split(',').map(Number);
+  if (pages.every((page) => Number.isInteger(page) && page > 0)) return [...new Set(pages)].sort((a, b) => a - b);
+  throw new InvalidArgumentError('It must be page numbers, separated by commas.');
+}
+
+async function reread(prefixes: string[], options: RereadOptions, command: Command): Promise<void> {
+  const settings = settingsOf(command);
+  const store = await openStore(options.store, { create: false });
+  const files = await chosenPages(store, prefixes, options.pages);
+  const { signal, exitCode } = listenForInterruption('Stopping. Run the same command again to resume.');
+  const counting = startCounting(files.flatMap(({ pages }) => pages).length, settings, signal, undefined, 'page');
+  const rebuilder = openRebuilder({ store, address: store.place, jobs: settings.jobs });
+  const run = { author: localAuthor(options.author), jobs: settings.jobs, signal, onPage: counting.add };
+  let done: RereadFile[] = [];
+  try {
+    if (files.length > 0) done = await rereadFiles({ store, rebuilder }, files, run);
+  } finally {
+    counting.end();
+    await rebuilder.close();
+  }
+  const failed = done.filter(({ problem }) => problem !== null);
+  const left = poorPageCounts(await poorFiles(store));
+  if (settings.json) printJson({ files: done, ...left });
+  else {
+    for (const { name, problem } of failed) notice(`${pc.yellow('warning')} ${oneLine(`${name}: ${problem}`, 600)}`);
+    if (!settings.quiet) print([summaryText(done, files), poorPagesText(left)].filter(Boolean).join('\n'));
+  }
+  process.exitCode = exitCode() ?? (failed.length > 0 ? errorTable.partial.exitCode : 0);
+}
+
+async function chosenPages(store: Store, prefixes: readonly string[], pages?: readonly number[]): Promise<FilePages[]> {
+  const records = await Array.fromAsync(prefixes, async (prefix) => (await findCorrections(store, prefix)).record);
+  if (!pages) {
+    const files = await poorFiles(store, records.length > 0 ? records.map(({ id }) => id) : undefined);
+    return files.filter((file) => file.pages.length > 0);
+  }
+  if (records.length !== 1) throw new MinutebookError('bad_args', 'With --pages, give the id of one document.');
+  return records.map(({ file }) => ({ id: file.sha256, name: file.name, pages }));
+}
+
+function summaryText(done: readonly RereadFile[], wanted: readonly FilePages[]): string {
+  if (wanted.length === 0)
+    return 'No poor page is waiting for the second OCR engine. After an upgrade, run `minutebook retry` first.';
+  const changed = done.filter(({ pages }) => pages.length > 0);
+  const count = changed.flatMap(({ pages }) => pages).length;
+  const remark = `${count === 1 ? 'page' : 'pages'} of ${counted(changed.length, 'file')}; clear those again that were cleared for publication`;
+  return row('read again', count, pc.green, remark) || 'No page was read again.';
+}

@@ -1,0 +1,32 @@
+// Messages about poorly read pages and the next step for them.
+import { counted } from '../../frame/counted.ts';
+import { defineMessages } from '../../frame/language.tsx';
+
+export const poorPageMessages = defineMessages({
+  en: {
+    poor: (count: number) =>
+      `${counted(count, 'page is', 'pages are')} poorly read. The second OCR engine often reads worn type better.`,
+    keeps: 'Your corrections and masks are kept, but a cleared document must be cleared again.',
+    needsModels: 'It needs a download first.',
+    stillPoor: (count: number) =>
+      `${counted(count, 'page is', 'pages are')} still poorly read after the second OCR engine. A language model can transcribe such pages.`,
+    reread: 'Read them again',
+    useModel: 'Use a language model',
+    reading: 'Reading poor pages again',
+    stop: 'Stop',
+    failed: 'Some pages were not read again.',
+  },
+  da: {
+    poor: (count) =>
+      `${counted(count, 'side', 'sider')} er dårligt læst. Den anden OCR-motor læser ofte slidt skrift bedre.`,
+    keeps: 'Dine rettelser og maskeringer bevares, men et frigivet dokument skal frigives igen.',
+    needsModels: 'Den skal først hentes.',
+    stillPoor: (count) =>
+      `${counted(count, 'side', 'sider')} er stadig dårligt læst efter den anden OCR-motor. En sprogmodel kan transskribere sådanne sider.`,
+    reread: 'Læs dem igen',
+    useModel: 'Brug en sprogmodel',
+    reading: 'Læser dårlige sider igen',
+    stop: 'Stop',
+    failed: 'Nogle sider blev ikke læst igen.',
+  },
+});

@@ -1,0 +1,89 @@
+// Routes that count the poorly read pages, and read them again with the second OCR engine in the background.
+import * as z from 'zod';
+import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { poorFiles, poorPageCounts } from '../../../pipeline/review/poor-pages.ts';
+import { rereadFiles } from '../../../pipeline/review/reread.ts';
+import { minutesRecord } from '../../../schemas/record.ts';
+import type { App, ServerContext } from '../app.ts';
+import { authorOf } from '../auth/hook.ts';
+import { errorResponses } from '../responses.ts';
+
+const poorPages = z.strictObject({
+  poorPages: z.int(),
+  stillPoorPages: z.int().describe('those of them that the second OCR engine has read already'),
+});
+export type PoorPages = z.infer<typeof poorPages>;
+
+const rereading = z.strictObject({
+  isRunning: z.boolean(),
+  done: z.int().describe('pages of the running or last run'),
+  total: z.int(),
+  problems: z.array(z.string()).describe('why pages kept their text'),
+});
+export type Rereading = z.infer<typeof rereading>;
+
+const rereadRequest = z.strictObject({
+  document: minutesRecord.shape.id.optional().describe('default: all documents'),
+});
+
+export function addPoorPages(app: App, context: ServerContext): void {
+  const { store, closing, publishing } = context;
+  const config = { scope: 'review' } as const;
+  const response = { 200: rereading, ...errorResponses };
+  let status: Rereading = { isRunning: false, done: 0, total: 0, problems: [] };
+  let stop = new AbortController();
+  let running = Promise.resolve();
+
+  const run = async (document: string | undefined, author: string): Promise<void> => {
+    try {
+      const files = (await poorFiles(store, document ? [document] : undefined)).filter(({ pages }) => pages.length > 0);
+      status.total = files.flatMap(({ pages }) => pages).length;
+      const signal = AbortSignal.any([stop.signal, closing]);
+      const onPage = (): void => {
+        status.done += 1;
+      };
+      const done = await rereadFiles(context, files, { author, jobs: publishing?.jobs ?? 1, signal, onPage });
+      status.problems = done.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
+    } catch (error) {
+      app.log.error(error, 'reading poor pages again failed');
+      status.problems = [error instanceof MinutebookError ? error.message : 'An internal error occurred. See the log.'];
+    }
+    status.isRunning = false;
+  };
+
+  app.addHook('onClose', () => running);
+  app.get(
+    '/v1/poor-pages',
+    { config, schema: { summary: 'Count the poorly read pages', response: { 200: poorPages, ...errorResponses } } },
+    async () => poorPageCounts(await poorFiles(store)),
+  );
+  const url = '/v1/poor-pages/rereading';
+  app.get(url, { config, schema: { summary: 'The progress of reading them again', response } }, async () => status);
+  app.post(
+    url,
+    {
+      config,
+      schema: {
+        summary: 'Start to read poor pages again with the second OCR engine',
+        description: 'Needs the OCR models. Corrections, masks and closures keep their effect.',
+        body: rereadRequest,
+        response: { 202: rereading, ...errorResponses },
+      },
+    },
+    async (request, reply) => {
+      if (status.isRunning)
+        throw new MinutebookError('conflict', 'Pages are being read again already. Wait until that ends.');
+      requirePaddleModels();
+      status = { isRunning: true, done: 0, total: 0, problems: [] };
+      stop = new AbortController();
+      running = run(request.body.document, authorOf(request));
+      return reply.code(202).send(status);
+    },
+  );
+  app.delete(url, { config, schema: { summary: 'Stop reading them again', response } }, async () => {
+    stop.abort();
+    await running;
+    return status;
+  });
+}
