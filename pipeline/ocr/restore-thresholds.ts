@@ -71,11 +71,9 @@ export const dewarping = {
 
 /** The black dots that stand for grey on a photocopy. */
 export const grain = {
-  /** Grain has so many dots and holes in a square with this side in inches. Print has fewer. */
+  /** Grain has so many dots and holes in a square with this side in inches. Ragged or dithered letters have up to 21. */
   square: 0.1,
-  dots: 10,
-  /** The ragged edges of letters never raise the estimate this far. */
-  surely: 18,
+  dots: 22,
   /** Pixels within this share of half the paper's grey are neither black nor white. */
   grey: 0.15,
   /** Inches: the radius of the blur, less than a stroke. */
@@ -101,6 +99,9 @@ export const markers = {
   dimmestPaper: 0.7,
   /** The sides of a stroke over one short word. */
   smallest: { short: 0.09, long: 0.25 },
+  /** At least `interiorShare` of a marker is `edge` from its edge, and at most `paperShare` of that is paper. */
+  interiorShare: 0.2,
+  paperShare: 0.1,
   /** An area at the edge of the image that fills more of it is a desk or a shadow. */
   surroundings: 0.1,
   /** An area has text on it if `textShare` of it is darker than `textGrey` times its own grey. */

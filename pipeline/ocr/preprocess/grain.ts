@@ -1,6 +1,5 @@
 // Detects and removes the grain of black dots that a photocopier or a bilevel scan makes of a grey area.
 import { grain as t } from '../restore-thresholds.ts';
-import { blobsOf } from './blobs.ts';
 import { cropped, type GreyImage } from './grey-image.ts';
 import { upTo } from './ink.ts';
 import { blurred } from './uneven-ink.ts';
@@ -20,9 +19,7 @@ export function grainOf(page: GreyImage, paper: number, resolution: number): ((x
     const [left, top] = [side * (at % across), side * Math.floor(at / across)];
     return cropped(page, [left, top, left + side, top + side], 0);
   };
-  const squares = [...dots.keys()].filter(
-    (at) => (dots[at] ?? 0) >= t.dots && isGrain(squareAt(at), dots[at] ?? 0, paper),
-  );
+  const squares = [...dots.keys()].filter((at) => (dots[at] ?? 0) >= t.dots && isBilevel(squareAt(at), paper));
   const grainy = new Set(squares);
   const inRows = squares.filter((at) => [1, across].some((way) => grainy.has(at - way) && grainy.has(at + way)));
   if (inRows.length === 0) return null;
@@ -34,17 +31,12 @@ export function grainOf(page: GreyImage, paper: number, resolution: number): ((x
   return (x, y) => kinds[Math.floor(y / side) * across + Math.floor(x / side)] ?? graininess.none;
 }
 
-/** Letters with ragged edges are few pieces, and the noise of an even grey is neither black nor white. */
-function isGrain(square: GreyImage, estimate: number, paper: number): boolean {
-  const greys = square.pixels.filter((grey) => Math.abs(grey - paper / 2) < t.grey * paper);
-  if (greys.length > square.pixels.length / 2) return false;
-  // The dots of dense grain touch each other.
-  if (estimate >= t.surely) return true;
-  const ink = upTo(paper >> 1, square);
-  return blobsOf(ink).length + blobsOf({ ...ink, pixels: ink.pixels.map((dark) => 1 - dark) }).length >= t.dots;
+/** The noise of an even grey also crosses the threshold often, but it is neither black nor white. */
+function isBilevel({ pixels }: GreyImage, paper: number): boolean {
+  return pixels.filter((grey) => Math.abs(grey - paper / 2) < t.grey * paper).length <= pixels.length / 2;
 }
 
-/** A quick estimate: counts the pixels that differ from all four neighbours before them, which begin a dot or a hole. */
+/** Counts the pixels that differ from all four neighbours before them, which begin a dot or a hole. */
 function dotsInSquares({ width, height, pixels }: GreyImage, side: number, across: number): Uint16Array {
   const counts = new Uint16Array(across * Math.ceil(height / side));
   const beginsDot = (at: number): boolean =>

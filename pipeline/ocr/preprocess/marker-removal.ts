@@ -4,7 +4,7 @@ import { blobsOf } from './blobs.ts';
 import { graininess, withoutGrain } from './grain.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { darkest } from './morphology.ts';
-import { type Overview, quantileOf, type ShadedArea, sidesOf } from './shaded-areas.ts';
+import { firstPixelOf, type Overview, quantileOf, type ShadedArea, sidesOf } from './shaded-areas.ts';
 
 export interface Unmarked {
   readonly image: GreyImage;
@@ -52,9 +52,9 @@ function treat(marker: Marker, treatment: Treatment): void {
   const { paper, grey, grainy } = marker;
   const cells = withEdge(marker, overview.image);
   const isBanner = !grainy && hasLightLetters(marker, cells, treatment);
-  const hasText = !isBanner && marker.hasText;
+  const hasText = !isBanner && marker.hasText && grey >= t.black * paper;
   const isErased = !isBanner && isBlackBar(marker, overview.resolution);
-  const black = t.black * paper * (grey < t.black * paper ? 1 : t.denseLetters);
+  const black = t.denseLetters * t.black * paper;
   const lift = lifting(marker, treatment);
   for (const cell of cells) {
     const own = overview.ground.pixels[cell] ?? white;
@@ -134,8 +134,4 @@ function eachPixel(cell: number, overview: Overview, page: GreyImage, visit: (at
   const start = firstPixelOf(cell, overview, page);
   for (let y = 0; y < overview.step; y += 1)
     for (let x = 0; x < overview.step; x += 1) visit(start + y * page.width + x);
-}
-
-function firstPixelOf(cell: number, { image, step }: Overview, { width }: GreyImage): number {
-  return step * (Math.floor(cell / image.width) * width + (cell % image.width));
 }

@@ -9,33 +9,54 @@ import { markers as t } from '../restore-thresholds.ts';
 import { graininess } from './grain.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { type Marker, treated, type Unmarked } from './marker-removal.ts';
-import { type Overview, overviewOf, quantileOf, type ShadedArea, shadedAreasOf, sidesOf } from './shaded-areas.ts';
+import {
+  firstPixelOf,
+  type Overview,
+  overviewOf,
+  quantileOf,
+  type ShadedArea,
+  shadedAreasOf,
+  sidesOf,
+} from './shaded-areas.ts';
 
 /** `resolution` is in dpi. */
 export function withoutMarkers(page: GreyImage, resolution: number): Unmarked {
   const overview = overviewOf(page, resolution);
   const markers = shadedAreasOf(overview)
-    .map((area) => markerOf(area, overview))
+    .flatMap((area) => markerOf(area, page, overview) ?? [])
     .filter((marker) => needsTreatment(marker, overview));
   if (markers.length === 0) return { image: page, doubtful: null };
   return treated(markers, page, overview);
 }
 
-function markerOf(area: ShadedArea, { image, ground, grain, resolution }: Overview): Marker {
+/** Null if the area is too thin, or has so much paper in it that it is a word in bold letters. */
+function markerOf(area: ShadedArea, page: GreyImage, overview: Overview): Marker | null {
+  const { image, ground, grain, resolution } = overview;
   const inGrain = grain ? area.pixels.filter((at) => grain[at] === graininess.grain) : [];
   const grainy = inGrain.length > t.grainShare * area.pixels.length;
-  const greysIn = ({ pixels }: GreyImage): Uint8Array =>
-    Uint8Array.from(grainy ? inGrain : area.pixels, (at) => pixels[at] ?? white);
-  const [greys, grounds] = [greysIn(image), greysIn(ground)];
-  const usualGround = quantileOf(grounds, 0.5);
-  const shareOf = (test: (at: number) => boolean): number => greys.filter((_, at) => test(at)).length / greys.length;
-  const text = shareOf((at) => (greys[at] ?? white) < t.textGrey * Math.min(usualGround, grounds[at] ?? 0));
-  const isEven =
-    shareOf((at) => Math.abs((grounds[at] ?? 0) - usualGround) <= t.unevenness * area.paper) >= t.evenShare;
+  const inner = grainy ? inGrain : interiorOf(area, image.width);
+  if (inner.length < t.interiorShare * area.pixels.length) return null;
+  const shareOf = (test: (at: number) => boolean): number => inner.filter(test).length / inner.length;
+  const quantileIn = ({ pixels }: GreyImage, share: number): number =>
+    quantileOf(
+      Uint8Array.from(inner, (at) => pixels[at] ?? white),
+      share,
+    );
+  const [grey, usualGround] = [quantileIn(image, t.greyQuantile), quantileIn(ground, 0.5)];
+  const sampleAt = (at: number): number => page.pixels[firstPixelOf(at, overview, page)] ?? white;
+  if (!grainy && shareOf((at) => sampleAt(at) > (grey + area.paper) / 2) > t.paperShare) return null;
+  const text = shareOf((at) => (image.pixels[at] ?? white) < t.textGrey * Math.min(grey, ground.pixels[at] ?? 0));
+  const even = shareOf((at) => Math.abs((ground.pixels[at] ?? 0) - usualGround) <= t.unevenness * area.paper);
   // A printed photograph is grain too, but it is neither even nor narrow.
   const isNarrow = area.pixels.length < t.widestStroke * resolution * sidesOf(area)[1];
-  const hasText = grainy ? isEven || isNarrow : isEven && text >= t.textShare;
-  return { ...area, grey: quantileOf(greys, t.greyQuantile), grainy, hasText };
+  const hasText = grainy ? even >= t.evenShare || isNarrow : even >= t.evenShare && text >= t.textShare;
+  return { ...area, grey, grainy, hasText };
+}
+
+/** The pixels that are not near the edge, which is lighter than the rest. */
+function interiorOf({ pixels }: ShadedArea, width: number): number[] {
+  const all = new Set(pixels);
+  return pixels.filter((at) => [1, -1, width, -width].every((way) => all.has(at + t.edge * way)));
 }
 
 /** Leaves alone the surroundings of a photographed sheet, light text on a dark banner, pictures and watermarks. */

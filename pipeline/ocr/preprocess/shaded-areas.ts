@@ -141,3 +141,8 @@ export function sidesOf({
 }: Omit<ShadedArea, 'pixels' | 'paper'>): [short: number, long: number] {
   return [Math.min(right - left, bottom - top), Math.max(right - left, bottom - top)];
 }
+
+/** The top left one of the pixels of the page that a pixel of the overview stands for. */
+export function firstPixelOf(cell: number, { image, step }: Overview, { width }: GreyImage): number {
+  return step * (Math.floor(cell / image.width) * width + (cell % image.width));
+}
