@@ -17,7 +17,7 @@ const corpus = [
 /** Integration tests that depend on no lease or timeout, and change global state or are long enough to start first. */
 const isolated = [
   'tests/{package,upgrade,exports/push}/**/*.integration.test.ts',
-  'tests/**/{differential,llama,model-reads,native,page-judgements,profiles,s3,s3-access}.integration.test.ts',
+  'tests/**/{differential,llama,model-reads,native,paddle,page-judgements,profiles,s3,s3-access}.integration.test.ts',
 ];
 
 /** The other integration tests that depend on no lease or timeout. */

@@ -1,10 +1,12 @@
 // Chooses between two engines' readings of the same ink, by their confidence and by how common their words are.
 import type { HocrWord } from '../engine/hocr.ts';
 import type { Pair } from './alignment.ts';
-import { choosing as t } from './thresholds.ts';
+import { choosing as t, unconfirmed } from './thresholds.ts';
 
 /** Given a word in lowercase, its share of the running words of minutes. Above zero for any letters. */
 export type Frequency = (word: string) => number;
+
+const sameBase = new Intl.Collator('en', { sensitivity: 'base' });
 
 const textOf = (words: readonly HocrWord[]): string => words.map(({ text }) => text).join(' ');
 export const tokensOf = (words: readonly HocrWord[]): string[] => textOf(words).match(/[\p{L}\p{N}]+/gu) ?? [];
@@ -25,24 +27,33 @@ export function chosen(pair: Pair, frequency: Frequency): HocrWord[] {
   const { first } = pair;
   const second = withDigits(pair);
   const isSame = agree({ first, second });
-  // The second engine leaves out spaces, and is better at telling letters apart.
-  const lead = isSame ? t.space * (second.length - first.length) + t.leadInPunctuation : t.lead;
-  const isSecond = scoreOf(second, frequency) + lead > scoreOf(first, frequency);
-  const cap = numbersOf(first) === numbersOf(second) ? 1 : t.disputedNumber;
+  const isSecond = scoreOf(second, frequency) + leadOf({ first, second }) > scoreOf(first, frequency);
+  const isDisputed = numbersOf(first) !== numbersOf(second);
   return (isSecond ? second : first).map((word) => {
-    const tokens = tokensOf([word]);
-    const isKnown = tokens.every((token) => /^\d+$/.test(token) || frequency(token.toLowerCase()) >= t.knownWord);
-    const confidence = confidenceOf(word, isSame ? lowestConfidence(first) : null, isKnown, lowestConfidence(second));
-    return {
-      ...word,
-      confidence: /\d/.test(word.text) || tokens.join('').length <= 2 ? Math.min(cap, confidence) : confidence,
-    };
+    const agreed = isSame ? lowestConfidence(first) : null;
+    const confidence = confidenceOf(word, agreed, isKnown(word, frequency), lowestConfidence(second));
+    const mayBeNumber = /\d/.test(word.text) || isShort(word.text);
+    return { ...word, confidence: isDisputed && mayBeNumber ? Math.min(t.disputedNumber, confidence) : confidence };
   });
 }
 
+/** Whether it consists of listed words and numbers. */
+export function isKnown(word: HocrWord, frequency: Frequency): boolean {
+  return tokensOf([word]).every((token) => /^\d+$/.test(token) || frequency(token.toLowerCase()) >= t.knownWord);
+}
+
+export const isShort = (text: string): boolean => text.replace(/[^\p{L}\p{N}]/gu, '').length < unconfirmed.shortestWord;
+
+/** What counts for the second engine. It is better at telling letters apart, but leaves out spaces. */
+function leadOf({ first, second }: Pair): number {
+  if (agree({ first, second })) return t.leadInPunctuation + t.space * (second.length - first.length);
+  const differInAccents = sameBase.compare(tokensOf(first).join(''), tokensOf(second).join('')) === 0;
+  return t.lead + (differInAccents ? t.accent * (accentsIn(second) - accentsIn(first)) : 0);
+}
+
 /** The second engine is often sure of a misread letter. `agreed` is Tesseract's confidence in the same letters. */
-function confidenceOf({ confidence }: HocrWord, agreed: number | null, isKnown: boolean, second: number): number {
-  const cap = isKnown ? t.knownConfidence : t.unknownConfidence;
+function confidenceOf({ confidence }: HocrWord, agreed: number | null, isListed: boolean, second: number): number {
+  const cap = isListed ? t.knownConfidence : t.unknownConfidence;
   return agreed === null ? Math.min(confidence, cap) : Math.max(agreed, Math.min(second, cap));
 }
 
@@ -56,8 +67,10 @@ function scoreOf(words: readonly HocrWord[], frequency: Frequency): number {
       (isOdd ? t.oddShape : 0)
     );
   };
-  const ofWords = tokensOf(words).reduce((sum, token) => sum + ofToken(token), 0);
-  return ofWords + t.accent * accentsIn(words) + t.confidence * Math.log(t.leastConfidence + lowestConfidence(words));
+  const tokens = tokensOf(words);
+  const ofWords =
+    tokens.length > 0 ? tokens.reduce((sum, token) => sum + ofToken(token), 0) : Math.log(t.commonWord) - t.oddShape;
+  return ofWords + t.confidence * Math.log(t.leastConfidence + lowestConfidence(words));
 }
 
 /** Typewriters have one key for `l` and `1`. The second engine reads the letter where Tesseract sees the number. */

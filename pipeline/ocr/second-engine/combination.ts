@@ -3,7 +3,7 @@ import { boundsOf, type HocrLine, type HocrWord, type PixelBounds } from '../eng
 import { meanConfidence } from '../ocr-page.ts';
 import { cropped, type GreyImage, white } from '../preprocess/grey-image.ts';
 import { type AlignedLine, aligned, byLeftEdge, type Pair } from './alignment.ts';
-import { agree, chosen, type Frequency, tokensOf } from './choice.ts';
+import { agree, chosen, type Frequency, isKnown, isShort, tokensOf } from './choice.ts';
 import { choosing, unconfirmed as t } from './thresholds.ts';
 
 /** `grey` is the image that the second engine read. */
@@ -15,11 +15,11 @@ export function combined(
 ): HocrLine[] {
   const minDarkness = t.darkness * usualDarkness(grey, [...first, ...second]);
   const isInk = ({ bounds }: HocrWord): boolean => darknessOf(grey, bounds) >= minDarkness;
-  const printed = aligned(first, second).filter((line) => isPrint(line, isInk));
+  const printed = aligned(first, second).filter((line) => isPrint(line, isInk, frequency));
   const paired = new Set(printed.flatMap(({ pairs }) => pairs.flatMap((pair) => pair.first)));
   const lines = first.map((line) => ({
     ...line,
-    words: line.words.filter((word) => !paired.has(word) && !isScrap(word)),
+    words: line.words.filter((word) => !paired.has(word) && staysAlone(word, isInk(word), printed)),
   }));
   const added: HocrLine[] = [];
   for (const { line, pairs } of printed) {
@@ -36,9 +36,16 @@ export function combined(
 }
 
 /** Without Tesseract's support, a line must be as dark as the rest, and read with confidence. */
-function isPrint({ line: { words }, pairs }: AlignedLine, isInk: (word: HocrWord) => boolean): boolean {
+function isPrint(
+  { line: { words }, pairs }: AlignedLine,
+  isInk: (word: HocrWord) => boolean,
+  frequency: Frequency,
+): boolean {
   if (pairs.some((pair) => agree(pair) && tokensOf(pair.second).length > 0)) return true;
-  const isClearer = meanConfidence(words) >= Math.min(t.line, meanConfidence(pairs.flatMap((pair) => pair.first)) || 1);
+  const hasOnlyWords = words.every((word) => !isShort(word.text) && !/\d/.test(word.text) && isKnown(word, frequency));
+  const rivals = pairs.flatMap((pair) => pair.first);
+  const isClearer =
+    meanConfidence(words) >= Math.min(hasOnlyWords ? t.lineOfWords : t.line, meanConfidence(rivals) || 1);
   return isClearer && 2 * words.filter(isInk).length > words.length;
 }
 
@@ -51,11 +58,20 @@ function unopposed({ second }: Pair, isInside: boolean): HocrWord[] {
     .map((word) => ({ ...word, confidence: Math.min(word.confidence, choosing.unknownConfidence) }));
 }
 
-const isShort = (text: string): boolean => text.replace(/[^\p{L}\p{N}]/gu, '').length < t.shortestWord;
-
-/** Of Tesseract's words that the second engine did not find. That often misses a digit that stands alone. */
-function isScrap({ text, confidence }: HocrWord): boolean {
-  return confidence < t.shortWord && isShort(text) && !/[\d•]/u.test(text);
+/** Whether a word of Tesseract's stays, though the second engine did not find it. That can skip one within a line. */
+function staysAlone(word: HocrWord, isDark: boolean, second: readonly AlignedLine[]): boolean {
+  const { text, confidence, bounds } = word;
+  if (confidence >= t.sure) return true;
+  const [x, y] = [(bounds[0] + bounds[2]) / 2, (bounds[1] + bounds[3]) / 2];
+  const isInLine = second.some(
+    ({
+      line: {
+        bounds: [left, top, right, bottom],
+      },
+    }) => x > left && x < right && y > top && y < bottom,
+  );
+  if (isInLine) return isDark && /[\p{L}\p{N}]/u.test(text);
+  return isDark && confidence >= t.darkWord && (!isShort(text) || /[\d•]/u.test(text));
 }
 
 function isSameLine(first: HocrLine, second: HocrLine, pairs: readonly Pair[]): boolean {

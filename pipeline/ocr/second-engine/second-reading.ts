@@ -6,6 +6,7 @@ import type { ModelPaths } from '../../config/ocr-models/installed.ts';
 import type { Engine } from '../engine/engine.ts';
 import type { HocrLine } from '../engine/hocr.ts';
 import { openPaddle } from '../engine/paddle/paddle.ts';
+import { unreadLines } from '../lines/coverage.ts';
 import { withoutLeaders } from '../preprocess/leaders.ts';
 import { confidenceOf } from '../preprocess/orientation.ts';
 import type { PageReading } from '../read-image.ts';
@@ -28,8 +29,9 @@ export async function withSecondReading(
   engine: Engine,
   languages: readonly OcrLanguage[],
 ): Promise<PageReading> {
-  const { lines, leaders, placed, handwritten } = reading;
-  if (handwritten || languages.includes('frk') || confidenceOf(lines) >= skipping.page) return reading;
+  const { lines, inkLines, leaders, placed, handwritten } = reading;
+  const isClean = confidenceOf(lines) >= skipping.page && unreadLines(inkLines, lines).length === 0;
+  if (isClean || handwritten || languages.includes('frk')) return reading;
   const frequency = frequencyIn(languages);
   const grey = withoutLeaders(reading.grey, leaders);
   const skip = lines.filter((line) => isSure(line, frequency)).map(({ bounds }) => bounds);
