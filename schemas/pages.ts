@@ -52,7 +52,7 @@ export const word = z.strictObject({
     .describe('if its own box is only estimated: that of its line, on the PDF page even where the word is moved'),
   confidence: z.number().optional().describe('0..1, only for words read by OCR'),
   readAs: z.string().optional().describe('what OCR read, if its spelling was corrected automatically'),
-  underMarker: z.literal(true).optional().describe('OCR read it through a marker that may be meant to hide it'),
+  underMarker: z.literal(true).optional().describe('on a scan, it lies under a marker that may be meant to hide it'),
 });
 export type Word = z.infer<typeof word>;
 

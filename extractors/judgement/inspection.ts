@@ -28,6 +28,8 @@ export interface LayerWord {
 /** Indices into the lists of an `Inspection`. */
 export interface InspectionResult {
   readonly erasedWords: readonly number[];
+  /** The words under a marker that may be meant to hide them. */
+  readonly markedWords?: readonly number[] | undefined;
   readonly textPictures: readonly number[];
   /** Much of the layer lies on bare paper, so its boxes do not say which words are blacked out. */
   readonly misaligned?: boolean | undefined;
@@ -132,8 +134,11 @@ export function inspected({ page, judgement }: JudgedPage, asked: Inspection, fo
   const exact = new Set(found.erasedWords.map((index) => layer[index]));
   const drawnOver = page.words.filter(({ hidden }) => hidden === 'redacted');
   const erased = isStretched(page) ? wholeLines(page.words, new Set([...exact, ...drawnOver])) : exact;
-  const words = page.words.map(
-    (word): Word => (erased.has(word) ? { ...word, text: redactedText, hidden: 'redacted' } : word),
-  );
+  // Whoever made a transcription has seen the marker.
+  const marked = new Set(page.transcription ? [] : found.markedWords?.map((index) => layer[index]));
+  const words = page.words.map((word): Word => {
+    if (erased.has(word)) return { ...word, text: redactedText, hidden: 'redacted' };
+    return marked.has(word) ? { ...word, underMarker: true } : word;
+  });
   return { page: { ...page, words, ...(found.misaligned && { unchecked: 'misaligned' }) }, judgement };
 }

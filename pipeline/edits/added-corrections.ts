@@ -5,7 +5,10 @@ import { appendInput } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 import { inputsIn } from './plan.ts';
 
-export function addedCorrection(at: NewInput['at'], content: Pick<Correction, 'changes' | 'inherited'> & Partial<Pick<Correction, 'formatVersion'>>): NewInput & { data: object } {
+export function addedCorrection(
+  at: NewInput['at'],
+  content: Pick<Correction, 'changes' | 'inherited'> & Partial<Pick<Correction, 'formatVersion'>>,
+): NewInput & { data: object } {
   const signature = { formatVersion: inheritedCorrectionVersion, author: 'minutebook', time: new Date().toISOString() };
   return { kind: 'correction', at, data: { ...signature, ...content } };
 }

@@ -15,10 +15,10 @@ import { baseVersion, isNewer } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
 import { appendOnce } from './added-corrections.ts';
 import { keepHiddenInScans, type NewReading } from './changed-scans.ts';
-import { withheldSpans } from './withheld-spans.ts';
 import { inputsIn } from './plan.ts';
 import { overlaps } from './routing.ts';
 import { textTarget } from './targets.ts';
+import { withheldSpans } from './withheld-spans.ts';
 
 export interface NewSplit extends NewReading {
   /** False if the file is to be one record. */
@@ -59,16 +59,27 @@ export async function carryOver(store: Store, fileId: string, version: string, s
 /** Of the rereadings of pages, and of their undoing. */
 function rereadNumbers(inputs: readonly DocumentInput[]): number[] {
   const numbers: number[] = [];
-  for (const { number, changes: [first] } of correctionLog(inputs))
+  for (const {
+    number,
+    changes: [first],
+  } of correctionLog(inputs))
     if (first?.op === 'reread' || (first?.op === 'undo' && numbers.includes(first.number))) numbers.push(number);
   return numbers;
 }
 
 /** Keeps the boundaries of corrected meetings, and closes again what the meetings with other ranges withheld. */
-async function keepRanges(store: Store, fileId: string, earlier: readonly ListedMeeting[], inputs: readonly DocumentInput[], split: NewSplit): Promise<void> {
+async function keepRanges(
+  store: Store,
+  fileId: string,
+  earlier: readonly ListedMeeting[],
+  inputs: readonly DocumentInput[],
+  split: NewSplit,
+): Promise<void> {
   const rereads = rereadNumbers(inputs);
   const isCorrected = ({ range }: ListedMeeting): boolean =>
-    inputsIn(range, inputs).some(({ kind, data, number }) => kind === 'correction' && !isCarriedOver(data) && !rereads.includes(number));
+    inputsIn(range, inputs).some(
+      ({ kind, data, number }) => kind === 'correction' && !isCarriedOver(data) && !rereads.includes(number),
+    );
   const corrected = earlier.filter(isCorrected);
   if (corrected.length > 0 || inputs.some(({ kind }) => kind === 'boundary')) {
     // Joining a corrected meeting to another would mix their header fields and outdate its review.

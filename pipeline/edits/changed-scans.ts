@@ -45,7 +45,12 @@ interface Earlier {
 const wholeFile: MeetingRange = { from: startOfFile, to: null };
 
 /** `listed` are the meetings of the current records. Appends nothing if their text is the same as before. */
-export async function keepHiddenInScans(store: Store, fileId: string, listed: readonly ListedMeeting[], reading: NewReading): Promise<void> {
+export async function keepHiddenInScans(
+  store: Store,
+  fileId: string,
+  listed: readonly ListedMeeting[],
+  reading: NewReading,
+): Promise<void> {
   if (reading.scans.size === 0) return;
   const earlier = (await Array.fromAsync(listed, (meeting) => changedRecord(store, meeting, reading))).flat();
   if (earlier.length === 0) return;
@@ -68,13 +73,18 @@ export async function keepHiddenInScans(store: Store, fileId: string, listed: re
 }
 
 /** The record of a scanned meeting that hides something and whose text has changed. A damaged one was not served. */
-async function changedRecord(store: Store, { id, range }: ListedMeeting, { scans, layoutOf }: NewReading): Promise<Earlier[]> {
+async function changedRecord(
+  store: Store,
+  { id, range }: ListedMeeting,
+  { scans, layoutOf }: NewReading,
+): Promise<Earlier[]> {
   const { record: ref } = await documentState(store, id);
   const loaded = await orCorruption(readRecord(store, ref));
   if (!ref || !loaded || loaded instanceof Error) return [];
   const { record } = loaded;
   const { pages, textSha256 } = record.extraction;
-  if (!pages.some(({ number }) => scans.has(number)) || !(closesText(record) || record.review?.masks?.length)) return [];
+  if (!pages.some(({ number }) => scans.has(number)) || !(closesText(record) || record.review?.masks?.length))
+    return [];
   if (hash('sha256', layoutOf(range).text) === textSha256) return [];
   const text = await orCorruption(readText(store, record, ref.version));
   return [{ record, text: text instanceof Error ? '' : Buffer.from(text).toString(), range: range ?? wholeFile }];
@@ -108,7 +118,8 @@ function closings({ record, range }: Earlier, extracted: MinutesRecord, layout: 
     .map(({ words, page }) => ({ ...hull(words), page: pdfPageOf(layout, page) }))
     .filter((line) => !isClosed(line));
   const passages = runsOf(lines, (last, next) => layout.text.slice(last.end, next.start).trim() === '').map(hull);
-  const isKept = (span: Span): boolean => closedFiles(now).some(({ evidence }) => evidence.some((each) => overlap(each, span) > 0));
+  const isKept = (span: Span): boolean =>
+    closedFiles(now).some(({ evidence }) => evidence.some((each) => overlap(each, span) > 0));
   const files = closedFiles(record)
     .flatMap(({ evidence }) => evidence.slice(0, 1))
     .flatMap(({ page, box }) => {
@@ -126,14 +137,18 @@ function closings({ record, range }: Earlier, extracted: MinutesRecord, layout: 
 function hasTurnedMask({ record }: Earlier, { scans }: NewReading): boolean {
   const masks = record.review?.masks?.filter(({ correction }) => correction) ?? [];
   const masked = new Set(masks.flatMap(({ evidence = [] }) => evidence.map(({ page }) => page)));
-  return record.extraction.pages.some(({ number, rotation }) => masked.has(number) && (scans.get(number)?.rotation ?? rotation) !== rotation);
+  return record.extraction.pages.some(
+    ({ number, rotation }) => masked.has(number) && (scans.get(number)?.rotation ?? rotation) !== rotation,
+  );
 }
 
 /** A mask does not store all its places: not those of an archive mask, nor those in the other meetings of a volume. */
 function maskedLines({ record, text }: Earlier, { scans }: NewReading): Extract<Change, { op: 'keep-masks' }>['masks'] {
   const { masks = [], maskedQuotes = [] } = record.review ?? {};
   if (maskedQuotes.length === 0) return [];
-  const transcribed = new Set(record.extraction.pages.flatMap(({ number, transcription }) => (transcription ? number : [])));
+  const transcribed = new Set(
+    record.extraction.pages.flatMap(({ number, transcription }) => (transcription ? number : [])),
+  );
   return masks.flatMap(({ correction: number, evidence = [] }) => {
     const anchors = evidence
       .filter(({ page }) => scans.has(page) && !transcribed.has(page))

@@ -46,7 +46,8 @@ function rowOf(lines: readonly Word[][], box: Box, isInside: (word: Word) => boo
 /** The words in the box, and those beside it that OCR had missed and the reviewer typed. */
 function withTypedEnds(row: readonly Word[], text: string, isInside: (word: Word) => boolean): Word[] {
   let [from, to] = [row.findIndex(isInside), row.findLastIndex(isInside) + 1];
-  const score = (start: number, end: number): number => (text === '' ? 0 : bigramDice(textOf(row.slice(start, end)), text));
+  const score = (start: number, end: number): number =>
+    text === '' ? 0 : bigramDice(textOf(row.slice(start, end)), text);
   for (let start = from - 1; start >= 0; start--) if (score(start, to) > score(from, to)) from = start;
   for (let end = to + 1; end <= row.length; end++) if (score(from, end) > score(from, to)) to = end;
   return row.slice(from, to);

@@ -35,8 +35,7 @@ export function routeCorrections(
     return inputs.flatMap((input) => {
       const [{ number, at }, data] = [input, log.get(input.number)];
       if (!data || !at) return input;
-      if (data.changes.some(({ op }) => op === 'mask' || op === 'dismiss-mask'))
-        {
+      if (data.changes.some(({ op }) => op === 'mask' || op === 'dismiss-mask')) {
         const routed = routedMasks(input, data, { range, at, home: undefined, positionOf });
         if (routed !== input) reached.add(number);
         return routed;
@@ -55,7 +54,8 @@ export function routeCorrections(
 
 /** A new reading of a scan may put masked or released words into another meeting than their stored position says. */
 function routedMasks(input: DocumentInput, data: Correction, { range, at, positionOf }: Route): DocumentInput {
-  const hasMoved = (stored: Position, anchor: Anchor): boolean => !isInRange(stored, range) && isInRange(positionOf(anchor), range);
+  const hasMoved = (stored: Position, anchor: Anchor): boolean =>
+    !isInRange(stored, range) && isInRange(positionOf(anchor), range);
   const isReached = data.changes.some((change) =>
     change.op === 'mask'
       ? change.lines.some((line) => hasMoved(line.at, line.anchor))
@@ -66,7 +66,8 @@ function routedMasks(input: DocumentInput, data: Correction, { range, at, positi
 
 function partIn(change: Change, route: Route): Change[] {
   const { range, at, home } = route;
-  if (change.op === 'undo' || change.op === 'mask' || change.op === 'keep-masks' || change.op === 'reread') return [change];
+  if (change.op === 'undo' || change.op === 'mask' || change.op === 'keep-masks' || change.op === 'reread')
+    return [change];
   if (change.op === 'line') return isInRange(at, range) ? [change] : [];
   if (change.op === 'release') return overlaps(change, range) ? [change] : [];
   if (change.op === 'clear' || change.op === 'review')

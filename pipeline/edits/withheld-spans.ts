@@ -11,7 +11,12 @@ import type { MeetingRange } from '../../schemas/edits/input.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
 /** The runs of lines in `layout` that `record`, which covered `range`, withheld. `except` are ids of items. */
-export function withheldSpans(record: MinutesRecord, range: MeetingRange, layout: Layout, except: readonly string[] = []): Span[] {
+export function withheldSpans(
+  record: MinutesRecord,
+  range: MeetingRange,
+  layout: Layout,
+  except: readonly string[] = [],
+): Span[] {
   const { closures = [], items } = record;
   const withheld = new Set(withheldItems(record, closures).keys()).difference(new Set(except));
   const placed = items.flatMap(({ id, evidence: [heading] }) => {

@@ -36,7 +36,12 @@ export const ocrPage = z.strictObject({
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
   handwritten: z.boolean().optional().describe('only if the confidence is low; earlier releases did not check'),
   inspection: z
-    .strictObject({ erasedWords: indices, textPictures: indices, misaligned: z.boolean().optional() })
+    .strictObject({
+      erasedWords: indices,
+      markedWords: indices.optional(),
+      textPictures: indices,
+      misaligned: z.boolean().optional(),
+    })
     .optional(),
 });
 export type OcrPage = z.infer<typeof ocrPage>;

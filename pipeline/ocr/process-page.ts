@@ -4,7 +4,7 @@ import { inspectionFactor, type OcrLimits } from '../limits.ts';
 import { withCache } from './engine/cached.ts';
 import type { Engine } from './engine/engine.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
-import { erasedWords } from './inspect/erased-words.ts';
+import { erasedWords, markedWords } from './inspect/erased-words.ts';
 import { hasUnreadScript } from './inspect/handwriting.ts';
 import { textPictures } from './inspect/text-pictures.ts';
 import { inspecting } from './inspect/thresholds.ts';
@@ -41,6 +41,7 @@ export async function processPage(
     if (drawn.damaged) return failedPage(page, [], 'malformed');
     const found = {
       ...erasedWords(placed, inspection.layer),
+      ...markedWords(placed, inspection.layer),
       textPictures: textPictures(placed, inspection),
     };
     return { ...failedPage(page, [], null), inspection: found };

@@ -1,11 +1,11 @@
 // Applies a reviewer's corrections of the text to the pages. See docs/review.md#correcting-the-text.
 
+import { keepsPlaces } from '../../extractors/annotations/scan-places.ts';
 import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
 import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
 import { enclosing } from '../../extractors/layout/model.ts';
 import type { LineChange } from '../../schemas/edits/line-change.ts';
 import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
-import { keepsPlaces } from '../../extractors/annotations/scan-places.ts';
 import { withLineInPlace } from '../edits/line-in-place.ts';
 import { keepingHidden, withLineNumbers, withPictureText } from '../edits/printed-lines.ts';
 import { transcribedWords, withLineText, writtenWords } from '../formats/transcriptions/line-words.ts';

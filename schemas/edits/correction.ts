@@ -135,7 +135,9 @@ const change = z.discriminatedUnion('op', [
       op: z.literal('reread'),
       pages: z.array(z.strictObject({ page: z.int().positive(), content: z.string().regex(/^[0-9a-f]{64}$/) })),
     })
-    .describe('replaces the text of scanned pages with stored readings of the second OCR engine, named by their hashes'),
+    .describe(
+      'replaces the text of scanned pages with stored readings of the second OCR engine, named by their hashes',
+    ),
   mask,
   z
     .strictObject({ op: z.literal('keep-masks'), masks: lineChange.shape.masks })

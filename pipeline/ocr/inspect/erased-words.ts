@@ -1,7 +1,8 @@
-// Finds the words of a scan's text layer that were blacked out or erased in its image.
+// Finds the words of a scan's text layer that were blacked out, erased or marked over in its image.
 import type { LayerWord } from '../../../extractors/judgement/inspection.ts';
 import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image.ts';
-import { type PlacedImage, pixelsOfBox } from '../render/placed-image.ts';
+import { isUnder, withoutMarkers } from '../preprocess/markers.ts';
+import { type PlacedImage, pixelsOfBox, resolutionOf } from '../render/placed-image.ts';
 import { erasures as t } from './thresholds.ts';
 
 export function erasedWords(
@@ -19,6 +20,13 @@ export function erasedWords(
     return unit.some((index) => states[index] === 'blacked-out') || (isBare && !misaligned) ? unit : [];
   });
   return { erasedWords: erased, ...(misaligned && { misaligned }) };
+}
+
+/** The words under a marker that could be highlighter or a redaction. */
+export function markedWords(placed: PlacedImage, words: readonly LayerWord[]): { markedWords?: number[] } {
+  const doubtful = words.length === 0 ? null : withoutMarkers(placed.image, resolutionOf(placed)).doubtful;
+  if (doubtful === null) return {};
+  return { markedWords: words.flatMap(({ box }, index) => (isUnder(doubtful, pixelsOfBox(placed, box)) ? index : [])) };
 }
 
 /** The grey of the lightest parts, which are paper however much is blacked out. */

@@ -5,11 +5,10 @@ import type { HocrLine, HocrWord, PixelBounds } from '../engine/hocr.ts';
 import { unreadLines } from '../lines/coverage.ts';
 import type { OcrWord } from '../ocr-page.ts';
 import { curvedBounds } from '../preprocess/dewarp.ts';
-import { cropped, type GreyImage, white } from '../preprocess/grey-image.ts';
+import { isUnder } from '../preprocess/markers.ts';
 import type { PageReading } from '../read-image.ts';
 import type { ReadLeader } from '../read-level.ts';
 import { boxOfPixels, type PlacedImage, pointOf } from '../render/placed-image.ts';
-import { markers } from '../restore-thresholds.ts';
 import { noise } from '../thresholds.ts';
 import { fixConfusables } from './confusable-characters.ts';
 import { sizesOf } from './line-sizes.ts';
@@ -63,16 +62,6 @@ export function wordsInPoints(reading: PageReading): PageWords {
   }
   const unreadInk = handwritten ? [] : unreadLines(inkLines, whole).map(({ bounds }) => onPage(bounds));
   return { words, styles, ...(unreadInk.length > 0 && { unreadInk }) };
-}
-
-/** `marker` is black where a marker was. */
-function isUnder(marker: GreyImage, bounds: PixelBounds): boolean {
-  const { pixels } = cropped(
-    marker,
-    [Math.floor(bounds[0]), Math.floor(bounds[1]), Math.ceil(bounds[2]), Math.ceil(bounds[3])],
-    0,
-  );
-  return pixels.filter((grey) => grey < white / 2).length >= markers.wordShare * pixels.length;
 }
 
 /** Half points: what scanning leaves of a size is not finer. */

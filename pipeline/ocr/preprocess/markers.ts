@@ -5,9 +5,11 @@
 //    black     redaction       the text is erased, even if the scan still shows it
 //
 // This comes before the background is whitened, which would bring out the text under a large black area.
+
+import type { PixelBounds } from '../engine/hocr.ts';
 import { markers as t } from '../restore-thresholds.ts';
 import { graininess } from './grain.ts';
-import { type GreyImage, white } from './grey-image.ts';
+import { cropped, type GreyImage, white } from './grey-image.ts';
 import { type Marker, treated, type Unmarked } from './marker-removal.ts';
 import {
   firstPixelOf,
@@ -27,6 +29,12 @@ export function withoutMarkers(page: GreyImage, resolution: number): Unmarked {
     .filter((marker) => needsTreatment(marker, overview));
   if (markers.length === 0) return { image: page, doubtful: null };
   return treated(markers, page, overview);
+}
+
+/** Whether a word lies under one of the `doubtful` markers. */
+export function isUnder(doubtful: GreyImage, [left, top, right, bottom]: PixelBounds): boolean {
+  const { pixels } = cropped(doubtful, [Math.floor(left), Math.floor(top), Math.ceil(right), Math.ceil(bottom)], 0);
+  return pixels.filter((grey) => grey < white / 2).length > t.wordShare * pixels.length;
 }
 
 /** Null if the area is too thin, or has so much paper in it that it is a word in bold letters. */

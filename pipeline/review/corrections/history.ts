@@ -22,8 +22,9 @@ export function correctionHistory(
   unanchored: readonly number[] = [],
 ): CorrectionEntry[] {
   // The kept places of masks belong to those masks, and are undone with them.
-  const ofFacts = correctionLog(inputsIn(range, inputs)).filter(({ changes }) => changes[0]?.op !== 'keep-masks').map(
-    ({ number, author, time, undone, changes, inherited, batch }): CorrectionEntry => {
+  const ofFacts = correctionLog(inputsIn(range, inputs))
+    .filter(({ changes }) => changes[0]?.op !== 'keep-masks')
+    .map(({ number, author, time, undone, changes, inherited, batch }): CorrectionEntry => {
       const state = unanchored.includes(number) ? 'unanchored' : 'applied';
       // The other changes of a line's correction only keep closed what was closed.
       const shown = changes[0]?.op === 'line' ? changes.slice(0, 1) : changes;
@@ -36,8 +37,7 @@ export function correctionHistory(
         ...(batch && { batch: batch.id }),
         changes: shown.map(summaryOf),
       };
-    },
-  );
+    });
   return [...ofFacts, ...boundaryHistory(inputs, range)].sort((a, b) => a.number - b.number);
 }
 

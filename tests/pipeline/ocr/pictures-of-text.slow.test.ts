@@ -51,7 +51,8 @@ async function read(pdf: Uint8Array) {
   for await (const { key } of store.list('')) result.cached += gunzipSync((await store.get(key)) ?? '').toString();
   const layout = layOut(content);
   const issues = pageIssues(layout, content.info).map(({ code, severity }) => `${severity} ${code}`);
-  return { ...result, text: layout.text, issues };
+  const marked = content.pages.flatMap(({ words }) => words.filter((word) => word.underMarker).map(({ text }) => text));
+  return { ...result, text: layout.text, issues, marked };
 }
 
 const prose = [
@@ -83,6 +84,16 @@ describe('a searchable scan', () => {
     expect(text).toMatch(/came from\s+of Alder Road/u);
     expect(issues).toContain('warning HIDDEN_TEXT');
     expect(ranOcr).toBe(false);
+  });
+
+  it.each([
+    ['highlighter', 0.7, []],
+    ['a dark marker', 0.47, ['Zebrowski']],
+  ])('keeps the word under %s, and notes whether it may be redacted', async (_, grey, expected) => {
+    const { text, marked } = await read(
+      withImage(`${wholePage} 3 Tr ${appeal}`, await rendered(`${grey} g ${overName} 0 g ${appeal}`)),
+    );
+    expect([text.includes('Zebrowski'), marked]).toEqual([true, expected]);
   });
 
   it('loses it on a page that is displayed sideways', async () => {
