@@ -93,3 +93,6 @@ effects:
   - recommended: [to recommend]
   - referred: [to refer]
 unopposed: [no (objection*|opposition)]
+undertakings: ['[also|then|kindly] (agreed|offered|volunteered|undertook|promised) to']
+collectives: [the, it, we, they, all, both, everyone, cllrs, residents, owners, attendees, participants, parents]
+unnamedMatters: [(the|this) (bill|claim|request|offer|suggestion) be (allowed|paid|granted|accepted|approved)]

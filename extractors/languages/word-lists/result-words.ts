@@ -58,6 +58,12 @@ export const resultWords = z.strictObject({
   effects: rows(z.enum(['postponed', 'rejected', 'recommended', 'referred'])),
   /** Negations that approve: "no objection". */
   unopposed: phrases,
+  /** Words by which a person takes on a task, where a body decides in the same words: "agreed to". */
+  undertakings: phrases.exactOptional(),
+  /** Words that make the subject of those a group, and the article before the name of one. */
+  collectives: phrases.exactOptional(),
+  /** The end of a motion that leaves its matter to the sentence before: "that the bill be paid". */
+  unnamedMatters: phrases.exactOptional(),
   /** Stems, one of which a text needs in order to have the outcome. They are too broad to state it. */
   grounds: rows(z.enum(['rejected', 'withdrawn', 'postponed', 'elected'])),
 });

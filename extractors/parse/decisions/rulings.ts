@@ -32,6 +32,9 @@ export const resultMatchers = perLexicon(({ language: { results } }: Lexicon) =>
   except: listMatcher(results.except),
   arranging: listMatcher(results.arranging ?? []),
   qualified: listMatcher(results.qualified ?? []),
+  undertakings: listMatcher(results.undertakings ?? []),
+  collectives: listMatcher(results.collectives ?? []),
+  unnamedMatters: listMatcher(results.unnamedMatters ?? []),
   pulled: listMatcher(results.pulled),
 }));
 

@@ -99,6 +99,7 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
       votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision';
     if (title && hasPhrase(announcing, sliceOf(folded, title)) && !isOwn()) return false;
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
+    if (unit && others.length === 0 && isUndertaking(unit, segmented) && !isOwn()) return false;
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
     if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
     if (isOwn()) return true;
@@ -119,6 +120,19 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
   });
+}
+
+/** "Mr. Holm agreed to ask the builder.": a person takes on a task. A name that elsewhere has an article is a body's. */
+function isUndertaking(sentence: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const { undertakings, collectives } = resultMatchers(lexicon);
+  const { formal, soft } = decisionMatchers(lexicon);
+  const words = sliceOf(folded, sentence);
+  const [verb] = findPhrases(undertakings, words);
+  const name = layout.text.slice(sentence.start, sentence.start + (verb?.start ?? 0));
+  if (!/^(?:\p{Lu}[\p{L}\d.'’-]{0,24} ){1,4}$/u.test(name)) return false;
+  const subject = words.slice(0, name.length);
+  if (hasPhrase(collectives, subject) || [formal, soft].some((each) => hasPhrase(each, words))) return false;
+  return !lexicon.language.results.collectives?.some((word) => folded.includes(` ${word} ${subject}`));
 }
 
 /** "If the meeting resolves to build, the fee rises." The network may leave the "if" out, so the whole sentence is read. */
