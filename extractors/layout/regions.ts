@@ -9,6 +9,7 @@ import type { PageModel } from '../../schemas/pages.ts';
 import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns/columns.ts';
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';
+import { withListsBelow } from './scans/gaps.ts';
 import { type Cell, joinedRows } from './tables/table-rows.ts';
 import { withWrappedRows } from './tables/wrapped-rows.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -20,7 +21,7 @@ export type Region =
 
 /** Given the body rows of a page from top to bottom, returns its regions in reading order. */
 export function regionsOf(page: PageModel, printed: readonly Row[]): Region[] {
-  const rows = withWrappedRows(page, printed);
+  const rows = withWrappedRows(page, withListsBelow(printed));
   const regions: Region[] = [];
   let i = 0;
   while (i < rows.length) {

@@ -6,6 +6,7 @@
 import type { PageModel } from '../../../schemas/pages.ts';
 import { runsOf } from '../../text/runs.ts';
 import { hasVerticalRule, wordsOfLines } from '../geometry/measures.ts';
+import { isProse } from '../line-measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
 import { isScan, median } from './scan.ts';
@@ -69,4 +70,20 @@ function isEven(lines: readonly Line[], gap: number): boolean {
   const words = wordsOfLines(lines);
   const gaps = words.slice(1).map(({ box }, i) => box[0] - right(words[i]?.box ?? box));
   return gaps.length > 1 && gap <= t.evenGap * (median(gaps) ?? 0);
+}
+
+/**
+ * Gives a list its own row where a typist began it beside the end of the sentence that leads to it:
+ *
+ *   The treasurer retired, and the following officers
+ *   were elected:        A. Holm, President
+ */
+export function withListsBelow<R extends Row>(rows: readonly R[]): R[] {
+  return rows.flatMap((row, at) => {
+    const [[lead, entry, more], [above, beside]] = [row.lines, rows[at - 1]?.lines ?? []];
+    if (!lead?.scanned || !entry || more || !above || beside || !/^\p{Ll}.{0,80}:$/u.test(lead.text)) return row;
+    return isProse(above) && crosses(above, lead, entry)
+      ? [lead, entry].map((line) => ({ ...row, lines: [line] }))
+      : row;
+  });
 }

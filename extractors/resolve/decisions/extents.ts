@@ -11,7 +11,7 @@ import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { sameVerdict } from '../../tagger/decode/choice.ts';
 import { isLowercaseAt } from '../../text/characters.ts';
-import { findPhrases, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, openingOf, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import {
@@ -185,7 +185,12 @@ function antecedentOf(decision: Decision, from: number, context: DecisionContext
   if (findPhrases(resultMatchers(lexicon).unnamedMatters, words).some(({ end }) => end >= words.length - 1))
     return before;
   const hasOwnClause = lexicon.language.general.that.some((word) => words.includes(` ${word} `));
-  const refersBack = !hasOwnClause && openingOf(decisionMatchers(lexicon).proposed, words) !== null;
+  const { proposed } = decisionMatchers(lexicon);
+  const subject = startsWithPhrase(proposed, words);
+  // A proposal that its own sentence mentions again has been dealt with there.
+  if (!subject || hasOwnClause || hasPhrase(proposed, sliceOf(folded, before))) return undefined;
+  const refersBack =
+    lacksSubject(words.slice(subject.end), lexicon) || decision.candidate?.verdict?.rule === 'decision-motion';
   return refersBack && isMoved(before, segmented) && !isAboutAnother(before, own, context) ? before : undefined;
 }
 

@@ -131,3 +131,12 @@ it('sets aside a header that interrupts a sentence, though no other page has it'
   );
   expect(bodyOf(first, second)).toEqual([joined(typescripts.de)]);
 });
+
+it('keeps a sentence whole if its list begins beside its last words', () => {
+  const lead = ['The yearly elections were then held, and the following', 'were chosen:        Ada Holm, President'];
+  expect(bodyOf(scanOf([...lead, '                    Oskar Lind, Treasurer']))).toEqual([
+    'The yearly elections were then held, and the following were chosen:',
+    'Ada Holm, President',
+    'Oskar Lind, Treasurer',
+  ]);
+});
