@@ -9,7 +9,7 @@ import { diceCoefficient } from '../text/similarity.ts';
 import { type Span, trimmed } from '../text/span.ts';
 import { wordsIn } from '../text/word-changes.ts';
 import { findQuote, textKey, tokenize, tokensOf, withPunctuation } from './quotes.ts';
-import { isSameInk, keepsPlaces } from './scan-places.ts';
+import { isSameInk, keepsPlace } from './scan-places.ts';
 import { hull, overlap, spansIn } from './spans.ts';
 
 type Place = Anchor['last'];
@@ -65,7 +65,10 @@ export function resolveAnchor(layout: Layout, anchor: Anchor): Span | null {
 /** A misread or garbled quote may have nothing in common with what OCR has since read in its place. */
 function byPlace(layout: Layout, anchor: Anchor): Span | null {
   const ends = [anchor, anchor.last].map(({ page, box }) =>
-    keepsPlaces(layout.pdfPages.find(({ number }) => number === page))
+    keepsPlace(
+      layout.pdfPages.find(({ number }) => number === page),
+      box,
+    )
       ? wordsOnPage(layout, page).filter((word) => isSameInk(word.box, box))
       : [],
   );

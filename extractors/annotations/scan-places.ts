@@ -3,6 +3,8 @@ import type { Box, PageModel } from '../../schemas/pages.ts';
 
 /** The share of the smaller box that two boxes of the same ink have in common, along the line and across it. */
 const sameInk = { along: 0.3, across: 0.5 } as const;
+/** Points by which rounding may move an edge. */
+const sameEdge = 0.05;
 /** Keeps the work small for a very long line of very small words. */
 const maxSteps = 200;
 
@@ -11,13 +13,20 @@ export function isReadFromInk({ textSource, layerFinding, transcription }: PageM
   return !transcription && (textSource === 'ocr' || textSource === 'mixed' || layerFinding === 'hidden-layer');
 }
 
-/** True if the words of this reading and of earlier ones lie on their ink. */
-export function keepsPlaces(page: PageModel | undefined): boolean {
+/** True if a box from an earlier reading of the page means the same ink in this one. */
+export function keepsPlace(page: PageModel | undefined, box: Box): boolean {
   if (!page || !isReadFromInk(page) || page.words.length === 0) return false;
+  if (page.textSource === 'text-layer' && !isFromLayer(page, box)) return false;
   const { failed, handwritten, unchecked, placesChanged, isReread, layerFinding, words } = page;
   const replacesLayer = isReread && (layerFinding === 'hidden-layer' || layerFinding === 'poor-layer');
   const isEstimated = !page.hasCorrectedLines && words.some(({ lineBox }) => lineBox);
   return failed === null && !(handwritten || unchecked || placesChanged || replacesLayer || isEstimated);
+}
+
+/** A text layer may lie beside its ink, so only the boxes of its own words say where they are. */
+function isFromLayer({ words }: PageModel, box: Box): boolean {
+  const inside = words.filter((word) => isSameInk(word.box, box));
+  return ([0, 1] as const).every((axis) => inside.some((word) => Math.abs(word.box[axis] - box[axis]) <= sameEdge));
 }
 
 export function isSameInk(one: Box, other: Box): boolean {

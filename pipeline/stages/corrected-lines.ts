@@ -1,6 +1,6 @@
 // Applies a reviewer's corrections of the text to the pages. See docs/review.md#correcting-the-text.
 
-import { keepsPlaces } from '../../extractors/annotations/scan-places.ts';
+import { keepsPlace } from '../../extractors/annotations/scan-places.ts';
 import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
 import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
 import { enclosing } from '../../extractors/layout/model.ts';
@@ -44,7 +44,8 @@ export function withCorrectedLines(stage: Stage<Carried<JudgedDocument>, Carried
         const line = findLine(page, change);
         // A newer transcription or reading may have this correction already, and so the earlier ones of its line.
         const isDone = !line && findLine(page, { ...change, before: change.text });
-        const byPlace = !line && !isDone && keepsPlaces(page) && withLineInPlace(page, change, change.number);
+        const byPlace =
+          !line && !isDone && keepsPlace(page, change.box) && withLineInPlace(page, change, change.number);
         const corrected = line ? withLineText(page, line, change.text, change.number) : byPlace;
         const isFound = corrected || isDone;
         lost = isFound

@@ -42,6 +42,7 @@ describe('outside pipeline/store/records', () => {
       'pipeline/formats/transcriptions/missed-redactions.ts',
       'pipeline/formats/transcriptions/repository.ts',
       'pipeline/intake/files/part-index.ts',
+      'pipeline/ocr/rereadings.ts',
       'pipeline/profiles/repository.ts',
       'pipeline/public/pdf-writer/writer.ts',
       'pipeline/review/repair-history.ts',

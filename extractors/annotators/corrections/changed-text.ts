@@ -1,12 +1,12 @@
 // Finds the text that corrections of lines have changed after another correction was made.
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
-import { isSameInk, keepsPlaces } from '../../annotations/scan-places.ts';
-import { pageOf } from './masked-ink.ts';
 import type { Target } from '../../../schemas/edits/correction.ts';
 import { wordsAt } from '../../annotations/anchor.ts';
+import { isSameInk, keepsPlace } from '../../annotations/scan-places.ts';
 import { hull, overlap } from '../../annotations/spans.ts';
 import { enclosing, type Layout } from '../../layout/model.ts';
 import type { Span } from '../../text/span.ts';
+import { pageOf } from './masked-ink.ts';
 
 export interface ChangedText {
   /** The paragraphs with a changed word. */
@@ -22,7 +22,7 @@ export function changedSince(layout: Layout, number: number, corrected: readonly
   const words = lines.flatMap((line) => line.words).filter(({ word }) => (word.corrected ?? 0) > number);
   // On a scan, words that no corrected line touches differ only because OCR reads them differently now.
   const mayBeCorrected = (anchor: Anchor | undefined): boolean => {
-    if (!anchor || anchor.page !== anchor.last.page || !keepsPlaces(pageOf(layout, anchor))) return true;
+    if (!anchor || anchor.page !== anchor.last.page || !keepsPlace(pageOf(layout, anchor), anchor.box)) return true;
     const [, top, , height] = enclosing([anchor.box, anchor.last.box]);
     return corrected.some(({ page, box }) => page === anchor.page && isSameInk(box, [box[0], top, box[2], height]));
   };

@@ -4,7 +4,7 @@ import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { MaskedArea } from '../../../schemas/record.ts';
 import { resolveAnchor, wordsOnPage } from '../../annotations/anchor.ts';
-import { boxesAlong, isSameInk, keepsPlaces } from '../../annotations/scan-places.ts';
+import { boxesAlong, isSameInk, keepsPlace } from '../../annotations/scan-places.ts';
 import { overlap } from '../../annotations/spans.ts';
 import type { Layout } from '../../layout/model.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -22,7 +22,7 @@ export function pageOf({ pdfPages }: Layout, { page }: Anchor): PageModel | unde
 
 /** `anchor` lies in one line. Null if the line is unchanged, or if the places of its page cannot be trusted. */
 export function maskedInk(layout: Layout, anchor: Anchor): MaskedInk | null {
-  if (!keepsPlaces(pageOf(layout, anchor))) return null;
+  if (!keepsPlace(pageOf(layout, anchor), anchor.box)) return null;
   const { page, box: first, last, quote } = anchor;
   const all = wordsOnPage(layout, page);
   const span = resolveAnchor(layout, anchor);

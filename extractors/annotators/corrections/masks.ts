@@ -5,7 +5,7 @@ import type { MeetingRange } from '../../../schemas/edits/input.ts';
 import type { MaskedArea } from '../../../schemas/record.ts';
 import { afterReflow, resolveAnchor, wordsAt } from '../../annotations/anchor.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { keepsPlaces } from '../../annotations/scan-places.ts';
+import { isReadFromInk, keepsPlace } from '../../annotations/scan-places.ts';
 import { byStart, disjoint, hull, overlap } from '../../annotations/spans.ts';
 import type { Publication } from '../../assemble/facts.ts';
 import { centreIn } from '../../judgement/pictures.ts';
@@ -162,12 +162,14 @@ function locateMask(
   const kept = seen.filter((span) => !released.some((match) => overlap(span, match) > 0));
   const isMissing = ({ at, anchor }: Mask['lines'][number], i: number): boolean =>
     !found[i] &&
-    !keepsPlaces(pageOf(layout, anchor)) &&
+    !keepsPlace(pageOf(layout, anchor), anchor.box) &&
     !isRemoved(anchor.quote, layout) &&
     (!range || isInRange(at, range));
   // Where the words have moved, a place says nothing. Fewer matches than before may mean a misread name.
   const hasVanished = (anchor: Anchor): boolean => {
-    if (!pageOf(layout, anchor)?.placesChanged || locate(anchor)) return false;
+    const page = pageOf(layout, anchor);
+    if (!page || !isReadFromInk(page) || page.hasCorrectedLines || keepsPlace(page, anchor.box) || locate(anchor))
+      return false;
     if (range && !isInRange(positionOfPlace(layout.origins, anchor), range)) return false;
     const places = (everywhere?.length ? [...everywhere, ...lines.map((line) => line.anchor)] : others).filter(
       ({ page }) => page === anchor.page,

@@ -75,6 +75,22 @@ describe('a mask', () => {
   });
 
   it.each([
+    [0, /had come from █/],
+    [1, /^null$/],
+  ])('trusts only the own boxes of a text layer, here %d points away', async (shift, expected) => {
+    const { correct, readAgain } = await openScan();
+    await correct(mask);
+    const { shown } = await readAgain((page) => {
+      const layer = readAs(garbled, { textSource: 'text-layer', layerFinding: 'hidden-layer' })(page);
+      return {
+        ...layer,
+        words: layer.words.map((word) => ({ ...word, box: word.box.with(0, word.box[0] + shift) as Box })),
+      };
+    });
+    expect(shown).toMatch(expected);
+  });
+
+  it.each([
     [0, false],
     [14, true],
   ])('knows that a text layer %d points below the ink has moved: %s', (down, expected) => {
