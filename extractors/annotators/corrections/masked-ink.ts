@@ -1,5 +1,4 @@
 // Finds the masked lines of a scan by their place, for a page that is read differently than when the mask was made.
-import { isDeepStrictEqual } from 'node:util';
 import type { Anchor } from '../../../schemas/edits/anchor.ts';
 import type { PageModel } from '../../../schemas/pages.ts';
 import type { MaskedArea } from '../../../schemas/record.ts';
@@ -27,7 +26,7 @@ export function maskedInk(layout: Layout, anchor: Anchor): MaskedInk | null {
   const all = wordsOnPage(layout, page);
   const span = resolveAnchor(layout, anchor);
   const quoted = span && sliceOf(layout.text, span) === quote ? span : null;
-  if (quoted && [first, last.box].every((end) => all.some(({ box }) => isDeepStrictEqual(box, end)))) return null;
+  if (quoted && [first, last.box].every((end) => all.some(({ box }) => box.join() === end.join()))) return null;
   const boxes = boxesAlong(first, last.box);
   const words = all
     .filter((word) => !(quoted && overlap(quoted, word) > 0) && boxes.some((box) => isSameInk(box, word.box)))
