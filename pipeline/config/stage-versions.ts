@@ -13,7 +13,7 @@ const versions = {
   intake: '1',
   read: `10 pdfjs ${pdfjs.version}`,
   judge: '5',
-  recognise: `6 ${engineVersion}`,
+  recognise: `7 ${engineVersion}`,
   'lay out': '23',
   split: '9',
   segment: '22',

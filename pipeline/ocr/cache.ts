@@ -1,6 +1,5 @@
 // Caches the results of OCR requests in the store.
 import { hash } from 'node:crypto';
-import type { PageModel } from '../../schemas/pages.ts';
 import { gzipped, readCache } from '../store/objects/cache.ts';
 import { keys } from '../store/objects/keys.ts';
 import type { Original } from '../store/originals/original.ts';
@@ -8,25 +7,6 @@ import type { OcrContext } from './context.ts';
 import { script } from './inspect/thresholds.ts';
 import { meanConfidence, type OcrPage, ocrPage } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
-import { restoring } from './restore-thresholds.ts';
-import { rendering } from './thresholds.ts';
-
-/**
- * Earlier releases read a fax unscaled, did not note a blank sheet or handwriting, and read a poor page only once. Only
- * such pages get new cache keys, so that an upgrade does not repeat the OCR of a whole archive.
- */
-export async function cachedPage(
-  page: PageModel,
-  request: OcrRequest,
-  original: Original,
-  context: OcrContext,
-): Promise<OcrPage> {
-  const found = await cachedOrNew(request, original, context, hasOblongPixels(page) ? '-square' : '');
-  const mayBeBlank = found.failed === null && found.words.length === 0 && found.blank === undefined;
-  if (mayBeBlank) return cachedOrNew(request, original, context, '-empty');
-  const isPoor = found.failed === null && found.words.length > 0 && meanConfidence(found.words) < restoring.outdated;
-  return isPoor && found.handwritten === undefined ? cachedOrNew(request, original, context, '-poor') : found;
-}
 
 /** Checks a page that OCR could hardly read for handwriting. That has its own cache entry, so OCR is not repeated. */
 export async function withScriptChecked(
@@ -47,16 +27,6 @@ export async function withScriptChecked(
     ...(!isCacheable(checked) && { failed: checked.failed }),
   };
 }
-
-function hasOblongPixels({ images, rotation }: PageModel): boolean {
-  return images.some(({ box: [, , width, height], pixelWidth, pixelHeight }) => {
-    const ratio = (pixelWidth / pixelHeight) * (rotation % 180 === 0 ? height / width : width / height);
-    return width * height >= minScanArea && Math.max(ratio, 1 / ratio) >= rendering.oblongPixels;
-  });
-}
-
-/** Square points: a quarter of A4. Smaller stretched images are lines and logos. */
-const minScanArea = 125_000;
 
 /** Returns the cached page, or runs OCR if it is missing or corrupt. `part` names a request for less than the page. */
 export async function cachedOrNew(

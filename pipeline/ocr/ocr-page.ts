@@ -34,7 +34,7 @@ export const ocrPage = z.strictObject({
   rules: z.array(rule).max(20_000),
   unreadInk: z.array(boxSchema).max(5_000).optional().describe('lines of print in which no words were read'),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
-  handwritten: z.boolean().optional().describe('only if the confidence is low; earlier releases did not check'),
+  handwritten: z.boolean().optional().describe('omitted if OCR is confident of the page'),
   inspection: z
     .strictObject({
       erasedWords: indices,

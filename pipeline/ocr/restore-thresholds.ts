@@ -12,8 +12,6 @@ export const restoring = {
   title: { confidence: 0.8, letters: 3, edge: 0.2 },
   /** If a larger share of its lines stays unread, a restored page is also read as a whole. */
   unreadShare: 0.3,
-  /** A page that an earlier release cached with less is read again. */
-  outdated: 0.89,
   /** At least `minLetters` letters, with `lineShare` of the ink of all, are in lines of `lineLetters`. In a picture few are. */
   minLetters: 100,
   lineShare: 0.6,

@@ -13,7 +13,7 @@ import type { OcrLanguage } from '../config/ocr-languages.ts';
 import { labelOf } from '../config/stage-versions.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
-import { cachedOrNew, cachedPage, isCacheable, withScriptChecked } from '../ocr/cache.ts';
+import { cachedOrNew, isCacheable, withScriptChecked } from '../ocr/cache.ts';
 import { withFraktur } from '../ocr/fraktur.ts';
 import { languagesOf } from '../ocr/language-choice.ts';
 import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts';
@@ -171,13 +171,7 @@ async function inspect(
   // What a transcription redacts is not erased: the rest of its line would count as erased too.
   const shown = page.transcription ? { ...page, redactionMarks: [] } : page;
   const request = { ...requestFor(shown, original), languages: [], inspection };
-  // Earlier releases did not note whether a layer lines up with its image.
-  const found = await cachedOrNew(
-    request,
-    original,
-    { ...context, recognise },
-    inspection.layer.length > 0 ? '-layer' : '',
-  );
+  const found = await cachedOrNew(request, original, { ...context, recognise });
   if (found.inspection) return inspected(one, inspection, found.inspection);
   return {
     ...one,
@@ -215,7 +209,7 @@ async function ocrPages(
     if (model === undefined || tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
     const key = `${page} ${languages.join('+')}`;
     const request = { ...requestFor(model, original, inspections.get(page)?.known), languages };
-    const result = results.get(key) ?? cachedPage(model, request, original, context);
+    const result = results.get(key) ?? cachedOrNew(request, original, context);
     results.set(key, result);
     return result;
   };

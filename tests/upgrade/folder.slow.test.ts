@@ -2,6 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { describeBuild } from '../../pipeline/config/build.ts';
+import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
+import { stageLabels } from '../../pipeline/config/stage-versions.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { openSite } from '../apps/server/site.ts';
@@ -9,7 +12,7 @@ import { expectCursor, expectReadCommands, expectReadRoutes, newVersion, reextra
 import { cliFor, copyFrozen, edit, frozen, ids, oldVersions } from './frozen-store.ts';
 
 describe('a folder store written by 0.1.0', () => {
-  it('works before and after re-extraction, keeps its objects and reuses its OCR', async () => {
+  it('works before and after re-extraction, keeps its objects and repeats its OCR once', async () => {
     const cli = cliFor(copyFrozen());
     for (const phase of ['before', 'after'] as const) {
       if (phase === 'after') await reextractAll(cli, '--apply');
@@ -24,7 +27,10 @@ describe('a folder store written by 0.1.0', () => {
       }
     }
     expect(hashesBelow(cli.store)).toMatchObject(hashesBelow(frozen, (file) => file !== 'catalogue.sqlite'));
-    expect(hashesBelow(path.join(cli.store, 'ocr'))).toEqual(hashesBelow(path.join(frozen, 'ocr')));
+    const cached = (store: string) => Object.keys(hashesBelow(path.join(store, 'ocr')));
+    const { ocrVersion } = describeBuild(stageLabels, defaultConfiguration);
+    const repeated = cached(frozen).map((file) => file.replace('d389841e', ocrVersion));
+    expect(cached(cli.store).sort()).toEqual([...cached(frozen), ...repeated].sort());
     expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['3.json']);
   });
 

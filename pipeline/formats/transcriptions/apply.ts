@@ -115,7 +115,7 @@ async function frameOnInk(
     const layer = layerWords(page, wordsOf(lines, text.regions, page, fontSizeOf(lines)).words);
     const inspection = { layer, pictures: [], known: [] };
     const request = { path: original.path, page: page.number, images: page.images.length, languages: [], inspection };
-    const found = await cachedOrNew(request, original, context, '-layer');
+    const found = await cachedOrNew(request, original, context);
     if (!found.inspection) break;
     if (!found.inspection.misaligned) return frame;
   }

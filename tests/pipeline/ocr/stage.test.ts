@@ -3,7 +3,6 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
 import { describeBuild } from '../../../pipeline/config/build.ts';
 import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { cachedOrNew } from '../../../pipeline/ocr/cache.ts';
 import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
 import { pipeline } from '../../../pipeline/pipeline.ts';
@@ -156,24 +155,6 @@ describe('recognition', () => {
     expect(requests).toHaveLength(1);
   });
 
-  it.each([
-    [0.95, undefined, 0],
-    [0.5, false, 0],
-    [0.5, undefined, 1],
-  ])(
-    'that is cached with confidence %d and handwritten %s is repeated %d times',
-    async (confidence, handwritten, times) => {
-      const context = contextWith({ ...defaultConfiguration, ocrLanguages: ['dan'] });
-      const page = await context.recognise({ path: '', page: 1, images: 1, languages: ['dan'] }, context.signal);
-      const words = page.words.map((word) => ({ ...word, confidence }));
-      const key = `ocr/${original.sha256}/${context.build.ocrVersion}-dan/1.json.gz`;
-      await store.putIfAbsent(key, gzipped({ ...page, words, handwritten }));
-      requests = [];
-      for (const _ of [1, 2]) await run(judgedDocument(1, [1]), context);
-      expect(requests.filter(({ sureLetters }) => sureLetters === undefined)).toHaveLength(times);
-    },
-  );
-
   it.each(['malformed', 'limit', 'reader_timeout', 'reader_crash'] as const)(
     'that fails with %s on every page fails the document',
     async (code) => {
@@ -227,9 +208,9 @@ describe('the version of recognised pages', () => {
   const raised = (name: string) =>
     pipeline.stages.map((stage) => (stage.name === name ? { ...stage, version: 'next' } : stage));
 
-  it('is that of minutebook 0.1.0 under the default engine', () => {
+  it('is fixed under the default engine, since a new one repeats the OCR of every archive', () => {
     const build = describeBuild(pipeline.stages, defaultConfiguration);
-    expect(build.ocrVersion).toBe('d389841e');
+    expect(build.ocrVersion).toBe('a828b4cd');
     expect(build.configHash.slice(0, 8)).toBe('fcc76698');
     expect(describeBuild(pipeline.stages, { ...defaultConfiguration, ocrEngine: 'tesseract.js' })).toEqual(build);
   });
@@ -249,26 +230,10 @@ describe('the version of recognised pages', () => {
   });
 });
 
-describe('a page that an earlier release cached', () => {
-  const scan = (pixelHeight: number): JudgedDocument => {
-    const judged = judgedDocument(1, [1]);
-    const images = [{ box: whole, pixelWidth: 1686, pixelHeight }];
-    const pages = judged.document.pages.map((page) => ({ ...page, images }));
-    return { ...judged, document: { ...judged.document, pages } };
-  };
-
-  it.each([
-    ['is reused', 2386, danish, 0],
-    ['is read again if it is a fax', 1146, danish, 1],
-    ['is read again if it has no words', 2386, null, 1],
-  ])('%s', async (_, pixelHeight, text, expected) => {
-    const context = contextWith();
-    await ocrAndCache(original, scan(2386), [1], { ...context, store: openMemoryStore() });
-    const asked = requests[0] as OcrRequest;
-    const old = await context.recognise(asked, context.signal);
-    await cachedOrNew(asked, original, { ...context, recognise: async () => (text ? old : { ...old, words: [] }) });
-    requests = [];
-    for (const _run of [1, 2]) await ocrAndCache(original, scan(pixelHeight), [1], context);
-    expect(requests).toHaveLength(expected);
-  });
+it('reads a page again, once, if a release that did not treat markers has cached it', async () => {
+  const context = contextWith({ ...defaultConfiguration, ocrLanguages: ['dan'] });
+  await run(judgedDocument(1, [1]), { ...context, build: { ...context.build, ocrVersion: 'd389841e' } });
+  requests = [];
+  for (const _ of [1, 2]) await run(judgedDocument(1, [1]), context);
+  expect(asked()).toEqual(['1 dan']);
 });
