@@ -117,6 +117,8 @@ export const markers = {
   grainShare: 0.25,
   /** Grain harms OCR more than an even grey, so its ground counts as this much darker. */
   grainGround: 0.92,
+  /** What shows through a punch hole is no text. */
+  punchHole: { side: 0.4, oblong: 1.4 },
   /** A light area that is this large and not oblong may be a letter of a watermark. */
   watermark: { side: 0.4, oblong: 2.5 },
   /** So many light shapes of this size, which leave a part of their bounds dark, make a dark area a banner with light text. */

@@ -79,6 +79,8 @@ export const leaders = {
   halo: 2,
   /** Inches within which a number follows. */
   reach: 0.7,
+  /** Inches: with a letter this near after it, it is the start of a name. */
+  space: 0.12,
   /** Inches by which the foot of a number may differ from that of the dots. */
   footing: 0.03,
   /** Height of digits in inches: from print of 6 points to that of 16. */

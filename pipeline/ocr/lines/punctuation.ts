@@ -1,4 +1,4 @@
-// Redraws the heavy full stops, commas and colons of a typewriter at the size of printed ones.
+// Redraws the heavy full stops, commas, colons and hyphens of a typewriter at the size of printed ones.
 //
 //    Mr● J● Holm      Tesseract reads each as a letter: `Mre Jo Holm`
 import { type Blob, blobsOf } from '../preprocess/blobs.ts';
@@ -27,6 +27,12 @@ export function withLightPunctuation(image: GreyImage, level: Level): GreyImage 
     if (upper) drawDot(result, x, level.baseline - level.xHeight + radius, radius);
     if (isHeavyStop(mark, level)) continue;
     for (const [across, down] of t.tail) drawDot(result, x + across * radius, y + down * radius, radius / 2);
+  }
+  for (const hyphen of blobs.filter((blob) => isHeavyHyphen(blob, blobs, level))) {
+    erase(result, hyphen);
+    const radius = (t.hyphen.drawn * level.xHeight) / 2;
+    const y = level.baseline - level.xHeight / 2;
+    for (let x = hyphen.left + 2 * radius; x < hyphen.right - 2 * radius; x += 1) drawDot(result, x, y, radius);
   }
   return result;
 }
@@ -68,6 +74,22 @@ function isHeavyComma({ left, top, right, bottom }: Blob, { baseline, xHeight }:
     top >= baseline - t.surelyNoLetter * xHeight &&
     top < baseline - t.footing.above * xHeight &&
     bottom > baseline + t.footing.below * xHeight
+  );
+}
+
+/** A solid bar within the height of the lowercase letters. The bar of a broken letter has ink above or below it. */
+function isHeavyHyphen(blob: Blob, blobs: readonly Blob[], { baseline, xHeight }: Level): boolean {
+  const [wide, high] = [blob.right - blob.left, blob.bottom - blob.top];
+  const middle = (blob.left + blob.right) / 2;
+  return (
+    high >= t.hyphen.height.min * xHeight &&
+    high <= t.hyphen.height.max * xHeight &&
+    wide > t.roundness * high &&
+    wide >= t.hyphen.width * xHeight &&
+    blob.ink >= t.solid * wide * high &&
+    blob.top >= baseline - xHeight &&
+    blob.bottom <= baseline &&
+    !blobs.some((other) => other !== blob && other.left < middle && other.right > middle)
   );
 }
 

@@ -34,7 +34,7 @@ export const cutting = {
   margin: 12,
 } as const;
 
-/** A typewriter's full stops, commas and colons. Lengths are in heights of its lowercase letters. */
+/** A typewriter's full stops, commas, colons and hyphens. Lengths are in heights of its lowercase letters. */
 export const punctuation = {
   /** Printed ones are smaller, and letters larger. */
   size: { min: 0.28, max: 0.85 },
@@ -51,6 +51,8 @@ export const punctuation = {
     [0.1, 2.1],
     [-0.4, 2.7],
   ],
+  /** The size of a heavy hyphen, and the thickness at which it is drawn again. */
+  hyphen: { height: { min: 0.27, max: 0.6 }, width: 0.6, drawn: 0.16 },
   /** Height and width differ by this factor at most. */
   roundness: 1.3,
   /** Share of its square that one fills. A key that strikes hard leaves a ring. */

@@ -105,14 +105,15 @@ function rowsOfDots(dots: readonly Blob[]): readonly (readonly Blob[])[] {
 function leaderOf(row: readonly Blob[], letters: readonly Blob[], resolution: number): Leader {
   const bounds = boundsAround(row);
   const [, , right, foot] = bounds;
-  const after = letters.filter(
+  const level = letters.filter(
     ({ left, top, bottom }) =>
-      left >= right &&
-      left <= right + t.reach * resolution &&
-      Math.abs(bottom - foot) <= t.footing * resolution &&
-      top < foot - t.footing * resolution,
+      left >= right && Math.abs(bottom - foot) <= t.footing * resolution && top < foot - t.footing * resolution,
   );
-  return { bounds, dots: row.length, target: after.length === 0 ? null : boundsAround(after) };
+  const after = level.filter(({ left }) => left <= right + t.reach * resolution);
+  const target = after.length === 0 ? null : boundsAround(after);
+  // Dots can also lead to a name. It must not be cut in two.
+  const continues = level.some(({ left }) => target && left >= target[2] && left < target[2] + t.space * resolution);
+  return { bounds, dots: row.length, target: continues ? null : target };
 }
 
 function isLetter({ left, top, right, bottom }: Blob, resolution: number): boolean {

@@ -56,8 +56,14 @@ function markerOf(area: ShadedArea, page: GreyImage, overview: Overview): Marker
   const text = shareOf((at) => (image.pixels[at] ?? white) < t.textGrey * Math.min(grey, ground.pixels[at] ?? 0));
   const even = shareOf((at) => Math.abs((ground.pixels[at] ?? 0) - usualGround) <= t.unevenness * area.paper);
   // A printed photograph is grain too, but it is neither even nor narrow.
-  const isNarrow = area.pixels.length < t.widestStroke * resolution * sidesOf(area)[1];
-  const hasText = grainy ? even >= t.evenShare || isNarrow : even >= t.evenShare && text >= t.textShare;
+  const [short, long] = sidesOf(area);
+  const isNarrow = area.pixels.length < t.widestStroke * resolution * long;
+  const isPunchHole = long < t.punchHole.oblong * short && long < t.punchHole.side * resolution;
+  // The dark edges of a scan form one area around its sheet.
+  const isFrame = short > image.width / 2 && area.pixels.length < t.surroundings * short * long;
+  const hasText = grainy
+    ? even >= t.evenShare || isNarrow
+    : even >= t.evenShare && text >= t.textShare && !isPunchHole && !isFrame;
   return { ...area, grey, grainy, hasText };
 }
 

@@ -161,6 +161,13 @@ describe('a row of dots', () => {
     expect(new Set(shown(withoutLeaders(image, leaders)).join(''))).toEqual(new Set(['.']));
   });
 
+  it('leaves a long name after it on the page', () => {
+    const name = '##....'.repeat(20);
+    const row = '##....'.repeat(12) + gap;
+    const image = drawing(...Array.from({ length: 8 }, () => '.'.repeat(row.length) + name), row + name, row + name);
+    expect(leadersOf(blobsOf(inkOf(image)), 100)).toEqual([{ bounds: [0, 8, 68, 10], dots: 12, target: null }]);
+  });
+
   it('is no row when it is an ellipsis', () => {
     expect(leadersOf(blobsOf(inkOf(contents(3))), 100)).toEqual([]);
   });
