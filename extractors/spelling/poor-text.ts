@@ -1,5 +1,6 @@
 // Judges whether the text of a scanned page is poor. OCR's confidence alone stays high on worn type.
 import type { Word } from '../../schemas/pages.ts';
+import { isInBody } from '../judgement/pictures.ts';
 import { isMisread } from './non-words.ts';
 import type { ScannedPage } from './scanned-pages.ts';
 import { poorText as t } from './thresholds.ts';
@@ -13,7 +14,9 @@ export function isPoor({ page, tokens, dictionary }: ScannedPage, corrected: Rea
     // A corrected comma is no sign of wrong words.
     return correction ? !correction.text.includes(token.core) : isMisread(token, dictionary);
   }).length;
-  const unread = (page.unreadInk ?? []).reduce(
+  // Faint small print in a letterhead or footer says nothing about the minutes.
+  const inBody = (page.unreadInk ?? []).filter((box) => isInBody(box, page));
+  const unread = inBody.reduce(
     (sum, [, , width, height]) => sum + Math.min(t.wordsPerLine, width / (t.wordWidth * Math.max(1, height))),
     0,
   );

@@ -36,12 +36,12 @@ it('Finnish compounds are not poor', () => {
   expect(arePoor(layers(lines))).toEqual([false]);
 });
 
-it('lines of unread ink make a page poor, but a signature does not', () => {
+it('lines of unread ink make a page poor, but a signature or a footer does not', () => {
   const line = (y: number, width: number): Box => [50, y, width, 10];
-  const pages = [[line(300, 400), line(312, 400)], [line(700, 120)]].flatMap((unreadInk) =>
-    scans(minutes.en).map((page) => ({ ...page, unreadInk })),
+  const pages = [[line(300, 400), line(312, 400)], [line(700, 120)], [line(810, 400), line(822, 400)]].flatMap(
+    (unreadInk) => scans(minutes.en).map((page) => ({ ...page, unreadInk })),
   );
-  expect(arePoor(pages)).toEqual([true, false]);
+  expect(arePoor(pages)).toEqual([true, false, false]);
 });
 
 it('a page in an unknown language is judged by the confidence of its words', () => {
