@@ -6,9 +6,9 @@ import { fold } from '../../text/folding.ts';
 import { degrees } from '../../text/international.ts';
 import { sliceOf } from '../../text/span.ts';
 import { core } from './name-pieces.ts';
-import type { Reading } from './name-readings.ts';
 import { areInitialsOf, isCallSign } from './name-shape.ts';
 import { isPartyName, type NameWords } from './name-words.ts';
+import type { Reading } from './reading.ts';
 
 export function afterName(name: string, reading: Reading, text: string, words: NameWords): Reading {
   if (!name.includes(' ')) return reading;

@@ -5,9 +5,9 @@ import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { afterName } from './after-name.ts';
 import { core, type Piece } from './name-pieces.ts';
-import type { Reading, Rest } from './name-readings.ts';
 import { areInitialsOf, isInitials } from './name-shape.ts';
 import type { NameWords } from './name-words.ts';
+import type { Reading, Rest } from './reading.ts';
 import { representingEnd } from './representing.ts';
 
 /** A person while the list is read. */

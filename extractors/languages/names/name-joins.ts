@@ -4,7 +4,7 @@ import { nameParticles } from '../../text/international.ts';
 import { isInvertedInitials } from '../../text/name-suffixes.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { core } from './name-pieces.ts';
-import type { Reading } from './name-readings.ts';
+import type { Reading } from './reading.ts';
 
 /** Joins "Holm, P." and "Rui de Sousa e Silva", which the comma or conjunction split. */
 export function withWholeNames(text: string, readings: readonly Reading[]): readonly Reading[] {

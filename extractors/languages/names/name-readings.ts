@@ -8,35 +8,8 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { afterHouseNumber, type Piece } from './name-pieces.ts';
 import { isCallSign, isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';
+import type { Reading, Rest } from './reading.ts';
 import { representingEnd } from './representing.ts';
-
-type BareKind =
-  | 'title'
-  | 'organization'
-  | 'party'
-  | 'address'
-  | 'contact'
-  | 'honour'
-  | 'remark'
-  | 'aside'
-  | 'none'
-  | 'other';
-
-export type Reading =
-  | {
-      readonly kind: 'name';
-      readonly piece: Piece;
-      readonly prefixes: readonly Span[];
-      readonly name: Span;
-      readonly rest: Rest | null;
-    }
-  | { readonly kind: BareKind; readonly piece: Piece };
-
-/** What follows the name inside its piece. */
-export interface Rest {
-  readonly kind: 'organization' | 'remark' | 'title' | 'other';
-  readonly span: Span;
-}
 
 /** A piece with what is needed to read it. */
 interface Source {

@@ -10,8 +10,9 @@ import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
-import { type Reading, readingOf } from './name-readings.ts';
+import { readingOf } from './name-readings.ts';
 import { nameWordsOf } from './name-words.ts';
+import type { Reading } from './reading.ts';
 
 /** One person as printed. */
 export interface NameSpan {

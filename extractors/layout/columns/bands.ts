@@ -3,8 +3,8 @@ import type { PageModel, Word } from '../../../schemas/pages.ts';
 import { runsOf } from '../../text/runs.ts';
 import { sizeOf } from '../lines.ts';
 import type { ColumnBand } from '../model.ts';
-import { printThresholds as t } from '../thresholds.ts';
 import type { PrintPart } from './print-columns.ts';
+import { printThresholds as t } from './print-thresholds.ts';
 
 /** Ems above the baseline: more than capitals, less than the line above. */
 const ascentEm = 0.75;

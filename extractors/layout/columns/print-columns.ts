@@ -11,8 +11,9 @@ import { bodySize } from '../geometry/watermarks.ts';
 import { baselineOf, sizeOf } from '../lines.ts';
 import { type PrintColumn, right } from '../model.ts';
 import { isScan } from '../scans/scan.ts';
-import { layoutThresholds, printThresholds as t } from '../thresholds.ts';
+import { layoutThresholds } from '../thresholds.ts';
 import { beginsOf, crowded } from './begins.ts';
+import { printThresholds as t } from './print-thresholds.ts';
 
 export interface PrintPart {
   readonly words: readonly Word[];
