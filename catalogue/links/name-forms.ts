@@ -1,5 +1,5 @@
 // Splits a printed name into given names and surname, and compares the forms of one name.
-import { withinOneEdit } from '../../extractors/text/similarity.ts';
+import { liesWithin, withinOneEdit } from '../../extractors/text/similarity.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
 import { nameWords } from './names.ts';
@@ -96,15 +96,6 @@ export function isClipped(short: NameForm, full: NameForm): boolean {
     whole.length >= first.length + minClipped &&
     whole.startsWith(first.replace(/(?<=.{4})(?:y|ie)$/u, ''))
   );
-}
-
-export function liesWithin(words: readonly string[], all: readonly string[], fits: typeof fitsWord): boolean {
-  let next = 0;
-  for (const word of words) {
-    while (next < all.length && !fits(word, all[next] ?? '')) next++;
-    if (next++ === all.length) return false;
-  }
-  return true;
 }
 
 function fitsWord(word: string, full: string): boolean {

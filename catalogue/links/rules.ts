@@ -69,8 +69,6 @@ export const rules = {
   maxMisspellingRate: 0.2,
   /** Minimum name length; in shorter names one letter makes a different name. */
   minFuzzyLength: 8,
-  /** Letters that a scanned word needs before one, two and three of them may be misread. */
-  misreadLetters: [3, 5, 9],
   /** Title similarity needed to link two items. */
   sameTitle: 0.6,
   /** Title similarity needed when the item number also matches. */

@@ -99,8 +99,11 @@ function extractKey({ meeting: { body, date, startTime, location }, items, file 
 
 /** All meetings, oldest first. Members and templates are loaded on demand, because most are never compared. */
 export function readSignatures(db: DatabaseSync): Signature[] {
-  const details = db.prepare('SELECT members, body_prefixes FROM link_signatures WHERE meeting = ?');
-  const members = memoised((id) => membersOf(String(details.get(id)?.members).match(/[^,]+/g) ?? []));
+  const details = db.prepare('SELECT members, body_prefixes, scanned_pages FROM link_signatures WHERE meeting = ?');
+  const members = memoised((id) => {
+    const row = details.get(id);
+    return membersOf(String(row?.members).match(/[^,]+/g) ?? [], row?.scanned_pages !== '[]');
+  });
   const templates = db.prepare('SELECT wording, names FROM link_templates WHERE meeting = ?');
   const templateOf = memoised((id) => {
     const row = templates.get(id);

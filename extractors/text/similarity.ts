@@ -26,6 +26,20 @@ export function withinOneEdit(one: string, other: string): boolean {
   return short.slice(short.length === long.length ? at + 1 : at) === long.slice(at + 1);
 }
 
+/** True if each word fits one of `all`, in the same order. */
+export function liesWithin(
+  words: readonly string[],
+  all: readonly string[],
+  fits: (word: string, other: string) => boolean,
+): boolean {
+  let next = 0;
+  for (const word of words) {
+    while (next < all.length && !fits(word, all[next] ?? '')) next++;
+    if (next++ === all.length) return false;
+  }
+  return true;
+}
+
 function sharedCount(one: readonly string[], other: readonly string[]): number {
   const unmatched = new Map<string, number>();
   for (const token of one) unmatched.set(token, (unmatched.get(token) ?? 0) + 1);

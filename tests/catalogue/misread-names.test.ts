@@ -88,6 +88,13 @@ describe('a misread organization or body', () => {
     expect(reading(file, (db) => currentBodyId(db, 'eim-rowlng-ciub/bcard'))).toBe('elm-rowing-club/board');
   });
 
+  it('joins meetings that name no organization by their misread members', async () => {
+    const unnamed = { organization: null };
+    const misreadBoard = ['Ada Fineh', 'Boris Plurn', 'Cora Recd', 'Dan Qulll', 'Eve Morsh'];
+    const records = [meeting(0, board, unnamed), meeting(1, misreadBoard, unnamed)];
+    expect(await bodiesOf(...records.map((each) => scanned(each)))).toHaveLength(1);
+  });
+
   it.each([
     ['Sogneraadet', 'Sogncraadot'],
     ['Gemeinderat', 'Gernein derat'],

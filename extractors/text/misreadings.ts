@@ -1,7 +1,9 @@
 // Decides whether OCR may have made one word of another.
 //
 //   lindbloch, lindblooh      winter, viinter      k2abc, kzabc
-import { rules } from './rules.ts';
+
+/** Letters that a word needs before one, two and three of them may be misread. */
+const misreadLetters = [3, 5, 9];
 
 /** Characters that worn type and OCR turn into each other, in lowercase. A group of two may be capitals, as E and B are. */
 const lookAlikes = [
@@ -27,12 +29,12 @@ export const looksAlike = (one: string, other: string): boolean =>
   one === other || lookAlikes.some((group) => group.includes(one) && group.includes(other));
 
 /**
- * Takes words as `nameWords` gives them. Longer words may differ more. Names that differ in another letter than a
+ * Takes words in lowercase, without diacritics. Longer words may differ more. Names that differ in another letter than a
  * look-alike are often those of different people or places, so such a letter is allowed only if `isSupported`.
  */
 export function mayBeMisread(one: string, other: string, isSupported: boolean): boolean {
   const { length } = one.length < other.length ? one : other;
-  const limit = rules.misreadLetters.filter((needed) => length >= needed).length;
+  const limit = misreadLetters.filter((needed) => length >= needed).length;
   if (Math.abs(one.length - other.length) > limit) return false;
   return isWithin(one, other, limit, isSupported ? otherEdit : Infinity);
 }
