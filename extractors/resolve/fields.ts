@@ -16,6 +16,7 @@ import { sentencesIn } from '../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { resolveBody } from './meeting-body.ts';
 import { resolveDate } from './meeting-date.ts';
+import { resolveOrganization } from './meeting-organization.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
@@ -75,13 +76,11 @@ function isPageCount(number: Span, { layout: { text } }: Segmented): boolean {
   return pages !== null && at >= pages.index && at < pages.index + pages[0].length;
 }
 
-/** "~Page 2~", "~Page~ 2 of 3": the label of a page, which layout does not take for one if the file is an excerpt. */
-function isPageLabel(name: Span, { folded }: Segmented): boolean {
-  const [, word] = /^(\p{L}{1,10}\.?)? ?(?:\d{1,4}(?: ?(?:\p{L}{2,3}|\/) ?\d{1,4})?)?$/u.exec(
-    sliceOf(folded, name),
-  ) ?? ['', ''];
-  const isNumbered = /\d/u.test(folded.slice(name.start, name.end + 2));
-  return isNumbered && (word === undefined || pageWords.has(word));
+/** A speck, or "~Page 2~" and "~Page~ 2 of 3", which layout does not take for a page's label if the file is an excerpt. */
+function isNoName(name: Span, { folded }: Segmented): boolean {
+  const printed = sliceOf(folded, name);
+  const [, word = ''] = /^(\p{L}{1,10}\.?)(?: ?\d{1,4}(?: ?(?:\p{L}{2,3}|\/) ?\d{1,4})?)?$/u.exec(printed) ?? [];
+  return !/\p{L}/u.test(printed) || (pageWords.has(word) && /\d/u.test(folded.slice(name.start, name.end + 2)));
 }
 
 /** "held in ~the~ Pavilion" */
@@ -134,7 +133,13 @@ export function resolveFields(tagging: Tagging): FieldAnnotation[] {
   const fields = likeliestFields(tagging);
   const likeliest = fields.find(({ role }) => role === 'date');
   const date = resolveDate(likeliest, tagging);
-  const dated = [...fields.filter((field) => field !== likeliest), ...(date ? [date] : [])];
+  const named = fields.find(({ role }) => role === 'organization');
+  const organization = resolveOrganization(named, tagging);
+  const dated = [
+    ...(organization ? [organization] : []),
+    ...fields.filter((field) => field !== likeliest && field !== named),
+    ...(date ? [date] : []),
+  ];
   const body = resolveBody(dated, tagging);
   return [...dated.filter(({ role }) => role !== 'body'), ...(body ? [body] : [])];
 }
@@ -144,7 +149,7 @@ function likeliestFields(tagging: Tagging): FieldAnnotation[] {
   return meetingFields.flatMap((role) => {
     const hasValue = (candidate: Candidate): boolean => {
       if (role === 'date' && isInHistory(candidate, acceptedOnce(tagging, role), segmented)) return false;
-      if ((role === 'organization' || role === 'body') && isPageLabel(candidate, segmented)) return false;
+      if ((role === 'organization' || role === 'body') && isNoName(candidate, segmented)) return false;
       if (candidate.verdict) return true;
       if (role === 'date' && isMovedFrom(candidate, tagging)) return false;
       if (role === 'endTime' && isPause(candidate, segmented)) return false;

@@ -4,6 +4,7 @@ import { bodiesIn } from '../parse/history/heads.ts';
 import { nominativesOf } from '../rules/meeting/plain-names.ts';
 import { acceptedOnce, sourced, type Tagging } from '../tagger/decode/choice.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
+import { isScanned } from './scanned.ts';
 
 /** `fields` are the tagger's choices, with the date already settled. */
 export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging): FieldAnnotation | undefined {
@@ -18,6 +19,10 @@ export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging
   const { layout, lexicon } = tagging.rules.segmented;
   const nameAt = (span: Span): string => sliceOf(layout.text, span).toLowerCase();
   const isInflected = nominativesOf(nameAt(body), lexicon).includes(nameAt(ruled));
+  // "~Advisory Board~ for the Harbour College"
+  const holdsOrganization =
+    organization && ruled.start === body.start && ruled.end < organization.start && organization.start < body.end;
+  if (holdsOrganization && isScanned(layout, body)) return { ...body, ...ruled };
   return isInflected || dividesBetter(ruled, body, organization) ? { ...body, ...ruled } : body;
 }
 

@@ -16,6 +16,8 @@ import { officerIsNamedSo, rowGivesOffice, signatureNamesChair, visitorIsGuest }
 import { absenceIsNoPresence, attendanceOpensMinutes, listHasNoGaps, mentionIsNoAttendance } from './places.ts';
 import { rollHasLastWord, rowSharesStatus } from './roll.ts';
 import { listsHaveRows } from './rows.ts';
+import { labelOutlastsSpecks } from './scanned-labels.ts';
+import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
 
@@ -41,6 +43,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   rollHasLastWord,
   rowSharesStatus,
   absentListRunsOn,
+  labelOutlastsSpecks,
   absenceLabelHolds,
   enclosedAbsenceIsNotOwn,
   sentenceGivesAbsence,
@@ -51,6 +54,8 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   officerIsNamedSo,
   visitorIsGuest,
   signatureNamesChair,
+  misreadOfficerIsListed,
+  pageGoesOnAfterMeeting,
   coupleIsTwoPeople,
   totalEqualsCount,
 };
