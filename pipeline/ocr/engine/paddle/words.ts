@@ -45,10 +45,7 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   }
   const words = groups.map(
     ({ characters: own, start, end }): HocrWord => ({
-      text: own
-        .map(({ text }) => text)
-        .join('')
-        .slice(0, longestWord),
+      text: textOf(own),
       bounds: onPage(inkBounds(ink, start, Math.max(start + 1, end)), region),
       confidence: Math.round(100 * Math.min(...own.map(({ probability }) => probability))) / 100,
     }),
@@ -58,6 +55,12 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   const row = baselineRow(ink);
   const baselineAt = (x: number): number => topOfColumn(region, x - region.left) + row;
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
+}
+
+/** A bullet right after a letter or digit is a heavy full stop. */
+function textOf(characters: readonly ReadCharacter[]): string {
+  const text = characters.map((character) => character.text).join('');
+  return text.replace(/(?<=[\p{L}\p{N})])•/gu, '.').slice(0, longestWord);
 }
 
 /** A row of dashes or dots leads from one word to the next, and counts as a space. */

@@ -59,10 +59,11 @@ describe.each(['dan', 'deu'] as const)('a typescript in %s', (language) => {
     const pool = await openOcrPool({ size: 1, engine: 'paddle' });
     onTestFinished(() => pool.close());
     const typed = worn(await typewritten(text, { heavyStops: true, ticks: [3] }));
-    const page = marked(typed, { grey: 25, rows: [4, 4], columns: [8, text[4].length] });
+    const name = text[4].lastIndexOf(' ') + 1;
+    const page = marked(typed, { grey: 25, rows: [4, 4], columns: [name, text[4].length] });
     const { words, failed } = await pool.recognise({ path: scanOf(page), page: 1, images: 1, languages: [language] });
     expect(failed).toBeNull();
-    expect(words.map((word) => word.text).join(' ')).toBe(text.join(' ').replace(text[4], text[4].slice(0, 7)));
+    expect(words.map((word) => word.text).join(' ')).toBe(text.join(' ').replace(text[4], text[4].slice(0, name - 1)));
   });
 });
 
