@@ -6,10 +6,7 @@
 const misreadLetters = [3, 5, 9];
 
 /** Characters that worn type and OCR turn into each other, in lowercase. A group of two may be capitals, as E and B are. */
-const lookAlikes = [
-  ...['il1tj', 'ceo', 'aeos', 'oq0', 'hbn', 'nu', 'mn', 'ft', 'vy', 'vw', 'gq9', 's59', 'sz2', 'b68'],
-  ...['eb', 'ef', 'cg', 'rb', 'rp', 'fp', 'do', 'wn', 'mh'],
-];
+const lookAlikes = 'il1tj ceo aeos oq0 hbn nu mn ft vy vw gq9 s59 sz2 b68 eb ef cg rb rp fp do wn mh'.split(' ');
 
 /** Two characters that are read for one. Names spell "ø" as "oe" and "å" as "aa", and OCR loses the diacritic. */
 const splitLetters: ReadonlyMap<string, string> = new Map(

@@ -74,7 +74,7 @@ testFacts([
     ],
     [
       'Afbud:\nHans og Vibeke Holm            Bo Ek\nCarla Dam                      Ida Lund',
-      'Bo Ek excused; Carla Dam excused; Hans excused; Ida Lund excused; Vibeke Holm excused',
+      'Bo Ek excused; Carla Dam excused; Hans Holm excused; Ida Lund excused; Vibeke Holm excused',
     ],
     [
       [

@@ -77,17 +77,17 @@ export function levelFollowsNumber(headings: readonly Heading[], outline: Outlin
     const isEnclosed = parent.number
       ? lists.get(listOf(parent))?.at(-1) !== parent
       : restarts && heading.from <= parent.end + maxMarkGap;
-    // "a." below the last item, like the "a." below an earlier one.
+    // "a." below the last item, if that has no text of its own or an earlier one has an "a." too.
     const [mark, above] = [entryOf(heading)?.mark, entryOf(parent)?.mark];
-    const hasPrecedent =
+    const opensLetters =
       rank === 0 &&
       mark?.text === 'a' &&
       above !== undefined &&
       above.numeral !== mark.numeral &&
-      headings.some((each) => levels.get(listOf(each)) === 2 && entryOf(each)?.mark.text === mark.text);
+      (!hasText || headings.some((each) => levels.get(listOf(each)) === 2 && entryOf(each)?.mark.text === mark.text));
     return (
       rank > 0 ||
-      hasPrecedent ||
+      opensLetters ||
       (inner.length > outer.length && inner[0] === outer[0]) ||
       (rank === 0 && inner[0] === 1 && isEnclosed) ||
       2 * own.filter(({ level }) => level > 1).length > own.length
