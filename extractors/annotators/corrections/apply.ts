@@ -23,7 +23,8 @@ export function withCorrections(
   range: MeetingRange | null,
 ): Annotated {
   const inForce = correctionLog(inputs).filter(
-    ({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo' && op !== 'reread' && !isPublicationOp(op)),
+    ({ undone, changes }) =>
+      !undone && changes.some(({ op }) => op !== 'undo' && op !== 'reread' && !isPublicationOp(op)),
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;

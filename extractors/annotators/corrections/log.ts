@@ -31,7 +31,8 @@ export function lineCorrections(inputs: readonly DocumentInput[]): LineCorrectio
   for (const { number, undone, changes } of correctionLog(inputs)) {
     const [change] = changes;
     if (change?.op === 'line' && !undone) inForce.push({ ...change, number });
-    if (change?.op === 'line' || change?.op === 'reread' || (change?.op === 'undo' && numbers.includes(change.number))) numbers.push(number);
+    if (change?.op === 'line' || change?.op === 'reread' || (change?.op === 'undo' && numbers.includes(change.number)))
+      numbers.push(number);
   }
   return { inForce, numbers };
 }
