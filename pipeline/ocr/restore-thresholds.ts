@@ -117,6 +117,8 @@ export const markers = {
   grainShare: 0.25,
   /** Grain harms OCR more than an even grey, so its ground counts as this much darker. */
   grainGround: 0.92,
+  /** An area at the left or right edge that is so many times as high as wide is the edge of the sheet. */
+  edgeStrip: 3,
   /** What shows through a punch hole is no text. */
   punchHole: { side: 0.4, oblong: 1.4 },
   /** A light area that is this large and not oblong may be a letter of a watermark. */

@@ -137,6 +137,16 @@ it('gives facts that lie on their ink, and pays once', async () => {
   expect(await supplyTranscription(store, id, [empty])).toBe(false);
 });
 
+it.each([
+  ['sends a page of non-words', 'The commlttee aqreed thal the bridqe shouid be repalred befare the wlnter', 1],
+  ['does not send a well-read page', 'The committee agreed that the bridge should be repaired before the winter', 0],
+])('%s, whatever the confidence of its OCR', async (_, sentence, requests) => {
+  const opening = 'Minutes of the meeting of the council, which was held in the hall of the school';
+  const { transcribe, received } = await archiveOf({ ocr: readAs(0.84, [opening, sentence]) });
+  await transcribe();
+  expect(received).toHaveLength(requests);
+});
+
 it('reads a page that is upside down', async () => {
   const replies = [completion({ ...answerOf(), rotation: 180 })];
   const { transcribe, record } = await archiveOf({ bytes: withImage(wholePage, turned(image, 180)), replies });

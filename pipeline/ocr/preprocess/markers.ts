@@ -59,8 +59,10 @@ function markerOf(area: ShadedArea, page: GreyImage, overview: Overview): Marker
   const [short, long] = sidesOf(area);
   const isNarrow = area.pixels.length < t.widestStroke * resolution * long;
   const isPunchHole = long < t.punchHole.oblong * short && long < t.punchHole.side * resolution;
-  // The dark edges of a scan form one area around its sheet.
-  const isFrame = short > image.width / 2 && area.pixels.length < t.surroundings * short * long;
+  // The dark edges of a scan form one area around its sheet, or a strip along one side.
+  const isStrip =
+    (area.left === 0 || area.right === image.width) && area.bottom - area.top > t.edgeStrip * (area.right - area.left);
+  const isFrame = isStrip || (short > image.width / 2 && area.pixels.length < t.surroundings * short * long);
   const hasText = grainy
     ? even >= t.evenShare || isNarrow
     : even >= t.evenShare && text >= t.textShare && !isPunchHole && !isFrame;
