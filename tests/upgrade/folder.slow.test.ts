@@ -29,7 +29,8 @@ describe('a folder store written by 0.1.0', () => {
     expect(hashesBelow(cli.store)).toMatchObject(hashesBelow(frozen, (file) => file !== 'catalogue.sqlite'));
     const cached = (store: string) => Object.keys(hashesBelow(path.join(store, 'ocr')));
     const { ocrVersion } = describeBuild(stageLabels, defaultConfiguration);
-    const repeated = cached(frozen).map((file) => file.replace('d389841e', ocrVersion));
+    // The other document with OCR has a text layer, which is read now that OCR is not forced.
+    const repeated = [path.join(ids.scan, `${ocrVersion}-eng`, '1.json.gz')];
     expect(cached(cli.store).sort()).toEqual([...cached(frozen), ...repeated].sort());
     expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['3.json']);
   });
