@@ -15,7 +15,11 @@ export interface LineImage {
 /** The line is made level. */
 export function lineImage(page: GreyImage, line: TextLine): LineImage {
   const left = Math.max(0, Math.round(line.bounds[0] - t.before * line.size));
-  const right = Math.min(page.width - 1, Math.round(line.bounds[2] + t.after * line.size));
+  const right = Math.min(
+    page.width - 1,
+    Math.round((line.nextWord ?? Infinity) - t.clearance),
+    Math.round(line.bounds[2] + t.after * line.size),
+  );
   const [above, below] = extentOf(line);
   const columns = Math.max(0, right - left);
   const [width, height] = [columns + 2 * t.margin, above + below + 2 * t.margin];

@@ -49,7 +49,9 @@ export async function readLines(
     if (!isMostlyOutside(line, wordsNear(line, added)) || !(mayBeMark || mayBeWord(line, page))) continue;
     if (line.letters.length < t.lineLetters) shortOnes -= 1;
     if (shortOnes < 0) break;
-    const words = accepted(await bestReading(task, read), task, mayBeMark, page);
+    // The digits of a short number read better if they are not widened.
+    const plain = mayBeMark && !page.isOnlyReading && task.known.length === 0 ? await read(line, 'plain') : [];
+    const words = isMark(plain) ? plain : accepted(await bestReading(task, read), task, mayBeMark, page);
     if (words.length === 0) continue;
     for (const word of task.known) replaced.add(word);
     added.push({ bounds: line.bounds, baseline: line.baseline, words });
@@ -95,7 +97,10 @@ function tasksOf(line: TextLine, near: readonly HocrWord[], sure: number): Task[
   const others = near.filter((word) => !known.includes(word));
   const isUnsure = line.letters.length >= t.rereadLetters && meanConfidence(known) < sure;
   if (isUnsure && isMostlyOutside(line, others)) return [{ line: withWords(line, known), known }];
-  return textLinesOf(lettersOutside(line, near)).map((part) => ({ line: part, known: [] }));
+  return textLinesOf(lettersOutside(line, near)).map((part) => {
+    const later = known.map(({ bounds }) => bounds[0]).filter((left) => left > part.bounds[2]);
+    return { line: { ...part, nextWord: Math.min(...later) }, known: [] };
+  });
 }
 
 /** A letter that touches a rule or another line is not in the chain, but may be in a word. */

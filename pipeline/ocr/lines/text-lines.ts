@@ -12,6 +12,8 @@ export interface TextLine {
   readonly baseline: readonly [number, number];
   /** The median height of its letters. */
   readonly size: number;
+  /** Where the next word begins, if that has been read already. */
+  readonly nextWord?: number;
 }
 
 interface Chain {

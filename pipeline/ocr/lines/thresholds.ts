@@ -30,6 +30,8 @@ export const cutting = {
   /** Room before the line for a quotation mark, and after it for punctuation. */
   before: 0.6,
   after: 1.5,
+  /** Pixels that are left out before a word that has been read. */
+  clearance: 3,
   /** Pixels of white around the line, without which Tesseract misses its edges. */
   margin: 12,
 } as const;
@@ -134,6 +136,7 @@ export const lineCleaning = {
 export const attempts = {
   first: { aspect: 1.08, stretch: 1.45, gamma: 1.4 },
   second: { aspect: 0.9, stretch: 1.15, gamma: 1 },
+  plain: { aspect: 0, stretch: 1, gamma: 1 },
 } as const;
 
 /** Which lines are read, and which readings count. Lengths are in heights of the letters, and confidences are 0..1. */
