@@ -68,16 +68,16 @@ function draftOf(input: Annotated): Draft {
     },
     segmented,
   );
-  const items = withConsentVotes(
-    withDetails(
-      placed.items,
-      new Map(placed.origins),
-      { ...scope, attendance },
-      barredSpans(regions, 'detail'),
-      notes.details,
-    ),
-    segmented.lexicon,
-  ).map((item, i) => (segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item));
+  const { items: detailed, sums } = withDetails(
+    placed.items,
+    new Map(placed.origins),
+    { ...scope, attendance },
+    barredSpans(regions, 'detail'),
+    notes.details,
+  );
+  const items = withConsentVotes(detailed, segmented.lexicon).map((item, i) =>
+    segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
+  );
   const hasDecisions = items.some(({ decisions }) => decisions.length > 0);
   // Old minutes have no title: they are an entry of a book, say who met and what was decided, or open with "held".
   const isDated = meeting.date !== null;
@@ -126,6 +126,7 @@ function draftOf(input: Annotated): Draft {
     contradictions: contradictionsOf(annotations, origins),
     input,
     origins,
+    sums,
   };
 }
 

@@ -5,6 +5,7 @@ import type { Segmented } from '../outline/model.ts';
 import type { Movement } from '../parse/people/changes.ts';
 import type { Mention } from '../parse/people/mentions.ts';
 import type { Span } from '../text/span.ts';
+import type { Sum } from './details/amounts/states.ts';
 import type { MinutesFacts, SourceNotes } from './facts.ts';
 
 export interface LocatedValue<Value> {
@@ -40,4 +41,6 @@ export interface Draft extends MinutesFacts {
   readonly input: Annotated;
   /** The annotation of each fact, by its id or the name of its meeting field. */
   readonly origins: ReadonlyMap<string, FactAnnotation>;
+  /** The sums of money in and around all decisions, each with its state and the reason for it. */
+  readonly sums: readonly Sum[];
 }

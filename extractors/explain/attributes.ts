@@ -1,5 +1,6 @@
 // Describes the attributes of a candidate, such as `outcome adopted (adopted 0.81, then noted 0.12)`.
 import type { FactAnnotation } from '../annotations/annotation.ts';
+import { recordFields, type Sum } from '../assemble/details/amounts/states.ts';
 import { type Attribute, attributeNames, attributes } from '../tagger/labels.ts';
 import { type Span, sliceOf } from '../text/span.ts';
 import type { Entry } from './entries.ts';
@@ -10,9 +11,10 @@ type Stated = Readonly<Record<string, string | number | null | undefined>>;
 /** Less likely values are not named as the runner-up. */
 const minRunnerUp = 0.005;
 
-export function describeAttributes({ annotation, candidate, constraints }: Entry, text: string): string[] {
+export function describeAttributes({ annotation, sum, candidate, constraints }: Entry, text: string): string[] {
   const described = new Map<string, string>();
-  for (const [name, value] of Object.entries(annotation ? statedBy(annotation, text) : {}))
+  const stated = annotation ? statedBy(annotation, text) : sum ? stateOf(sum, text) : {};
+  for (const [name, value] of Object.entries(stated))
     if (value !== null && value !== undefined) described.set(name, String(value));
   for (const name of attributeNames) {
     const [best, second] = name === 'passage' ? [] : ranked(name, candidate?.values[name]);
@@ -34,6 +36,12 @@ export function describeAttributes({ annotation, candidate, constraints }: Entry
 /** With the values of the corrections that it amends, the latest last. */
 function typedIn({ amends, values = {} }: FactAnnotation): [string, unknown][] {
   return [...(amends ? typedIn(amends) : []), ...Object.entries(values)];
+}
+
+function stateOf(sum: Sum, text: string): Stated {
+  const { state, coveredBy, wording } = sum;
+  const cover = coveredBy && state === 'covered' ? ` by ${quote(sliceOf(text, coveredBy))}` : '';
+  return { state: `${state}${cover}`, kind: recordFields(sum).kind, wording };
 }
 
 function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): Stated {

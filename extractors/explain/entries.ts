@@ -9,10 +9,11 @@ import {
 } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { barredBy } from '../annotations/regions.ts';
-import { overlap, overlapIndex } from '../annotations/spans.ts';
+import { hull, overlap, overlapIndex } from '../annotations/spans.ts';
 import type { Found } from '../annotators/annotators.ts';
 import { assemble } from '../assemble/assemble.ts';
-import type { Annotated } from '../assemble/draft.ts';
+import type { Sum } from '../assemble/details/amounts/states.ts';
+import type { Annotated, Draft } from '../assemble/draft.ts';
 import type { Candidate } from '../tagger/decode/candidates.ts';
 import { isAccepted } from '../tagger/decode/choice.ts';
 import type { Role } from '../tagger/labels.ts';
@@ -28,6 +29,7 @@ export interface Entry extends Span {
   readonly status: Status;
   readonly annotation?: FactAnnotation | ClosedAnnotation | undefined;
   readonly candidate?: Candidate | undefined;
+  readonly sum?: Sum;
   /** Those that decided what became of it. */
   readonly constraints?: readonly string[] | undefined;
 }
@@ -36,9 +38,10 @@ export interface Entry extends Span {
 const partRoles: ReadonlySet<Role> = new Set(['itemNumber', ...voteParts]);
 
 export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: Annotated): Entry[] {
-  const facts = new Set<Annotation>(assemble(annotated).origins.values());
+  const draft = assemble(annotated);
+  const facts = new Set<Annotation>(draft.origins.values());
   const claims = annotated.annotations.filter((each) => each.role !== 'not-fact');
-  const roles = new Set([...claims, ...candidates].map(({ role }) => role));
+  const roles = new Set([...claims, ...candidates].map(({ role }) => role)).add('amount');
   return [...roles].flatMap((role) => {
     const own = claims.filter((each) => each.role === role);
     const ownCandidates = candidates.filter((each) => each.role === role);
@@ -56,6 +59,7 @@ export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: 
       const [candidate] = near.toSorted((a, b) => overlap(b, annotation) - overlap(a, annotation));
       return { role, start, end, source, score, status, annotation, candidate, constraints: annotation.constraints };
     });
+    if (role === 'amount') entries.push(...sumEntries(draft, candidatesAt));
     const droppedAt = overlapIndex(
       annotated.annotations.filter((each) => each.role === 'not-fact' && each.rejects === role && each.constraints),
     );
@@ -63,6 +67,29 @@ export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: 
       barredBy(annotated.notes.regions ?? [], role, span) ? ['regionAdmits'] : droppedAt(span).at(-1)?.constraints;
     const others = withoutAnnotation(ownCandidates, entries);
     return [...entries, ...others.map((each) => ({ ...each, constraints: reasonFor(each) }))];
+  });
+}
+
+function sumEntries({ items, sums }: Draft, candidatesAt: (span: Span) => readonly Candidate[]): Entry[] {
+  const amounts = items.flatMap(({ decisions }) => decisions.flatMap(({ amounts }) => amounts));
+  const amountsAt = overlapIndex(amounts.map(({ evidence = [], confidence }) => ({ ...hull(evidence), confidence })));
+  return sums.map((sum): Entry => {
+    const { start, end, isGiven, tagged, confidence: score, reason } = sum;
+    const [amount] = amountsAt(sum);
+    // Only a person gives a kind the confidence 1.
+    const status = !amount ? 'unused' : amount.confidence === 1 ? 'overruled by correction' : 'stands';
+    const source = isGiven ? 'model' : tagged ? 'tagger' : 'rules';
+    return {
+      role: 'amount',
+      start,
+      end,
+      source,
+      score,
+      status,
+      sum,
+      candidate: candidatesAt(sum)[0],
+      constraints: [reason],
+    };
   });
 }
 

@@ -8,9 +8,10 @@ import { itemWithout } from '../../outline/sections/sections.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { isDecidedWithList } from '../consent.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
-import { amountsOf } from './amounts/amounts.ts';
+import { amountsOf, sumsOf } from './amounts/amounts.ts';
 import type { Reading } from './amounts/owners.ts';
 import { separateTables } from './amounts/separate-tables.ts';
+import type { Sum } from './amounts/states.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
@@ -26,7 +27,7 @@ export function withDetails(
   scope: PartyScope,
   barredText: readonly Span[],
   details: readonly DetailCandidate[] | undefined,
-): Item[] {
+): { items: Item[]; sums: Sum[] } {
   const { segmented } = scope;
   const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
   const all = voted.map((item, i) =>
@@ -51,13 +52,12 @@ export function withDetails(
     }),
   );
   const tables = separateTables(all, details);
-  return voted.map((item, i) => {
-    const readings = all[i] ?? [];
-    const amounts = amountsOf(readings, tables);
-    return readings.length > 0
-      ? { ...item, decisions: readings.map((each, k) => detailed(each, amounts[k] ?? [])) }
-      : item;
+  const sums = all.map((readings) => sumsOf(readings, tables));
+  const complete = voted.map((item, i) => {
+    const decisions = all[i]?.map((each, k) => detailed(each, amountsOf(sums[i]?.[k] ?? [], each))) ?? [];
+    return decisions.length > 0 ? { ...item, decisions } : item;
   });
+  return { items: complete, sums: sums.flat(2) };
 }
 
 /** The latest of each value. Amounts follow a text that was typed after them. */

@@ -7,7 +7,7 @@ import { firstOffset, itemSpan } from '../../annotations/spans.ts';
 import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { undecided } from './amounts/weights.ts';
+import { undecided } from './amounts/states.ts';
 import { localCurrency } from './currency.ts';
 import { cite, type Place, personIdOf } from './place.ts';
 

@@ -7,24 +7,18 @@ import { sliceOf } from '../../../text/span.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
 import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
-import { changeReplacesContract, coverYieldsToContract } from './contracts.ts';
-import { countedOnce } from './counted-once.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading } from './owners.ts';
-import { alignRows } from './payment-tables.ts';
-import { admitReportedPrices } from './reported-prices.ts';
+import { recordFields, type Sum, undecided } from './states.ts';
+import { afterSteps } from './steps.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
 import { grandTotals } from './totals.ts';
-import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
 
-/** Confidence 1 is kept for a kind that a person has given. */
-const maxConfidence = 0.99;
-
-/** Given the decisions of an item in printed order, returns the amounts of each. `tables` has their rows from outside the item. */
-export function amountsOf(
+/** Given the decisions of an item in printed order, returns the sums of each. `tables` has their rows from outside the item. */
+export function sumsOf(
   decisions: readonly Reading[],
   tables: ReadonlyMap<Reading, readonly PrintedSum[]>,
-): Amount[][] {
+): (readonly Sum[])[] {
   const found = new Map(decisions.map((reading): [Reading, Sum[]] => [reading, []]));
   const taken = new Set(tables.values().flatMap((rows) => rows.map(({ start }) => start)));
   for (const neighbours of Map.groupBy(decisions, ({ place }) => place.segment.id).values()) {
@@ -56,42 +50,24 @@ export function amountsOf(
   }
   return Array.from(found, ([reading, sums]) => {
     const rows = tables.get(reading)?.map((row) => withKind(row, false, reading)) ?? [];
-    return withTypedText(amountsAmong([...sums, ...rows].sort(byStart), reading), reading);
+    return afterSteps([...sums, ...rows].sort(byStart), reading);
   });
 }
 
-function amountsAmong(sums: readonly Sum[], reading: Reading): Amount[] {
-  const { place } = reading;
-  alignRows(sums, reading);
-  if (!reading.marked) {
-    admitReportedPrices(sums, reading);
-    changeReplacesContract(sums, reading);
-    coverYieldsToContract(sums, reading);
-  }
-  const shown = new Set(sums.filter((sum) => sum.isOwn || isPossible(sum)));
-  const kept = countedOnce(sums, place.segmented).filter((sum) => shown.has(sum) || isPossible(sum));
-  statedSumPrevails(kept, place);
-  return kept.map((sum) => amountOf(sum, place));
-}
-
-/** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
-function statedSumPrevails(sums: readonly Sum[], { decision, passages }: Place): void {
-  const isStated = (sum: Sum): boolean =>
-    decision.outcome === 'adopted-amended' ? sharedLength([sum], passages) > 0 : sum.isOwn;
-  if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isSure(sum))) return;
-  for (const sum of sums) if (!isStated(sum) && !isListed(sum)) sum.spent = Math.min(sum.spent, undecided);
+/** A record leaves out repeated mentions, and those sums around a decision that it does not spend. */
+export function amountsOf(sums: readonly Sum[], reading: Reading): Amount[] {
+  const listed = sums.filter(({ isRepeat, isOwn, state }) => !isRepeat && (isOwn || state !== 'not spent'));
+  const amounts = listed.map((sum) => amountOf(sum, reading.place));
+  return withTypedText(amounts, reading);
 }
 
 function amountOf(sum: Sum, place: Place): Amount {
-  const { value, verbatim, spent, hasSign } = sum;
-  const kind = isSure(sum) ? 'expenditure' : sum.kind === 'income' || sum.kind === 'fee' ? sum.kind : 'other';
-  const confidence = isSure(sum) ? spent : 1 - spent;
+  const { value, verbatim, hasSign } = sum;
   return {
     value,
     currency: sum.currency ?? (hasSign ? localCurrency(place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
-    kind,
-    confidence: Math.min(maxConfidence, Math.round(confidence * 100) / 100),
+    ...recordFields(sum),
     evidence: cite(place, sum, 'amount'),
   };
 }

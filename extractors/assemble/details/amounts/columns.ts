@@ -1,6 +1,9 @@
 import type { Segmented } from '../../../outline/model.ts';
 import { detailWords, hasCue } from '../words.ts';
-import { isListed, isSure, maxTax, minTotalShare, type Sum, tolerance, totalOf, undecided } from './weights.ts';
+import { maxTax, minTotalShare, tolerance, totalOf } from './arithmetic.ts';
+import { isListed } from './lists.ts';
+import type { Reading } from './owners.ts';
+import { covered, isCounted, isPossible, perhapsCovered, type Sum, standingFor } from './states.ts';
 
 /** Characters between a price and its tax. */
 const maxTaxLabel = 16;
@@ -11,7 +14,7 @@ const maxTaxLabel = 16;
  *     Mowing    450.00   90.00   540.00          Mowing    £40.00
  *                                ^^^^^^          Printing   £9.50   £49.50
  */
-export function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[] {
+export function oneColumnCounts(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   const rows: Sum[][] = [];
   for (const sum of sums) {
     const row = rows.at(-1);
@@ -20,7 +23,7 @@ export function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[
   }
   return rows.flatMap((row, i) => {
     const last = row.at(-1);
-    if (!last || row.length === 1) return row;
+    if (!last || row.length === 1) return [];
     const above = rows.slice(0, i).filter(([first]) => isListed(last) && first?.list === last.list);
     const endsList =
       rows[i + 1]?.[0]?.list !== last.list && 2 * above.filter(({ length }) => length > 1).length < above.length;
@@ -31,12 +34,13 @@ export function withoutColumns(sums: readonly Sum[], segmented: Segmented): Sum[
     const gross = row.find(({ value }) => row.length > 2 && Math.abs(2 * value - totalOf(row)) < tolerance);
     // Beside a payment stands its tax, and beside a grant what was asked for.
     const largest = last.head === 'payments' ? row.reduce((a, b) => (b.value >= a.value ? b : a)) : undefined;
-    const paid = (isTotal ? row.at(-2) : (gross ?? largest ?? row.findLast(isSure))) ?? last;
-    paid.spent = Math.max(...row.map(({ spent }) => spent));
-    for (const sum of row) if (sum !== paid) sum.spent = 0;
+    const paid = (isTotal ? row.at(-2) : (gross ?? largest ?? row.findLast(isCounted))) ?? last;
     // A row may have been missed.
-    if (isTotal && last.value > listed + tolerance) last.spent = Math.min(paid.spent, undecided);
-    return paid;
+    const exceedsRows = isTotal && last.value > listed + tolerance && row.some(isPossible);
+    return row.map((sum) => {
+      if (sum === paid) return standingFor(sum, row);
+      return sum === last && exceedsRows ? perhapsCovered(sum, paid) : covered(sum, paid);
+    });
   });
 }
 

@@ -5,29 +5,30 @@
 
 import { detailWords, hasCue } from '../words.ts';
 import { ownSpans, type Reading } from './owners.ts';
-import { isPossible, isSure, type Sum, undecided } from './weights.ts';
+import { covered, doubted, isCounted, isPossible, type Sum } from './states.ts';
 
-/** Given a decision's sums, lowers `spent` for the contract before and after the change. */
-export function changeReplacesContract(sums: readonly Sum[], reading: Reading): void {
+export function changeCoversContract(sums: readonly Sum[], reading: Reading): Sum[] {
   const { segment, segmented } = reading.place;
   const { folded, lexicon } = segmented;
   const words = detailWords(lexicon);
-  if (!sums.some(isPossible)) return;
-  if (![segment.title, ...ownSpans(reading)].some((span) => hasCue(words.changes, folded, span))) return;
+  if (reading.marked || !sums.some(isPossible)) return [];
+  if (![segment.title, ...ownSpans(reading)].some((span) => hasCue(words.changes, folded, span))) return [];
   const labelled = sums.filter(({ clause, start }) =>
     hasCue(words.wholes, folded, { start: clause.start, end: start }),
   );
   const wholes = new Set([...labelled, ...formerAndNew(sums, reading)].map(({ value }) => value));
   const changes = sums.filter((sum) => !wholes.has(sum.value) && isPossible(sum));
-  // If no change is printed, the sum stays in view as unknown.
-  for (const sum of sums)
-    if (wholes.has(sum.value)) sum.spent = Math.min(sum.spent, changes.length > 0 ? 0 : undecided);
-  // Of sums that nothing labels, the larger ones may be the contract.
+  const [change] = changes;
   const own = changes.filter(({ isOwn }) => isOwn);
-  if (own.length > Math.max(1, wholes.size))
-    for (const sum of own) if (own.some(({ value }) => value < sum.value)) sum.spent = undecided;
-  if (ownSpans(reading).some((span) => hasCue(words.decreases, folded, span)))
-    for (const sum of changes) sum.spent = undecided;
+  // Of sums that nothing labels, the larger ones may be the contract.
+  const mayBeWhole = (sum: Sum): boolean =>
+    sum.isOwn && own.length > Math.max(1, wholes.size) && own.some(({ value }) => value < sum.value);
+  const isDecrease = ownSpans(reading).some((span) => hasCue(words.decreases, folded, span));
+  return sums.map((sum) => {
+    // If no change is printed, the contract stays in view as unknown.
+    if (wholes.has(sum.value)) return change ? covered(sum, change) : doubted(sum);
+    return isDecrease || mayBeWhole(sum) ? doubted(sum) : sum;
+  });
 }
 
 /** "from $90,000 to $96,000" */
@@ -44,11 +45,11 @@ function formerAndNew(sums: readonly Sum[], { place: { segmented } }: Reading): 
 }
 
 /** "to award the contract for $80,000 and to appropriate $85,000" */
-export function coverYieldsToContract(sums: readonly Sum[], { place: { segmented } }: Reading): void {
+export function contractOutranksBudget(sums: readonly Sum[], { marked, place: { segmented } }: Reading): Sum[] {
   const { contracts, cover } = detailWords(segmented.lexicon);
-  const sure = sums.filter((sum) => sum.isOwn && isSure(sum));
-  if (sure.length < 2) return;
-  const covering = sure.filter(({ clause, start }) => hasCue(cover, segmented.folded, { ...clause, end: start }));
-  if (sure.some((sum) => !covering.includes(sum) && hasCue(contracts, segmented.folded, sum.clause)))
-    for (const sum of covering) sum.spent = undecided;
+  const sure = sums.filter((sum) => sum.isOwn && isCounted(sum));
+  if (marked || sure.length < 2) return [];
+  const budgets = sure.filter(({ clause, start }) => hasCue(cover, segmented.folded, { ...clause, end: start }));
+  const hasContract = sure.some((sum) => !budgets.includes(sum) && hasCue(contracts, segmented.folded, sum.clause));
+  return hasContract ? budgets.map(doubted) : [];
 }

@@ -17,6 +17,12 @@ export interface Listed {
   readonly head: 'payments' | 'receipts' | 'offers' | 'both' | undefined;
 }
 
+export const isListed = ({ list }: Listed): boolean => list !== undefined;
+
+export function tablesAmong<Row extends Listed>(sums: readonly Row[]): Row[][] {
+  return [...Map.groupBy(sums.filter(isListed), ({ list }) => list).values()];
+}
+
 interface Line {
   readonly line: Span;
   /** Its sums. */

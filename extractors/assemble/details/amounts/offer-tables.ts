@@ -4,16 +4,26 @@
 //   Ek Play        £18,640      counts
 //   Lund Leisure   £21,115
 //   Resolved to accept the tender of Ek Play.
-import { sureKind } from '../../../../schemas/decision.ts';
 import { sliceOf } from '../../../text/span.ts';
-import { mayCount } from './kinds.ts';
+import { isListed, tablesAmong } from './lists.ts';
 import { namesPayments, ownSpans, type Reading, statesOtherSum } from './owners.ts';
-import { isPossible, type Sum, undecided } from './weights.ts';
+import { counted, isPossible, notSpent, type Sum, unknown } from './states.ts';
 import { wordingIn } from './wording.ts';
 
-/** Its head says so, or the decision states the sum of a row that is not the total. `stated` are the decision's own sums. */
+export function oneOfferCounts(sums: readonly Sum[], reading: Reading): Sum[] {
+  const stated = statedAmong(sums);
+  return tablesAmong(sums).flatMap((table) =>
+    listsOffers(table, stated, reading) ? withChosenOffer(table, stated, reading) : [],
+  );
+}
+
+/** The decision's own sums, apart from the rows of lists. */
+export const statedAmong = (sums: readonly Sum[]): Sum[] => sums.filter((sum) => sum.isOwn && !isListed(sum));
+
+/** Its head says so, or the decision states the sum of a row that is not the total. */
 export function listsOffers(table: readonly Sum[], stated: readonly Sum[], reading: Reading): boolean {
-  if (table.some(({ isOwn, head }) => isOwn || head === 'payments') || namesPayments(reading)) return false;
+  if (reading.marked || table.some(({ isOwn, head }) => isOwn || head === 'payments') || namesPayments(reading))
+    return false;
   return table[0]?.head === 'offers' || (statesOtherSum(stated, table) && repeatsRow(stated, table));
 }
 
@@ -21,8 +31,9 @@ function repeatsRow(stated: readonly Sum[], table: readonly Sum[]): boolean {
   return stated.some((sum) => table.some(({ value }) => value === sum.value));
 }
 
-/** Sets `spent` for the rows. If the decision names neither a sum nor one bidder, they are unknown. */
-export function chooseOffer(table: readonly Sum[], stated: readonly Sum[], reading: Reading): void {
+/** If the decision names neither a sum nor one bidder, the rows are unknown. */
+function withChosenOffer(table: readonly Sum[], stated: readonly Sum[], reading: Reading): Sum[] {
+  if (repeatsRow(stated, table)) return table.map(notSpent);
   const { segmented } = reading.place;
   const text = ownSpans(reading)
     .map((span) => sliceOf(segmented.folded, span))
@@ -31,10 +42,9 @@ export function chooseOffer(table: readonly Sum[], stated: readonly Sum[], readi
     const [bidder] = /\p{L}[\p{L}&' -]{3,60}\p{L}/u.exec(sliceOf(segmented.folded, line)) ?? [];
     return bidder !== undefined && text.includes(bidder);
   });
-  const isChosen = named.length === 1 && stated.length === 0;
+  if (named.length !== 1 || stated.length > 0) return table.map(unknown);
   const spends = wordingIn(ownSpans(reading), segmented) === 'spending';
-  for (const row of table) {
-    if (repeatsRow(stated, table) || (isChosen && !named.includes(row))) row.spent = 0;
-    else row.spent = isChosen && spends && isPossible(row) && mayCount(row, reading) ? sureKind : undecided;
-  }
+  return table.map((row) =>
+    !named.includes(row) ? notSpent(row) : spends && isPossible(row) ? counted(row) : unknown(row),
+  );
 }

@@ -23,6 +23,10 @@ export const ownSpans = memoised(({ place, operative }: Reading): Span[] => {
   return [...place.passages, ...operative.flatMap(({ evidence }) => passagesOf(place.segmented.layout, evidence))];
 });
 
+export function ownTextUpTo(offset: number, reading: Reading): Span[] {
+  return ownSpans(reading).flatMap(({ start, end }) => (start < offset ? { start, end: Math.min(end, offset) } : []));
+}
+
 /** It speaks of "the payments" or "the bills", and not just of paying something. */
 export const namesPayments = memoised((reading: Reading): boolean => {
   const { folded, lexicon } = reading.place.segmented;

@@ -4,15 +4,15 @@
 //   Mowing                 £40.00   counts     Allotments   £60.00   does not
 //   Transfer to reserves  £500.00   does not
 //   Resolved to make the payments.
-import { sureKind } from '../../../../schemas/decision.ts';
 import { hull } from '../../../annotations/spans.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
-import { mayCount } from './kinds.ts';
-import { chooseOffer, listsOffers } from './offer-tables.ts';
+import { doubting } from './doubts.ts';
+import { tablesAmong } from './lists.ts';
+import { listsOffers, statedAmong } from './offer-tables.ts';
 import { isBareTable, namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
-import { isListed, isPossible, isSure, type Sum, undecided } from './weights.ts';
+import { counted, doubted, isCounted, isPossible, notSpent, type Sum, unknown } from './states.ts';
 import { wordingIn } from './wording.ts';
 
 /** Words of a decision that only approves, such as "Proposed by Ek, seconded by Lund, and all approved". */
@@ -20,35 +20,32 @@ const maxBareWords = 20;
 /** Characters of a remark in brackets. */
 const maxRemarkLength = 80;
 
-/** Given a decision's sums, sets `spent` for the rows of its tables. */
-export function alignRows(sums: readonly Sum[], reading: Reading): void {
-  if (reading.marked && sums.some(isPossible)) return;
-  const tables = [...Map.groupBy(sums.filter(isListed), ({ list }) => list).values()];
-  const stated = sums.filter((sum) => sum.isOwn && !isListed(sum));
-  for (const table of tables) {
-    if (!reading.marked && listsOffers(table, stated, reading)) {
-      chooseOffer(table, stated, reading);
-      continue;
-    }
+function paymentTables(sums: readonly Sum[], reading: Reading): Sum[][] {
+  return tablesAmong(sums).filter((table) => !listsOffers(table, statedAmong(sums), reading));
+}
+
+export function rowsAreAlike(sums: readonly Sum[], reading: Reading): Sum[] {
+  if (reading.marked && sums.some(isPossible)) return [];
+  // Without the tagger, and against a model, nothing counts.
+  const mayCount = !reading.marked && reading.place.candidates !== undefined;
+  return paymentTables(sums, reading).flatMap((table) => {
     const rows = table.filter((row) => !isNoPayment(row, reading));
-    const level = levelOf(rows, reading);
-    const isOnOtherMatter = !isAbout(table, stated, reading);
-    // Without the tagger, and against a model, nothing counts.
-    const isUnsure =
-      reading.marked ||
-      !reading.place.candidates ||
-      isOnOtherMatter ||
-      table[0]?.head === 'both' ||
-      hasException(reading);
-    for (const row of table) {
-      const spent = Math.max(
-        row.spent,
-        mayBeOther(row) || !mayCount(row, reading) ? Math.min(level, undecided) : level,
-      );
-      const isExcluded = row.head === 'receipts' || (level > 0 && !rows.includes(row));
-      row.spent = isExcluded ? 0 : isUnsure || isInRemark(row, reading) ? Math.min(spent, undecided) : spent;
-    }
-  }
+    const state = commonState(rows, reading);
+    return table.map((row) => {
+      if (row.head === 'receipts' || (state && !rows.includes(row))) return notSpent(row);
+      if (!state || isCounted(row)) return row;
+      return state === 'counted' && mayCount && !mayBeOther(row) ? counted(row) : unknown(row);
+    });
+  });
+}
+
+export function tableNeedsApproval(sums: readonly Sum[], reading: Reading): Sum[] {
+  if (reading.marked) return [];
+  return paymentTables(sums, reading)
+    .filter(
+      (table) => table[0]?.head === 'both' || hasException(reading) || !isAbout(table, statedAmong(sums), reading),
+    )
+    .flatMap((table) => table.map(doubted));
 }
 
 /** Otherwise the decision only stands near the table, as one on a £50 voucher may. `stated` are its own sums. */
@@ -73,12 +70,12 @@ function hasException({ place: { passages, segmented } }: Reading): boolean {
   return passages.some((span) => hasCue(resultMatchers(segmented.lexicon).except, segmented.folded, span));
 }
 
-/** The lowest `spent` of a table's payments. */
-function levelOf(rows: readonly Sum[], reading: Reading): number {
+/** The state that all payments of a table have at least, if any. */
+function commonState(rows: readonly Sum[], reading: Reading): 'counted' | 'unknown' | undefined {
   const isMostly = (test: (row: Sum) => boolean): boolean => 2 * rows.filter(test).length > rows.length;
-  if (isMostly(isSure) || rows[0]?.head === 'payments') return sureKind;
-  if (isMostly(isPossible)) return namesPayments(reading) ? sureKind : undecided;
-  return rows.some(isSure) || speaksOfPaying(reading) ? undecided : 0;
+  if (isMostly((row) => isCounted(row) && row.wording !== 'doubtful') || rows[0]?.head === 'payments') return 'counted';
+  if (isMostly(isPossible)) return namesPayments(reading) ? 'counted' : 'unknown';
+  return rows.some(isCounted) || speaksOfPaying(reading) ? 'unknown' : undefined;
 }
 
 /** A short decision directly above or below the table, which names no other matter. */
@@ -107,8 +104,8 @@ function mayBeOther({ wording, value }: Sum): boolean {
 }
 
 /** "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)" */
-function isInRemark({ start, end, head }: Sum, { place: { segmented } }: Reading): boolean {
+export const remarkIsNoPayment = doubting(({ start, end, head }, { place: { segmented } }) => {
   const before = segmented.folded.slice(Math.max(0, start - maxRemarkLength), start);
   const after = segmented.folded.slice(end, end + maxRemarkLength);
   return head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(before) && /^[^(]{0,80}\)/u.test(after);
-}
+});

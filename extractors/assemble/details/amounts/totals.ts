@@ -1,41 +1,37 @@
-import { sharedLength } from '../../../annotations/spans.ts';
+// Steps that count either a total or its parts.
+import { hull, sharedLength } from '../../../annotations/spans.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { detailWords, hasCue } from '../words.ts';
+import { labelReach, minTotalShare, partsOf, tolerance, totalOf } from './arithmetic.ts';
+import { isListed, tablesAmong } from './lists.ts';
+import type { Reading } from './owners.ts';
+import { covered, doubted, isCounted, isPossible, isUncovered, perhapsCovered, type Sum } from './states.ts';
 import type { PrintedSum } from './sums.ts';
-import {
-  isListed,
-  isPossible,
-  isSure,
-  labelReach,
-  minTotalShare,
-  type Sum,
-  tolerance,
-  totalOf,
-  undecided,
-} from './weights.ts';
 import { isAgainst } from './wording.ts';
 
 /** Rows of a list that one more row does not equal by chance. */
 const minOtherRows = 3;
 
-/** Given a decision's sums in printed order, with one for each row. */
-export function settleTotals(sums: readonly Sum[], segmented: Segmented): void {
-  // A total usually follows its parts, but may also precede them.
-  const rest = withoutCovered(sums, 'above', segmented);
-  const uncovered = withoutCovered(rest.toReversed(), 'below', segmented);
-  for (const rows of Map.groupBy(uncovered.filter(isListed), ({ list }) => list).values()) {
-    // The layout may have moved the total in among its rows.
+/** The sums that may be totals or parts, with one for each row. */
+const entriesOf = (sums: readonly Sum[]): Sum[] =>
+  sums.filter((sum) => isUncovered(sum) && (isListed(sum) || isPossible(sum)));
+
+export function totalFollowsParts(sums: readonly Sum[], { place }: Reading): Sum[] {
+  return withTotals(entriesOf(sums), 'above', place.segmented);
+}
+
+export function totalPrecedesParts(sums: readonly Sum[], { place }: Reading): Sum[] {
+  return withTotals(entriesOf(sums).toReversed(), 'below', place.segmented);
+}
+
+/** The layout may have moved the total in among its rows. */
+export function totalAmongRows(sums: readonly Sum[]): Sum[] {
+  return tablesAmong(entriesOf(sums)).flatMap((rows) => {
     const half = totalOf(rows) / 2;
-    for (const row of rows)
-      if (rows.length > minOtherRows && Math.abs(row.value - half) < tolerance && !Number.isInteger(half))
-        row.spent = 0;
-  }
-  rowsYieldToStatedSum(uncovered, segmented);
-  partsYieldToTotal(
-    uncovered.filter((sum) => !isListed(sum) && isSure(sum) && !sum.isGiven),
-    segmented,
-  );
+    if (rows.length <= minOtherRows || Number.isInteger(half)) return [];
+    return rows.filter(({ value }) => Math.abs(value - half) < tolerance).map((row) => covered(row, hull(rows)));
+  });
 }
 
 /** A sum, or a total with the sums that count for it. */
@@ -45,9 +41,10 @@ interface Group {
   readonly members: readonly Sum[];
 }
 
-/** Settles each total with the sums that precede it in the given order. Returns those that no other covers. */
-function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented: Segmented): Sum[] {
+/** Settles each total with the sums that precede it in the given order. */
+function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Segmented): Sum[] {
   const groups: Group[] = [];
+  const judged: Sum[] = [];
   for (const sum of sums) {
     const label = labelOf(sum, segmented);
     const rows = groups.filter(({ list }) => isListed(sum) && list === sum.list).length;
@@ -67,19 +64,13 @@ function withoutCovered(sums: readonly Sum[], side: 'above' | 'below', segmented
     const parts = count > 0 ? groups.splice(-count) : [];
     const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
     // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.
-    if (count > 0 && !isExact && (label !== 'total' || minTotalShare * sum.value > totalOf(parts)))
-      sum.spent = Math.min(sum.spent, undecided);
-    const members =
-      count > 0
-        ? settled(
-            sum,
-            parts.flatMap((part) => part.members),
-            isExact,
-          )
-        : [sum];
-    groups.push({ value: sum.value, list: sum.list, members });
+    const mayBeOther = !isExact && (label !== 'total' || minTotalShare * sum.value > totalOf(parts));
+    const members = parts.flatMap((part) => part.members);
+    const both = count > 0 ? settled(mayBeOther ? doubted(sum) : sum, members, isExact) : [sum];
+    judged.push(...both);
+    groups.push({ value: sum.value, list: sum.list, members: both.filter(isUncovered) });
   }
-  return groups.flatMap(({ members }) => members);
+  return judged;
 }
 
 /** A page break may have divided the table, so a total closes all rows above it if they come closer to it than its own. */
@@ -116,46 +107,34 @@ export function grandTotals(
   return new Set(totals.filter((total) => addsLists(total, sums) || addsLists(total, totals) || isDivided(total)));
 }
 
-/** How many of the last groups add up to the total; 0 unless two or more do. */
-export function partsOf(total: number, groups: readonly { readonly value: number }[]): number {
-  let sum = 0;
-  const index = groups.findLastIndex(({ value }, i) => {
-    sum += value;
-    return i < groups.length - 1 && Math.abs(sum - total) < tolerance;
-  });
-  return index < 0 ? 0 : groups.length - index;
-}
-
 /** The rows count if they add up and the kind of each is known, as they name the payees. Otherwise the total does. */
 function settled(total: Sum, parts: readonly Sum[], isExact: boolean): readonly Sum[] {
   const areKnown =
-    isExact && parts.every((part) => isListed(part) && (isSure(part) || (part.kind !== null && !isPossible(part))));
+    isExact && parts.every((part) => isListed(part) && (isCounted(part) || (part.kind !== null && !isPossible(part))));
   // A total that includes a transfer or a receipt is more than what was spent.
-  const isMixed = parts.some((part) => isListed(part) && !isSure(part) && isAgainst(part.wording));
-  const areAllUnknown = isExact && !isSure(total) && parts.every((part) => isListed(part) && isPossible(part));
+  const isMixed = parts.some((part) => isListed(part) && !isCounted(part) && isAgainst(part.wording));
+  const areAllUnknown = isExact && !isCounted(total) && parts.every((part) => isListed(part) && isPossible(part));
   const byParts =
-    !isPossible(total) || areAllUnknown || (parts.some(isSure) && (areKnown || isMixed || !isSure(total)));
-  if (byParts && !isExact && isPossible(total)) {
-    total.spent = undecided;
-    return parts;
-  }
-  for (const sum of byParts ? [total] : parts) sum.spent = 0;
-  return byParts ? parts : [total];
+    !isPossible(total) || areAllUnknown || (parts.some(isCounted) && (areKnown || isMixed || !isCounted(total)));
+  if (!byParts) return [...parts.map((part) => covered(part, total)), total];
+  return [...parts, (!isExact && isPossible(total) ? perhapsCovered : covered)(total, hull(parts))];
 }
 
 /** "Resolved to pay the bills of £900" beside rows that add up to something else. The sum may be their total. */
-function rowsYieldToStatedSum(sums: readonly Sum[], segmented: Segmented): void {
+export function statedSumCoversRows(all: readonly Sum[], { place }: Reading): Sum[] {
+  const sums = entriesOf(all);
   const rows = sums.filter((sum) => isListed(sum) && isPossible(sum));
-  const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isSure(sum));
-  if (stated.length === 0 || totalOf(stated) < minTotalShare * totalOf(rows)) return;
-  const isTotal = stated.some((sum) => labelOf(sum, segmented) === 'total');
-  for (const row of rows) row.spent = isTotal ? 0 : undecided;
+  const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isCounted(sum));
+  if (stated.length === 0 || totalOf(stated) < minTotalShare * totalOf(rows)) return [];
+  const total = stated.find((sum) => labelOf(sum, place.segmented) === 'total');
+  return rows.map((row) => (total ? covered(row, total) : doubted(row)));
 }
 
 /** The sums before a larger total may be parts of it, even if they do not add up. */
-function partsYieldToTotal(sums: readonly Sum[], segmented: Segmented): void {
-  const [total, other] = sums.filter((sum) => labelOf(sum, segmented) === 'total');
-  if (!total || other) return;
+export function totalMayCoverParts(all: readonly Sum[], { place }: Reading): Sum[] {
+  const sums = all.filter((sum) => !isListed(sum) && isCounted(sum) && !sum.isGiven);
+  const [total, other] = sums.filter((sum) => labelOf(sum, place.segmented) === 'total');
+  if (!total || other) return [];
   const parts = sums.filter(({ start }) => start < total.start);
-  if (totalOf(parts) < total.value) for (const part of parts) part.spent = undecided;
+  return totalOf(parts) < total.value ? parts.map(doubted) : [];
 }

@@ -1,0 +1,64 @@
+// Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
+import { sharedLength } from '../../../annotations/spans.ts';
+import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
+import { fold } from '../../../text/folding.ts';
+import { hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
+import { sliceOf } from '../../../text/span.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
+import { isListed } from './lists.ts';
+import { ownTextUpTo, type Reading } from './owners.ts';
+import { doubted, isCounted, type Sum } from './states.ts';
+
+/** Characters above a bid in which the sale is described. */
+const saleReach = 1500;
+/** Letters by which a body's name is inflected: "Byråd", "Byrådet". */
+const maxEnding = 2;
+
+/** A model's kind stands. */
+export function doubting(
+  test: (sum: Sum, reading: Reading) => boolean,
+): (sums: readonly Sum[], reading: Reading) => Sum[] {
+  return (sums, reading) => sums.filter((sum) => isCounted(sum) && !sum.isGiven && test(sum, reading)).map(doubted);
+}
+
+/** "£12 per hour", "to discontinue the grant of £600", "to transfer £900" */
+export const wordsRuleOut = doubting(({ wording }) => wording === 'doubtful' || wording === 'transfer');
+
+/** Accepting a bid brings money in if the item is about a sale. */
+export const bidInSaleIsIncome = doubting(({ clause, line, head }, { place: { segment, segmented } }) => {
+  const { bids, sales } = detailWords(segmented.lexicon);
+  const above = { start: Math.max(segment.heading.start, line.start - saleReach), end: clause.end };
+  return (
+    (head === 'offers' || hasCue(bids, segmented.folded, clause)) &&
+    [segment.title, above].some((span) => hasCue(sales, segmented.folded, span))
+  );
+});
+
+/** A committee that agrees "that the council grant £900" spends nothing yet, and nor does a board that proposes it. */
+export const superiorDecides = doubting(({ sentence, end }, reading) => {
+  const { segmented, context } = reading.place;
+  const { committees, superiors } = detailWords(segmented.lexicon);
+  const body = fold(context.bodies.join(', '));
+  const isAdvice = body !== '' && hasCue(decisionMatchers(segmented.lexicon).recommending, segmented.folded, sentence);
+  if (!isAdvice && !hasPhrase(committees, body)) return false;
+  // A later clause may only say where the money comes from.
+  const [rest = ''] = segmented.folded.slice(end, sentence.end).split(', ', 1);
+  return ownTextUpTo(end + rest.length, reading)
+    .flatMap((span) => cuesIn(superiors, segmented.folded, span))
+    .some((cue) => !body.includes(sliceOf(segmented.folded, cue).slice(0, -maxEnding)));
+});
+
+/** "Ek moved an amendment to raise it to £900.": the amendment may have been lost. */
+export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, segmented } }) => {
+  const { amendments, budgets, changes } = detailWords(segmented.lexicon);
+  const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
+  return decision.outcome !== 'adopted-amended' && has(amendments) && !has(changes) && !has(budgets);
+});
+
+/** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
+export function statedSumPrevails(sums: readonly Sum[], { place: { decision, passages } }: Reading): Sum[] {
+  const isStated = (sum: Sum): boolean =>
+    decision.outcome === 'adopted-amended' ? sharedLength([sum], passages) > 0 : sum.isOwn;
+  if (!sums.some((sum) => (isStated(sum) || sum.head === 'payments') && isCounted(sum))) return [];
+  return sums.filter((sum) => !isStated(sum) && !isListed(sum)).map(doubted);
+}

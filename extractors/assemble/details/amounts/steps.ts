@@ -1,0 +1,61 @@
+// The steps that settle the state of a decision's sums, after the readers have given each a first one in `kinds.ts`.
+import { oneColumnCounts } from './columns.ts';
+import { changeCoversContract, contractOutranksBudget } from './contracts.ts';
+import { grossCoversNet, mentionCountsOnce, wholeCoversBreakdown, wholeCoversShare } from './counted-once.ts';
+import { amendmentMayBeLost, bidInSaleIsIncome, statedSumPrevails, superiorDecides, wordsRuleOut } from './doubts.ts';
+import { oneOfferCounts } from './offer-tables.ts';
+import type { Reading } from './owners.ts';
+import { remarkIsNoPayment, rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
+import { reportGivesPrice } from './reported-prices.ts';
+import type { Sum } from './states.ts';
+import {
+  statedSumCoversRows,
+  totalAmongRows,
+  totalFollowsParts,
+  totalMayCoverParts,
+  totalPrecedesParts,
+} from './totals.ts';
+
+/** Given a decision's sums in printed order, returns those that it has judged, in their new state. */
+type Step = (sums: readonly Sum[], reading: Reading) => readonly Sum[];
+
+/** In the order in which they are applied. `--explain` shows the name of the last one that changed a sum. */
+export const sumSteps: Readonly<Record<string, Step>> = {
+  // Which sums does the decision approve?
+  oneOfferCounts,
+  rowsAreAlike,
+  reportGivesPrice,
+  // Which of them may not be spent?
+  tableNeedsApproval,
+  remarkIsNoPayment,
+  wordsRuleOut,
+  bidInSaleIsIncome,
+  superiorDecides,
+  amendmentMayBeLost,
+  // Which of them are the same money?
+  changeCoversContract,
+  contractOutranksBudget,
+  wholeCoversBreakdown,
+  mentionCountsOnce,
+  wholeCoversShare,
+  oneColumnCounts,
+  grossCoversNet,
+  totalFollowsParts,
+  totalPrecedesParts,
+  totalAmongRows,
+  statedSumCoversRows,
+  totalMayCoverParts,
+  statedSumPrevails,
+};
+
+export function afterSteps(first: readonly Sum[], reading: Reading): readonly Sum[] {
+  if (first.length === 0) return first;
+  return Object.entries(sumSteps).reduce((sums, [reason, step]) => {
+    const shown = sums.filter(({ isRepeat }) => !isRepeat);
+    const judged = new Map(step(shown, reading).map((sum) => [sum.start, sum]));
+    return sums.map((sum) => {
+      const next = judged.get(sum.start) ?? sum;
+      return next === sum ? sum : { ...next, reason };
+    });
+  }, first);
+}
