@@ -4,6 +4,7 @@ import { pooled } from '../../evaluation/tally.ts';
 import { annotateFound, type Found } from '../../extractors/annotators/annotators.ts';
 import { assemble } from '../../extractors/assemble/assemble.ts';
 import { resolve } from '../../extractors/resolve/resolve.ts';
+import { type Amount, isDoubtful } from '../../schemas/decision.ts';
 import type { GoldRecord } from '../../schemas/learning/gold.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { recordOf } from '../../training/cross-validation.ts';
@@ -48,10 +49,17 @@ function errorsIn(record: MinutesRecord, gold: GoldRecord): number {
   return wrong + missed;
 }
 
+/** With its offset, because a list may have equal payments. */
+function amountFact(amount: Amount): object {
+  const { verbatim, kind, evidence } = amount;
+  return { verbatim, kind, isDoubtful: isDoubtful(amount), at: evidence?.[0]?.start };
+}
+
 function factsOf({ attendance, attachments, items }: MinutesRecord): Set<string> {
   const ofItems = items.flatMap(({ number, title, level, decisions, votes, attachments }) => [
     { number, title, level },
     ...decisions.map(({ outcome, text, operative }) => ({ outcome, text, operative })),
+    ...decisions.flatMap(({ amounts }) => amounts.map(amountFact)),
     ...votes,
     ...attachments,
   ]);

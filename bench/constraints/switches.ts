@@ -1,4 +1,5 @@
 // Wraps every constraint, so that a benchmark can see which ones act and can run without one.
+import { sumSteps } from '../../extractors/assemble/details/amounts/steps.ts';
 import { attachmentConstraints } from '../../extractors/resolve/attachments/attachments.ts';
 import { attendeeConstraints } from '../../extractors/resolve/attendees/attendees.ts';
 import { decisionConstraints } from '../../extractors/resolve/decisions/decisions.ts';
@@ -13,6 +14,7 @@ const tables = {
   vote: voteConstraints,
   decision: decisionConstraints,
   attachment: attachmentConstraints,
+  sum: sumSteps,
 } as unknown as Record<string, Record<string, AnyConstraint>>;
 
 export interface Switches {
@@ -35,7 +37,9 @@ export function installSwitches(pattern: RegExp): Switches {
       table[key] = (readings, context) => {
         if (off.has(name)) return readings;
         const [before, after] = [new Set(readings), constraint(readings, context)];
-        if (after.length !== before.size || after.some((each) => !before.has(each))) acted.add(name);
+        // A step for sums returns only those that it has judged.
+        const hasDropped = role !== 'sum' && after.length !== before.size;
+        if (hasDropped || after.some((each) => !before.has(each))) acted.add(name);
         return after;
       };
     }
