@@ -3,8 +3,22 @@ import type { Span } from '../text/span.ts';
 import { meetingFields } from './annotation.ts';
 import { overlap, united } from './spans.ts';
 
-/** A `history` has labels or dated heads. A `quotation` tells of another meeting in running text. */
-export type RegionKind = 'history' | 'quotation' | 'roster' | 'consent' | 'form' | 'table' | 'appendix' | 'footer';
+/**
+ * A `history` has labels or dated heads. A `quotation` tells of another meeting in running text, a `correction` quotes
+ * its minutes, and a `report` gives what was decided elsewhere. An `agenda` is wording that was only proposed.
+ */
+export type RegionKind =
+  | 'history'
+  | 'quotation'
+  | 'correction'
+  | 'report'
+  | 'agenda'
+  | 'roster'
+  | 'consent'
+  | 'form'
+  | 'table'
+  | 'appendix'
+  | 'footer';
 
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
@@ -20,6 +34,10 @@ const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not:
   // The closing time may follow the history of the last item.
   history: { only: ['attachment', 'endTime', 'recommendation', 'earlierDecision'] },
   quotation: { not: ['attendee', 'decision', 'vote', 'mover', 'seconder', 'detail'] },
+  correction: { not: ['attendee', 'decision', 'operative', 'vote', 'mover', 'seconder', 'detail'] },
+  // This meeting may go on to adopt the same wording and sums.
+  report: { not: ['decision', 'vote', 'mover', 'seconder'] },
+  agenda: { not: ['decision'] },
   roster: { not: ['decision', 'attachment'] },
   consent: { not: ['date', 'number', 'location', 'startTime'] },
   form: { not: ['attendee', 'location'] },
@@ -41,7 +59,7 @@ export function regionAt(
 }
 
 /** Wording that closes business counts wherever it is printed. */
-function bars({ kind }: Region, role: string): boolean {
+export function bars({ kind }: Region, role: string): boolean {
   const rule = admitted[kind];
   return role !== 'closed' && ('only' in rule ? !rule.only.includes(role) : rule.not.includes(role));
 }

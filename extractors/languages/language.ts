@@ -12,6 +12,7 @@ import { itemWords } from './word-lists/item-words.ts';
 import { meetingWords } from './word-lists/meeting-words.ts';
 import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
+import { regionWords } from './word-lists/region-words.ts';
 import { resultWords } from './word-lists/result-words.ts';
 import { sectionWords } from './word-lists/section-words.ts';
 import { sumWords } from './word-lists/sum-words.ts';
@@ -33,6 +34,7 @@ export const wordListSchemas = {
   results: resultWords,
   attachments: attachmentWords,
   handling: handlingWords,
+  regions: regionWords,
   historical: historicalWords,
   access: accessWords,
   privacy: privacyWords,

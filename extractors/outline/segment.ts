@@ -6,6 +6,7 @@ import { laterMeetings } from '../meetings/boundaries.ts';
 import { spacePartCount } from '../text/characters.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { appendedFrom } from './document/appendices.ts';
+import { boundFrom } from './document/bound-papers.ts';
 import { documentKindOf } from './document/kind.ts';
 import { tailStart } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
@@ -32,8 +33,10 @@ export function segment({ layout, folded, lexicon, language }: PreparedText): Se
   const { open, announced, titles, days } = openCandidates(layout, folded, lexicon, columns);
   const furtherHeads = laterMeetingBlocks(layout);
   const decisive = decisiveBlocks(layout, folded, lexicon);
-  const appended = appendedFrom(layout, folded, lexicon, { open, furtherHeads, decisive });
   const source = { layout, folded, lexicon };
+  const marks = { open, furtherHeads, decisive };
+  const labelled = appendedFrom(layout, folded, lexicon, marks);
+  const appended = Math.min(labelled, boundFrom(source, marks, labelled));
   const { headings: outline, margin } = outlineOf({
     source,
     candidates: withOcrAlternatives(

@@ -2,7 +2,6 @@
 import { type Annotation, meetingFields, rejectOthers } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
 import { isAccepted, type Tagging } from '../tagger/decode/choice.ts';
-import { agendaDecidesNothing } from './agendas.ts';
 import { resolveAttachments } from './attachments/attachments.ts';
 import { resolveAttendees } from './attendees/attendees.ts';
 import { resolveClosures } from './closures.ts';
@@ -21,11 +20,7 @@ export function resolve(given: Tagging): Annotation[] {
   const headings = admitted(resolveHeadings(tagging), tagging);
   const outlined = { ...tagging, headings: headings.facts };
   const votes = admitted(resolveVotes({ ...outlined, attendees: attendees.facts }), tagging);
-  const decided = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
-  const decisions = {
-    ...decided,
-    facts: agendaDecidesNothing(decided.facts, [...attendees.facts, ...votes.facts], outlined),
-  };
+  const decisions = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
   const moved = untalliedVotes(decisions.facts, { ...outlined, votes: votes.facts });
   const attachments = resolveAttachments(outlined);
   return [

@@ -41,7 +41,7 @@ const votingPhrases = perLexicon(({ language: { votes } }) =>
   ]),
 );
 
-export function unexplainedWording({ segmented, items, kind, corrections }: MinutesFacts): Unexplained[] {
+export function unexplainedWording({ segmented, items, kind, corrections, regions = [] }: MinutesFacts): Unexplained[] {
   if (kind === 'agenda') return [];
   const { layout, folded, lexicon } = segmented;
   const maskOf = (spans: readonly Span[], margin = 0): Uint8Array =>
@@ -62,6 +62,7 @@ export function unexplainedWording({ segmented, items, kind, corrections }: Minu
   const explained = maskOf([
     ...quoted,
     ...rejected,
+    ...regions.filter((region) => ['correction', 'report', 'agenda'].includes(region.kind)),
     ...segmented.announced,
     ...facts.flatMap(({ evidence }) => evidence),
   ]);

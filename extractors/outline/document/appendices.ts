@@ -5,8 +5,10 @@
 //   Annex I                              ← the appendix starts here
 //   BUDGET FOR 2005
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
@@ -16,7 +18,7 @@ import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
-interface Headings {
+export interface Headings {
   /** All item heading candidates. */
   readonly open: readonly Candidate[];
   /** Titles of further meetings. */
@@ -26,20 +28,23 @@ interface Headings {
 }
 
 const nouns = perLexicon(({ language }: Lexicon) => listMatcher(language.attachments.nouns));
+const itemWords = perLexicon(({ language }: Lexicon) => listMatcher(language.items.words));
 const endings = perLexicon(({ language }: Lexicon) => listMatcher(language.meeting.closed));
 
-/** The block index of the first appendix; Infinity if there is none. */
+/** The block index of the first appendix that has a label or clauses of its own; Infinity if there is none. */
 export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, headings: Headings): number {
   const { open, decisive } = headings;
+  const source = { layout, folded, lexicon };
   const at = layout.blocks.findIndex((block, i) => {
-    if (!opensAppendix({ layout, folded, lexicon }, i)) return false;
-    if (followsClosing({ layout, folded, lexicon }, headings, i)) return true;
-    if (i < (decisive.at(-1) ?? 0)) return false;
-    if (!isAppendixLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
+    const opens = opensAppendix(source, i);
+    if (!opens && !isAppendixLabel(folded, lexicon, block)) return false;
+    if (followsClosing(source, headings, i)) return true;
+    if (!opens) return false;
+    if (i < (decisive.at(-1) ?? 0) && !followsLastItem(source, open, i)) return false;
+    if (!isBareLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
     return !hasPhrase(endings(lexicon), folded.slice(block.end, layout.bodyEnd));
   });
-  const restart = clausesFrom({ layout, folded, lexicon }, headings);
-  return Math.min(restart, at < 0 ? afterMeetingEnd(layout, folded, lexicon, headings) : at);
+  return Math.min(at < 0 ? Infinity : at, clausesFrom(source, headings));
 }
 
 /** After the closing of the meeting, an appendix may have decisions and a closing of its own: it is other minutes. */
@@ -51,6 +56,13 @@ function followsClosing(
   const last = open.findLast((one) => one.at < at && one.mark);
   if (!last || numberingContinues(open, at) || furtherHeads.length > 0) return false;
   return hasPhrase(endings(lexicon), folded.slice(layout.blocks[last.at]?.start, layout.blocks[at]?.start));
+}
+
+/** A label that names its item heads no part of the meeting, so the decisions below it count only if more items follow. */
+function followsLastItem({ layout, folded, lexicon }: SourceText, open: readonly Candidate[], at: number): boolean {
+  const [block, last] = [layout.blocks[at], open.findLast((one) => one.at < at && one.mark)];
+  if (!block || !last || !isAppendixLabel(folded, lexicon, block) || isBareLabel(folded, lexicon, block)) return false;
+  return !open.some((one) => one.at > at && one.mark && styleSimilarity(last, one) === 0);
 }
 
 /** The title above a numbering that starts again at 1 after the last item, and below which nothing is decided. */
@@ -124,34 +136,7 @@ function numberingContinues(open: readonly Candidate[], at: number): boolean {
   );
 }
 
-/**
- * The page after the meeting closed, if it opens with a title and does not continue the item numbering:
- *
- *   9 Close      The meeting closed at 9 pm.
- *   ───────────────────────────── next page
- *   Notes of the harbour committee
- *   1 The mole
- */
-function afterMeetingEnd(layout: Layout, folded: string, lexicon: Lexicon, { open, furtherHeads, decisive }: Headings) {
-  const { blocks } = layout;
-  const isTitle = ({ at, mark, runIn, standardTitle }: Candidate) =>
-    !mark && !runIn && !standardTitle && opensPage(layout, at);
-  if (!open.some(isTitle)) return Infinity;
-  const end = blocks.findLastIndex((block) => hasPhrase(endings(lexicon), folded.slice(block.start, block.end)));
-  const at = end < 0 ? -1 : blocks.findIndex((_, i) => i > end && opensPage(layout, i));
-  const title = open.find((candidate) => candidate.at === at);
-  if (!title || !isTitle(title)) return Infinity;
-  if ((decisive.at(-1) ?? 0) > at || furtherHeads.some((block) => blocks.indexOf(block) >= at)) return Infinity;
-  const numbers = open.filter(({ mark }) => mark?.value.length === 1);
-  const last = numbers.findLast((one) => one.at <= end);
-  const next = (numberOf(last) ?? 0) + 1;
-  const continues = numbers.some(
-    (one) => one.at > at && numberOf(one) === next && last && styleSimilarity(last, one) === 0,
-  );
-  return next <= t.minHeadings || continues ? Infinity : at;
-}
-
-function numberOf(candidate: Candidate | undefined): number | undefined {
+export function numberOf(candidate: Candidate | undefined): number | undefined {
   return candidate?.mark?.value[0];
 }
 
@@ -161,8 +146,31 @@ export function opensPage({ blocks }: Layout, at: number): boolean {
   return before !== undefined && block !== undefined && firstLine(before).page < firstLine(block).page;
 }
 
+/** `Annex I`, or a label that names its item or its minutes: `Anlage 1 zu TOP 2`, `Item 2, Appendix A`. */
+export function isAppendixLabel(folded: string, lexicon: Lexicon, block: Block): boolean {
+  if (block.cell || block.end - block.start > longestReference) return false;
+  const text = folded.slice(block.start, block.end);
+  const [noun] = findPhrases(nouns(lexicon), text);
+  if (!noun) return false;
+  if (isBareLabel(folded, lexicon, block)) return true;
+  const [before, after] = [text.slice(0, noun.start), text.slice(noun.end)];
+  const number = /^\s(?:\p{L}{1,3}[.°]\s?)?(?:\d{1,2}|[a-z]|[ivx]{1,5})(?![\p{L}\d])/u.exec(after)?.[0] ?? '';
+  const rest = after.slice(number.length);
+  if (before !== '' && (number === '' || rest !== '')) return false;
+  const reference = before || rest;
+  const leads = (match: Span): boolean => wordCount(reference, 0, match.start) <= maxLinkWords;
+  const endsWithNumber = ({ end }: Span): boolean =>
+    /^\s?(?:\p{L}{1,3}[.°º]\s?)?\p{L}{0,3}\d[\p{L}\d/.()-]{0,12}[\s,:)-]{0,3}$/u.test(reference.slice(end));
+  const namesItem = findPhrases(itemWords(lexicon), reference).some((each) => leads(each) && endsWithNumber(each));
+  // "Appendix 1: Minutes of the Board" is a title, and may be an entry of a list.
+  const namesMinutes =
+    /^\s\p{L}/u.test(rest) &&
+    findPhrases(regionMatchers(lexicon).minutes, rest).some((each) => each.start > 1 && leads(each));
+  return namesItem || (namesMinutes && !/\p{L}\.$/u.test(text));
+}
+
 /** `Annex I`, `BILAG 2`, `Anlage A`: nothing else. */
-export function isAppendixLabel(folded: string, lexicon: Lexicon, { start, end, cell }: Block): boolean {
+function isBareLabel(folded: string, lexicon: Lexicon, { start, end, cell }: Block): boolean {
   const text = folded.slice(start, end);
   const noun = text.length > longestLabel || cell ? null : startsWithPhrase(nouns(lexicon), text);
   return (
@@ -181,3 +189,6 @@ export function isAppendixTitle(folded: string, lexicon: Lexicon, { start, end }
 
 /** Characters of the longest such label. */
 const longestLabel = 24;
+/** The same with the item or the minutes that it belongs to, and the words before those: "to the". */
+const longestReference = 90;
+const maxLinkWords = 2;

@@ -2,6 +2,7 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { type Block, firstLine, type Layout } from '../../layout/model.ts';
 import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import type { SourceText } from '../model.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
@@ -32,7 +33,7 @@ export function tailStart(
           hasDecisionCue({ layout, folded, lexicon }, block),
       );
   for (const block of layout.blocks.slice(from)) {
-    const signs = isSignatureLine(layout, block) || closes(folded, lexicon, block);
+    const signs = isSignature({ layout, folded, lexicon }, block);
     if (signs && (over || !decidesFrom(block))) return block.start;
     if ((over || outranksItems(block)) && sectionLabel(layout, folded, lexicon, block)?.role === 'attachments')
       return block.start;
@@ -46,13 +47,10 @@ export function tailStart(
 /** "The meeting closed at 9 pm.": an attachment list after it belongs to the whole document. */
 const endings = perLexicon(({ language }: Lexicon) => listMatcher(language.meeting.closed));
 
-/** `______________` or `…………` for a signature. */
-function isSignatureLine(layout: Layout, block: Block): boolean {
-  return /^[\s_.…-]{0,4}(?:_{6,200}|\.{12,200}|…{5,200})/u.test(layout.text.slice(block.start, block.end));
-}
-
-function closes(folded: string, lexicon: Lexicon, block: Block): boolean {
+/** `______________` or `…………` for a signature, or words such as "Signed". */
+export function isSignature({ layout, folded, lexicon }: SourceText, { start, end }: Block): boolean {
   return (
-    startsWithPhrase(closings(lexicon), folded.slice(block.start, Math.min(block.end, block.start + 200))) !== null
+    /^[\s_.…-]{0,4}(?:_{6,200}|\.{12,200}|…{5,200})/u.test(layout.text.slice(start, end)) ||
+    startsWithPhrase(closings(lexicon), folded.slice(start, Math.min(end, start + 200))) !== null
   );
 }

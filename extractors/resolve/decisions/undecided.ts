@@ -80,7 +80,7 @@ export function recommendationIsNotDecided(decisions: readonly Decision[], conte
 export function reportIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
   const { layout, folded, lexicon } = segmented;
-  const { announcing, proposing, formal, soft } = decisionMatchers(lexicon);
+  const { proposing, formal, soft } = decisionMatchers(lexicon);
   const source = { ...reading.context, text: layout.text, folded, lexicon };
   return decisions.filter((decision, i) => {
     const next = decisions[i + 1];
@@ -93,11 +93,8 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
       !isMoved(decision, segmented)
     )
       return false;
-    // "Bekanntgabe nichtöffentlich gefasster Beschlüsse" announces what another meeting decided.
-    const [title] = decision.candidate?.verdict ? [] : spansIn(context.headings, itemAround(decision, context));
     const isOwn = (): boolean =>
       votesOn(decision, next, context).length > 0 || sectionOf(decision, context)?.role === 'decision';
-    if (title && hasPhrase(announcing, sliceOf(folded, title)) && !isOwn()) return false;
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
     if (unit && others.length === 0 && isUndertaking(unit, segmented) && !isOwn()) return false;
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;

@@ -1,7 +1,8 @@
 // Holds every role to the map of regions: its candidates before it is resolved, and its facts afterwards.
 import { type FactAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { barredBy, type Region } from '../../annotations/regions.ts';
-import { hull } from '../../annotations/spans.ts';
+import { barredBy, bars, type Region, type RegionKind } from '../../annotations/regions.ts';
+import { hull, united } from '../../annotations/spans.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import type { Verdict } from '../../tagger/verdicts.ts';
 import { memoised } from '../../text/memoised.ts';
@@ -12,16 +13,27 @@ import { regionsOf } from './regions.ts';
 /** The key by which a profile lets decisions and their votes stand in the history of a case. */
 export const historyConvention = 'earlierMeetingIsNotThis';
 
+/** The keys by which a profile waives each kind of region. Stored profiles name them, so they cannot change. */
+const waivers: Partial<Record<RegionKind, readonly string[]>> = {
+  history: [historyConvention],
+  quotation: [historyConvention],
+  correction: [historyConvention],
+  report: [historyConvention, 'reportIsNotDecided'],
+};
+
+/** The regions that report decisions of others, and whose edges are exact. */
+const foreign: readonly RegionKind[] = ['history', 'correction', 'report'];
+
 export function unwaived(regions: readonly Region[], waived: readonly string[] = []): readonly Region[] {
-  return waived.includes(historyConvention)
-    ? regions.filter(({ kind }) => kind !== 'history' && kind !== 'quotation')
+  return waived.length > 0
+    ? regions.filter(({ kind }) => !waivers[kind]?.some((key) => waived.includes(key)))
     : regions;
 }
 
 /** With its regions, and only the candidates that they admit. */
 export function withRegions(given: Tagging): Tagging {
   const tagging = { ...given, regions: regionsOf(given) };
-  const histories = unwaived(tagging.regions, given.waived).filter(({ kind }) => kind === 'history');
+  const histories = unwaived(tagging.regions, given.waived).filter(({ kind }) => foreign.includes(kind));
   // Candidates that share a verdict must still share one.
   const own = memoised((verdict: Verdict) => ownVerdict(verdict, histories));
   const candidates = given.candidates.flatMap((candidate) => {
@@ -60,7 +72,7 @@ export function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagg
   });
 }
 
-/** Undefined if all is admitted. A passage that runs into a history or footer is cut there. */
+/** Undefined if all is admitted. A passage that runs into the decisions of others or a footer is cut there. */
 function admittedParts(
   role: string,
   spans: readonly Span[],
@@ -69,8 +81,13 @@ function admittedParts(
   const binding = ['attendee', 'heading'].includes(role) ? regions : unwaived(regions, waived);
   const near = binding.filter((region) => spans.some((span) => overlaps(region, span)));
   const isPassage = ['decision', 'vote', 'operative'].includes(role);
-  const cuts = near.filter(({ kind }) => isPassage && (kind === 'history' || kind === 'footer'));
-  const parts = spans.flatMap((span) => outside(span, cuts, rules.segmented.layout.text));
+  const cuts = near.filter(
+    (region) => isPassage && bars(region, role) && (foreign.includes(region.kind) || region.kind === 'footer'),
+  );
+  const rest = spans.flatMap((span) => outside(span, united(cuts), rules.segmented.layout.text));
+  // Without the verdict of others, the rest may only name the matter.
+  const needsVerdict = role === 'decision' && cuts.some(({ kind }) => kind === 'report');
+  const parts = needsVerdict ? rest.filter((part) => outcomeIn(rules.segmented, [part])) : rest;
   if (
     barredBy(
       near.filter((region) => !cuts.includes(region)),

@@ -107,7 +107,7 @@ function earlierDateIn({ start, end }: Span, { outline: { folded, lexicon }, mee
   )?.start;
 }
 
-function isOfOtherTime(span: Span, survey: Survey): boolean {
+export function isOfOtherTime(span: Span, survey: Survey): boolean {
   const { folded, lexicon } = survey.outline;
   return (
     earlierDateIn(span, survey) !== undefined || hasPhrase(decisionMatchers(lexicon).otherTimes, sliceOf(folded, span))

@@ -7,9 +7,12 @@ import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
+import { agendaRegions } from './agendas.ts';
+import { correctionRegions } from './corrections.ts';
 import { formRegions } from './forms.ts';
 import { historyRegions } from './history.ts';
 import { quotationRegions } from './quotations.ts';
+import { reportRegions } from './reports.ts';
 import { rosterRegions } from './rosters.ts';
 import { type Survey, surveyOf } from './survey.ts';
 import { tableRegions } from './tables.ts';
@@ -18,6 +21,9 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   // Each sees all candidates, and no other region.
   historyRegions,
   quotationRegions,
+  correctionRegions,
+  reportRegions,
+  agendaRegions,
   rosterRegions,
   consentRegions,
   formRegions,

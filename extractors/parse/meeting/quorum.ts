@@ -1,0 +1,29 @@
+// Finds the sentences that say whether the meeting has a quorum.
+import { regionMatchers } from '../../languages/matchers/regions.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { firstPhrase, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { placedIn, type Span } from '../../text/span.ts';
+import { resultMatchers } from '../decisions/rulings.ts';
+
+/** The span is the sentence. */
+export interface QuorumStatement extends Span {
+  readonly met: boolean;
+  readonly words: Span;
+}
+
+/** In printed order. A condition, or the missing quorum of another meeting or of a single matter, is no statement. */
+export function quorumStatements(range: Span, { layout, folded, lexicon }: Segmented): QuorumStatement[] {
+  const { quorum, otherQuorums } = regionMatchers(lexicon);
+  if (!hasPhrase(quorum, folded.slice(range.start, range.end))) return [];
+  return sentencesIn(layout.text, range, lexicon).flatMap((sentence) => {
+    const text = folded.slice(sentence.start, sentence.end);
+    const found = firstPhrase(quorum, text);
+    if (!found) return [];
+    const met = found.meaning === 'met';
+    // "There being no quorum, the minutes of the last meeting were not signed." is about this meeting.
+    const clause = text.slice(0, found.end) + text.slice(found.end).split(/[,;]/u, 1).join();
+    const isAside = hasPhrase(otherQuorums, clause) || openingOf(resultMatchers(lexicon).conditions, text) !== null;
+    return isAside && !met ? [] : { ...sentence, met, words: placedIn(found, sentence) };
+  });
+}

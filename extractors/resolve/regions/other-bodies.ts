@@ -1,0 +1,90 @@
+// Maps the sentences that name another body as the one that decided.
+//
+//   The Planning Commission approved this item on 3 March.
+//   Permission was granted by the District Council.
+import { spansIn } from '../../annotations/spans.ts';
+import { regionMatchers } from '../../languages/matchers/regions.ts';
+import type { ItemSegment } from '../../outline/model.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { namesConsentList } from '../../parse/items/consent.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { wordCount } from '../../text/characters.ts';
+import { findPhrases, hasPhrase, longestAt, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { type Span, sliceOf } from '../../text/span.ts';
+import { isOwnAct, isUnderDecisionLabel, ownNames, reportsDecision } from './own-business.ts';
+import { isOfOtherTime } from './quotations.ts';
+import type { Survey } from './survey.ts';
+
+/** Words between "approved by" and the noun of the body's name: "the Cotswold". */
+const maxNameWords = 3;
+/** The share of the decisions from which a committee without a name is taken for this meeting. */
+const maxNamingShare = 0.3;
+/** Characters between a sentence and the next paragraph. */
+const maxGap = 2;
+
+/** `suspects` are the sorted, disjoint spans in which a reader sees a decision or a vote. */
+export function decidedByOthers(item: ItemSegment, suspects: readonly Span[], survey: Survey): Span[] {
+  const { layout, folded, lexicon } = survey.outline;
+  const { committees, authorities } = regionMatchers(lexicon);
+  const paragraphs = spansIn(layout.blocks, item.body).filter((block) => spansIn(suspects, block).length > 0);
+  return paragraphs
+    .flatMap(({ start, end }) => sentencesIn(layout.text, { start, end }, lexicon))
+    .filter((sentence) => {
+      const words = folded.slice(sentence.start, sentence.end);
+      const names = [...findPhrases(authorities, words), ...findPhrases(committees, words)];
+      return (
+        names.some((name) => isActor(name, sentence, item, survey) && isOtherBody(name, sentence, survey)) &&
+        !isUnderDecisionLabel(sentence, item) &&
+        !isVotedOn(sentence, survey)
+      );
+    });
+}
+
+/** The body decides, and the sentence tells of no other decision. */
+function isActor(name: Span, sentence: Span, { body }: ItemSegment, { outline }: Survey): boolean {
+  const { folded, lexicon } = outline;
+  const { deciding, advising, agents } = regionMatchers(lexicon);
+  const words = folded.slice(sentence.start, sentence.end);
+  const at = name.end + 1;
+  const [decided, advised] = [
+    longestAt(deciding, words, at, words.length),
+    longestAt(advising, words, at, words.length),
+  ];
+  // A recommendation is the wording of whatever this meeting then decides on it.
+  const rest = { start: sentence.end, end: body.end };
+  if (advised > at && outcomeIn(outline, [rest]) && !namesConsentList(sliceOf(folded, rest), lexicon)) return false;
+  const verbEnd = Math.max(decided, advised);
+  const agent = findPhrases(agents, words).find(
+    ({ end }) => end < name.start && wordCount(words, end, name.start) <= maxNameWords,
+  );
+  if (verbEnd === at && !agent) return false;
+  const [before, after] = [words.slice(0, (agent ?? name).start), words.slice(verbEnd)];
+  return !isOwnAct(before, lexicon) && ![before, after].some((each) => reportsDecision(each, lexicon));
+}
+
+/** A committee has many names for itself, so in its own minutes only another time shows that another one is meant. */
+function isOtherBody(name: PhraseMatch<true>, sentence: Span, survey: Survey): boolean {
+  const { outline, meeting, decisions } = survey;
+  const { folded, layout, lexicon } = outline;
+  const { committees, authorities } = regionMatchers(lexicon);
+  const own = ownNames(survey);
+  const noun = folded.slice(sentence.start + name.start, sentence.start + name.end);
+  const [first = noun] = noun.split(' ');
+  if (hasPhrase(authorities, noun)) return !own.includes(first);
+  const lead = layout.text.slice(sentence.start, sentence.start + name.start);
+  const word = /(\p{Lu}[\p{L}-]{0,30}) $/u.exec(lead)?.[1]?.toLowerCase();
+  const qualifier = word && !lexicon.language.general.functionWords.includes(word) ? word : undefined;
+  if (own.includes(qualifier ?? first)) return false;
+  if (hasPhrase(committees, own) || meeting.bodies.length === 0) return isOfOtherTime(sentence, survey);
+  // A bare "the Committee" may be the meeting itself, whose name was misread. It would then take many decisions.
+  const naming = decisions.filter((each) => sliceOf(folded, each).includes(noun));
+  const isBare = qualifier === undefined && name.phrase.replace('*', '').split(' ')[0] === noun;
+  return !isBare || naming.length < maxNamingShare * decisions.length;
+}
+
+/** A tally directly below, with no motion of its own, shows that the body sits within this meeting. */
+function isVotedOn({ end }: Span, { outline: { folded, lexicon }, votes }: Survey): boolean {
+  const next = votes.find(({ start }) => start >= end && start <= end + maxGap);
+  return next !== undefined && !hasPhrase(voteMatchers(lexicon).moving, sliceOf(folded, next));
+}

@@ -1,0 +1,44 @@
+// The signs that a passage is this meeting's own business, within text that is not.
+import { hull, spansIn } from '../../annotations/spans.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { regionMatchers } from '../../languages/matchers/regions.ts';
+import type { ItemSegment } from '../../outline/model.ts';
+import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { hasPhrase } from '../../text/phrases/matcher.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
+import type { Span } from '../../text/span.ts';
+import type { Survey } from './survey.ts';
+
+/** Each vote in a range, from the start of the decision that it settles. */
+export function votedIn(range: Span, { votes, decisions }: Survey): Span[] {
+  return spansIn(votes, range).map((vote) =>
+    hull([vote, ...spansIn(decisions, { start: range.start, end: vote.end }).slice(-1)]),
+  );
+}
+
+/** "Ek moved …", "It was resolved …" */
+export function isOwnAct(folded: string, lexicon: Lexicon): boolean {
+  const cues = [regionMatchers(lexicon).own, voteMatchers(lexicon).moving, decisionMatchers(lexicon).resolutions];
+  return cues.some((each) => hasPhrase(each, folded));
+}
+
+/** "… was approved", unlike "… be approved". */
+export function reportsDecision(folded: string, lexicon: Lexicon): boolean {
+  const { formal } = decisionMatchers(lexicon);
+  return matchesExcept(formal, voteMatchers(lexicon).wordings, folded, wordKeys(folded)).length > 0;
+}
+
+export function isUnderDecisionLabel(span: Span, { sections }: ItemSegment): boolean {
+  return sections.some(({ role, body }) => role === 'decision' && body.start < span.end && span.start < body.end);
+}
+
+/** Characters at the start of the minutes that name the body. */
+const titleLength = 300;
+
+/** The folded names of the meeting: its body, and its title above the attendance, where guests name other bodies. */
+export function ownNames({ outline: { folded, head }, meeting, candidates }: Survey): string {
+  const roll = candidates.find(({ role, probability }) => role === 'attendee' && probability > 0.5)?.start;
+  const end = Math.min(titleLength, head.end || titleLength, roll ?? titleLength);
+  return [folded.slice(0, end), ...meeting.bodies].join(' ').toLowerCase();
+}

@@ -1,0 +1,18 @@
+# Finnish: text that is not this meeting's own account. Keys: extractors/languages/word-lists/region-words.ts.
+reports: ['*kertomus', '*raportti', '*katsaus', tiedote, selvitys]
+inquorate: ['ei [ollut|ole] enää päätösvaltainen', päätösvaltaisuuden puuttu*]
+otherQuorums: [(edellinen|edellisen) kokou*, sääntömuuto*]
+noBusiness: [päätöksiä ei, ei (tehty|tehdä|voitu tehdä) päätöksiä, asioita ei käsitelty, kokous peruttiin]
+adjourning: [(uusi|uuden|seuraava*) kokou*, koolle]
+drafts: [päättää, hyväksyy, myöntää]
+submitted: [seuraavat … (esitettiin|esitetään) hyväksyttäviksi]
+minutes: [pöytäkirj*, '*pöytäkirj*']
+corrections: [(tulee|pitää|pitäisi|tulisi) (kuulua|lukea),
+  (korjataan|korjattiin|muutetaan|muutettiin) (muotoon|kuulumaan), oikea sanamuoto]
+announced: [viranhaltijapäätökset, viranhaltijoiden päätökset]
+annualReports: [toimintakertomu*, vuosikertomu*]
+committees: [lautakunta, '*lautakunta', '*jaosto', '*toimikunta']
+authorities: [hallinto-oikeus, aluehallintovirasto]
+deciding: [(on|oli) … (hyväksynyt|päättänyt|hylännyt|myöntänyt), hyväksyi, päätti, hylkäsi, myönsi]
+advising: [(on|oli) … (puoltanut|suositellut), puolsi, suositteli]
+agents: []
