@@ -1,9 +1,19 @@
-// Finds the paragraph or table row in which an amount is printed.
+// Finds the paragraph or table row in which an amount is printed, and the report that leads to it.
 import type { DatabaseSync } from 'node:sqlite';
 import { excerpt } from '../search/texts.ts';
 
 /** Characters. A longer line is prose. */
 const maxCell = 160;
+/** Characters of a report that say why the matter is before the meeting. */
+const openingLength = 2000;
+
+/** Takes the id of an item. */
+export function openingReader(db: DatabaseSync): (item: string) => string {
+  const opening = db.prepare(
+    `SELECT substr(group_concat(text, char(10) ORDER BY position), 1, ${openingLength}) AS text FROM sections WHERE item = ?`,
+  );
+  return (item) => String(opening.get(item)?.text ?? '');
+}
 
 /** Takes the id of an amount, and keeps `reach` characters on either side. Empty if its offset does not lead to it. */
 export function lineReader(db: DatabaseSync, reach = Infinity): (amount: string) => string {

@@ -1,9 +1,10 @@
 // Marks the amounts of a scope that count as adopted expenditure.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { adopted, ineffective, sqlList } from '../outcomes.ts';
-import { lineReader } from './amount-lines.ts';
+import { lineReader, openingReader } from './amount-lines.ts';
 import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { chequesAmong } from './cheques.ts';
+import { replacedPurchases } from './replaced-purchases.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -14,7 +15,8 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
   const rows = db
     .prepare(
       `SELECT a.*, x.item, x.text, x.operative, x.votes, nullif(a.text_start, x.text_start) AS own_start,
-          a.kind = 'expenditure' AND x.outcome IN ${sqlList(adopted)} AS is_grant, CASE
+          a.kind = 'expenditure' AND x.outcome IN ${sqlList(adopted)} AS is_grant,
+          m.preferred AND x.outcome IN ${sqlList(adopted)} AND (a.kind = 'expenditure' OR a.unknown) AS is_price, CASE
           WHEN NOT m.preferred THEN 'another version of the minutes is counted'
           WHEN x.outcome NOT IN ${sqlList(adopted)} THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
@@ -34,6 +36,10 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
       if (cheque.item.meeting === grant.item.meeting) repeated.set(cheque.id, 'another decision of the item states it');
       else repeated.set(grant.id, 'a later meeting grants the same sum in this case');
     }
+  const prices = rows
+    .filter((row) => row.is_price && !repeated.has(String(row.id)))
+    .flatMap((row) => grantOf(row, items));
+  for (const { id } of replacedPurchases(prices, openingReader(db))) repeated.set(id, 'undecided');
   const update = db.prepare('UPDATE amounts SET counted = ?, count_reason = ?, unknown = ? WHERE id = ?');
   for (const row of rows) {
     const found = textOrNull(row.excluded) ?? repeated.get(String(row.id));

@@ -57,7 +57,7 @@ export interface Grant {
   readonly isVoted: boolean;
 }
 
-/** `undecided`: nothing shows that the last reading of its measure passed. */
+/** `undecided`: nothing shows that the last reading of its measure passed, or a later purchase seems to replace it. */
 export type Exclusion = CountReason | 'undecided';
 
 /** Why a grant is left out of sums, by id. Both lists are of one organization, and the grants in order of time. */

@@ -83,6 +83,10 @@ export const rules = {
   proposalDays: 180,
   /** Share of the shorter wording that a decision without a vote has in common with the motion that it describes. */
   sameGrant: 0.8,
+  /** The same for a purchase and the one that replaces it, which may name another supplier and other movers. */
+  samePurchase: 0.4,
+  /** The highest factor between the prices of those two. */
+  priceChange: 1.5,
   /** Content words that make a title specific to one matter. */
   specificTitle: 2,
   /** Content words that the text of a standing item needs to have a subject, and the share of them that must recur. */

@@ -29,4 +29,13 @@ unpaid: [claim* back, (temporary|improvement|anticipation|obligation|promissory)
   'offer of (£|$|€)* … (grant|funding)',
   'for [the] receipt of … (grant|grants|funds|funding)', (award|awards|awarding) … financing,
   (lease-purchase|lease purchase|lease|loan) financing,
-  earmark*, '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, guarantee*, investment of, '(move|invest) (£|$|€)*']
+  per (meeting|session|diem|shift), earmark*,
+  '(donation|gift|bequest) of (£|$|€)* … from', increas* … appropriations, bonds, guarantee*, investment of, '(move|invest) (£|$|€)*']
+tariffs: [stipend*, honorari*, allowance*, salary, salaries, wage, wages, compensation, remuneration, per diem, fee, fees, dues,
+  rate, rates]
+setting: ['increas(e|es|ed|ing)', 'rais(e|es|ed|ing)', 'reduc(e|es|ed|ing)', 'decreas(e|es|ed|ing)', adjust*, establish*,
+  '(set|sets|setting|fix|fixes|fixing) (the|a|an|its|new|annual|monthly)', (set|fixed|remain|remains) at,
+  '(shall|will|to) be (£|$|€)*', 'new [*] (stipend*|allowance*|salary|fee|fees|rate|rates)']
+replacing: [rescind*, supersed*, instead, in (place|lieu) of, (previously|earlier|originally) (approved|awarded|authori*|ordered),
+  (previous|earlier|original) (motion|resolution|award|order|purchase|approval), cancel* … (order|purchase|award)]
+further: [additional, another, a second, further, extra, supplement*, remaining, phase, stage, renew*]

@@ -12,3 +12,7 @@ spending: [(renouveler|souscrire|signer) (le|un) contrat, confier, contribution 
 bids: [offre]
 sales: [vente, cession, vendre, plus offrant, net vendeur]
 unpaid: [garantie, sollicite]
+tariffs: ['indemnité*', "l'indemnité", rémunération*, vacation*, jetons de présence, salaire*, tarif*, taux]
+setting: [fixe, fixer, fixé*, augmente*, "d'augmenter", revalorise*, porter … à]
+replacing: [annule et remplace, (à la|en lieu et) place, abroge*, précédemment (approuvé*|retenu*|attribué*)]
+further: [supplémentaire*, complémentaire*, second, seconde, deuxième, restant*]

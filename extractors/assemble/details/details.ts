@@ -51,13 +51,12 @@ export function withDetails(
       return readingOf(place, origins.get(decision.id));
     }),
   );
-  const tables = separateTables(all, details);
-  const sums = all.map((readings) => sumsOf(readings, tables));
+  const sums = sumsOf(all, separateTables(all, details));
   const complete = voted.map((item, i) => {
-    const decisions = all[i]?.map((each, k) => detailed(each, amountsOf(sums[i]?.[k] ?? [], each))) ?? [];
+    const decisions = all[i]?.map((each) => detailed(each, amountsOf(sums.get(each) ?? [], each))) ?? [];
     return decisions.length > 0 ? { ...item, decisions } : item;
   });
-  return { items: complete, sums: sums.flat(2) };
+  return { items: complete, sums: [...sums.values()].flat() };
 }
 
 /** The latest of each value. Amounts follow a text that was typed after them. */

@@ -26,4 +26,10 @@ export const sumWords = z.strictObject({
   sales: phrases,
   /** Words for money that is only set aside, guaranteed or paid by others. They cast doubt on the sum in their clause. */
   unpaid: phrases,
+  /** Stipends, fees and other standing rates, and the verbs that give one a new level. */
+  tariffs: phrases,
+  setting: phrases,
+  /** Words that put a purchase in the place of an earlier one, and words that add it to that one. */
+  replacing: phrases,
+  further: phrases,
 });

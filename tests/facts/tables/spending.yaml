@@ -559,3 +559,87 @@
       expenditure: "-"
     - en: Resolved not to accept the quote and award a contract for £900.
       expenditure: "-"
+- topic: A new rate
+  cases:
+    - en: Motion by Hale, seconded by Ortiz, to increase the chair's annual stipend to $9,400 and the members' annual stipend to $6,100. Motion carried.
+      counted: "-"
+      unknownAmounts: "9400 | 6100"
+    - en: Resolved to pay election workers a stipend of $150 per meeting.
+      counted: "-"
+    - da: Det blev besluttet at hæve formandens honorar til 12.000 kr.
+      counted: "-"
+    - sv: Styrelsen beslutar att höja ordförandens arvode till 12 000 kr.
+      counted: "-"
+    - nl: De raad besluit de vergoeding van de voorzitter vast te stellen op € 900.
+      counted: "-"
+    - en: Resolved to pay the coach a stipend of $900 for the summer camp.
+      counted: "900"
+    - en: Resolved to set aside $500 to pay the stipend of the intern.
+      counted: "500"
+    - en: Resolved to increase the grant to the band to £600.
+      counted: "600"
+    - da: Det blev besluttet at udbetale et honorar på 2.000 kr. til foredragsholderen.
+      counted: "2000"
+- topic: Sentences that differ only in their figures
+  cases:
+    - en: |-
+        Resolved that the agreement with the Harbour Museum for a grant of $17,500 to assist with its running costs be approved.
+        !3. Choir
+        Resolved that the agreement with the Harbour Museum for a grant of $4,000 to assist with its running costs be approved.
+      counted: "17500 | 4000"
+    - en: |-
+        Resolved that the bid of Bo Ek in the amount of $900 is accepted.
+        !3. Sale of the old tractor
+        Resolved that the bid of Bo Ek in the amount of $700 is accepted.
+      title: Painting the hall
+      counted: "900"
+- topic: Sums that would count twice, or wrongly
+  cases:
+    - en: |-
+        Payments:
+        Mowing £400.25
+        Printing £95.00
+        Total £607.75
+        Water £70.00
+        Power £42.50
+        Resolved that the payments be approved.
+      counted: "400.25 | 95 | 70 | 42.5"
+      unknownAmounts: "-"
+    - en: |-
+        Payments:
+        Mowing £400.25
+        Printing £95.00
+        Resolved to pay the bills totalling £520.00.
+      counted: "520"
+    - en: |-
+        Payments:
+        Mowing £400.00
+        Printing £95.00
+        Warden at £12.00 per hour
+        Resolved that the payments be approved.
+      counted: "400 | 95"
+    - en: Motion by Hale, seconded by Ortiz, to approve the bid from Ek Motors for a truck in the amount of $55,000 and to purchase a plow in an amount not to exceed $12,000, for a total cost of $68,200. Motion carried.
+      counted: "68200"
+    - en: Motion by Hale, seconded by Ortiz, to award the paving contract to Ek Paving in the amount of $80,000, and to appropriate $110,000 for the project. Motion carried.
+      counted: "80000"
+    - en: Resolved to buy a gate for £800 net, or £960 with VAT.
+      counted: "960"
+      unknownAmounts: "-"
+    - en: |-
+        Moved by Hale, seconded by Ortiz, that the council donate $500 to the library.
+        Amendment moved by Ek, seconded by Lund, that the council donate $900 to the library.
+        The amendment was lost.
+        The motion was carried.
+      counted: "500"
+    - da: |-
+        !Indstilling
+        Det indstilles, at der bevilges 90.000 kr. til broen.
+        !Beslutning
+        Indstillingen tiltrådt, idet der dog bevilges 60.000 kr.
+      counted: "60000"
+- topic: A quotation that is accepted among other points
+  cases:
+    - en: Resolved that the report of the clerk be received and that the quotation submitted by Ek Motors in the amount of $14,750 for the rebuild of the tractor be approved.
+      counted: "14750"
+    - en: Resolved that the report of the clerk be received and that the grant of $14,750 from the county be accepted.
+      counted: "-"

@@ -9,16 +9,21 @@ import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading } from './owners.ts';
+import { withCommonOpinions } from './same-sentences.ts';
 import { recordFields, type Sum, undecided } from './states.ts';
 import { afterSteps } from './steps.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';
 import { grandTotals } from './totals.ts';
 
-/** Given the decisions of an item in printed order, returns the sums of each. `tables` has their rows from outside the item. */
-export function sumsOf(
-  decisions: readonly Reading[],
-  tables: ReadonlyMap<Reading, readonly PrintedSum[]>,
-): (readonly Sum[])[] {
+/** Given the decisions of each item, returns the sums of each decision. `tables` has their rows from outside the item. */
+export function sumsOf(items: readonly (readonly Reading[])[], tables: Tables): Map<Reading, readonly Sum[]> {
+  const first = withCommonOpinions(items.flatMap((decisions) => firstStates(decisions, tables)));
+  return new Map(first.map(([reading, sums]) => [reading, afterSteps(sums, reading)]));
+}
+
+type Tables = ReadonlyMap<Reading, readonly PrintedSum[]>;
+
+function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, Sum[]][] {
   const found = new Map(decisions.map((reading): [Reading, Sum[]] => [reading, []]));
   const taken = new Set(tables.values().flatMap((rows) => rows.map(({ start }) => start)));
   for (const neighbours of Map.groupBy(decisions, ({ place }) => place.segment.id).values()) {
@@ -50,7 +55,7 @@ export function sumsOf(
   }
   return Array.from(found, ([reading, sums]) => {
     const rows = tables.get(reading)?.map((row) => withKind(row, false, reading)) ?? [];
-    return afterSteps([...sums, ...rows].sort(byStart), reading);
+    return [reading, [...sums, ...rows].sort(byStart)];
   });
 }
 

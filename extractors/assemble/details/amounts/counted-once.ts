@@ -63,9 +63,12 @@ function asShareOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Sum
   if (isSmaller && hasCue(detailWords(segmented.lexicon).breakdown, segmented.folded, between))
     return covered(sum, whole);
   const isAside = /\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link);
+  // "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)"
+  const isRemark =
+    sum.head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(segmented.folded.slice(sum.line.start, sum.start));
   // No comma or conjunction makes the two a series.
   const isObject = isCounted(whole) && sum.isOwn && !sum.head && whole.clause.end === sum.start && /\p{L}/u.test(link);
-  return !sum.isGiven && (isSmaller ? isAside : isObject) ? doubted(sum) : sum;
+  return !sum.isGiven && (isRemark || (isSmaller ? isAside : isObject)) ? doubted(sum) : sum;
 }
 
 /** "800 € HT, soit 960 € TTC" */

@@ -3,11 +3,12 @@ import { sharedLength } from '../../../annotations/spans.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
 import { hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { type Span, sliceOf } from '../../../text/span.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
 import { doubted, isCounted, type Sum } from './states.ts';
+import { wordingIn } from './wording.ts';
 
 /** Characters above a bid in which the sale is described. */
 const saleReach = 1500;
@@ -15,14 +16,23 @@ const saleReach = 1500;
 const maxEnding = 2;
 
 /** A model's kind stands. */
-export function doubting(
-  test: (sum: Sum, reading: Reading) => boolean,
-): (sums: readonly Sum[], reading: Reading) => Sum[] {
+function doubting(test: (sum: Sum, reading: Reading) => boolean): (sums: readonly Sum[], reading: Reading) => Sum[] {
   return (sums, reading) => sums.filter((sum) => isCounted(sum) && !sum.isGiven && test(sum, reading)).map(doubted);
 }
 
 /** "£12 per hour", "to discontinue the grant of £600", "to transfer £900" */
 export const wordsRuleOut = doubting(({ wording }) => wording === 'doubtful' || wording === 'transfer');
+
+/** "to raise the chair's stipend to £900 and the members' to £600" sets rates, and pays nothing yet. */
+export const newRateIsNoPayment = doubting(({ sentence, clause, list, head }, reading) => {
+  const { segmented } = reading.place;
+  const { setting, tariffs } = detailWords(segmented.lexicon);
+  const namesRate = (span: Span): boolean => hasCue(tariffs, segmented.folded, span);
+  const setsRate = (span: Span): boolean => hasCue(setting, segmented.folded, span) && namesRate(span);
+  if (head === 'payments') return false;
+  if (list !== undefined && ownTextUpTo(list, reading).some(setsRate)) return true;
+  return setsRate(sentence) && (namesRate(clause) || wordingIn([clause], segmented) !== 'spending');
+});
 
 /** Accepting a bid brings money in if the item is about a sale. */
 export const bidInSaleIsIncome = doubting(({ clause, line, head }, { place: { segment, segmented } }) => {

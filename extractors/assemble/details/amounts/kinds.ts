@@ -21,18 +21,19 @@ interface Limits {
   readonly sure: number;
 }
 
+const plain: Limits = { doubtful: 0, sure: 0.68 };
 const contrary: Limits = { doubtful: 0.45, sure: 0.85 };
 
 /** For a sum in the decision's own words, by what its clause says. Chosen on labelled real minutes. */
 const stated: Readonly<Record<Wording, Limits>> = {
   spending: { doubtful: 0, sure: 0.35 },
-  none: { doubtful: 0, sure: 0.68 },
+  none: plain,
   mixed: { doubtful: 0.05, sure: 0.75 },
-  doubtful: { doubtful: 0, sure: Infinity },
+  doubtful: plain,
   income: contrary,
   fee: contrary,
   other: contrary,
-  transfer: { ...contrary, sure: Infinity },
+  transfer: contrary,
 };
 /** For the price of a contract or of an accepted offer. */
 const contracted: Limits = { doubtful: 0, sure: 0.25 };
@@ -40,7 +41,7 @@ const contracted: Limits = { doubtful: 0, sure: 0.25 };
 const unseen: Limits = { doubtful: 0, sure: 0.02 };
 /** For a stated sum if the title or the rest of the decision speaks of accounts, fees or income. */
 const explained: Limits = { doubtful: 0.12, sure: 0.68 };
-/** For such a sum if only the words of an earlier sentence speak of spending. */
+/** For a stated sum if only the words of an earlier sentence speak of spending. */
 const afterSpending: Limits = { doubtful: 0, sure: 0.5 };
 /** For a sum elsewhere in the item. */
 const listed: Limits = { doubtful: 0.2, sure: 0.65 };
@@ -78,31 +79,35 @@ function isInRecital({ clause, line, sentence }: PrintedSum, reading: Reading): 
   );
 }
 
-function statedLimits(sum: PrintedSum, reading: Reading): Limits {
-  const { wording, tagged, hasSign, list } = sum;
-  if (isAgainst(wording)) return stated[wording];
+/** What the title, and the words that lead to it, say about a sum in the decision. */
+export function contextOf({ wording, list, start }: PrintedSum, reading: Reading): 'contrary' | 'spending' | 'none' {
   const { segment, segmented } = reading.place;
   // A row, or a sentence such as "Amount: £640", depends on the words that lead to it.
   const isDependent = wording === 'none' || list !== undefined;
-  const lead = isDependent ? wordingIn(ownTextUpTo(list ?? sum.start, reading), segmented) : 'none';
-  const isExplained =
-    reading.marked !== undefined ||
-    !hasSign ||
-    tagged?.kind === 'income' ||
-    tagged?.kind === 'fee' ||
-    isAgainst(lead) ||
-    isAgainst(wordingIn([segment.title], segmented));
-  if (isExplained) return explained;
-  if (isDependent)
-    return lead === 'spending' && wording !== 'mixed' && wordsIn(reading.place, sum.clause) <= maxDependentWords
-      ? afterSpending
-      : stated.none;
-  if (wording !== 'spending') return stated[wording];
+  const lead = isDependent ? wordingIn(ownTextUpTo(list ?? start, reading), segmented) : 'none';
+  if (isAgainst(lead) || isAgainst(wordingIn([segment.title], segmented))) return 'contrary';
+  return lead === 'spending' ? lead : 'none';
+}
+
+function statedLimits(sum: PrintedSum, reading: Reading): Limits {
+  const { wording, tagged, hasSign, clause } = sum;
+  if (isAgainst(wording)) return stated[wording];
+  const { segmented, passages } = reading.place;
+  const context = contextOf(sum, reading);
+  const isReceived = tagged?.kind === 'income' || tagged?.kind === 'fee';
+  if (reading.marked || !hasSign || isReceived || context === 'contrary') return explained;
   const { contracts, offers } = detailWords(segmented.lexicon);
-  const isPrice = [contracts, offers].some((matcher) => hasCue(matcher, segmented.folded, sum.clause));
-  if (reading.isAdded || isPrice) return reading.isAdded ? unseen : contracted;
+  // A point such as "- to accept the quote of £900" is a clause, although it looks like a row.
+  const acceptsOffer = wording === 'spending' && hasCue(offers, segmented.folded, clause);
+  if (wording === 'none' || (isListed(sum) && !acceptsOffer)) {
+    const isShort = wordsIn(reading.place, clause) <= maxDependentWords;
+    return context === 'spending' && wording !== 'mixed' && isShort ? afterSpending : plain;
+  }
+  if (wording !== 'spending') return stated[wording];
+  if (reading.isAdded) return unseen;
+  if (acceptsOffer || hasCue(contracts, segmented.folded, clause)) return contracted;
   // A proposal may be reported with its reasons, in which other sums are spent.
-  return sharedLength([sum], reading.place.passages) > 0 ? stated.spending : stated.none;
+  return sharedLength([sum], passages) > 0 ? stated.spending : plain;
 }
 
 /** Moves the limits to those of a record, which are the same for all sums. */

@@ -8,7 +8,6 @@ import { hull } from '../../../annotations/spans.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
 import { wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
-import { doubting } from './doubts.ts';
 import { tablesAmong } from './lists.ts';
 import { listsOffers, statedAmong } from './offer-tables.ts';
 import { isBareTable, namesPayments, ownSpans, type Reading, speaksOfPaying, statesOtherSum } from './owners.ts';
@@ -17,8 +16,6 @@ import { wordingIn } from './wording.ts';
 
 /** Words of a decision that only approves, such as "Proposed by Ek, seconded by Lund, and all approved". */
 const maxBareWords = 20;
-/** Characters of a remark in brackets. */
-const maxRemarkLength = 80;
 
 function paymentTables(sums: readonly Sum[], reading: Reading): Sum[][] {
   return tablesAmong(sums).filter((table) => !listsOffers(table, statedAmong(sums), reading));
@@ -102,10 +99,3 @@ function isNoPayment({ wording, line }: Sum, { place: { segmented } }: Reading):
 function mayBeOther({ wording, value }: Sum): boolean {
   return wording === 'income' || wording === 'other' || value < 0;
 }
-
-/** "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)" */
-export const remarkIsNoPayment = doubting(({ start, end, head }, { place: { segmented } }) => {
-  const before = segmented.folded.slice(Math.max(0, start - maxRemarkLength), start);
-  const after = segmented.folded.slice(end, end + maxRemarkLength);
-  return head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(before) && /^[^(]{0,80}\)/u.test(after);
-});

@@ -17,6 +17,8 @@ export interface Sum extends PrintedSum {
   readonly isRepeat?: boolean;
   /** As a reader has named it; null if none has. */
   readonly kind: AmountKind | null;
+  /** The tagger's median opinion on the sums that decisions of this meeting state in the same words. */
+  readonly common?: PrintedSum['tagged'];
   /** It is printed in the decision or its operative text, or a reader has given it to the decision. */
   readonly isOwn: boolean;
   /** A language model has given its kind, so its wording casts no doubt on it. */
@@ -43,7 +45,7 @@ export const notSpent = (sum: Sum): Sum => inState(sum, 'not spent', 1);
 export const doubted = (sum: Sum): Sum => (isCounted(sum) ? unknown(sum) : sum);
 
 export function covered(sum: Sum, { start, end }: Span): Sum {
-  return { ...sum, state: isPossible(sum) ? 'covered' : sum.state, confidence: 1, coveredBy: { start, end } };
+  return { ...(isPossible(sum) ? inState(sum, 'covered', sureKind) : sum), coveredBy: { start, end } };
 }
 
 export function perhapsCovered(sum: Sum, { start, end }: Span): Sum {
@@ -51,7 +53,9 @@ export function perhapsCovered(sum: Sum, { start, end }: Span): Sum {
 }
 
 /** Higher for a sum that is more likely to count. */
-export const likelihood = (sum: Sum): number => (isPossible(sum) ? sum.confidence : 1 - sum.confidence);
+export function likelihood({ state, confidence }: Sum): number {
+  return state === 'covered' ? 0 : state === 'not spent' ? 1 - confidence : confidence;
+}
 
 /** A sum that stands for others takes the state of the one that is most likely to count. */
 export function standingFor(sum: Sum, others: readonly Sum[]): Sum {

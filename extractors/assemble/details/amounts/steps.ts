@@ -2,11 +2,19 @@
 import { oneColumnCounts } from './columns.ts';
 import { changeCoversContract, contractOutranksBudget } from './contracts.ts';
 import { grossCoversNet, mentionCountsOnce, wholeCoversBreakdown, wholeCoversShare } from './counted-once.ts';
-import { amendmentMayBeLost, bidInSaleIsIncome, statedSumPrevails, superiorDecides, wordsRuleOut } from './doubts.ts';
+import {
+  amendmentMayBeLost,
+  bidInSaleIsIncome,
+  newRateIsNoPayment,
+  statedSumPrevails,
+  superiorDecides,
+  wordsRuleOut,
+} from './doubts.ts';
 import { oneOfferCounts } from './offer-tables.ts';
 import type { Reading } from './owners.ts';
-import { remarkIsNoPayment, rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
+import { rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
 import { reportGivesPrice } from './reported-prices.ts';
+import { sameSentenceSameKind } from './same-sentences.ts';
 import type { Sum } from './states.ts';
 import {
   statedSumCoversRows,
@@ -22,13 +30,14 @@ type Step = (sums: readonly Sum[], reading: Reading) => readonly Sum[];
 /** In the order in which they are applied. `--explain` shows the name of the last one that changed a sum. */
 export const sumSteps: Readonly<Record<string, Step>> = {
   // Which sums does the decision approve?
+  sameSentenceSameKind,
   oneOfferCounts,
   rowsAreAlike,
   reportGivesPrice,
   // Which of them may not be spent?
   tableNeedsApproval,
-  remarkIsNoPayment,
   wordsRuleOut,
+  newRateIsNoPayment,
   bidInSaleIsIncome,
   superiorDecides,
   amendmentMayBeLost,
@@ -40,9 +49,9 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   wholeCoversShare,
   oneColumnCounts,
   grossCoversNet,
+  totalAmongRows,
   totalFollowsParts,
   totalPrecedesParts,
-  totalAmongRows,
   statedSumCoversRows,
   totalMayCoverParts,
   statedSumPrevails,
@@ -55,7 +64,8 @@ export function afterSteps(first: readonly Sum[], reading: Reading): readonly Su
     const judged = new Map(step(shown, reading).map((sum) => [sum.start, sum]));
     return sums.map((sum) => {
       const next = judged.get(sum.start) ?? sum;
-      return next === sum ? sum : { ...next, reason };
+      const isChanged = next.state !== sum.state || next.coveredBy !== sum.coveredBy;
+      return isChanged ? { ...next, reason } : next;
     });
   }, first);
 }

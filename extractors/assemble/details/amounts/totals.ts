@@ -30,7 +30,8 @@ export function totalAmongRows(sums: readonly Sum[]): Sum[] {
   return tablesAmong(entriesOf(sums)).flatMap((rows) => {
     const half = totalOf(rows) / 2;
     if (rows.length <= minOtherRows || Number.isInteger(half)) return [];
-    return rows.filter(({ value }) => Math.abs(value - half) < tolerance).map((row) => covered(row, hull(rows)));
+    const total = rows.slice(1, -1).find(({ value }) => Math.abs(value - half) < tolerance);
+    return total ? covered(total, hull(rows)) : [];
   });
 }
 

@@ -37,8 +37,10 @@ const matchers = perLexicon(({ language: { details, general, sums } }) => ({
   former: listMatcher([...details.former, ...details.asked]),
   breakdown: listMatcher(details.breakdown),
   and: listMatcher(general.and),
-  /** "and to buy" */
-  nextAction: listMatcher([`${general.and[0]} ${details.substance[0]}`]),
+  /** "and to buy", "and that the quote be accepted" */
+  nextAction: listMatcher(
+    [details.substance[0], ...general.that.slice(0, 1)].map((word) => `${general.and[0]} ${word}`),
+  ),
 }));
 
 export interface Worded {
