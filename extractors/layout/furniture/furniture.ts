@@ -10,6 +10,7 @@ import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 import { transcriptionThresholds } from '../transcriptions/transcription-thresholds.ts';
 import { endsSentence, isWrap } from '../transcriptions/transcriptions.ts';
+import { hasText, innerFurniture, innerPageNumbers, pageOfPages } from './inner-furniture.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import { restatedTitles } from './restated-titles.ts';
 import { isMisread, isRecognised, runningKey, withoutLogo } from './running-keys.ts';
@@ -25,6 +26,8 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
       if (!markRepeated(outermost, pages.length, body, found)) break;
     }
   }
+  for (const [line, kind] of innerFurniture(pages, found)) found.set(line, kind);
+  for (const line of innerPageNumbers(pages, found)) found.set(line, 'page-number');
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
   for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
   for (const [line, kind] of scannedFurniture(pages, found)) found.set(line, kind);
@@ -99,7 +102,9 @@ interface EdgeLine {
 function edgeLines(page: PageRows, edge: 'top' | 'bottom', found: ReadonlyMap<Line, FurnitureKind>): EdgeLine[] {
   const rows = edge === 'top' ? page.rows : page.rows.toReversed();
   const open = rows.filter(({ lines }) => lines.some((line) => !found.has(line)));
-  const reach = open[0]?.lines.some(isRecognised) ? t.furnitureDepth : 1;
+  // A stray mark at the edge hides nothing.
+  const firstText = open.findIndex(({ lines }) => lines.some(hasText));
+  const reach = open[0]?.lines.some(isRecognised) ? t.furnitureDepth : Math.max(1, firstText + 1);
   return open.slice(0, reach).flatMap((row) => {
     const { baseline, lines } = row;
     const at = baseline / page.height;
@@ -188,7 +193,7 @@ function markRepeated(
   const byKey = Map.groupBy(lines, ({ key }) => key);
   let marked = false;
   for (const line of lines) {
-    if (isPageOfPages(line.line.text) && !isYearsOrDate(line, pageCount)) {
+    if (pageOfPages(line.line.text) && !isYearsOrDate(line, pageCount)) {
       found.set(line.line, 'page-number');
       marked = true;
       continue;
@@ -239,14 +244,6 @@ function markMisread(lines: readonly EdgeLine[], found: Map<Line, FurnitureKind>
     });
     if (known) found.set(line, 'running-line');
   }
-}
-
-/** `Side 3 af 9`, `Page 1 of 8`, `3/9`: a page and the number of pages. */
-function isPageOfPages(text: string): boolean {
-  const found = /^[-–\s]{0,3}(?:\p{L}{1,8}\.?\s)?(\d{1,4})\s?(?:\/|\p{Ll}{1,3}\s)\s?(\d{1,3})[-–\s.]{0,3}$/u.exec(
-    text.trim(),
-  );
-  return found !== null && Number(found[1]) <= Number(found[2]);
 }
 
 /** `42/43`, `3/9`: two bare numbers, of which neither is this page or the number of pages. */

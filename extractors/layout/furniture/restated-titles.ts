@@ -27,7 +27,8 @@ export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Li
       const larger = Math.max(...lines.map(({ size }) => size)) - textSize(rows.filter((row) => !own.includes(row)));
       // With narrow margins the text itself stands this close to the edge, but then it does so on the first page too.
       const isAboveText = own.every(({ baseline, size }) => baseline < firstTextAt - size);
-      return larger < -t.sameSizePt || (larger <= t.sameSizePt && isAboveText) ? lines : [];
+      const isSpread = own.every((row) => row.lines.length > 1);
+      return larger < -t.sameSizePt || (larger <= t.sameSizePt && (isAboveText || isSpread)) ? lines : [];
     });
   });
 }
