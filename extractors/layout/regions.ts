@@ -67,6 +67,7 @@ export function parallelRun(rows: readonly Row[], start: number): Run {
     if (!row) break;
     const previous = taken.at(-1);
     if (previous && isApart(previous, row)) break;
+    if (opensInnerTable(row, rows[i + 1], columns)) break;
     const next = merged(columns, row, taken.length === 0);
     if (!next) break;
     if (row.lines.length < 2 && (endsRun(row, columns, rows[i + 1]) || isHeading(row, taken))) break;
@@ -74,6 +75,19 @@ export function parallelRun(rows: readonly Row[], start: number): Run {
     taken.push(row);
   }
   return { rows: withoutFlowTail(taken, columns), columns };
+}
+
+/**
+ * A table within one wide column is a table of its own, unlike labels with their values:
+ *
+ *   7.   Resolved that the ferry run all year.
+ *                     For    Against
+ *        Ann Holm     X
+ */
+function opensInnerTable(row: Row, next: Row | undefined, columns: readonly Column[]): boolean {
+  if (!next || [row, next].some(({ lines }) => lines.length < 2 || lines[0]?.text.endsWith(':'))) return false;
+  const lines = [...row.lines, ...next.lines];
+  return columns.some(({ from, to }) => lines.every(({ box }) => box[0] < to && right(box) > from));
 }
 
 /** Tall rows have more padding. */
