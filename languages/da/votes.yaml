@@ -74,6 +74,10 @@ counts: ['{yes} [*] *medlemmer stemte for', '{yes} * medlemmer stemte for', 'i a
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet|valgt) med {no} stemme[r] (imod|mod)',
   '(godkendt|vedtaget|tiltrådt|anbefalet|imødekommet) med [alle|samtlige] {yes} stemmer']
 counters: [mandater, stemme, stemmer, stemte, medlem, medlemmer, personer, byrådsmedlemmer, som, der, har, stemt]
+subjectLeads: [til]
+unlisted: ['*forsamling*', '*medlemsmøde*', '*beboermøde*', 'afdelingsmøde*', 'årsmøde*', 'landsmøde*', 'kongres*', 'repræsentantskab*',
+  'fuldmagt*', 'brevstemme*', 'urafstemning*', 'fordelingstal*', 'aktionær*', delegerede, m.fl., med flere,
+  '{number} [*] (*medlemmer|stemmeberettigede|fremmødte|deltagere|personer|beboere|husstande|parceller|andelshavere|ejere|stemmer)']
 totals: [til stede, tilstede, fremmødte, stemmeberettigede, i alt, afgivne stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmer [pr|per] husstand']
 shares: ['(fik|får|opnåede|modtog|opnår) … # stemme*', 'valgt med # stemme*']

@@ -86,6 +86,10 @@ counts: ['für (den|die|das) * (stimmen|stimmten) {yes}', 'gegen (den|die|das) *
   'bei {abstain} enthaltung*', 'mit {yes} stimmen', 'ja[-stimmen][:] {yes}', 'nein[-stimmen][:] {no}', 'dafür[:] {yes}',
   'dagegen[:] {no}', 'enthaltung[en][:] {abstain}', '{yes} dafür', '{no} dagegen']
 counters: [stimme, stimmen, stimmten, stimmte, mitglied, mitglieder, ratsmitglieder, personen, x, mal, mit]
+subjectLeads: [zu, zum, zur, für]
+unlisted: ['*versammlung*', 'parteitag*', 'vollmacht*', 'stimmübertragung*', 'briefwahl*', 'urabstimmung*', 'stimmgewicht*',
+  '*anteile*', 'aktionär*', 'delegierte*', anwesenheitsliste, teilnehmerliste, und weitere,
+  '{number} [*] [*] (*mitglieder|*mitgliedern|stimmberechtigte*|anwesende*|teilnehmer*|personen|eigentümer*|stimmen)']
 totals: [anwesend, anwesende, anwesende mitglieder, stimmberechtigt, stimmberechtigte, gesamt, insgesamt,
   mitgliederzahl, abgegebene stimmen]
 noCounts: ['bis zu {yes} stimmen', 'hat {yes} stimmen', '{yes} stimmberechtig*', '{yes} stimmen pro',

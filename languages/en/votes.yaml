@@ -130,6 +130,11 @@ counts: ['(adopted|approved|carried|passed|accepted|amended|defeated|failed|post
   '(with|and) {abstain} (abstention|abstentions|abstaining)', '{abstain} abstention*', '{no} opposed']
 counters: [cast, vote, votes, voted, voting, member, members, councillor, councillors, councilmembers, commissioners,
   trustees, directors, were, was]
+subjectLeads: [to, 'on']
+unlisted: [(general|annual|town|membership|members'|congregational) (meeting|assembly), agm, egm, convention,
+  proxy, proxies, (postal|mail|absentee|online) (vote*|ballot*), poll, weighted, card vote, referendum, 'shareholder*',
+  'stockholder*', shares, delegates, and others, (attendance|sign-in) (list|sheet|register),
+  '{number} [*] [*] (members|residents|owners|homeowners|voters|electors|parishioners|people|others|attendees|votes)']
 totals: [present, members present, total, total votes, votes cast, eligible]
 noCounts: ['majority of {yes}', '{yes} votes required', '{yes} vote* … (necessary|needed|required)']
 shares: ['(received|receiving|receives|receive|got|polled|obtained) # vote*', 'elected (with|by) # vote*']

@@ -60,6 +60,10 @@ counts: ['ei {no} kpl',
   '{yes} äänellä {no} ääntä vastaan', 'äänin {yes} puolesta[,] {no} vastaan',
   '{yes} ääntä puolesta [ja|,] {no} vastaan', '{no} ääntä vastaan [ja|,] {yes} puolesta']
 counters: [ääni, ääntä, ääniä, äänellä, kpl, jäsentä, valtuutettua, äänesti, annettiin, oli]
+subjectLeads: ['*lle']
+unlisted: ['yhtiökokou*', 'vuosikokou*', 'jäsenkokou*', 'yleiskokou*', 'kevätkokou*', 'syyskokou*', 'liittokokou*', 'valtakirj*',
+  'postiään*', 'jäsenäänesty*', 'ääniluettelo*', 'osakka*', 'osallistujalista*', ym.,
+  '{number} [*] (jäsentä|äänioikeutettua|osallistujaa|henkilöä|asukasta|edustajaa|ääntä)']
 totals: [läsnä, yhteensä, äänestäjiä]
 noCounts: ['kyllä [ ] ei [ ]', '{yes} ääntä edustaen', '{yes} osakasta', 'jaa = ', jaa on]
 shares: ['(sai|saivat|saa) # ääntä', 'valittiin … # äänellä']

@@ -77,6 +77,10 @@ counts: ['(adopté*|rejeté*|vote) (par|:) {tally}',
   '(à|avec) {yes} <voices> (favorables|pour)', '{yes} (oui|favorables)', '{no} (non|défavorables|opposition)',
   '{yes} oui [,] (contre|et|/) {no} non', '{no} (avis|voix|vote|votes) contraire*']
 counters: [voix, vote, votes, suffrages, bulletins, membres, conseillers, élus]
+subjectLeads: [à, au, aux, pour]
+unlisted: [assemblée générale, congrès, 'procuration*', par correspondance, tantièmes, millièmes, voix pondérées,
+  'actionnaire*', 'copropriétaire*', feuille (de présence|d'émargement), et autres,
+  '{number} [*] (membres|adhérents|votants|présents|participants|personnes|délégués|pouvoirs|voix)']
 totals: [présents, votants, en exercice, pouvoirs, procurations, exprimés, suffrages exprimés, inscrits, total]
 noCounts: ['{yes} (voix|votes) (requis*|nécessaire*)',
   'pour {yes} (€|euros|ans|jours|mois|personnes|habitants|enfants|logements|%|heures)', 'pour {yes} € …',

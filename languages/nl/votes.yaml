@@ -64,6 +64,10 @@ counts: ['(aangenomen|verworpen|stemming) [met|:] [\(]{tally}', 'met {tally} ste
   '{no} tegenstemmers', '[stemmen] vóór : {yes}', '[stemmen] tegen : {no}', 'onthouding* : {abstain}',
   '{yes} (ja|akkoord) [en|,|;] {no} (nee|neen)']
 counters: [stem, stemmen, stemden, stemde, leden, lid, raadsleden, x]
+subjectLeads: [tegen, voor, op, aan]
+unlisted: ['*ledenvergadering*', algemene vergadering, jaarvergadering, alv, vergadering van eigenaars, 'congres*', 'volmacht*',
+  'machtiging*', 'briefstem*', 'gewogen stem*', 'aandeelhouder*', breukdelen, afgevaardigden, presentielijst, e.a.,
+  '{number} [*] (*leden|stemgerechtigden|aanwezigen|deelnemers|personen|bewoners|eigenaars|eigenaren|stemmen)']
 totals: [aanwezig, totaal, uitgebracht, uitgebrachte stemmen]
 noCounts: ['{yes} stemmen per', '{yes} stemmen (vereist|nodig|uitgebracht)',
   '{yes} (leden|raadsleden|eigenaren) (aanwezig|vertegenwoordigd|voor de)', '{yes} voor (de|het|een|deze|dit)']

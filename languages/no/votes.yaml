@@ -88,6 +88,10 @@ counts: ['enstemmig [vedtatt] \({yes} stemmer',
   '{abstain} (lét vere å røyste|lot vere å røyste|let vere å røyste|lot være å stemme|avstod|avsto|avstod frå å røyste)',
   '{yes} røysta for[,] {no} røysta mot']
 counters: [stemme, stemmer, stemte, røyst, røyster, røysta, medlem, medlemmer, representant, representanter, som]
+subjectLeads: [til]
+unlisted: ['*forsamling*', '*medlemsmøte*', 'årsmøte*', 'landsmøte*', 'sameiermøte*', 'representantskap*', 'fullmakt*',
+  'forhåndsstemme*', 'poststemme*', 'uravstem*', 'eierbrøk*', 'aksjonær*', 'delegat*', m.fl., med flere,
+  '{number} [*] (*medlemmer|stemmeberettigede|fremmøtte|frammøtte|deltakere|personer|beboere|*eiere|representanter|stemmer)']
 totals: [til stede, tilstede, stemmeberettigede, totalt, avgitte stemmer]
 noCounts: ['{yes} stemmer pr.', '{yes} stemmeberettig*', '{yes} av # stemmeberettigede', 'møtte {yes} av #',
   '{yes} representanter til stede', 'til stede {yes}', '{no} stemmeberettig*', 'for {yes} år', 'for {yes} kr',

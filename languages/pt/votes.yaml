@@ -56,6 +56,10 @@ counts: ['(aprovad*|rejeitad*|votação) (por|:) {tally}', '(por|com) {yes} voto
   '[votos] a favor [:|-] {yes}', '[votos] contra [:|-] {no}', 'abstenç* [:|-] {abstain}',
   '{yes} a favor[,] [e] {no} contra', '{yes} a favor', '{no} contra', 'por {yes} <voices> contra {no}']
 counters: [voto, votos, membros, vereadores, deputados, votaram]
+subjectLeads: [a, à, ao, para]
+unlisted: [(assembleia|assembléia) (geral|de condóminos), congresso, 'procuraç*', por correspondência, permilagem, votos ponderados,
+  'acionista*', 'accionista*', (lista|livro) de presença*, e outros,
+  '{number} [*] (membros|sócios|associados|presentes|pessoas|moradores|condóminos|condôminos|delegados|votos)']
 totals: [presentes, votantes, total]
 noCounts: ['{yes} votos (necessários|válidos|expressos|entrados)', '{no} contra (a|o|os|as)', 'a {abstain} abst*',
   'as {abstain} abst*']

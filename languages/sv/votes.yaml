@@ -66,6 +66,10 @@ counts: ['(rösterna|röstsiffrorna|röstetalen) {tally}',
   '{abstain} avstår från att rösta', '(avstår|avstod|avstående|nedlagda)[:] {abstain}',
   '{absent} frånvarande [ledamöter|ledamot]']
 counters: [röst, röster, röstar, röstade, ledamot, ledamöter, personer, som, st]
+subjectLeads: [till]
+unlisted: ['*stämma*', '*medlemsmöte*', 'årsmöte*', 'kongress*', 'fullmakt*', 'poströst*', 'medlemsomröstning*', 'röstlängd*',
+  'andelstal*', 'aktieägar*', ombud, m.fl., med flera,
+  '{number} [*] (*medlemmar|röstberättigade|närvarande|deltagare|personer|boende|ledamöter|röster)']
 totals: [närvarande, röstberättigade, totalt, summa]
 noCounts: ['{yes} röstberättigade', '{no} röstberättigade', '{yes} röster per', 'ja[-röst] för', 'nej[-röst] för',
   'för {yes} (år|kr|kronor|personer|månader|ärenden)', '{yes} medlemmar varav {no} fullmakt*']

@@ -60,6 +60,10 @@ export const voteWords = z.strictObject({
   counts: phrases,
   /** Words between a number and its option: "6 [members voted] against". */
   counters: phrases,
+  /** Words between an answer and what it is about: "yes [to] the sale: 10". */
+  subjectLeads: phrases,
+  /** Signs that more may vote than the attendance names: "general meeting", "by proxy". With {number}, how many. */
+  unlisted: phrases,
   /** Labels of a number in a tally that counts no option: "present", "votants". */
   totals: phrases,
   /** Numbers that look like votes but are not: "31 of 215 members". */

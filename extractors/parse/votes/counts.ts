@@ -8,7 +8,8 @@ import { spelledNumbers } from '../../text/number-words.ts';
 import { findPhrases, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { freeNumbers, type LabelledCount, labelledCounts } from './labelled-counts.ts';
+import { wholeNumberOf } from '../../text/whole-numbers.ts';
+import { freeNumbers, type LabelledCount, labelledCounts, year } from './labelled-counts.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { voteMatchers } from './matchers.ts';
 import { isTitle } from './names.ts';
@@ -28,7 +29,7 @@ export interface FoundCounts {
 
 export const noCounts: VoteCounts = { yes: null, no: null, abstain: null, absent: null };
 
-/** More votes than this are shares, years or amounts. */
+/** One number above this, without the other side, is an amount or a reference. */
 const mostVotes = 20_000;
 
 /** Caches the last sentence, because several rules read its counts. */
@@ -152,12 +153,15 @@ function valuesOf(match: PhraseMatch<true>, folded: string, lexicon: Lexicon): C
     const key = countedSlots[slot];
     if (!key) continue;
     const number = numberOf(printed, lexicon);
-    if (number === null || /^\s?%/u.test(folded.slice(place.end, place.end + 2))) return [];
+    if (number === null || /^(?:\s?%|[.,]\d)/u.test(folded.slice(place.end, place.end + 2))) return [];
     if (place.start === match.start) start += number.start;
     values.push([key, number.value]);
   }
   const sided = 'won' in match.slots;
-  return values.length && values.every(([, value]) => value <= mostVotes)
+  // "le 24 avril ~2023 pour~ visiter le port"
+  const isPlausible = ([, value]: [CountKey, number]): boolean =>
+    value <= mostVotes && !(year.test(String(value)) && folded.slice(start, match.end).includes(String(value)));
+  return values.length > 1 || values.some(isPlausible)
     ? [{ start, end: match.end, values, sided, rank: values.length }]
     : [];
 }
@@ -176,14 +180,14 @@ function tallyValues(printed: string): [CountKey, number][] {
   const keys = ['yes', 'no', 'abstain', 'absent'] as const;
   return printed.split(/[-:/]/u).flatMap((part, i) => {
     const key = keys[i];
-    return key ? [[key, Number(part)] as [CountKey, number]] : [];
+    return key ? [[key, Number(part.replace(/\D/gu, ''))] as [CountKey, number]] : [];
   });
 }
 
 /** A number in digits or words of the language at the end of what is printed, else null. */
 export function numberOf(printed: string, lexicon: Lexicon): { start: number; value: number } | null {
-  const digits = tallyText(printed, lexicon).text.replace(/^(\d{1,3})[ .](\d{3})$/u, '$1$2');
-  if (/^\d{1,6}$/u.test(digits)) return { start: 0, value: Number(digits) };
+  const value = wholeNumberOf(tallyText(printed, lexicon).text);
+  if (value !== null) return { start: 0, value };
   const { meaning } = optionsOf(lexicon);
   const none = lexicon.language.general.none.find(
     (word) => /\p{L}/u.test(word) && meaning(word) === null && endsWithWord(printed, word),

@@ -7,6 +7,7 @@ import { spelledNumbers } from '../../text/number-words.ts';
 import { keywordSearch } from '../../text/phrases/keyword-search.ts';
 import type { WordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span } from '../../text/span.ts';
+import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { type CountKey, countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
 
 export interface LabelledCount extends Span {
@@ -18,6 +19,8 @@ export interface LabelledCount extends Span {
   readonly isWorded: boolean;
   /** The clause ends after it: not "for 5 years". */
   readonly isClosed: boolean;
+  /** Nothing shows that its thousands are votes: "bought for 4,500". */
+  readonly mayBeAmount: boolean;
   /** It is a count even if the sentence has no other. */
   readonly standsAlone: boolean;
   /** 2 with a colon, 0 with a dash, which may also separate two counts. */
@@ -45,7 +48,12 @@ const patterns = perLexicon((lexicon: Lexicon) => {
 });
 
 /** Not part of a date, a time, a reference, an amount or a share. */
-export const freeNumbers = /(?<![\p{L}\d§#]|\d[-.,:/])(?:\d{1,2}[ .]\d{3}|\d{1,4})(?!\d|[-.,:/]\d|\s?[%‰€])/gu;
+export const freeNumbers = new RegExp(
+  String.raw`(?<![\p{L}\d§#]|\d[-.,:/'])${wholeNumber}(?![-.,:/]\d|\s?[%‰€])`,
+  'gu',
+);
+
+export const year = /^(?:1[5-9]|20)\d\d$/u;
 
 /** In characters: between a label and its number, and between two counts that only each other's presence shows. */
 const reach = { label: 60, neighbour: 12 } as const;
@@ -82,6 +90,7 @@ function compare(one: readonly LabelledCount[], other: readonly LabelledCount[])
 function isCount(pair: LabelledCount, all: readonly LabelledCount[]): boolean {
   const confirms = (other: LabelledCount): boolean => {
     if (other.key === null || other.key === pair.key) return false;
+    if (pair.mayBeAmount && other.isLabelFirst !== pair.isLabelFirst) return false;
     const isNear = Math.max(other.start - pair.end, pair.start - other.end) < reach.neighbour;
     return [pair, other].every(({ isWorded, isClosed }) => isWorded || isClosed) && (isNear || other.isWorded);
   };
@@ -101,10 +110,10 @@ function tokensIn(text: string, lexicon: Lexicon, keys: WordKeys): Token[] {
   const byPrecedence: Token[] = [
     ...nobody.filter(({ start, end }) => text.slice(start, end).includes(' ')),
     ...found.map((match, i) => ({ ...spanOf(match), key: isTotal(match[0], i) ? null : countedAs(options[i]) })),
-    ...[...text.matchAll(freeNumbers)].map((match) => ({
-      ...spanOf(match),
-      value: Number(match[0].replace(/\D/u, '')),
-    })),
+    ...[...text.matchAll(freeNumbers)].flatMap((match) => {
+      const value = wholeNumberOf(match[0]);
+      return value === null ? [] : { ...spanOf(match), value };
+    }),
     ...spelledNumbers(text, lexicon.numbers),
     ...nobody.filter(
       ({ start, end }) => text[start] !== '-' || /:\s{1,3}-(?!\s{0,3}\d)/u.test(text.slice(start - 2, end + 4)),
@@ -132,7 +141,9 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
   const isSigned = sign === ':' || sign === '=';
   const isLong = word.length > 3 && !functionWords.has(word);
   const isPhrase = counter !== '' || /[ -]/u.test(word);
-  const isYear = !isSigned && !isPhrase && number.value > 999;
+  // A label of two letters may be an abbreviation: "No: 250408".
+  const mayBeAmount = !isPhrase && number.value > 999 && (!isSigned || (word.length <= 2 && number.value > 9999));
+  const isYear = mayBeAmount && year.test(text.slice(number.start, number.end));
   // "For one year" has no count.
   if (isYear || (isLabelFirst && !isDigits && !isClosed)) return null;
   const opensRow = isDigits && label.start === 0;
@@ -145,8 +156,10 @@ function pairOf(first: Token, second: Token | undefined, text: string, lexicon: 
     value: number.value,
     isLabelFirst,
     isClosed,
+    mayBeAmount,
     isWorded: isSigned || isPhrase || isLong || (isLabelFirst && sign === '-'),
-    standsAlone: label.key !== 'absent' && (isDigits || number.value > 0) && (isStated || (isPhrase && isClosed)),
+    standsAlone:
+      label.key !== 'absent' && !mayBeAmount && (isDigits || number.value > 0) && (isStated || (isPhrase && isClosed)),
     binding: isSigned ? 2 : Number(sign !== '-' && (isLabelFirst || text[label.end] !== ':')),
   };
 }

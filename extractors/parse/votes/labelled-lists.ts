@@ -12,6 +12,7 @@ import { fold } from '../../text/folding.ts';
 import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
 import { sliceOf, trimmed } from '../../text/span.ts';
+import { shortOrGroupedNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { nextRowAt, type Part, partsOf } from './list-entries.ts';
@@ -176,14 +177,18 @@ function unparsedVoter(text: string, part: Part, next: Part | undefined, lexicon
   return isEntry && votersIn(text, next, lexicon)?.length ? [{ name, party: null, heads: 'one-if-known' }] : null;
 }
 
+const loneCount = new RegExp(
+  String.raw`^[\s(]{0,3}(?:(\p{Ll}[\p{Ll} ]{2,12}) )?(${shortOrGroupedNumber})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$`,
+  'u',
+);
+
 /** "12", "(12)", "12 votes" or "in total 12" in place of names. */
 function countOf(printed: string, lexicon: Lexicon): number | null {
-  const [, lead, count, word] =
-    /^[\s(]{0,3}(?:(\p{Ll}[\p{Ll} ]{2,12}) )?(\d{1,4})(?:\s(\p{L}{3,12}))?\s?\)?[\s.;]{0,3}$/u.exec(printed) ?? [];
+  const [, lead, count, word] = loneCount.exec(printed) ?? [];
   const isOther =
     (lead && !totalsOf(lexicon).meaning(lead)) ||
     (word && !isTitle(fold(word), lexicon) && !countersOf(lexicon).meaning(word));
-  return count === undefined || isOther ? null : Number(count);
+  return isOther ? null : wholeNumberOf(count);
 }
 
 function ofParties(text: string, { parties, number, end }: PartyList): Entries {

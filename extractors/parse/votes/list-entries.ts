@@ -24,7 +24,7 @@ export function andWords({ language }: Lexicon): string {
 const borders = perLexicon(
   (lexicon: Lexicon) =>
     new RegExp(
-      String.raw`[,;)\]\n\t]|(?<=\p{Lu}{3}) (?=\p{Lu}\p{Ll}{0,7}\.? \p{Lu}{2})|\s(?:${andWords(lexicon)}|&)\s|(?<=[\p{Ll}\p{Lu})]{2})\.(?=\s{1,3}\p{Lu}|\s*$)`,
+      String.raw`(?<!\d),|,(?!\d{3}(?!\d))|[;)\]\n\t]|(?<=\p{Lu}{3}) (?=\p{Lu}\p{Ll}{0,7}\.? \p{Lu}{2})|\s(?:${andWords(lexicon)}|&)\s|(?<=[\p{Ll}\p{Lu})]{2})\.(?=\s{1,3}\p{Lu}|\s*$)`,
       'gu',
     ),
 );

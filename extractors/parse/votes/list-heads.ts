@@ -6,6 +6,7 @@ import { keywordSearch } from '../../text/phrases/keyword-search.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
 import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import { shortOrGroupedNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { voteMatchers } from './matchers.ts';
 import { countersOf, leadsOf, optionsOf } from './options.ts';
 
@@ -26,10 +27,10 @@ const heads = perLexicon((lexicon: Lexicon) => {
   const { source, phrases, meaning } = optionsOf(lexicon);
   const leads = leadsOf(lexicon);
   const before = String.raw`((?:^|"(?= )|[.:;,()\[\n\t])\s{0,3}(?:[•●○◦▪■□‣*·–-]{1,2}\s{0,3})?)`;
-  const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<ahead>\d{1,3}) {1,2})?`;
+  const ahead = String.raw`(?:(?:[a-zß-öø-ſ]{2,5} )?(?<!\d[.,])(?<ahead>\d{1,3}) {1,2})?`;
   // "Aye -- 7 - * Ek": a count that is set off from the names.
   const counted = String.raw`[-:=]{0,3}\s{0,3}\(?(\d{1,3})(?: (?:${countersOf(lexicon).source}))?\)?\s{0,2}(?:-{1,3}(?=\s)|:)(?=[\s•●▪*·]{0,4}(?!${source})[a-zß-öø-ſ])`;
-  const after = String.raw`\s{0,2}(?:${counted}|${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(\d{1,4})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(\d{1,4})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((\d{1,4})\)|(\d{1,4})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(\d{1,4})\s?(?=\()|-{1,3}(?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
+  const after = String.raw`\s{0,2}(?:${counted}|${share}\s?:?(?=\s)|(?:-\s{1,2})?\(?(${shortOrGroupedNumber})\)?\s{0,2}[:=–-]?(?=\s{0,2}(?:[\n\t]|$))|\(?(${shortOrGroupedNumber})(?:\)\s{0,2}[:–-]?|\s?:(?!\s?\d))|(?:[a-zß-öø-ſ]{3,9})?\s?[:=]\s{0,2}(?:\((${shortOrGroupedNumber})\)|(${shortOrGroupedNumber})(?=\s{0,2}[(.;\n]|\s{0,2}[–-]\s|$))?|\s(${shortOrGroupedNumber})\s?(?=\()|-{1,3}(?=\s)|(?=\s{0,2}(?:[\n\t]|$))|(?<opening>\s?(?=\()))`;
   return {
     meaning,
     pattern: keywordSearch(`${before}${ahead}(?<option>${source})${after}`, phrases, beginning),
@@ -61,7 +62,7 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
       start,
       end: span.start + match.index + match[0].length,
       option: lead(match[2] ?? '') ?? 'other',
-      number: match.groups?.counted ? Number(match.groups.counted) : null,
+      number: wholeNumberOf(match.groups?.counted),
     };
   });
   const named = pattern(printed, keys)
@@ -80,7 +81,7 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
         start,
         end: span.start + match.index + match[0].length,
         option,
-        number: number === undefined ? null : Number(number),
+        number: wholeNumberOf(number),
       };
     })
     .filter((head) => head !== null);
@@ -90,7 +91,7 @@ export function listHeads(text: string, folded: string, span: Span, lexicon: Lex
   const further = running(printed, keys)
     .map((match): ListHead => {
       const start = span.start + match.index;
-      const number = match.groups?.counted ? Number(match.groups.counted) : null;
+      const number = wholeNumberOf(match.groups?.counted);
       return { start, end: start + match[0].length, option: meaning(match[1] ?? '') ?? 'other', number };
     })
     .filter(

@@ -27,6 +27,7 @@ export const voteMatchers = perLexicon(({ language: { details, votes, results } 
   counts: listMatcher(votes.counts),
   noCounts: listMatcher(votes.noCounts),
   shares: listMatcher(votes.shares),
+  unlisted: listMatcher(votes.unlisted),
   spoken: phraseMatcher(votes.spoken),
   voterLeads: phraseMatcher(votes.voterLeads),
   options: phraseMatcher(votes.options),

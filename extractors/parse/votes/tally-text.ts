@@ -4,11 +4,12 @@
 //   4 ayes               11 mot 16                     Venstre 6 stemte imod          7 votes for
 
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { partitives } from '../../text/international.ts';
+import { partitives, yesOrNo } from '../../text/international.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
 import type { Span } from '../../text/span.ts';
+import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { inBracket } from './list-entries.ts';
-import { countersOf, optionsOf } from './options.ts';
+import { countersOf, optionsOf, wordsOf } from './options.ts';
 
 interface Replacement extends Span {
   readonly text: string;
@@ -22,7 +23,9 @@ interface TallyText {
 
 export function tallyText(folded: string, lexicon: Lexicon): TallyText {
   const found =
-    legendIn(folded, lexicon) ?? (folded.includes('(') ? replacementsIn(folded, lexicon) : wholesIn(folded, lexicon));
+    legendIn(folded, lexicon) ??
+    subjectsIn(folded, lexicon) ??
+    (folded.includes('(') ? replacementsIn(folded, lexicon) : wholesIn(folded, lexicon));
   const printedAt = (at: number): number =>
     found.reduce(
       (place, { start, end, text }) => (start < place ? Math.max(start, place + end - start - text.length) : place),
@@ -36,7 +39,13 @@ export function tallyText(folded: string, lexicon: Lexicon): TallyText {
 
 const patterns = perLexicon((lexicon: Lexicon) => {
   const words = `${optionsOf(lexicon).source}|${countersOf(lexicon).source}`;
-  return { word: new RegExp(words, 'u'), atEnd: new RegExp(String.raw`(?:\d|${words})\s?$`, 'u') };
+  const lead = wordsOf([['other', lexicon.language.votes.subjectLeads]]).source;
+  const count = ` ?: {1,3}${wholeNumber}(?: (?:${countersOf(lexicon).source}))?(?:$|[.,;)]| [/(-]| ${yesOrNo.source})`;
+  return {
+    word: new RegExp(words, 'u'),
+    atEnd: new RegExp(String.raw`(?:\d|${words})\s?$`, 'u'),
+    subject: new RegExp(String.raw`(?<=^|[-•\d.,:;/] )(${yesOrNo.source})( (?:${lead})[^:;]{0,80}?)(?=${count})`, 'gu'),
+  };
 });
 
 const brackets = new RegExp(String.raw`\s?\((${inBracket})\)`, 'gu');
@@ -51,16 +60,16 @@ function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
     const end = start + bracket.length;
     const before = folded.slice(Math.max(0, start - reach), start);
     const [spelled, digits] = [lastNumber(before), /\d{1,4}$/u.exec(before)?.[0]];
-    const isNumber = /^\d{1,4}$/u.test(inside);
+    const isNumber = wholeNumberOf(inside) !== null;
     const restated = isNumber ? spelled : digits && lastNumber(inside);
     // Words and digits that disagree give no count.
     if (restated && (isNumber || restated.start === 0)) {
       const length = isNumber ? restated.end - restated.start : (digits?.length ?? 0);
       const text = isNumber ? inside : (digits ?? '');
-      return [{ start: start - length, end, text: Number(text) === restated.value ? text : '?' }];
+      return [{ start: start - length, end, text: wholeNumberOf(text) === restated.value ? text : '?' }];
     }
     if (isNumber) {
-      const text = ` ${Number(inside) + partiesBefore(folded.slice(0, start), lexicon)}`;
+      const text = ` ${(wholeNumberOf(inside) ?? 0) + partiesBefore(folded.slice(0, start), lexicon)}`;
       return !digits && /^\s\p{L}/u.test(folded.slice(end, end + 2)) ? [{ start, end, text }] : [];
     }
     const isTally = /\d/u.test(inside) && (word.test(inside) || !/[\p{L}%]/u.test(inside));
@@ -70,7 +79,9 @@ function replacementsIn(folded: string, lexicon: Lexicon): Replacement[] {
 
 /** "(Ja/Nein/Enthaltung): 24/6/3" names the options in the order of the figures. */
 function legendIn(folded: string, lexicon: Lexicon): Replacement[] | null {
-  const figures = /(?<![\d/:-])\d{1,3}(?: ?[-/:] ?\d{1,3}){1,3}(?!\d)/u.exec(folded);
+  const figures = /(?<![\d/:-]|\d[.,'])\d{1,3}(?:[.,']\d{3})?(?: ?[-/:] ?\d{1,3}(?:[.,']\d{3})?){1,3}(?!\d)/u.exec(
+    folded,
+  );
   if (!figures) return null;
   const [start, end, counts] = [figures.index, figures.index + figures[0].length, figures[0].split(/[-/:]/u)];
   const before = /\(?((?:[\p{L}.]{2,20} ?[-/:] ?){1,3}[\p{L}.]{2,20})\)?[ :]{1,4}$/u.exec(
@@ -83,6 +94,17 @@ function legendIn(folded: string, lexicon: Lexicon): Replacement[] | null {
   return [
     after ? { start, end: end + after[0].length, text } : { start: start - (before?.[0].length ?? 0), end, text },
   ];
+}
+
+/** "Yes ~to the sale~: 10 / No ~to the sale~: 20". Two counts for one answer are those of rival proposals. */
+function subjectsIn(folded: string, lexicon: Lexicon): Replacement[] | null {
+  const rows = folded.includes(':') && yesOrNo.test(folded) ? [...folded.matchAll(patterns(lexicon).subject)] : [];
+  if (rows.length === 0 || new Set(rows.map(([, answer]) => answer)).size < rows.length) return null;
+  return rows.map(({ 0: row, 1: answer = '', index }) => ({
+    start: index + answer.length,
+    end: index + row.length,
+    text: '',
+  }));
 }
 
 /** "Venstre (~11~) og SF (2) stemte for": the members of the earlier parties in one enumeration. */

@@ -6,6 +6,7 @@
 import { columnKindOf } from '../../languages/attendance/labels.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
 import type { Span } from '../../text/span.ts';
+import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
 import { type CountKey, countedAs, optionsOf, totalsOf } from './options.ts';
@@ -45,7 +46,7 @@ function tallyUnder(title: Row, head: readonly (CountKey | null)[], rows: readon
   const own = total ? [total] : columnKindOf(title.cells[0] ?? '', lexicon) === 'party' ? rows : rows.slice(0, 1);
   const [first, second] = own;
   const sums = head.map((_, k) =>
-    String(own.reduce((sum, { cells }) => sum + Number(cells[k]?.replace(/^-$/u, '0')), 0)),
+    String(own.reduce((sum, { cells }) => sum + (wholeNumberOf(cells[k]?.replace(/^-$/u, '0')) ?? Number.NaN), 0)),
   );
   const counts = first && countsUnder(head, second ? { ...first, cells: sums } : first);
   return counts ? [{ span: { start: title.start, end: own.at(-1)?.end ?? title.end }, ballots: [], counts }] : [];
@@ -92,15 +93,18 @@ function sidesOf({ cells }: Row, lexicon: Lexicon): (CountKey | null)[] | null {
 }
 
 /** `8`, `8 votes`, `8 (61.5 %)`, `8 flats / 792‰`: a number, with what it counts and its share. */
-const countedCell = /^(\d{1,4})(?:\s\p{L}{2,15})?(?:\s?[/(–-]?\s?\d{1,4}(?:[.,]\d{1,4})?\s?[%‰]\)?)?$/u;
+const countedCell = new RegExp(
+  String.raw`^(${wholeNumber})(?:\s\p{L}{2,15})?(?:\s?[/(–-]?\s?\d{1,4}(?:[.,]\d{1,4})?\s?[%‰]\)?)?$`,
+  'u',
+);
 
 function countsUnder(head: readonly (CountKey | null)[], { cells }: Row): VoteCounts | null {
   if (cells.length !== head.length) return null;
   const counts = { ...noCounts };
   for (const [i, cell] of cells.entries()) {
-    const [key, number] = [head[i], /^[-./]{1,3}$/u.test(cell) ? '0' : countedCell.exec(cell)?.[1]];
-    if (key && number === undefined) return null;
-    if (key) counts[key] ??= Number(number);
+    const [key, number] = [head[i], /^[-./]{1,3}$/u.test(cell) ? 0 : wholeNumberOf(countedCell.exec(cell)?.[1])];
+    if (key && number === null) return null;
+    if (key) counts[key] ??= number;
   }
   return counts.yes || counts.no ? counts : null;
 }

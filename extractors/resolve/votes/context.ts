@@ -84,6 +84,12 @@ export function sizeOfBody(
   return { listed, tallied: totals.sort((a, b) => a - b)[Math.floor(totals.length / 2)] ?? 0 };
 }
 
+/** The vote with a warning, and with values in place of the parsed ones. */
+export function withheld(vote: Vote, settled: Vote['settled'], reason: string): Vote {
+  const contradiction = { code: 'VOTE_TALLY_MISMATCH', message: `${reason} Check the vote.` } as const;
+  return { ...vote, settled: { ...vote.settled, ...settled }, contradiction };
+}
+
 export function outside({ start, end }: Span, others: readonly Span[]): Span[] {
   const cuts = spansIn(others, { start, end });
   return [start, ...cuts.map((cut) => cut.end + 1)]

@@ -6,7 +6,7 @@ import { hull, spansIn } from '../../annotations/spans.ts';
 import { isParty } from '../../assemble/details/parties.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { hasBothSides, noCounts, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
+import { hasBothSides, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { countAt } from '../../parse/votes/vote-text.ts';
 import { countVote, reconciled } from '../../parse/votes/votes.ts';
@@ -15,21 +15,23 @@ import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemAround } from '../decisions/context.ts';
 import { carried } from '../decisions/outcomes.ts';
-import { isCounted, minListed, read, sizeOfBody, total, type Vote, type VoteContext, wordsOf } from './context.ts';
-
-/** Figures are no tally above this multiple of the other tallies, or without any, of a list that may name only officers. */
-const maxMultiple = { tallied: 3, listed: 10 } as const;
+import {
+  isCounted,
+  minListed,
+  read,
+  sizeOfBody,
+  total,
+  type Vote,
+  type VoteContext,
+  withheld,
+  wordsOf,
+} from './context.ts';
 
 /** From this probability, the network's result needs no known word. */
 const sureResult = 0.8;
 
 /** Characters after a vote that may state its result. */
 const resultReach = 80;
-
-function withheld(vote: Vote, settled: Vote['settled'], reason: string): Vote {
-  const contradiction = { code: 'VOTE_TALLY_MISMATCH', message: `${reason} Check the vote.` } as const;
-  return { ...vote, settled: { ...vote.settled, ...settled }, contradiction };
-}
 
 /** "Re-elected with 13 votes": the parser finds a number of votes, and the network only says whose they are. */
 export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
@@ -109,17 +111,6 @@ export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
   const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
   const left = { ...counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
   return exceeded.length > 0 ? withheld(vote, { counts: left }, 'More voters are named than counted.') : vote;
-}
-
-/** "Approved 301-15" in a council of seven: figures without labels may be the number of a bill. */
-export function figuresFitBody(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
-  const { counts, facts } = read(vote, context);
-  const figures = new RegExp(String.raw`(?<!\d)${counts.yes} ?[-:/] ?${counts.no}(?!\d)`, 'u');
-  if (!hasBothSides(counts) || !figures.test(wordsOf(vote, context))) return vote;
-  const { listed, tallied } = sizeOfBody(vote, votes, context);
-  const limit = Math.max(listed, tallied) * (tallied > 0 ? maxMultiple.tallied : maxMultiple.listed);
-  const reason = `${counts.yes} for and ${counts.no} against are more votes than the meeting has.`;
-  return limit > 0 && total(counts) > limit ? withheld(vote, { counts: noCounts, result: facts.result }, reason) : vote;
 }
 
 /** "The motion was lost.", "Postponed by 7 votes to 2.": the network gives only a result that words and counts leave open. */

@@ -13,7 +13,6 @@ import { type DecisionContext, isAboutAnother, itemAround } from '../decisions/c
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
   brokenNameIsOneVoter,
-  figuresFitBody,
   namesFitCounts,
   networkAssignsCounts,
   partiesAreNoHeads,
@@ -34,6 +33,7 @@ import {
   voteWasHeld,
 } from './extent.ts';
 import { namedVotersAreBallots, wordIsNoVoter } from './named-voters.ts';
+import { countsFitBody } from './possible-counts.ts';
 import {
   castingVoteBreaksTie,
   keyIsNoVote,
@@ -58,8 +58,8 @@ export const voteConstraints: VoteConstraints = {
   namedVotersAreBallots,
   ...onEach({ wordIsNoVoter, brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
   ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
-  ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, figuresFitBody, resultAgreesWithCounts }),
-  ...onEach({ opponentsAreNoDefeat }),
+  ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, resultAgreesWithCounts }),
+  ...onEach({ opponentsAreNoDefeat, countsFitBody }),
 };
 
 function onEach(

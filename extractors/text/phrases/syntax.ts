@@ -12,9 +12,13 @@
 //
 // A letter with an accent of the Romance languages also matches the plain letter: capitals are often printed without accents.
 import { accentless, fold } from '../folding.ts';
+import { wholeNumber } from '../whole-numbers.ts';
 
 /** A number of votes in digits or in words: "3 402", "seven", "twenty-one", "treinta y uno". */
-const count = String.raw`\d{1,3}[ .]\d{3}(?!\d)|\d{1,5}|[a-zß-öø-ſ]{2,20}(?:[- ](?:[a-z]{1,2}[- ])?[a-zß-öø-ſ]{2,6})??`;
+const count = `${wholeNumber}|[a-zß-öø-ſ]{2,20}(?:[- ](?:[a-z]{1,2}[- ])?[a-zß-öø-ſ]{2,6})??`;
+
+/** One number of "912-1,204". A space would not show where the tally ends. */
+const figure = String.raw`(?:\d{1,3}[.,']\d{3}|\d{1,4})`;
 
 /** The pattern of each slot. It only bounds the value; the caller validates it. */
 const slots: Readonly<Record<string, string>> = {
@@ -30,7 +34,7 @@ const slots: Readonly<Record<string, string>> = {
   no: count,
   abstain: count,
   absent: count,
-  tally: String.raw`\d{1,4}\s?-\s?\d{1,4}(?:\s?-\s?\d{1,4}){0,2}(?!\s?-?\d)|\d{1,3}\s?[:/]\s?\d{1,2}\s?[:/]\s?\d(?![:/]?\d)`,
+  tally: String.raw`${figure}(?:\s?-\s?${figure}){1,3}(?!\s?-?\d|[.,']\d{3})|\d{1,3}\s?[:/]\s?\d{1,2}\s?[:/]\s?\d(?![:/]?\d)`,
   item: String.raw`[§a-zæøåäöü]{0,12}\.?\s?\d{1,4}(?:\.\d{1,3}){0,2}`,
 };
 
