@@ -3,13 +3,13 @@
 import type { Attachment } from '../../schemas/record.ts';
 import type { Annotation, AttachmentAnnotation } from '../annotations/annotation.ts';
 import { ruleOf } from '../annotations/annotation.ts';
-import { sharedLength } from '../annotations/spans.ts';
-import { evidenceOf, linesIn } from '../layout/evidence.ts';
+import { sharedLength, spansIn } from '../annotations/spans.ts';
+import { evidenceOf } from '../layout/evidence.ts';
+import { linkedSpans } from '../layout/links.ts';
 import type { Segmented } from '../outline/model.ts';
 import { appendicesOf, attachmentFor } from '../parse/attachments/appended-pages.ts';
 import { attachmentValues } from '../parse/attachments/values.ts';
 import { fileNameOf } from '../text/file-names.ts';
-import type { Span } from '../text/span.ts';
 import type { Built } from './build.ts';
 import { buildFacts } from './build.ts';
 import { valuesOf } from './typed-values.ts';
@@ -42,6 +42,7 @@ function attachmentAt(annotation: AttachmentAnnotation, segmented: Segmented): A
   const { layout } = segmented;
   const entry = attachmentValues(annotation, segmented);
   const { name } = entry;
+  const [link] = [annotation, annotation.entry ?? annotation].flatMap((span) => spansIn(linkedSpans(layout), span));
   return {
     id: '',
     number: entry.number,
@@ -51,7 +52,7 @@ function attachmentAt(annotation: AttachmentAnnotation, segmented: Segmented): A
     fileName: fileNameOf(name),
     public: entry.public,
     pages: entry.pages,
-    url: urlAt(segmented, annotation) ?? (annotation.entry ? urlAt(segmented, annotation.entry) : null),
+    url: link?.url ?? null,
     embeddedFile: layout.info.attachmentsEmbedded.find((file) => isSameFile(file, name)) ?? null,
     confidence: annotation.confidence,
     evidence: evidenceOf(layout, annotation, ruleOf(annotation)),
@@ -66,19 +67,4 @@ function isSameFile(file: string, name: string): boolean {
       .replaceAll(/[\s_-]{1,5}/gu, ' ')
       .trim();
   return bare(file) === bare(name);
-}
-
-/** The link annotation that lies over the printed name. */
-function urlAt({ layout }: Segmented, span: Span): string | null {
-  for (const line of linesIn(layout, span)) {
-    const [x, y, width, height] = line.box;
-    const page = layout.pages.find((candidate) => candidate.number === line.page);
-    const link = page?.links.find(({ box: [left, top, wide, high] }) => {
-      const across = Math.min(x + width, left + wide) - Math.max(x, left);
-      const down = Math.min(y + height, top + high) - Math.max(y, top);
-      return across > 0.5 * Math.min(width, wide) && down > 0.5 * Math.min(height, high);
-    });
-    if (link) return link.url;
-  }
-  return null;
 }

@@ -15,6 +15,7 @@ pointers: [se (vedlagte|vedhæftede), jf. (vedlagte|vedhæftede),
   '(i|på|af|med|jævnfør|ifølge) [den|det|de] (vedlagte|vedhæftede)']
 mentions: ['(se|jf.|jfr.|jævnfør|iflg.) bilag [nr.] #', 'bilag [nr.] #',
   (bilag|appendiks) (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(bilag til|vedlægges|vedlagt) (*kontrakten|*aftalen|*vedtægterne|*regulativet|*reglementet|*håndbogen)']
 negations: [ikke, ej, uden]
 verbs: [er, var, blev, bliver, blevet, har, havde, vil, skal, kan, som, der, vedlægges, vedhæftes, særskilt, vedlagt,
   vedhæftet, godkendt, fremgår, foreligger, også, ligeledes, henvises, følger]

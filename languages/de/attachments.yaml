@@ -20,6 +20,7 @@ pointers: [siehe beigefügte, siehe beiliegende, gemäß (beigefügter|beiliegen
 mentions: ['(siehe|s.|vgl.|gem.|gemäß|laut|lt.) (anlage|anhang|beilage) [nr.] #',
   (siehe|s.|vgl.) (anhang|anlage|beilage), 'anlage [nr.] #', 'anhang [nr.] #', 'beilage [nr.] #',
   (anlage|anhang|beilage) (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['als (anlage|anhang) (zum|zur|dem|der) (*vertrag|*vereinbarung|*satzung|*geschäftsordnung|*dienstordnung|*verordnung|*handbuch)']
 negations: [nicht, ohne, kein, keine, soll]
 verbs: [ist, sind, war, waren, wird, werden, wurde, wurden, worden, hat, haben, soll, kann, der, die, das, welche,
   welcher, beigefügt, angehängt, liegt, liegen, genehmigt, auch, ebenfalls, erstellt]

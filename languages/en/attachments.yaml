@@ -15,6 +15,7 @@ pointers: [see attached, see the attached, see enclosed, 'refer to [the] attache
 mentions: ['(see|refer to|as set out in) (appendix|attachment|exhibit|enclosure|annex|annexure|schedule) #',
   '(appendix|attachment|exhibit|enclosure|annex|annexure|schedule) #',
   (appendix|attachment|exhibit|enclosure|annex|annexure) (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(attached|annexed|appended|an appendix|an annex|an attachment) to the [*] (contract|agreement|lease|regulations|handbook|bylaws)']
 negations: [not, will be, 'no', to be]
 verbs: [is, are, was, were, be, been, has, have, had, which, that, who, attached, appended, enclosed, see, provided,
   will, shall]

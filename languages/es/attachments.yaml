@@ -14,6 +14,7 @@ attachedBefore: [
   adjunto se remite, como anexo (figura|se incluye|se incorpora|consta)]
 pointers: [ver (documento|informe|tabla) (adjunto|anexo), véase el]
 mentions: ['(ver|véase|según|conforme al) anexo [nº] #', 'anexo [nº] #', 'anexo [nº] (a|b|c|d|e|f|i|ii|iii|iv|v|vi)']
+elsewhere: ['como anexo (al|del|a los|a la) (contrato|convenio|estatutos|reglamento|ordenanza)']
 negations: ['no', sin, deberá, deberán]
 verbs: [es, son, era, fue, fueron, ha, han, sido, se, que, cual, cuales, será, serán, adjunta, adjunto, adjuntan,
   acompaña, figura, consta, queda, ver, según, cuyo, cuya, está, están, como]

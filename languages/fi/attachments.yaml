@@ -15,6 +15,7 @@ pointers: [ks. oheinen, katso oheinen,
   (oheisen|oheisessa|oheisesta|liitteenä olevan|liitteenä olevassa|liitteenä olevasta)]
 mentions: ['(ks.|katso|kts.) liite [nro] #', 'liite [nro] #', 'liite n:o #', 'liitteessä #', 'liitteen # mukai*',
   liite (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(*sopimuksen|*säännön|sääntöjen) (liitteeksi|liitteenä)']
 negations: [ei, eivät, ilman]
 verbs: ['on', ovat, oli, olivat, joka, jotka, liitetään, liitettiin, hyväksyttiin, esitetään, esitettiin, sekä, myös,
   käy, ilmenee]

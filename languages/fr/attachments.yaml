@@ -20,6 +20,7 @@ attachedBefore: [(veuillez trouver|vous trouverez) (en annexe|ci-joint*|en pièc
 pointers: [voir (le|la|les) (document*|tableau|rapport) (joint*|annexé*) en annexe, voir l'annexe]
 mentions: ["(voir|cf.|cf|selon|suivant) [l'] annexe [n°] #", 'annexe [n°] #',
   'annexe [n°] (a|b|c|d|e|f|i|ii|iii|iv|v|vi)']
+elsewhere: ['(annexé*|en annexe) (au|aux|du|à la|de la) (contrat|convention|bail|statuts|règlement)']
 negations: [pas, sera, seront, sans, non, ne]
 verbs: [est, sont, était, étaient, été, a, ont, avait, sera, seront, reste, demeure, figure, figurent, qui, que, dont,
   lequel, laquelle, annexé, annexée, joint, jointe, tel, telle, tels, telles, ci-joint, ci-annexé, voir, comme]

@@ -17,6 +17,7 @@ attachedBefore: [(bijgevoegd|bijgesloten|bijgaand) (is|zijn|vindt|treft),
 pointers: [zie (bijgevoegde|bijgaande|bijgevoegd), zie de (bijgevoegde|bijgaande),
   '(in|op|volgens|met|van) [de|het] (bijgevoegde|bijgaande|aangehechte)']
 mentions: ['(zie|cf.|vgl.|volgens) bijlage [nr.] #', 'bijlage [nr.] #', bijlage (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['als bijlage (aan|bij) (het|de) (*contract|*overeenkomst|statuten|*reglement|*verordening|*handboek)']
 negations: [niet, geen, zal, zullen, zonder, nog]
 verbs: [is, zijn, was, waren, wordt, worden, werd, werden, heeft, hebben, had, zal, kan, die, dat, welke, waarvan,
   bijgevoegd, toegevoegd, gehecht, aangehecht, zie, zoals, opgenomen, staat, staan, vindt]

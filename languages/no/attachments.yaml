@@ -16,6 +16,7 @@ pointers: [se (vedlagte|vedlagt), sjå vedlagte, jf. vedlagte, jfr. vedlagte, i 
   viser til vedlagte, '(i|på|av|med|ifølge) [den|det|de|dei] (vedlagte|vedlagde)']
 mentions: ['(se|sjå|jf.|jfr.|jamfør|ref.) vedlegg [nr.] #', 'vedlegg [nr.] #',
   (vedlegg|bilag) (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(vedlegg til|vedlegges|vedlagt) (*kontrakten|*avtalen|*vedtektene|*forskriften|*reglementet|*håndboken)']
 negations: [ikke, ikkje, uten, utan, vil bli]
 verbs: [er, var, ble, blei, vart, blir, vert, har, hadde, vil, skal, kan, som, der, vedlegges, vedlagt, følger, fylgjer,
   følgjer, ligger, ligg, godkjent, fremgår, framgår, foreligger, også, legges]

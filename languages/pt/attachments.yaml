@@ -15,6 +15,7 @@ attachedBefore: ['(anexa-se|anexam-se|junta-se|juntam-se|segue em anexo|seguem e
   em anexo (segue|seguem|encontra-se|consta)]
 pointers: [ver (documento|mapa|relatório) (anexo|em anexo)]
 mentions: ['(ver|vide|cfr.|conforme) anexo [n.º] #', 'anexo [n.º] #', anexo (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(como anexo|anexad*) (ao|aos|do) (contrato|protocolo|estatutos|regulamento)']
 negations: [não, sem, deverá, deverão]
 verbs: [é, são, era, foi, foram, ser, que, qual, quais, será, serão, fica, ficam, ficou, segue, seguem, consta, constam,
   vai, encontra-se, dado, se, cuja, cujo, está, estão, ver, conforme, como, faz, fazem]

@@ -15,6 +15,7 @@ pointers: [se (bifogad|bifogat|bifogade|bilagd|bilagda), enligt (bifogad|bifogat
   '(i|på|av|med|till) [den|det|de] (bifogad|bifogat|bifogade|bilagda)']
 mentions: ['(se|jfr|enligt) bilaga [nr] #', 'bilaga [nr] #', 'bil. #', 'bil #', 'bilaga § #',
   bilaga (a|b|c|d|e|f|i|ii|iii|iv|v|vi)]
+elsewhere: ['(bilaga till|bifogas|biläggs) (*kontraktet|*avtalet|*stadgarna|*reglementet|*föreskrifterna|*handboken)']
 negations: [inte, ej, icke, utan, kommer]
 verbs: [är, var, har, hade, blev, blir, ska, skall, kan, som, finns, bifogas, bifogats, bifogad, biläggs, godkänns,
   godkändes, framgår, också, även, läggs, lades, upptog, upptar]

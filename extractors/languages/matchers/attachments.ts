@@ -15,6 +15,7 @@ export interface AttachmentMatchers {
   readonly references: PhraseMatcher<'reference'>;
   readonly attached: PhraseMatcher<'behind' | 'before' | 'pointer' | 'mention'>;
   readonly bracketed: PhraseMatcher<'before'>;
+  readonly elsewhere: PhraseMatcher<'elsewhere'>;
   readonly negations: PhraseMatcher<'not'>;
   readonly verbs: PhraseMatcher<'verb'>;
   readonly actives: PhraseMatcher<'active'>;
@@ -49,6 +50,7 @@ export const attachmentMatchers = perLexicon(({ language }): AttachmentMatchers 
       ['mention', words.mentions.map((phrase) => phrase.replace(/ #$/u, ' (#|a|b|c|d|e|f)'))],
     ]),
     bracketed: matcher('before', words.bracketed),
+    elsewhere: matcher('elsewhere', words.elsewhere),
     negations: matcher('not', words.negations),
     verbs: matcher('verb', words.verbs),
     actives: matcher('active', words.actives),

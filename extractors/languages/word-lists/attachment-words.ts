@@ -22,6 +22,8 @@ export const attachmentWords = z.strictObject({
   pointers: phrases,
   /** References by number that count as an attachment where none is listed: "bilag #", "se bilag #". */
   mentions: phrases,
+  /** Phrases for an attachment of another paper: "annexed to the contract". */
+  elsewhere: phrases,
   /** Negations and future forms, which cancel these phrases: "ikke", "vil blive". */
   negations: phrases,
   /** Verbs and pronouns that end the name of the document: "blev", "which". */

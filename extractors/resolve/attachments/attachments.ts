@@ -3,21 +3,23 @@
 import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
 import { ruleAnnotations } from '../../annotations/merge.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { indexAfter, overlapIndex, spansIn, withinLine } from '../../annotations/spans.ts';
+import { indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
+import type { Segmented } from '../../outline/model.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
+import { hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '../../text/span.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
-import { appendixIsNamedOnce, citedAnnexIsNotOwn, indexIsNoList } from './references.ts';
+import { linkIsEntry } from './links.ts';
+import { appendixIsNamedOnce, citedAnnexIsNotOwn, indexIsNoList, sentenceAround, sentenceReach } from './references.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;
 
 export const attachmentConstraints: Constraints<AttachmentAnnotation, Outlined> = {
   entryInOneRow,
   listsHaveRows,
+  linkIsEntry,
   namesDocument,
   citedAnnexIsNotOwn,
   indexIsNoList,
@@ -29,8 +31,6 @@ export const attachmentConstraints: Constraints<AttachmentAnnotation, Outlined> 
 
 /** In an item with a list of attachments, a name outside the list needs this probability. */
 const minUnlisted = 0.6;
-/** Characters on either side of a name that hold its sentence. */
-const sentenceReach = 200;
 
 export function resolveAttachments(context: Outlined): Resolved<AttachmentAnnotation> {
   const proposed = accepted(context, 'attachment').map(
@@ -97,9 +97,24 @@ function namesDocument(readings: readonly Attachment[], { rules }: Outlined): At
   const isPlace = (name: Span): boolean =>
     meetingMatchers(lexicon).placeLinks.has(sliceOf(layout.text, name).split(' ')[0] ?? '') &&
     /\p{L} $/u.test(layout.text.slice(name.start - 2, name.start));
+  const isUnnamed = (name: Span): boolean => unnamed.has(textKey(sliceOf(layout.text, name)));
   return readings.filter(
-    (each) => each.entry || !(unnamed.has(textKey(sliceOf(layout.text, each))) || isDenied(each) || isPlace(each)),
+    (each) => each.entry || !(isUnnamed(each) || isDenied(each) || isPlace(each) || isPredicate(each, rules.segmented)),
   );
+}
+
+/** "The policy is ~sent to the unions in May and then~ attached": a clause after the verb, unlike in "Attached is ~…~". */
+function isPredicate(name: Span, segmented: Segmented): boolean {
+  const { layout, folded, lexicon } = segmented;
+  const { actives, articles, attached, bracketed, verbs } = attachmentMatchers(lexicon);
+  const sentence = sentenceAround(name, segmented) ?? name;
+  const before = folded.slice(sentence.start, name.start).trimEnd();
+  const verb = before.slice(before.lastIndexOf(' ') + 1);
+  if (!/^\p{Ll}\S{0,40}(?: \S{1,40}){3}/u.test(sliceOf(layout.text, name)) || !wholeIn(verbs, verb)) return false;
+  if (wholeIn(actives, verb) || wholeIn(articles, verb) || startsWithPhrase(articles, sliceOf(folded, name)))
+    return false;
+  // After an adverb alone, the subject follows the verb: "Then was ~the report~ attached" in many languages.
+  return before.split(' ').length > 2 && !hasPhrase(attached, before) && !hasPhrase(bracketed, before);
 }
 
 /** The text of an item mostly refers to the documents that its list names. */
@@ -127,8 +142,6 @@ function listedOnce(readings: readonly Attachment[], { headings, rules }: Outlin
 /** "The ~following documents~ are attached:" above their names, and a second name for one document: "the ~plan~ (Exhibit B)". */
 function leadIsNoName(readings: readonly Attachment[], { rules: { segmented } }: Outlined): Attachment[] {
   const { text } = segmented.layout;
-  const sentenceOf = (each: Span): Span | undefined =>
-    spansIn(sentencesIn(text, withinLine(text, each, sentenceReach), segmented.lexicon), each)[0];
   return readings.filter((each, i) => {
     if (each.entry) return true;
     const next = readings[i + 1];
@@ -136,7 +149,9 @@ function leadIsNoName(readings: readonly Attachment[], { rules: { segmented } }:
     // "~Appendix 1~: Estimate"
     if (next && /^\S{1,20}(?: \S{1,6})?(?::| [-–]) $/u.test(text.slice(each.start, next.start))) return false;
     if (next && /^[^\n.]{0,60}:\n.{0,12}$/u.test(text.slice(each.end, next.start))) return false;
-    const ruled = spansIn(readings, sentenceOf(each) ?? each).filter(({ candidate }) => candidate?.agreement);
+    const ruled = spansIn(readings, sentenceAround(each, segmented) ?? each).filter(
+      ({ candidate }) => candidate?.agreement,
+    );
     return ruled.length !== 1 || ruled[0] === each || each.confidence > (ruled[0]?.confidence ?? 0);
   });
 }

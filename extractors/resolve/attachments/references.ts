@@ -1,7 +1,7 @@
 // Drops names that only refer to a document: one that is listed elsewhere, or one that belongs to another paper.
 import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
 import { textKey } from '../../annotations/quotes.ts';
-import { hull, indexAfter, withinLine } from '../../annotations/spans.ts';
+import { hull, indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
 import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { appendicesOf, attachmentFor } from '../../parse/attachments/appended-pages.ts';
@@ -9,7 +9,8 @@ import { isOfOtherPaper } from '../../parse/attachments/citations.ts';
 import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
 import { attachmentValues } from '../../parse/attachments/values.ts';
 import type { Outlined } from '../../tagger/decode/choice.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Reading } from '../constraints.ts';
 
@@ -17,6 +18,13 @@ type Attachment = Reading<AttachmentAnnotation>;
 
 /** Characters on either side of a name that may hold the rest of a citation. */
 const citationReach = 60;
+
+/** Characters on either side of a name that hold its sentence. */
+export const sentenceReach = 200;
+
+export function sentenceAround(name: Span, { layout: { text }, lexicon }: Segmented): Span | undefined {
+  return spansIn(sentencesIn(text, withinLine(text, name, sentenceReach), lexicon), name)[0];
+}
 
 /** The entry of a list always stays. So does a closed attachment, because the public view must withhold it. */
 function mustStay(attachment: Attachment, segmented: Segmented): boolean {
@@ -35,7 +43,7 @@ export function appendixIsNamedOnce(readings: readonly Attachment[], { rules: { 
   return readings.filter((each) => !known.some(({ heading }) => overlaps(heading, each)) || mustStay(each, segmented));
 }
 
-/** "… the fees in ~Annex I of HARB/12~": a sentence cites what is attached to another paper. */
+/** "… the fees in ~Annex I of HARB/12~", "… is annexed to the contract": a sentence cites what is attached to another paper. */
 export function citedAnnexIsNotOwn(readings: readonly Attachment[], { rules: { segmented } }: Outlined): Attachment[] {
   const { layout, folded, lexicon } = segmented;
   const isCited = (name: Span): boolean => {
@@ -49,7 +57,9 @@ export function citedAnnexIsNotOwn(readings: readonly Attachment[], { rules: { s
       return isInSentence && beginsHere && isOfOtherPaper(text, numberEnd);
     });
   };
-  return readings.filter((each) => !isCited(each) || mustStay(each, segmented));
+  const isElsewhere = (name: Span): boolean =>
+    hasPhrase(attachmentMatchers(lexicon).elsewhere, sliceOf(folded, sentenceAround(name, segmented) ?? name));
+  return readings.filter((each) => !(isCited(each) || isElsewhere(each)) || mustStay(each, segmented));
 }
 
 /** "1. Budget⏎Draft.pdf⏎2. Lease⏎Map.pdf": an index that repeats the items' headings does not belong to the last item. */

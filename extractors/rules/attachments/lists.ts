@@ -197,9 +197,10 @@ function runsOn(layout: Layout, block: Block, above: Line, line: Line): boolean 
   if (line.text.startsWith('(')) return true;
   if (isSizedFile(above.text) || fileNameOf(above.text) !== null || compoundNumber.test(line.text)) return false;
   if (/^\p{Ll}/u.test(line.text)) return true;
+  // A page that holds only the rest of the list does not show the width of the text.
   const beside = block.cell
     ? columnAt(layout, block).flatMap(({ lines }) => lines)
-    : layout.lines.filter((other) => other.page === above.page);
+    : layout.blocks.flatMap(({ lines }) => lines.filter(({ page }) => page === above.page || page === above.page - 1));
   const widest = beside.reduce((right, other) => Math.max(right, other.box[0] + other.box[2]), 0);
   return above.box[0] + above.box[2] >= t.fullLine * widest;
 }

@@ -13,7 +13,7 @@ export async function readTypesetPdf(
   emit: (page: PageModel | null) => void,
   styleSheets?: string,
 ): Promise<DocumentInfo> {
-  const { pdf, typeset } = await revise(Buffer.from(bytes.buffer), () => emit(null), styleSheets).catch(
+  const { pdf, typeset, links } = await revise(Buffer.from(bytes.buffer), () => emit(null), styleSheets).catch(
     (error: unknown) => {
       const { code, message } = problemOf(error, 'text');
       throw new DocumentError(code, message);
@@ -24,6 +24,7 @@ export async function readTypesetPdf(
     hasImages ||= page.images.length > 0;
     emit({
       ...(typeset.revised ? withMarkingsStated(page) : page),
+      links: links?.[page.number - 1]?.slice(0, limits.pageDrawings) ?? page.links,
       ...(typeset.doubt && page.words.length > 0 && { unchecked: 'not-rendered' }),
     });
   });

@@ -38,6 +38,11 @@ export function withoutRedacted(links: Link[], words: readonly Word[], marks: re
 function urlOf({ subtype, url, unsafeUrl }: AnnotationData): string | null {
   if (subtype !== 'Link') return null;
   const address = url ?? unsafeUrl;
-  if (typeof address !== 'string' || address === '' || address.length > longestUrl) return null;
-  return addresses.test(address) || !scheme.test(address) ? address : null;
+  return typeof address === 'string' && isAddress(address) ? address : null;
+}
+
+/** A relative address, or one with an allowed scheme. Browsers ignore control characters within a scheme. */
+export function isAddress(address: string): boolean {
+  if (address === '' || address.length > longestUrl) return false;
+  return addresses.test(address) || !scheme.test(address.replace(/[\s\p{Cc}]/gu, ''));
 }

@@ -3,7 +3,7 @@
 import { sourceLimits } from '../../limits.ts';
 import { type Element, textOf } from '../../transcriptions/sandboxed/markup.ts';
 import { checkCount } from '../problems.ts';
-import { type Block, type Cell, type Omitted, paragraphsIn, type Run } from './model.ts';
+import { type Block, type Cell, type Hyperlink, type Omitted, paragraphsIn, type Run } from './model.ts';
 import { type Appearance, leavesGap, omissionOf } from './visibility.ts';
 
 type Node = Element | string;
@@ -14,6 +14,7 @@ interface Style extends Appearance {
   readonly italic?: boolean | undefined;
   readonly keepsSpaces?: boolean | undefined;
   readonly level?: number;
+  readonly link?: Hyperlink | undefined;
 }
 
 /** The empty object is an inline element without effect. */
@@ -93,7 +94,17 @@ class Collector {
     const { bold = outer.bold, italic = outer.italic, keepsSpaces = outer.keepsSpaces } = meaning;
     const { colour = outer.colour, background = outer.background, size = outer.size, hidden = outer.hidden } = meaning;
     const level = meaning.level ?? (outer.level ?? 0) + Number(role === 'list');
-    const style = { bold, italic, keepsSpaces, level, colour, background, size, hidden };
+    const style = {
+      bold,
+      italic,
+      keepsSpaces,
+      level,
+      colour,
+      background,
+      size,
+      hidden,
+      link: meaning.link ?? outer.link,
+    };
     if (role) this.finish();
     if (label) this.#label += `${label} `;
     if (meaning.joins) this.#join(text ?? '');
@@ -111,6 +122,7 @@ class Collector {
     if (reason === null) return text;
     const words = text.split(/\s/).filter(Boolean).length;
     if (words > 0) this.#omitted[reason] = (this.#omitted[reason] ?? 0) + words;
+    if (words > 0 && reason === 'redacted' && style.link) style.link.url = null;
     if (!leavesGap(reason)) return '';
     if (words === 0) return text;
     return /\S/.test(this.#runs.at(-1)?.text.at(-1) ?? '') ? ' ' : '';
@@ -125,11 +137,11 @@ class Collector {
     this.#deferred = null;
   }
 
-  #write(text: string, { bold = false, italic = false, level = 0 }: Style): void {
+  #write(text: string, { bold = false, italic = false, level = 0, link }: Style): void {
     const label = /\S/.test(text) ? this.#label : '';
     if (label) this.#label = '';
     this.#level = Math.max(0, level - 1);
-    if (text !== '') this.#runs.push({ text: label + text, bold, italic });
+    if (text !== '') this.#runs.push({ text: label + text, bold, italic, ...(link && { link }) });
   }
 
   #join(after: string): void {

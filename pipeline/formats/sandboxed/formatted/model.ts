@@ -1,11 +1,18 @@
 // The model that TEI, Markdown, HTML and DOCX are read into: styled paragraphs, tables and page breaks.
 import type { OmissionReason } from '../../../../schemas/pages.ts';
 
+/** All runs of one link share this object. */
+export interface Hyperlink {
+  /** Null once a part of its text is redacted, because an address often repeats the text. */
+  url: string | null;
+}
+
 export interface Run {
   /** `\n` breaks the line, and `\f` the page. */
   readonly text: string;
   readonly bold: boolean;
   readonly italic: boolean;
+  readonly link?: Hyperlink;
 }
 
 export interface Paragraph {

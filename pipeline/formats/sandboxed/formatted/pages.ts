@@ -6,6 +6,7 @@ import { a4, pitch, printable, type Stroke, type TextPage, type TypedLine } from
 import {
   type Cell,
   type FormattedText,
+  type Hyperlink,
   type Marking,
   type Paragraph,
   plainText,
@@ -17,6 +18,19 @@ import {
 interface Line {
   readonly text: string;
   readonly fonts: string;
+  readonly links?: readonly LinkRange[];
+}
+
+/** The characters of a line that a link covers. */
+interface LinkRange {
+  readonly start: number;
+  readonly end: number;
+  readonly link: Hyperlink;
+}
+
+/** The text of a link on one line. It is not written to the PDF. */
+export interface LinkedText extends TypedLine {
+  readonly url: string;
 }
 
 const character = pitch * a4.size;
@@ -27,6 +41,7 @@ const pageBreak: Line = { text: '\f', fonts: '' };
 
 export interface MarkedPage extends TextPage {
   readonly markings?: readonly Marking[];
+  readonly links?: readonly LinkedText[];
   /** A column of one of its tables was widened for a long word. */
   readonly isWidened?: boolean;
 }
@@ -62,7 +77,13 @@ export function formattedPages(
 }
 
 class Sheets {
-  readonly pages: { lines: TypedLine[]; strokes: Stroke[]; markings: readonly Marking[]; isWidened?: boolean }[] = [];
+  readonly pages: {
+    lines: TypedLine[];
+    strokes: Stroke[];
+    links: LinkedText[];
+    markings: readonly Marking[];
+    isWidened?: boolean;
+  }[] = [];
   markings: readonly Marking[] = [];
   /** Of the widest text, in characters. */
   columns: number;
@@ -95,20 +116,27 @@ class Sheets {
     this.#isSkipped = false;
     if (this.fits(1)) this.baseline += a4.leading;
     else {
-      checkPages(this.pages.push({ lines: [], strokes: [], markings: this.markings }), 'text');
+      checkPages(this.pages.push({ lines: [], strokes: [], links: [], markings: this.markings }), 'text');
       this.baseline = a4.margin + a4.size;
     }
   }
 
   write(line: Line, column: number): void {
     this.pages.at(-1)?.lines.push(...piecesOf(line, column, this.baseline));
+    for (const { start, end, link } of line.links ?? []) {
+      const [text, x] = [line.text.slice(start, end), leftOf(line.text, start, column)];
+      if (link.url && text.trim()) this.pages.at(-1)?.links.push({ text, x, baseline: this.baseline, url: link.url });
+    }
   }
 }
+
+const leftOf = (text: string, index: number, column: number): number =>
+  a4.margin + (column + [...text.slice(0, index)].length) * character;
 
 function piecesOf({ text, fonts }: Line, column: number, baseline: number): TypedLine[] {
   return Array.from(fonts.matchAll(/0{1,999}|1{1,999}|2{1,999}|3{1,999}/g), ({ 0: run, index }) => ({
     text: text.slice(index, index + run.length),
-    x: a4.margin + (column + [...text.slice(0, index)].length) * character,
+    x: leftOf(text, index, column),
     baseline,
     font: Number(run[0]),
   }));
@@ -118,12 +146,19 @@ function linesOf(paragraph: Paragraph, limit: number): Line[] {
   const indent = ' '.repeat(Math.min(paragraph.level * widths.level, widths.deepest, Math.floor(limit / 4)));
   return typedLines(paragraph, limit).flatMap((line) => {
     if (line === pageBreak || line.text.trim() === '') return line === pageBreak ? line : { text: '', fonts: '' };
-    let at = 0;
+    const ranges = line.links ?? [];
+    let [at, first] = [0, 0];
     return Array.from(wrap(indent + line.text.trimEnd(), limit), (text): Line => {
       const own = text.trimStart();
       const start = line.text.indexOf(own, at);
       at = start + own.length;
-      return { text, fonts: line.fonts.slice(start, at).padStart(text.length, line.fonts[start]) };
+      while ((ranges[first]?.end ?? Infinity) <= start) first++;
+      const shift = text.length - at;
+      const links = ranges
+        .slice(first, first + own.length)
+        .filter((range) => range.start < at)
+        .map((range) => ({ ...range, start: Math.max(start, range.start) + shift, end: range.end + shift }));
+      return { text, fonts: line.fonts.slice(start, at).padStart(text.length, line.fonts[start]), links };
     });
   });
 }
@@ -133,24 +168,26 @@ function typedLines({ runs }: Paragraph, limit: number): Line[] {
   const lines: Line[] = [];
   // `end` is that of `text`: slicing a string while it grows would copy it each time.
   let [text, fonts, end] = ['', '', ''];
+  let links: LinkRange[] = [];
   const add = (more: string): void => {
     [text, end] = [text + more, (end + more).slice(-2)];
   };
   const pieces = runs.flatMap((run) => run.text.split(/([\n\f\t])/).map((piece) => ({ ...run, piece })));
-  for (const [i, { piece, bold, italic }] of pieces.entries()) {
+  for (const [i, { piece, bold, italic, link }] of pieces.entries()) {
     const next = pieces[i + 1]?.piece || pieces[i + 2]?.piece || '';
     const runsOn = piece === '\n' && text.length > limit && /^\p{Ll}/u.test(next) && /[\p{L}\d,] ?$/u.test(end);
     if (runsOn) add(end.endsWith(' ') ? '' : ' ');
     else if (piece === '\t') add(tabAt(text.length));
     else if (piece !== '\n' && piece !== '\f') add(printable(piece.replaceAll('\u00AD', '')));
     else {
-      lines.push({ text, fonts }, ...(piece === '\f' ? [pageBreak] : []));
-      [text, fonts] = ['', ''];
+      lines.push({ text, fonts, links }, ...(piece === '\f' ? [pageBreak] : []));
+      [text, fonts, links] = ['', '', []];
     }
+    if (link && text.length > fonts.length) links.push({ start: fonts.length, end: text.length, link });
     fonts += String(Number(bold) + 2 * Number(italic)).repeat(text.length - fonts.length);
   }
   // A line break at the edge of a paragraph or a page is no empty line.
-  return [...lines, { text, fonts }].filter(
+  return [...lines, { text, fonts, links }].filter(
     (line, i, all) => line.text !== '' || [all[i - 1], all[i + 1]].every((other) => other && other !== pageBreak),
   );
 }

@@ -1,6 +1,6 @@
 // Gives stored pages the words of a new typesetting, and leaves the others in their places. Corrections, clearances
 // and the ids of a volume's meetings refer to those places.
-import { closingKey, type MarkedPage } from '../formatted/pages.ts';
+import { closingKey, type LinkedText, type MarkedPage } from '../formatted/pages.ts';
 import { a4, pitch, type TextPage, type TypedLine } from '../text-pdf.ts';
 import { align } from './alignment.ts';
 
@@ -135,12 +135,23 @@ function pagesWith(
     const sources = [...new Set(own.map(([token]) => fresh[token.page]))];
     if (new Set(sources.map((source) => closingKey(source?.markings))).size > 1) return null;
     const isChanged = ({ baseline }: TypedLine): boolean => changed.has(`${index} ${baseline}`);
+    const links = own.flatMap(([token, moved]): LinkedText[] => {
+      const link = fresh[token.page]?.links?.find(
+        (each) => each.baseline === token.baseline && each.x <= token.x && token.x < endOf(each),
+      );
+      return link ? [{ ...moved, url: link.url }] : [];
+    });
     const lines = [
       ...page.lines.filter((line) => !isFooter(line) && !isChanged(line)),
       ...own.map(([, token]) => token).filter(isChanged),
       ...footerOf(sources[0]),
     ];
-    pages.push({ ...page, lines: lines.sort((a, b) => a.baseline - b.baseline), markings: sources[0]?.markings ?? [] });
+    pages.push({
+      ...page,
+      links,
+      lines: lines.sort((a, b) => a.baseline - b.baseline),
+      markings: sources[0]?.markings ?? [],
+    });
   }
   return pages;
 }

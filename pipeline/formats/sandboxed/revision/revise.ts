@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { wordsIn } from '../../../../extractors/text/word-changes.ts';
 import { omissionReason, type Typeset } from '../../../../schemas/pages.ts';
+import { isAddress, type Link } from '../../../pdf/page/links.ts';
 import { textFormatOf } from '../../formats.ts';
 import type { Operation } from '../../messages.ts';
 import { hasBlackening } from '../../transcriptions/regions.ts';
@@ -12,10 +13,10 @@ import type { FormattedText, Omitted, RevisionOptions } from '../formatted/model
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
 import { parseFormatted } from '../formatted/read.ts';
 import { unpackSheets } from '../packed-sheets.ts';
-import { type TextFile, type TextPage, textPdf } from '../text-pdf.ts';
+import { a4, type TextFile, type TextPage, textPdf } from '../text-pdf.ts';
 import { closes, relevantMarkings, withMarkingsDrawn } from './markings.ts';
 import { movesBetween } from './moves.ts';
-import { patch } from './patch.ts';
+import { character, endOf, patch } from './patch.ts';
 import { attachedFiles, storedPages, streamsOf } from './stored-pdf.ts';
 
 export interface Revision {
@@ -23,6 +24,8 @@ export interface Revision {
   readonly typeset: Typeset;
   /** The stored pages may show the public more than these. */
   readonly withholdsMore: boolean;
+  /** By page. The PDF has no link annotations, because they would change the document's id. */
+  readonly links?: readonly Link[][];
 }
 
 type Notes = Pick<FormattedText, 'omitted' | 'doubt' | 'language' | 'isRearranged' | 'labels' | 'sections'>;
@@ -70,7 +73,8 @@ async function reviseWith(pdf: Buffer, progress: () => void, options?: RevisionO
   const markings = fresh.flatMap((page) => page.markings ?? []);
   const withholdsMore =
     hasRemovals || typeset.doubt !== undefined || markings.some((each) => each.closes) || extended.some(closes);
-  if (!mustReflow && !hasRemovals && extended.length + markings.length === 0) return { pdf, typeset, withholdsMore };
+  if (!mustReflow && !hasRemovals && extended.length + markings.length === 0)
+    return { pdf, typeset, withholdsMore, links: (pages ?? []).map(linksOn) };
   const { moves, joined } = pages ? { moves: undefined, joined: [] } : movesBetween(stored, fresh);
   const removed = vocabularyOf(stored)
     .difference(vocabulary)
@@ -84,7 +88,21 @@ async function reviseWith(pdf: Buffer, progress: () => void, options?: RevisionO
       moves,
     },
     withholdsMore,
+    links: (pages ?? fresh).map(linksOn),
   };
+}
+
+/** Joins the pieces of a link that follow each other on a line. */
+function linksOn({ links = [] }: MarkedPage): Link[] {
+  const joined: Link[] = [];
+  for (const piece of links.filter(({ url }) => isAddress(url) && !url.startsWith('#'))) {
+    const { url, x, baseline } = piece;
+    const [last, top] = [joined.at(-1), baseline - 0.8 * a4.size];
+    const gap = last?.url === url && last.box[1] === top ? x - last.box[0] - last.box[2] : Infinity;
+    const left = Math.abs(gap) <= character ? (joined.pop()?.box[0] ?? x) : x;
+    joined.push({ url, box: [left, top, endOf(piece) - left, a4.size] });
+  }
+  return joined;
 }
 
 /** Writes the revised PDF to `output`. Without that, it only returns whether the stored pages show hidden text. */

@@ -63,6 +63,7 @@ export function readHtml(text: string, revision?: RevisionOptions): FormattedTex
       ...meaning,
       ...(element.name === 'button' && buttonKind(element) === 'heading' && { role: 'paragraph', bold: true }),
       ...(element.name === 'textarea' && { keepsSpaces: true }),
+      ...(element.name === 'a' && element.attributes.href && { link: { url: element.attributes.href.trim() } }),
       ...rest,
       content: isApart ? [' ', ...content, ' '] : content,
       raised: Boolean(meaning.raised) && lengths.get(element) === element.length,

@@ -44,7 +44,7 @@ export async function readDocx(bytes: Buffer, isRevision = false): Promise<Forma
       opening.map((type) => margin(`${kind} ${type}`)).find(({ blocks, isEmpty }) => !isEmpty && !moved.has(blocks))
         ?.blocks ?? [];
     const header = sections.length === 0 ? first('headerReference') : [];
-    const story = reader.read(content);
+    const story = reader.read(content, false, parts.addresses);
     const foot = first('footerReference');
     const details = isRevision && holdsAttendance(foot) ? foot : [];
     if (details.length > 0) moved.add(details);

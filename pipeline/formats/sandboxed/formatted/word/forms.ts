@@ -1,6 +1,7 @@
 // Reads the values of Word forms: legacy fields, check box controls, and the boxes and ticks of symbol fonts.
 import { symbolTable } from '../../../../pdf/text/symbol-fonts.ts';
 import { childrenOf, type Element, findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
+import type { Hyperlink } from '../model.ts';
 import { at, isOn, valueAt } from './elements.ts';
 
 const marks = /[☐☑☒✓✗✔✘]/;
@@ -55,6 +56,15 @@ export function symbolOf(
 export const isPageField = (instruction: string): boolean =>
   /^\s{0,9}(?:PAGE|NUMPAGES|SECTIONPAGES)\b/i.test(instruction);
 
+/** The link that the instruction `HYPERLINK "address"` makes. */
+export function fieldLink(instruction: string): Hyperlink | undefined {
+  const url = /^\s{0,9}HYPERLINK\s{1,9}"([^"]{1,2048})"/i.exec(instruction)?.[1];
+  return url === undefined ? undefined : { url };
+}
+
+/** Characters of an instruction that are kept: enough for an address. */
+const maxInstruction = 2_100;
+
 /** The state of a check box control that shows something other than a known box or a word. */
 export function controlBox(control: Element): string | undefined {
   const box = at(control, 'sdtPr', 'checkbox');
@@ -67,7 +77,8 @@ export function controlBox(control: Element): string | undefined {
 
 /** Follows the complex fields of a text, which nest: `begin`, an instruction, `separate`, a result, `end`. */
 export class Fields {
-  readonly #open: { value: string | undefined; isInstruction: boolean; code: string }[] = [];
+  readonly #open: { value: string | undefined; isInstruction: boolean; code: string; link?: Hyperlink | undefined }[] =
+    [];
 
   /** Text is not shown there, even if it is the result of an inner field. */
   get isInInstruction(): boolean {
@@ -78,9 +89,13 @@ export class Fields {
     return isPageField(this.#open.at(-1)?.code ?? '');
   }
 
+  get link(): Hyperlink | undefined {
+    return this.#open.at(-1)?.link;
+  }
+
   noteInstruction(text: string): void {
     const [outer, field] = [this.#open.at(-2), this.#open.at(-1)];
-    if (field) field.code = (field.code + text.slice(0, 99)).slice(0, 99);
+    if (field) field.code = (field.code + text.slice(0, maxInstruction)).slice(0, maxInstruction);
     // A formula such as `= PAGE - 1` gives a page number too.
     if (outer?.code.trim().startsWith('=') && this.isInPageNumber) outer.code = 'PAGE';
   }
@@ -101,6 +116,7 @@ export class Fields {
         code: '',
       });
     if (type === 'separate' && field) field.isInstruction = this.#open.at(-2)?.isInstruction === true;
+    if (type === 'separate' && field) field.link = fieldLink(field.code);
     return type === 'end' ? this.#open.pop()?.value : undefined;
   }
 }

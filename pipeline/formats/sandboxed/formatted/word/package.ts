@@ -16,6 +16,16 @@ export interface WordPackage
   readonly body: Element;
   /** The headers and footers, by the ids of their relationships. */
   readonly margins: ReadonlyMap<string | undefined, Element | undefined>;
+  /** The addresses of the links in the body, by the ids of their relationships. */
+  readonly addresses: ReadonlyMap<string | undefined, string>;
+}
+
+interface Relation {
+  readonly id: string | undefined;
+  readonly type: string;
+  /** As it is written, and as the name of a part. */
+  readonly address: string;
+  readonly target: string;
 }
 
 export async function readPackage(bytes: Buffer): Promise<WordPackage> {
@@ -24,12 +34,13 @@ export async function readPackage(bytes: Buffer): Promise<WordPackage> {
     const content = name === undefined ? undefined : await read(name);
     return content && parseMarkup(decodeMarkup(content), 'xml');
   };
-  const relationsOf = async (name: string): Promise<{ id: string | undefined; type: string; target: string }[]> => {
+  const relationsOf = async (name: string): Promise<Relation[]> => {
     const { dir, base } = posix.parse(name);
     return findAll(await part(posix.join(dir, '_rels', `${base}.rels`)), 'Relationship').map(
       ({ attributes: { Id, Type = '', Target = '' } }) => ({
         id: Id,
         type: posix.basename(Type),
+        address: Target,
         target: posix.resolve('/', dir, Target.replaceAll('\\', '/')).slice(1),
       }),
     );
@@ -49,6 +60,7 @@ export async function readPackage(bytes: Buffer): Promise<WordPackage> {
     return {
       body,
       margins,
+      addresses: new Map(relations.flatMap(({ id, type, address }) => (type === 'hyperlink' ? [[id, address]] : []))),
       background: at(document, 'background'),
       styles: await related('styles'),
       numbering: await related('numbering'),

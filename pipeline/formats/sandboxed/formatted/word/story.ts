@@ -7,7 +7,7 @@ import { type Block, type Omitted, paragraphsIn, plainText } from '../model.ts';
 import { omissionOf } from '../visibility.ts';
 import { shadingOf, type Theme, themeOf, wordColour } from './colours.ts';
 import { at, isOn, setting, valueAt } from './elements.ts';
-import { controlBox, Fields, isPageField, symbolOf, withMarks } from './forms.ts';
+import { controlBox, Fields, fieldLink, isPageField, symbolOf, withMarks } from './forms.ts';
 import { numberer } from './lists.ts';
 import { pageNumberMark } from './margins.ts';
 import type { WordPackage } from './package.ts';
@@ -39,6 +39,8 @@ interface Context extends Surroundings {
   readonly isOnBlack?: boolean;
   /** Within a simple field that gives a page number. */
   readonly isPageNumber?: boolean;
+  /** Only in the body, because a header or footer has relationships of its own. */
+  readonly addresses?: WordPackage['addresses'] | undefined;
 }
 
 /** An element whose formatting is resolved. */
@@ -88,10 +90,12 @@ export class StoryReader {
     };
   }
 
-  read(elements: readonly Element[], marksPageNumbers = false): Story {
+  read(elements: readonly Element[], marksPageNumbers = false, addresses?: Context['addresses']): Story {
     this.#marksPageNumbers = marksPageNumbers;
     [this.#fields, this.#watermarks, this.#length, this.#coveredFrom] = [new Fields(), [], 0, Number.POSITIVE_INFINITY];
-    const blocks = elements.flatMap((element) => blocksOf(this.#resolve(element, this.#page), meaningOf, this.omitted));
+    const blocks = elements.flatMap((element) =>
+      blocksOf(this.#resolve(element, { ...this.#page, addresses }), meaningOf, this.omitted),
+    );
     return { blocks, watermarks: this.#watermarks, isCovered: this.#length >= this.#coveredFrom };
   }
 
@@ -123,8 +127,16 @@ export class StoryReader {
       case 'instrText':
         this.#fields.noteInstruction(textOf(element));
         return [];
-      case 'fldSimple':
-        return this.#content(element, { ...context, isPageNumber: isPageField(attributes.instr ?? '') });
+      case 'fldSimple': {
+        const { instr = '' } = attributes;
+        return [
+          node({ link: fieldLink(instr) }, this.#content(element, { ...context, isPageNumber: isPageField(instr) })),
+        ];
+      }
+      case 'hyperlink':
+        return [
+          node({ link: { url: context.addresses?.get(attributes.id) ?? null } }, this.#content(element, context)),
+        ];
       case 'sym':
         return this.#text(symbolOf(element, this.#isRevision)?.replace('☑', this.#tickedBox), context);
       case 'fldChar':
@@ -163,7 +175,9 @@ export class StoryReader {
     if (!text) return [];
     this.#length += text.replace(/[\s_.]/g, '').length;
     if (boxes && isVisible && /\S/.test(text)) boxes.hasText = true;
-    return [node({ text, content: [], hidden: isInstruction ? 'invisible' : undefined }, [text])];
+    return [
+      node({ text, content: [], hidden: isInstruction ? 'invisible' : undefined, link: this.#fields.link }, [text]),
+    ];
   }
 
   #run(run: Element, context: Context): Element[] {
