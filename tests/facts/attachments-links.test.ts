@@ -73,6 +73,11 @@ testFacts([
     ],
     [`<p><a href=a.pdf>${long}</a>`, `${long} <a.pdf>`],
     ['<p><a href=#>Copy link</a><p><a href=a.pdf>Survey <b>2021</b></a>', 'Survey 2021 <a.pdf>'],
+    [
+      '<p>RESOLVED that £900 be spent on new fenders.<ul><li><a href=a.pdf>Inspection report</a><li><a href=b.pdf>Quotation from Fendco</a></ul>',
+      'Inspection report <a.pdf>; Quotation from Fendco <b.pdf>',
+    ],
+    ['<h3>1.1 <a href=a.pdf>Fenders</a></h3><p>It was resolved that new fenders be bought.', ''],
     ['<p>The clerk read the <a href=a.pdf>survey</a> to the members.', ''],
     [`<p>The members have all had enough time during the last weeks to read the <a href=a.pdf>${long}</a>.`, ''],
     [

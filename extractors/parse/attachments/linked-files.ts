@@ -10,6 +10,7 @@ import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import { type LinkedSpan, linkedSpans } from '../../layout/links.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { memoised } from '../../text/memoised.ts';
 import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
@@ -31,7 +32,7 @@ const numbering = /^\W{0,3}\p{L}{1,3}[.)]/u;
 const commands = perLexicon(({ language }) => listMatcher(language.web.commands));
 
 /** Each span has the name with its number and file size, as far as they are on its lines. */
-export function linkedFilesIn(segmented: Segmented): LinkedSpan[] {
+export const linkedFilesIn = memoised((segmented: Segmented): LinkedSpan[] => {
   const { layout, folded, lexicon } = segmented;
   const links = linkedSpans(layout).filter(({ start, end }) => end <= layout.bodyEnd && end - start <= t.entryChars);
   return links.flatMap((link) => {
@@ -52,7 +53,7 @@ export function linkedFilesIn(segmented: Segmented): LinkedSpan[] {
     const isNameless = !/\p{L}/u.test(name) || /^(?:https?:|www\.)/u.test(name) || wholeIn(commands(lexicon), name);
     return isFile && !isNameless ? { ...entry, url: link.url } : [];
   });
-}
+});
 
 /** "Attachments: ~Site map~" */
 function afterLabel(start: number, link: Span, { folded, lexicon }: Segmented): number {

@@ -4,6 +4,7 @@ import type { HeadingAnnotation } from '../../annotations/annotation.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { consentEntriesAreItems } from './consent.ts';
+import { linkedFileIsNoItem } from './links.ts';
 import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { seriesIsWhole, sureHeadingStands } from './matters.ts';
@@ -43,6 +44,7 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   continuationIsNoItem,
   endIsNoItem,
   agendaIsNoItem,
+  linkedFileIsNoItem,
   levelFollowsNumber,
   oneMatter,
   seriesIsWhole,
