@@ -109,3 +109,7 @@ export const pluralTitle = /^(?:\p{L}{3,30}(?:[^s]s|en|ne)|Mmes|MM|Sres)\.?$/u;
 
 /** The source of a pattern for a particle before a bare surname. */
 export const surnameParticle = '(?:v[ao]n |de[nr]? )';
+
+/** The address of a script that delivers files, as meeting systems name it in every country. */
+export const downloadAddress =
+  /\b(?:get|show|view)_?(?:file|doc|document)\b|filestream|\bdownload(?:\.\w{3,4})?[?/].{0,80}\d|view\.ashx\?m=f/iu;

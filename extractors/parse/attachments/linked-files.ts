@@ -10,6 +10,7 @@ import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import { type LinkedSpan, linkedSpans } from '../../layout/links.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { downloadAddress } from '../../text/international.ts';
 import { memoised } from '../../text/memoised.ts';
 import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -17,11 +18,7 @@ import { attachmentThresholds as t } from './thresholds.ts';
 
 const types = 'pdf|docx?|xls[xm]?|pptx?|od[tsp]|rtf|csv|zip|msg|eml';
 
-/** The address ends in the type of a document, or names a script that delivers files. */
-const fileAddress = new RegExp(
-  String.raw`\.(?:${types})(?:$|[?#&;/])|\b(?:get|show|view)_?(?:file|doc|document)\b|filestream|\bdownload(?:\.\w{3,4})?[?/].{0,80}\d|view\.ashx\?m=f`,
-  'iu',
-);
+const fileAddress = new RegExp(String.raw`\.(?:${types})(?:$|[?#&;/])`, 'iu');
 
 /** "(PDF, 212 KB)" shows a file whatever its address. */
 const fileNote = new RegExp(String.raw`(?<!\p{L})(?:${types})(?!\p{L})|\d ?[km]i?[bot](?!\p{L})`, 'giu');
@@ -46,7 +43,8 @@ export const linkedFilesIn = memoised((segmented: Segmented): LinkedSpan[] => {
     if (/\p{L}/u.test(rest.replace(numbering, '').replace(fileNote, '')) || isInSentence(row, links, segmented))
       return [];
     const entry = others.length > 1 ? link : row;
-    const isFile = fileAddress.test(link.url) || sliceOf(folded, entry).search(fileNote) >= 0;
+    const isFile =
+      fileAddress.test(link.url) || downloadAddress.test(link.url) || sliceOf(folded, entry).search(fileNote) >= 0;
     const name = sliceOf(folded, link)
       .replace(fileNote, '')
       .replace(/^\P{L}{1,20}|\P{L}{1,20}$/gu, '');

@@ -58,12 +58,12 @@ export const isPageField = (instruction: string): boolean =>
 
 /** The link that the instruction `HYPERLINK "address"` makes. */
 export function fieldLink(instruction: string): Hyperlink | undefined {
-  const url = /^\s{0,9}HYPERLINK\s{1,9}"([^"]{1,2048})"/i.exec(instruction)?.[1];
+  const url = /^\s{0,9}HYPERLINK\s{1,9}"([^"]{1,1000})"/i.exec(instruction)?.[1];
   return url === undefined ? undefined : { url };
 }
 
 /** Characters of an instruction that are kept: enough for an address. */
-const maxInstruction = 2_100;
+const maxInstruction = 1_100;
 
 /** The state of a check box control that shows something other than a known box or a word. */
 export function controlBox(control: Element): string | undefined {
