@@ -6,6 +6,7 @@ import type { AmountKind, AttendanceRole, AttendanceStatus, Outcome, Vote } from
 import type { NameSpan } from '../languages/names/names.ts';
 import type { BallotOption } from '../languages/word-lists/vote-words.ts';
 import type { Span } from '../text/span.ts';
+import type { LinkedMatter } from './matter.ts';
 
 /** In order of precedence. */
 export const annotationSources = ['correction', 'metadata', 'model', 'profile', 'tagger', 'rules'] as const;
@@ -80,10 +81,13 @@ export interface HeadingAnnotation extends FactClaim {
 
 export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
-  /** If a source omits it, `resolve` supplies it. */
+  /** A language model or a reviewer states it. For any other source, only `decided` sets it, from `matter`. */
   readonly outcome?: Outcome | undefined;
-  /** The name of the ground for that outcome, which `--explain` shows. */
+  readonly matter?: LinkedMatter | undefined;
+  /** The row of the outcome table that applied, which `--explain` shows. */
   readonly reason?: string | undefined;
+  /** Its matter has the votes and result words that stand, and not just those that its reader saw. */
+  readonly isLinked?: boolean | undefined;
   /** For an entry of a consent list: the motion on that list, from which it has its outcome. */
   readonly motion?: Span;
   /** The words that state this outcome, and the decision's number. By default, they are looked for in its text. */

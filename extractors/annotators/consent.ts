@@ -1,6 +1,9 @@
 // Gives each entry of a consent list the outcome of the motion on that list, wherever the motion is printed.
-import type { Item } from '../../schemas/record.ts';
+
+import type { Item, Outcome } from '../../schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
+import { decided } from '../annotations/outcome-table.ts';
+import { regionAt } from '../annotations/regions.ts';
 import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { consentEntryRule } from '../assemble/consent.ts';
@@ -18,37 +21,34 @@ import { consentMotionsIn } from './consent-motions.ts';
 /** Words of a paragraph that describes an entry. */
 const minDescriptionWords = 6;
 
-/** The decision of an entry has the entry's own words, and the outcome of the motion. An amended list amends no entry. */
-export function entryDecision({ start, end }: Span, motion: DecisionAnnotation): DecisionAnnotation {
-  const { source, confidence, amounts } = motion;
-  const outcome = motion.outcome === 'adopted-amended' ? 'adopted' : motion.outcome;
-  return {
-    start,
-    end,
-    source,
-    confidence,
-    role: 'decision',
-    outcome,
-    motion: hull([motion]),
-    ...(amounts && { amounts }),
-  };
+/** The decision of an entry has the entry's own words, and follows the motion. `proposed` is what those words mean. */
+export function entryDecision(
+  { start, end }: Span,
+  motion: DecisionAnnotation,
+  proposed: Outcome = motion.outcome ?? 'unknown',
+): DecisionAnnotation {
+  const { source, confidence, amounts, outcome: onList } = motion;
+  return decided<DecisionAnnotation>(
+    { start, end, source, confidence, role: 'decision', motion: hull([motion]), ...(amounts && { amounts }) },
+    { proposed, onList },
+  );
 }
 
 export function withConsentDecisions(input: Annotated): Annotated {
   const draft = assemble(input);
   const { origins, segmented } = draft;
   const moved = new Map<Annotation | undefined, number>();
-  const decided = new Map<Item, DecisionAnnotation>();
+  const motions = new Map<Item, DecisionAnnotation>();
   for (const { decision, item, home, covered } of consentMotionsIn(draft)) {
     const motion = origins.get(decision.id);
     if (home !== item)
       for (const id of [decision.id, ...decision.votes])
         moved.set(origins.get(id), offsetIn(segmented, home.order - 1));
-    decided.delete(home);
+    motions.delete(home);
     if (motion?.role !== 'decision' || motion.outcome === 'unknown' || motion.outcome === 'no-decision') continue;
-    for (const entry of covered) decided.set(entry, motion);
+    for (const entry of covered) motions.set(entry, motion);
   }
-  const added = [...decided].flatMap(([entry, motion]) =>
+  const added = [...motions].flatMap(([entry, motion]) =>
     entry.decisions.every(({ id }) => moved.has(origins.get(id))) ? decisionOf(entry, motion, draft) : [],
   );
   if (added.length + moved.size === 0) return input;
@@ -57,7 +57,7 @@ export function withConsentDecisions(input: Annotated): Annotated {
 }
 
 /** Its text is the title with the rest of its sentence, and its operative text is what is recommended or described below it. */
-function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draft): DecisionAnnotation[] {
+function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented, regions = [] }: Draft): DecisionAnnotation[] {
   const { layout, lexicon, items } = segmented;
   const segment = items[entry.order - 1];
   if (!segment) return [];
@@ -74,6 +74,7 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draf
           .filter(
             ({ role, body: { start } }) =>
               role !== 'attachments' &&
+              !regionAt({ regions }, 'report', { start, end: start + 1 }) &&
               describesMatter({ start, end: paragraphEnd({ start, end: start + 1 }) }, entry, segmented),
           );
   const operative = (recommended.length > 0 ? recommended : described).map(({ body: { start } }) => ({
@@ -81,23 +82,10 @@ function decisionOf(entry: Item, motion: DecisionAnnotation, { segmented }: Draf
     end: paragraphEnd({ start, end: start + 1 }),
   }));
   const words = hull([title, ...rest.slice(0, 1)]);
-  const own = entryDecision(words, motion);
-  const electsOthers = own.outcome === 'elected' && !hasGrounds('elected', [words], segmented);
-  // Adopting "Receive and file the report" only takes note of it.
   const verb = startsWithPhrase(decisionMatchers(lexicon).outcomes, sliceOf(segmented.folded, operative[0] ?? title));
-  const isNoted =
-    own.outcome === 'adopted' &&
-    verb?.meaning === 'noted' &&
-    outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
-  return [
-    {
-      ...own,
-      outcome: isNoted ? 'noted' : electsOthers ? 'adopted' : own.outcome,
-      operative,
-      rule: consentEntryRule,
-      reason: 'consentMotion',
-    },
-  ];
+  const isNoted = verb?.meaning === 'noted' && outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
+  const proposed = isNoted ? 'noted' : hasGrounds('elected', [words], segmented) ? 'elected' : 'adopted';
+  return [{ ...entryDecision(words, motion, proposed), operative, rule: consentEntryRule, isLinked: true }];
 }
 
 /** A paragraph that says more than the title, and reports no speech or event. */

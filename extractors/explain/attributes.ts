@@ -51,7 +51,11 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
       return { number: quoted(annotation.number), level: annotation.level };
     case 'decision': {
       const passages = annotation.passages?.length ?? 1;
-      return { outcome: annotation.outcome, reason: annotation.reason, passages: passages > 1 ? passages : null };
+      return {
+        outcome: annotation.outcome,
+        reason: annotation.isLinked ? annotation.reason : null,
+        passages: passages > 1 ? passages : null,
+      };
     }
     case 'vote': {
       const { result, parts = {} } = { ...annotation, ...annotation.settled };

@@ -6,7 +6,7 @@ import { byStart, overlapIndex } from '../annotations/spans.ts';
 import type { Found } from '../annotators/annotators.ts';
 import { evidenceOf } from '../layout/evidence.ts';
 import { valueAround } from '../parse/meeting/field-values.ts';
-import { likelyOutcome } from '../resolve/decisions/outcomes.ts';
+import { likelyOutcome } from '../resolve/decisions/proposals.ts';
 import { bestValue, type Candidate } from '../tagger/decode/candidates.ts';
 import { sameVerdict } from '../tagger/decode/choice.ts';
 import { attributes } from '../tagger/labels.ts';

@@ -28,15 +28,14 @@ export interface Resolved<A extends FactAnnotation> {
 
 /**
  * A later constraint overrules an earlier one. `--explain` shows their keys, and stored profiles waive them by key.
- * A waived key that no longer exists is ignored. `finish` completes the readings that remain, while they have their candidates.
+ * `readings` are the facts with their candidates.
  */
 export function constrained<A extends FactAnnotation, Context>(
   proposed: readonly Reading<A>[],
   constraints: Constraints<A, Context>,
   context: Context,
   waived: readonly string[] = [],
-  finish?: Constraint<A, Context>,
-): Resolved<A> {
+): Resolved<A> & { readonly readings: readonly Reading<A>[] } {
   const dropped: Annotation[] = [];
   let readings = proposed;
   for (const [name, constraint] of Object.entries(constraints)) {
@@ -53,7 +52,8 @@ export function constrained<A extends FactAnnotation, Context>(
       .map((each) => (before.has(each) ? each : { ...each, constraints: [...(each.constraints ?? []), name] }));
   }
   return {
-    facts: (finish?.(readings, context) ?? readings).map(({ candidate: _, ...fact }) => fact as unknown as A),
+    readings,
+    facts: readings.map(({ candidate: _, ...fact }) => fact as unknown as A),
     dropped,
   };
 }

@@ -1,10 +1,10 @@
 // Lets the entries of a consent list follow a correction of the motion from which they have their outcome.
 import type { Decision } from '../../../schemas/record.ts';
 import type { Annotation } from '../../annotations/annotation.ts';
+import { decided } from '../../annotations/outcome-table.ts';
 import { sharedLength } from '../../annotations/spans.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import type { Span } from '../../text/span.ts';
-import { entryDecision } from '../consent.ts';
 
 /** An entry that was corrected or reviewed itself stays as it is. */
 export function withCorrectedEntries(before: Draft, after: Draft): Annotated {
@@ -14,9 +14,10 @@ export function withCorrectedEntries(before: Draft, after: Draft): Annotated {
       return [entry];
     const [old, now] = [decisionAt(entry.motion, before), decisionAt(entry.motion, after)];
     if (!now) return old ? [] : [entry];
-    const { outcome } = now.outcome === old?.outcome ? entry : entryDecision(entry, { ...entry, outcome: now.outcome });
+    const isSame = now.outcome === old?.outcome || !entry.matter;
+    const own = isSame ? entry : decided(entry, { ...entry.matter, onList: now.outcome });
     // The sums that a reviewer has given the motion must not count again for its entries.
-    return [{ ...entry, outcome, ...(now.typed?.includes('amounts') && { amounts: [] }) }];
+    return [{ ...own, ...(now.typed?.includes('amounts') && { amounts: [] }) }];
   });
   return { ...after.input, annotations };
 }

@@ -7,6 +7,7 @@ import type {
   FactAnnotation,
   HeadingAnnotation,
 } from '../../annotations/annotation.ts';
+import { decided } from '../../annotations/outcome-table.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { byStart, disjoint, factSpan, indexAfter, overlap } from '../../annotations/spans.ts';
 import type { MinutesFacts } from '../../assemble/facts.ts';
@@ -78,7 +79,11 @@ export function withListedOutcomes(
     ];
     const contradicted =
       (stated && overlap(stated.span, phrase) === 0) || rest.some((span) => isNegated(segmented, span));
-    return contradicted ? decision : { ...decision, outcome: phrase.meaning, constraints: ['listedOutcome'] };
+    if (contradicted) return decision;
+    return decided(
+      { ...decision, outcomeWords: undefined, constraints: ['listedOutcome'] },
+      { proposed: phrase.meaning },
+    );
   });
 }
 

@@ -1,5 +1,6 @@
 // Drops an adoption that the network only guesses.
 
+import { carried } from '../../annotations/matter.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { eraOf } from '../../assemble/era.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
@@ -8,7 +9,6 @@ import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isMoved, itemAround, reportedOutcome, votesOn } from './context.ts';
-import { carried } from './outcomes.ts';
 
 /** The probability from which the network alone may call a plain statement an adoption. */
 const minUngrounded = 0.7;
@@ -28,10 +28,10 @@ export function adoptionHasGrounds(decisions: readonly Decision[], context: Deci
   const actsByMotion = motions.length >= Math.max(byMotion.motions, byMotion.share * prose.length);
   return decisions.filter((decision) => {
     if (actsByMotion && !voted.has(decision) && isOnlyProposed(decision, motions, context)) return false;
-    const { outcome, candidate, confidence } = decision;
+    const { proposed, candidate, confidence } = decision;
     if (candidate?.verdict || confidence >= minUngrounded) return true;
     const isGuess = confidence * Math.max(...(candidate?.values.outcome ?? [1])) < minGuess;
-    if (outcome !== 'adopted' && !(isGuess && (outcome === 'unknown' || outcome === 'noted'))) return true;
+    if (proposed !== 'adopted' && !(isGuess && (proposed === 'unknown' || proposed === 'noted'))) return true;
     const paragraph = hull(spansIn(segmented.layout.blocks, decision));
     const decides = [formal, soft].some((each) => hasPhrase(each, sliceOf(segmented.folded, paragraph)));
     return (
@@ -46,7 +46,7 @@ export function adoptionHasGrounds(decisions: readonly Decision[], context: Deci
 /** Without a vote, "Reappoint Ada Quill" is a proposal, which a motion in its item may then adopt. */
 function isOnlyProposed(decision: Decision, motions: readonly Decision[], context: DecisionContext): boolean {
   const { segmented } = context.rules;
-  if (!carried.has(decision.outcome) || isResultLine(decision, segmented)) return false;
+  if (!carried.has(decision.proposed) || isResultLine(decision, segmented)) return false;
   const item = itemAround(decision, context);
   const paragraph = hull(spansIn(segmented.layout.blocks, decision));
   const { rule } = decision.candidate?.verdict ?? {};

@@ -16,7 +16,7 @@ export function antecedentOf(decision: Decision, from: number, context: Decision
   const { segmented } = context.rules;
   const { layout, folded, lexicon } = segmented;
   const isLinked = (decision.candidate?.verdict?.start ?? Infinity) < decision.start;
-  if (isLinked || context.isAdapted || decision.outcome !== 'adopted' || isFormal(decision)) return undefined;
+  if (isLinked || context.isAdapted || decision.proposed !== 'adopted' || isFormal(decision)) return undefined;
   const sentences = sentencesIn(layout.text, hull(spansIn(layout.blocks, decision).slice(0, 1)), lexicon);
   const at = sentences.findIndex(({ start }) => start === decision.start);
   const [before, own] = [sentences[at - 1], sentences[at]];

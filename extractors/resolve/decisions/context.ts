@@ -1,6 +1,7 @@
 // What the constraints on decisions know of the document.
 import type { Outcome } from '../../../schemas/record.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
+import type { Result } from '../../annotations/matter.ts';
 import { indexAfter, spansIn } from '../../annotations/spans.ts';
 import { maxLinkDistance } from '../../assemble/placement.ts';
 import type { Segmented } from '../../outline/model.ts';
@@ -25,8 +26,6 @@ export interface Setting extends Scope {
   readonly titles: readonly Span[];
   /** The item's text before it. */
   readonly lead: Span;
-  /** The rules found the same outcome for its text, together with a vote or with later words that state it. */
-  readonly isConfirmed: boolean;
   /** The decisions after it, up to `end`, that only the rules have found. */
   readonly ruledAfter: readonly DecisionAnnotation[];
   /** The votes in its item that lie between the previous decision and this one. */
@@ -34,25 +33,29 @@ export interface Setting extends Scope {
   /** If it is a lost amendment, the rest of the item is searched for the result of the main motion. */
   readonly seeksMainMotion: boolean;
   /** The decision before it in its item. */
-  readonly previous: DecisionAnnotation | undefined;
+  readonly previous: Decision | undefined;
   /** Where the next decision or item starts, and the votes up to there. */
   readonly end: number;
   readonly votes: readonly VoteAnnotation[];
   /** Those of them that are near it, and on its own motion. */
   readonly ownVotes: readonly VoteAnnotation[];
   /** The other decisions of its item. */
-  readonly siblings: readonly DecisionAnnotation[];
-  /** The outcome of the decision before it, in any item. */
-  readonly outcomeAbove?: Outcome | undefined;
+  readonly siblings: readonly Span[];
   readonly isAdapted: boolean;
 }
 
-/** Until it is settled, its outcome is only what a reader proposes. */
-export type Decision = Reading<DecisionAnnotation>;
+/** A decision before it is linked. It has no outcome yet, so no constraint can read or write one. */
+export interface UnlinkedDecision extends DecisionAnnotation {
+  readonly outcome?: never;
+  /** What its reader takes the text to mean. */
+  readonly proposed: Outcome;
+  /** The proposal comes from a profile's own list of words, and means what the profile says. */
+  readonly isListed?: boolean | undefined;
+  /** Result words that its reader has found. */
+  readonly result?: Result | undefined;
+}
 
-/** An outcome, with what else its ground shows about the decision. Null if the ground does not apply. */
-export type Finding = (Partial<DecisionAnnotation> & { readonly outcome: Outcome | undefined }) | null;
-export type Ground = (decision: Decision, setting: Setting) => Finding;
+export type Decision = Reading<UnlinkedDecision>;
 
 export const isWon = ({ result }: VoteAnnotation): boolean => result === 'pass';
 export const isLost = ({ result }: VoteAnnotation): boolean => result === 'fail';
@@ -94,11 +97,6 @@ export function isFormal({ candidate }: Decision): boolean {
   return candidate?.verdict?.rule === 'decision-label' || candidate?.verdict?.rule === 'decision-resolution';
 }
 
-/** Whether its outcome comes from a profile's own list of words, which means what the profile says. */
-export function isListed({ constraints }: Decision): boolean {
-  return constraints?.includes('listedOutcome') === true;
-}
-
 /** Where the rules have missed a heading, their outcome may be that of another item, and then says nothing here. */
 export function withinItems(context: DecisionContext): DecisionContext {
   const candidates = context.candidates.map((each) => {
@@ -114,6 +112,12 @@ export function isMoved({ start, end }: Span, { folded, lexicon }: Segmented, re
   const words = folded.slice(Math.max(0, start - reach), end);
   const { moving } = voteMatchers(lexicon);
   return [decisionMatchers(lexicon).proposing, moving].some((each) => hasPhrase(each, words));
+}
+
+/** Also "Motion by Ek", which has no verb. */
+export function isMotion(span: Span, segmented: Segmented): boolean {
+  const { folded, lexicon } = segmented;
+  return isMoved(span, segmented) || hasPhrase(voteMatchers(lexicon).motions, sliceOf(folded, span));
 }
 
 /** The outcome that a sentence reports ("was approved"), and not one that it only words ("to approve"). */

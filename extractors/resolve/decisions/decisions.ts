@@ -1,95 +1,70 @@
-// Chooses the decisions and their outcomes.
+// Chooses the decisions, and links each with what gives its outcome.
 
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
-import { type DecisionContext, withinItems } from './context.ts';
-import {
-  clausesJoin,
-  coversSentences,
-  endsWithItem,
-  labelJoins,
-  resultHasSubject,
-  resultIsStatedOnce,
-  resultJoinsMotion,
-  rulesGiveEdges,
-  sentenceIsWhole,
-} from './extents.ts';
-import {
-  itemHasVerdict,
-  labelConvention,
-  lostMotionCounts,
-  ownResolutionCounts,
-  votedMotionCounts,
-  voteImpliesDecision,
-} from './implied.ts';
+import { joinConventions, passagesJoin } from './clauses.ts';
+import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
+import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
+import { proposalHasGrounds } from './grounds.ts';
+import { itemHasVerdict, labelConvention, lostMotionCounts, voteImpliesDecision } from './implied.ts';
+import { allLinked } from './links.ts';
 import { withOperative } from './operative.ts';
-import { decisionAt } from './outcomes.ts';
+import { decisionAt } from './proposals.ts';
 import { failedUndoingChangesNothing } from './reconsideration.ts';
-import { motionIsDecidedOnce, tallyIsNoDecision } from './repeats.ts';
+import { motionIsDecidedOnce } from './repeats.ts';
+import { resultJoinsMotion } from './result-joins.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
-import { allSettled } from './settle.ts';
-import {
-  amendmentIsPartOfMotion,
-  openTextIsNotDecided,
-  recommendationIsNotDecided,
-  reportIsNotDecided,
-} from './undecided.ts';
+import { recommendationIsNotDecided, reportIsNotDecided } from './undecided.ts';
 
-export const decisionConstraints: Constraints<DecisionAnnotation, DecisionContext> = {
+export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
   lostMotionCounts,
   recommendationIsNotDecided,
   reportIsNotDecided,
-  openTextIsNotDecided,
   adoptionHasGrounds,
-  amendmentIsPartOfMotion,
   itemHasVerdict,
-  ownResolutionCounts,
-  votedMotionCounts,
   voteImpliesDecision,
   // Where it starts and ends
   rulesGiveEdges,
-  coversSentences,
+  sentenceIsWhole,
   endsWithItem,
+  // One decision for each motion
   resultJoinsMotion,
-  clausesJoin,
-  labelJoins,
+  passagesJoin,
   resultHasSubject,
   rowHasVerdict,
-  // One decision for each motion
-  resultIsStatedOnce,
   motionIsDecidedOnce,
-  tallyIsNoDecision,
-  sentenceIsWhole,
   onlyWinningOptionIsAdopted,
   failedUndoingChangesNothing,
+  // The text of another meeting must be cut off before it can give an outcome.
+  regionAdmits,
+  proposalHasGrounds,
 };
 
-/** These keep closed text out of a decision, or keep a lost motion from passing. */
-const binding = ['endsWithItem', 'lostMotionCounts', 'onlyWinningOptionIsAdopted', 'failedUndoingChangesNothing'];
-
-/** The constraints that a profile may waive. */
+/** The constraints that a profile may waive. The others keep closed text out of a decision, or a lost motion from passing. */
 export const decisionConventions: readonly string[] = [
   historyConvention,
   labelConvention,
-  ...Object.keys(decisionConstraints).filter((name) => !binding.includes(name)),
+  'recommendationIsNotDecided',
+  'reportIsNotDecided',
+  'adoptionHasGrounds',
+  'itemHasVerdict',
+  'voteImpliesDecision',
+  'rulesGiveEdges',
+  'resultJoinsMotion',
+  ...Object.values(joinConventions),
+  'resultHasSubject',
+  'rowHasVerdict',
+  'motionIsDecidedOnce',
 ];
 
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
-  // Even if it is waived, `labelJoins` joins the passages that the profile itself marks as one decision.
-  const waived = decisionConventions.filter((name) => name !== 'labelJoins' && given.waived?.includes(name));
-  // The text of another meeting must be cut off before it can give an outcome.
-  const { facts, dropped } = constrained(
-    proposed,
-    { ...decisionConstraints, regionAdmits },
-    context,
-    waived,
-    allSettled,
-  );
-  return { facts: withOperative(facts, context.headings, context), dropped };
+  const waived = decisionConventions.filter((name) => given.waived?.includes(name));
+  const { readings, dropped } = constrained(proposed, decisionConstraints, context, waived);
+  return { facts: withOperative(allLinked(readings, context), context.headings, context), dropped };
 }

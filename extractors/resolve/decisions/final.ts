@@ -1,19 +1,22 @@
 // Gives an outcome to the decisions that do not come from the tagger: those of the rules, a profile or a reviewer.
 
-import { type Annotation, passagesOf } from '../../annotations/annotation.ts';
+import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
 import { merge, ruleAnnotations } from '../../annotations/merge.ts';
+import { decided } from '../../annotations/outcome-table.ts';
 import { byStart, spanDice } from '../../annotations/spans.ts';
 import { hasExtent, paired } from '../../assemble/completion.ts';
 import type { Annotated } from '../../assemble/draft.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { constrained } from '../constraints.ts';
+import type { Decision } from './context.ts';
+import { proposalHasGrounds } from './grounds.ts';
+import { allLinked } from './links.ts';
 import { failedUndoingChangesNothing } from './reconsideration.ts';
-import { allSettled } from './settle.ts';
 
 /** Span similarity from which a lower source's outcome serves for a text that states none. */
 const sameOutcome = 0.5;
 
-/** Takes the standing decisions among `found`. A profile may have changed the votes or the wording of a settled one. */
+/** Links the standing decisions among `found`. A profile may have changed the votes or the wording of a linked one. */
 export function withFinalOutcomes(
   input: Annotated,
   found: readonly Annotation[] = input.annotations,
@@ -22,17 +25,27 @@ export function withFinalOutcomes(
   const { annotations } = input;
   const all = merge(annotations, 'decision').sort(byStart);
   const open = new Set<Annotation>(
-    all.filter((each) => (!each.reason || each.source === 'profile') && found.includes(each)),
+    all.filter((each) => (!each.isLinked || each.source === 'profile') && found.includes(each)),
   );
   if (open.size === 0) return input;
   const [headings, votes] = [merge(annotations, 'heading').sort(byStart), merge(annotations, 'vote').sort(byStart)];
   const context = { rules: input, headings, votes, waived };
-  const { facts, dropped } = constrained(all, { failedUndoingChangesNothing }, context);
-  const finalAt = Map.groupBy<number, Annotation>([...allSettled(facts, context), ...dropped], ({ start }) => start);
+  const { readings, dropped } = constrained(
+    all.map(unlinked),
+    { failedUndoingChangesNothing, proposalHasGrounds },
+    context,
+  );
+  const finalAt = Map.groupBy<number, Annotation>([...allLinked(readings, context), ...dropped], ({ start }) => start);
   return {
     ...input,
     annotations: annotations.flatMap((each) => (open.has(each) ? (finalAt.get(each.start)?.shift() ?? []) : each)),
   };
+}
+
+function unlinked({ outcome = 'unknown', ...decision }: DecisionAnnotation): Decision {
+  const { proposed = outcome, result } = decision.matter ?? {};
+  const isListed = decision.constraints?.includes('listedOutcome');
+  return { ...decision, proposed, result, isListed };
 }
 
 /** A decision that is only marked keeps the outcome that a lower source gave its text, or takes the one that it states. */
@@ -49,6 +62,6 @@ export function withOutcomes(
     const isKept = lower && !each.passages && hasExtent(each, lower);
     const stated = isKept ? undefined : outcomeIn(segmented, passagesOf(each))?.outcome;
     const isAlike = lower?.role === 'decision' && (isKept || spanDice(each, lower) >= sameOutcome);
-    return { ...each, outcome: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' };
+    return decided(each, { proposed: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' });
   });
 }

@@ -10,11 +10,11 @@ import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, sourced } from '../../tagger/decode/choice.ts';
+import { accepted } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround, reportedOutcome } from './context.ts';
-import { decisionAt } from './outcomes.ts';
+import { decisionAt } from './proposals.ts';
 
 /** The network must give this probability to some decision there: "Action:" also labels tasks. */
 const minTouched = 0.2;
@@ -67,7 +67,7 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
     const own = { role: 'decision', source: 'tagger', confidence: structural } as const;
     const text = { start: heading.start, end: Math.min(item.end, layout.bodyEnd) };
     const elected = isOpen && electedByTitle(heading, text, segmented);
-    if (elected) return [{ ...elected, ...own, outcome: 'elected' }];
+    if (elected) return [{ ...elected, ...own, proposed: 'elected' }];
     const lines = spansIn(layout.blocks, text).flatMap((block) =>
       block.start > heading.end ? hull([block]) : sentencesIn(layout.text, block, lexicon).slice(1).slice(-1),
     );
@@ -80,13 +80,17 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
     const chosen = voted.length > 1 ? voted : results.slice(isOpen ? -1 : results.length);
     return chosen
       .filter((line) => spansIn(decisions, line).length === 0)
-      .map((line) => ({ ...line, ...own, outcome: outcomeIn(segmented, [line])?.outcome ?? 'unknown' }));
+      .map((line) => ({ ...line, ...own, proposed: outcomeIn(segmented, [line])?.outcome ?? 'unknown' }));
   });
   return [...decisions, ...added];
 }
 
+/** The key by which a profile says that a vote does not make a decision of the motion in a heading. */
+const headingConvention = 'headingIsDecidedByVote';
+
 /** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */
-export function voteImpliesDecision(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+export function voteImpliesDecision(given: readonly Decision[], context: DecisionContext): Decision[] {
+  const decisions = withVotedMotions(given, context).toSorted(byStart);
   const { segmented, reading } = context.rules;
   const isParsed = (vote: VoteAnnotation): boolean => {
     const facts = factsIn(passagesOf(vote), { segmented, context: reading.context });
@@ -108,30 +112,17 @@ export function voteImpliesDecision(decisions: readonly Decision[], context: Dec
   const stated = settled.flatMap(({ start, end, source, confidence }): Decision[] => {
     const outcome = outcomeIn(segmented, [{ start, end }])?.outcome;
     const isAlone = spansIn(found, itemAround({ start, end }, context)).length === 0;
-    return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', outcome }] : [];
+    return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', proposed: outcome }] : [];
   });
-  return [...found, ...stated];
-}
-
-/** A sentence that the network takes for an earlier decision is this meeting's, if the map of regions does not agree. */
-export function ownResolutionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  const { segmented } = context.rules;
-  const { layout, lexicon } = segmented;
-  const found = [...decisions];
-  for (const earlier of accepted(context, 'earlierDecision')) {
-    const paragraph = hull(spansIn(layout.blocks, earlier));
-    const [sentence, more] = spansIn(sentencesIn(layout.text, paragraph, lexicon), earlier);
-    const taken = [...found, ...(context.regions ?? []).filter(({ kind }) => kind !== 'roster')];
-    if (!sentence || more || taken.some((each) => overlap(each, itemAround(earlier, context)) > 0)) continue;
-    const outcome = outcomeIn(segmented, [sentence])?.outcome;
-    if (outcome)
-      found.push({ ...sourced(earlier, sentence), confidence: earlier.probability / 2, role: 'decision', outcome });
-  }
-  return found;
+  const isBarred = (each: Decision): boolean =>
+    context.waived?.includes(headingConvention) === true &&
+    !given.includes(each) &&
+    spansIn(context.headings, each).length > 0;
+  return [...found, ...stated].filter((each) => !isBarred(each));
 }
 
 /** One of several motions in an item, each with its vote: the network sees a decision, but is unsure where it ends. */
-export function votedMotionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+function withVotedMotions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
   const { layout, folded, lexicon } = segmented;
   const candidates = context.candidates.filter(({ role, touched }) => role === 'decision' && touched >= surelyTouched);
@@ -178,7 +169,7 @@ function mainMotionOf(
       touched >= minTouched &&
       start >= item.start &&
       sharedLength(verdict.related ?? [], [vote]) > 0 &&
-      others.every((each) => each.outcome === 'rejected' && each.start >= end && each.end <= vote.start),
+      others.every((each) => each.proposed === 'rejected' && each.start >= end && each.end <= vote.start),
   );
 }
 

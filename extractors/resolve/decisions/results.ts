@@ -1,125 +1,177 @@
-// The grounds for an outcome that lie in a motion's vote, or in the words that report its result.
-import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
+// Finds the words that report what became of a motion, or shows that there are none.
+import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
+import { carried, dropped, droppedBy, passing, type Result } from '../../annotations/matter.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { sentencesOf } from '../../assemble/details/place.ts';
-import { detailWords, hasCue } from '../../assemble/details/words.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
+import { hasCue } from '../../assemble/details/words.ts';
+import { maxLinkDistance } from '../../assemble/placement.ts';
+import { inactionIn } from '../../parse/decisions/inaction.ts';
 import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
+import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
+import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import {
   type Decision,
-  type Finding,
   isAboutAnother,
   isFormal,
-  isListed,
   isLost,
+  isMotion,
   isMoved,
   isWon,
   reportedOutcome,
   type Setting,
 } from './context.ts';
-import { approves, carried, dropped, minUnstated, passing, probabilityOf } from './outcomes.ts';
+import { isLostElection } from './lost-election.ts';
+import { minUnstated, probabilityOf } from './proposals.ts';
 
-/** Characters of a sentence that only states a result. */
-const maxResultLength = 80;
-/** A won vote adopts its motion, unless these outcomes together have this probability. */
-const otherEffects: ReadonlySet<string | undefined> = new Set([...dropped, 'referred', 'returned', 'recommended']);
-const maxOther = 0.45;
+const inconclusive: ReadonlySet<string | undefined> = new Set(['noted', 'no-decision', undefined]);
 
-/** "Ek moved to sell the boat. Lost 2-5." */
-export function lostVote(decision: Decision, setting: Setting): Finding {
-  const { segmented, ownVotes, votes } = setting;
+export function resultOf(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
+  if (isLostElection(passagesOf(decision), setting)) return { fate: 'lost' };
+  return (
+    despiteLostVote(decision, setting) ??
+    decision.result ??
+    lapse(decision, setting) ??
+    inaction(decision, setting) ??
+    ruledResult(decision, hasMainVerb, setting)
+  );
+}
+
+/** Words that outweigh a lost vote: "For: 2. Against: 5. The matter was then postponed." */
+function despiteLostVote(decision: Decision, { segmented, ownVotes }: Setting): Result | undefined {
   const last = ownVotes.at(-1);
-  if (!last || !ownVotes.every(isLost) || decision.outcome === 'withdrawn') return null;
-  const later =
-    last.end < decision.end ? reportedOutcome({ start: last.end, end: decision.end }, segmented) : undefined;
-  const main = votes.findLast((vote) => !isAboutAnother(vote, decision, { rules: setting }));
-  if (passing.has(later) || (later && later === decision.outcome) || followsAmendment(main, setting)) return null;
-  // A profile finds decisions and votes separately, so the vote overrules more of its outcomes.
-  if (decision.source === 'profile') return { outcome: 'rejected' };
-  // "The matter was postponed." reports what happened instead.
-  const isMotion = carried.has(decision.outcome) || reportedOutcome(decision, segmented) !== decision.outcome;
+  if (!last || !ownVotes.every(isLost)) return undefined;
+  const words = { start: last.end < decision.end ? last.end : decision.start, end: decision.end };
+  const reported = reportedOutcome(words, segmented);
+  if (last.end < decision.end && passing.has(reported) && passing.has(decision.proposed))
+    return { fate: 'carried', words };
+  if (reported === decision.proposed && !carried.has(reported) && reported !== 'rejected')
+    return droppedBy(reported, undefined) ?? { fate: 'carried' };
   // The rules may know that the network has misread a tally, but not that it has misread "Motion failed".
+  const ruled = decision.candidate?.verdict?.annotation ?? decision;
+  const isReported =
+    ruled.role === 'decision' && ruled.matter?.proposed === decision.proposed && ruled.matter.votes?.includes('pass');
   const isSure =
     last.settled?.result === 'fail' ||
     outcomeIn(segmented, [hull(spansIn(segmented.layout.blocks, last).slice(-1))])?.outcome === 'rejected';
-  return isMotion && (!setting.isConfirmed || isSure) ? { outcome: 'rejected' } : null;
+  return isReported && !isSure && decision.source !== 'profile' ? { fate: 'carried' } : undefined;
 }
 
-function followsAmendment(
-  vote: VoteAnnotation | undefined,
-  { segmented: { folded, lexicon }, lead }: Setting,
-): boolean {
-  return vote?.result === 'pass' && hasCue(detailWords(lexicon).amendments, folded, { ...lead, end: vote.start });
+export function isUnseconded(sentence: Span, { folded, lexicon }: Setting['segmented']): boolean {
+  return rulingIn(sliceOf(folded, sentence), lexicon)?.meaning === 'unseconded';
+}
+
+/** "Ek moved to sell the boat. The motion died for lack of a second.", unless the sentence is about a later motion. */
+function lapse(decision: Decision, setting: Setting): Result | undefined {
+  const { segmented, votes } = setting;
+  const { folded, lexicon } = segmented;
+  if (decision.isListed || decision.proposed === 'withdrawn') return undefined;
+  const { motions, moving, seconderAfter, seconderBefore } = voteMatchers(lexicon);
+  const end = Math.min(setting.end, decision.end + maxLinkDistance);
+  const sentences = sentencesOf(setting, [{ start: decision.start, end }]);
+  const words = sentences.find((each) => isUnseconded(each, segmented));
+  if (!words) return undefined;
+  // The vote on another motion may follow, so only an earlier one counts if the motion lapses at once.
+  const isAtOnce = sentences.findLast(({ start }) => start < words.start) === sentences[0];
+  const next = sentences.find(({ start }) => start > words.start);
+  const isRevived = next !== undefined && hasCue(seconderBefore, folded, next) && !isMoved(next, segmented);
+  if (votes.some((vote) => isWon(vote) && (!isAtOnce || isRevived || vote.end <= words.start))) return undefined;
+  const [first = words, ...others] = sentences.filter(({ start }) => start <= words.start);
+  const isSettled = (each: Span): boolean =>
+    each !== words && (carried.has(reportedOutcome(each, segmented)) || hasCue(seconderAfter, folded, each));
+  const isAnother = (each: Span): boolean =>
+    isOnAnother(sliceOf(folded, first), sliceOf(folded, each), lexicon) ||
+    (each.start >= decision.end &&
+      (hasCue(moving, folded, each) || hasCue(motions, folded, each)) &&
+      (each !== words || isMoved(each, segmented)));
+  const own = sentences.filter(({ start }) => start < Math.max(decision.end, words.end));
+  return own.some(isSettled) || others.some(isAnother) ? undefined : { fate: 'lost', words };
 }
 
 /** The rules' reading of the same motion. */
-function ruledAs(decision: Decision, setting: Setting): Decision | undefined {
+function ruledAs(decision: Decision, setting: Setting): DecisionAnnotation | undefined {
   const { annotation, related = [] } = decision.candidate?.verdict ?? {};
   const isOwn = !related.some((each) => isAboutAnother(each, decision, { rules: setting }));
   return annotation?.role === 'decision' && isOwn ? annotation : undefined;
 }
 
 /** "Ek moved to sell the boat. … The motion was withdrawn.": the network seldom follows a motion that far. */
-export function laterResult(decision: Decision, setting: Setting): Finding {
+function ruledResult(decision: Decision, hasMainVerb: boolean, setting: Setting): Result | undefined {
   const { segmented, ownVotes } = setting;
-  const ruled = ruledAs(decision, setting);
-  if (decision.rival) return null;
-  if (!ruled) return decision.candidate && !decision.candidate.verdict ? resultBelow(decision, setting) : null;
-  const { outcome, outcomeWords } = ruled;
-  const isBelow = (outcomeWords?.start ?? 0) >= decision.end;
-  if (decision.reason === 'mainVerb' && !isBelow) return null;
-  if (outcome === 'rejected') {
-    // "The proposal fell. The plan was then approved.": the rules' lost vote was on a rival.
-    const last = sentencesOf(setting, [decision]).at(-1) ?? decision;
-    const isApprovedLater =
-      (outcomeWords?.start ?? Infinity) < last.end &&
-      ownVotes.every(({ end }) => end <= last.start) &&
-      (last.start > decision.start
-        ? approves([last], segmented) && !isMoved(last, segmented)
-        : carried.has(reportedOutcome(last, segmented)));
-    const rival = { start: ruled.start, end: Math.max(ruled.start, last.start) };
-    const reported = isMoved(rival, segmented) ? reportedOutcome(last, segmented) : undefined;
-    const approval = [decision.outcome, reported].find((each) => carried.has(each));
-    if (isApprovedLater && approval) return { outcome: approval, rival };
-    return wonVote({ ...decision, outcome }, setting) ?? { outcome };
+  if (decision.rival) return undefined;
+  if (decision.candidate && !decision.candidate.verdict) return resultBelow(decision, setting);
+  const { matter, rule, outcomeWords } = ruledAs(decision, setting) ?? {};
+  const result = matter && (matter.result ?? droppedBy(matter.proposed, outcomeWords));
+  if (!result || result.fate === 'not-voted') return undefined;
+  const isBelow = (result.words?.start ?? 0) >= decision.end;
+  if (!matter.result && !isBelow) {
+    // The decision's own words are its reader's to weigh, but a refusal in them is never an adoption.
+    const isAssumed = carried.has(decision.proposed) || decision.proposed === 'unknown';
+    const isRefused = result.fate === 'lost' && outcomeIn(segmented, passagesOf(decision))?.outcome === 'rejected';
+    return isAssumed && isRefused && !hasMainVerb ? result : undefined;
   }
-  if (outcome !== 'withdrawn' && outcome !== 'postponed') return null;
+  if (result.fate === 'lost') return result;
   // In "RESULT: POSTPONED [2 TO 1]", the vote was on that result. In "1. Noted. 2. Postponed.", it is another point's.
   const isSettled = isMoved(decision, segmented)
-    ? ownVotes.some(isWon) && !(ruled.rule === 'decision-label' && isBelow)
-    : ownVotes.some(isWon) || reportedOutcome(decision, segmented) === decision.outcome;
-  return isSettled ? null : { outcome };
+    ? ownVotes.some(isWon) && !(rule === 'decision-label' && isBelow)
+    : ownVotes.some(isWon) || reportedOutcome(decision, segmented) === decision.proposed;
+  return isSettled ? undefined : result;
 }
 
 /** "RESULT: TABLED" in the next line, where the rules have read only that and the network only the matter above it. */
-function resultBelow(decision: Decision, { segmented, ruledAfter: [next] }: Setting): Finding {
-  if (next?.rule !== 'decision-label' || !carried.has(decision.outcome)) return null;
+function resultBelow(decision: Decision, { segmented, ruledAfter: [next] }: Setting): Result | undefined {
+  if (next?.rule !== 'decision-label' || !carried.has(decision.proposed)) return undefined;
   const isNextLine = /^\n[^\n]{0,80}$/u.test(segmented.layout.text.slice(decision.end, next.start));
-  return isNextLine && next.outcome !== 'no-decision' && dropped.has(next.outcome) ? { outcome: next.outcome } : null;
+  return isNextLine && next.outcome && next.outcome !== 'no-decision' ? droppedBy(next.outcome, undefined) : undefined;
 }
 
-/** "Ek moved to sell the boat.": neither a vote nor any words say what became of it. */
-export function noResult(decision: Decision, setting: Setting): Finding {
-  const { segmented, ownVotes, lead, titles } = setting;
-  const { candidate, outcome } = decision;
+/** "No minutes to approve.", "Ek moved to sell. It never came to a vote.", unless another clause decides. */
+function inaction(decision: Decision, setting: Setting): Result | undefined {
+  const { segmented, votes } = setting;
+  const { folded, lexicon } = segmented;
+  const { proposed, isListed } = decision;
+  const isPossible = carried.has(proposed) || ['rejected', 'no-decision', 'unknown'].includes(proposed);
+  if (!isPossible || isListed || votes.some(({ result }) => result)) return undefined;
+  const isPut = isMotion(decision, segmented);
+  const after = { start: decision.end, end: Math.min(setting.end, decision.end + maxLinkDistance) };
+  const sentences = sentencesOf(setting, [...passagesOf(decision), ...(isPut ? [after] : [])]);
+  const denials = sentences.map((sentence) => {
+    const found = inactionIn(sliceOf(folded, sentence), lexicon);
+    return found && { start: sentence.start + found.start, end: sentence.start + found.end };
+  });
+  const settles = (span: Span): boolean =>
+    !inconclusive.has(reportedOutcome(span, segmented)) || rulingIn(sliceOf(folded, span), lexicon) !== null;
+  const decides = ({ start, end }: Span, i: number): boolean => {
+    const denial = denials[i];
+    if (denial) return settles({ start, end: denial.start }) || settles({ start: denial.end, end });
+    const orders = !isPut && outcomeIn(segmented, [{ start, end }])?.outcome !== 'noted';
+    return settles({ start, end }) || (orders && isOperative(segmented, [{ start, end }]));
+  };
+  const words = denials.find(Boolean);
+  return !words || sentences.some(decides) ? undefined : { fate: 'not-voted', words };
+}
+
+/** "Ek moved to sell the boat.": no words say what became of it. "The votes were tied." does not either. */
+export function isOpen(decision: Decision, hasMainVerb: boolean, setting: Setting): boolean {
+  const { segmented, lead, titles } = setting;
+  const { candidate, proposed } = decision;
+  if (!candidate) return decision.matter?.isOpen === true;
+  if (proposed === 'rejected' && endsInTie(decision, setting)) return true;
   const ruled = ruledAs(decision, setting);
-  if (ruled?.outcome !== 'unknown' || ownVotes.some(isWon) || decision.reason === 'ditto') return null;
-  const isSure = Math.max(...(candidate?.values.outcome ?? [])) >= minUnstated;
-  if (isSure && !isOpenMotion(ruled, setting)) return null;
+  if (ruled?.outcome !== 'unknown') return false;
+  const isSure = Math.max(...(candidate.values.outcome ?? [])) >= minUnstated;
+  if (isSure && !isOpenMotion(ruled, setting)) return false;
   const isOnMotion = isFormal(decision) && isMoved(hull([titles[0] ?? lead, decision]), segmented);
   const isDropped = isSure || (isOnMotion && probabilityOf(dropped, candidate) >= minUnstated);
-  const isGuess = dropped.has(outcome) && !isDropped && !outcomeIn(segmented, passagesOf(decision));
-  return isGuess || carried.has(outcome) || decision.reason === 'mainVerb' ? { outcome: 'unknown' } : null;
+  const isGuess = dropped.has(proposed) && !isDropped && !outcomeIn(segmented, passagesOf(decision));
+  return isGuess || carried.has(proposed) || hasMainVerb;
 }
 
 /** It is moved or disputed, and no word says that it was agreed. Other text under a decision label needs no such word. */
-function isOpenMotion(ruled: Decision, { segmented: { layout, folded, lexicon } }: Setting): boolean {
+function isOpenMotion(ruled: DecisionAnnotation, { segmented: { layout, folded, lexicon } }: Setting): boolean {
   const has = (matcher: PhraseMatcher<unknown>): boolean =>
     hasPhrase(matcher, sliceOf(folded, hull(spansIn(layout.blocks, ruled))));
   const { negations, disagreement } = resultMatchers(lexicon);
@@ -129,75 +181,11 @@ function isOpenMotion(ruled: Decision, { segmented: { layout, folded, lexicon } 
   return (isPut && !has(soft)) || [negations, disagreement].some(has);
 }
 
-/** "The votes were tied." rejects nothing, unless other words or a later vote say so. */
-export function tiedVote(decision: Decision, { segmented, ownVotes }: Setting): Finding {
-  if (decision.outcome !== 'rejected' || !decision.candidate) return null;
+function endsInTie(decision: Decision, { segmented, ownVotes }: Setting): boolean {
   const text = hull([decision, ...ownVotes]);
   const { results, beside } = voteMatchers(segmented.lexicon);
   const words = sliceOf(segmented.folded, text);
   const said = [...findPhrases(results, words), ...findPhrases(beside, words)];
-  const endsInTie = said.every(({ meaning }) => meaning === 'tied') && said.some(({ end }) => end >= words.length - 1);
-  return endsInTie && !outcomeIn(segmented, [text]) ? { outcome: 'unknown' } : null;
-}
-
-/** "The amendment was carried. The motion was then adopted.": the item's one main decision is adopted as amended. */
-export function carriedAmendment(decision: Decision, setting: Setting): Finding {
-  const { segmented, siblings, votesBefore, votes } = setting;
-  const { layout, folded, lexicon } = segmented;
-  const isAmendment = (span: Span): boolean =>
-    hasCue(resultMatchers(lexicon).amendments, folded, span) && isOnAnother('', sliceOf(folded, span), lexicon);
-  const { outcome } = wonVote(decision, setting) ?? decision;
-  const last = outcome === 'adopted' && decision.candidate && sentencesOf(setting, [decision]).at(-1);
-  if (!last || isAmendment(last) || siblings.some((each) => each.start > decision.start || !isAmendment(each)))
-    return null;
-  const paragraphs = [...siblings, decision, ...votesBefore, ...votes].map((each) =>
-    hull(spansIn(layout.blocks, each)),
-  );
-  const isAmended = sentencesOf(setting, paragraphs).some(
-    (each) =>
-      each.end <= last.start &&
-      each.end - each.start < maxResultLength &&
-      isAmendment(each) &&
-      outcomeIn(segmented, [each])?.outcome === 'adopted',
-  );
-  return isAmended ? { outcome: 'adopted-amended' } : null;
-}
-
-/** A won vote adopts a motion whose outcome the reader does not know, only guesses, or took from a lost amendment. */
-export function wonVote(decision: Decision, setting: Setting): Finding {
-  const { segmented, ownVotes, votesBefore, lead } = setting;
-  const { outcome, candidate, reason } = decision;
-  if (!ownVotes.every(isWon) || reason === 'negation' || decision.source === 'rules') return null;
-  const passages = passagesOf(decision);
-  const isMistaken =
-    outcome === 'rejected' && !isListed(decision) && !hasGrounds(outcome, [...passages, ...ownVotes], segmented);
-  if (ownVotes.length === 0) {
-    // "The amendment fell. The proposal was carried 4-3. Decision: The rate stays."
-    const above = votesBefore.at(-1);
-    if (!isMistaken || !above || !isWon(above) || !votesBefore.some(isLost)) return null;
-    return { outcome: outcomeIn(segmented, passages)?.outcome ?? 'adopted', rival: { ...lead, end: above.start } };
-  }
-  if ((isMistaken || outcome === 'unknown') && followsAmendment(ownVotes.at(-1), setting))
-    return { outcome: 'adopted' };
-  // A motion to refuse or to postpone may pass as well.
-  const isPlain =
-    isMoved(decision, segmented) &&
-    !outcomeIn(segmented, passages) &&
-    (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented));
-  const isCarried =
-    outcome === 'unknown'
-      ? approves(passages, segmented) ||
-        isPlain ||
-        (decision.source === 'tagger' && probabilityOf(otherEffects, candidate) < maxOther)
-      : isGuessedDelay(decision, setting);
-  return isCarried ? { outcome: 'adopted' } : null;
-}
-
-/** "The bridge came next.": a doubtful postponement that nobody moved and no word states. */
-function isGuessedDelay(decision: Decision, { segmented }: Setting): boolean {
-  const { outcome, candidate } = decision;
-  if (outcome !== 'postponed' || !candidate || candidate.verdict) return false;
-  const paragraph = hull(spansIn(segmented.layout.blocks, decision));
-  const isStated = isMoved(paragraph, segmented) || outcomeIn(segmented, passagesOf(decision));
-  return !isStated && probabilityOf(new Set([outcome]), candidate) < minUnstated;
+  const isTied = said.every(({ meaning }) => meaning === 'tied') && said.some(({ end }) => end >= words.length - 1);
+  return isTied && !outcomeIn(segmented, [text]);
 }

@@ -1,4 +1,6 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
+
+import { carried } from '../../annotations/matter.ts';
 import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
 import { isWorded } from '../../outline/headings/heading.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
@@ -6,7 +8,6 @@ import { type Span, sliceOf } from '../../text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
 import { verdictTables } from '../regions/tables.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
-import { carried } from './outcomes.ts';
 
 /** The confidence of a decision that only the structure shows. */
 const structural = 0.6;
@@ -57,7 +58,7 @@ function votedRows(decisions: readonly Decision[], context: DecisionContext): De
       role: 'decision',
       source: 'tagger',
       confidence: structural,
-      outcome: outcomeIn(segmented, [vote])?.outcome ?? 'unknown',
+      proposed: outcomeIn(segmented, [vote])?.outcome ?? 'unknown',
     }));
 }
 
@@ -79,9 +80,9 @@ export function onlyWinningOptionIsAdopted(decisions: readonly Decision[], conte
     const isList = own.length > 1 && own.every((each, i) => i === 0 || own[i - 1]?.end === each.start - 1);
     if (!winner || other || !isList) continue;
     const [{ start, end }, list] = [winner, hull(own)];
-    const outcome = outcomeIn(segmented, [winner])?.outcome === 'elected' ? 'elected' : 'adopted';
+    const proposed = outcomeIn(segmented, [winner])?.outcome === 'elected' ? 'elected' : 'adopted';
     found = found.filter((each) => overlap(each, list) === 0);
-    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, outcome, rival: list });
+    found.push({ start, end, role: 'decision', source: 'tagger', confidence: structural, proposed, rival: list });
   }
   return found;
 }
@@ -89,6 +90,6 @@ export function onlyWinningOptionIsAdopted(decisions: readonly Decision[], conte
 function statedIn({ start, end }: Span, context: DecisionContext, found?: Decision): Decision[] {
   const stated = outcomeIn(context.rules.segmented, [{ start, end }])?.outcome;
   if (!stated) return [];
-  const isOwn = found?.start === start && found.end <= end && found.outcome !== 'unknown';
-  return [isOwn ? found : { start, end, role: 'decision', source: 'tagger', confidence: structural, outcome: stated }];
+  const isOwn = found?.start === start && found.end <= end && found.proposed !== 'unknown';
+  return [isOwn ? found : { start, end, role: 'decision', source: 'tagger', confidence: structural, proposed: stated }];
 }

@@ -1,4 +1,6 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
+
+import { carried } from '../../annotations/matter.ts';
 import { hull, overlap, spansIn } from '../../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { SectionSegment, Segmented } from '../../outline/model.ts';
@@ -15,17 +17,8 @@ import { findDates } from '../../text/dates.ts';
 import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import {
-  type Decision,
-  type DecisionContext,
-  isAboutAnother,
-  isFormal,
-  isMoved,
-  itemAround,
-  votesOn,
-} from './context.ts';
+import { type Decision, type DecisionContext, isFormal, isMoved, itemAround, votesOn } from './context.ts';
 import { onlyNominates } from './lost-election.ts';
-import { carried } from './outcomes.ts';
 
 /** A longer sentence may hold both a condition and a decision. */
 const maxReportWords = 20;
@@ -84,6 +77,7 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
   const source = { ...reading.context, text: layout.text, folded, lexicon };
   return decisions.filter((decision, i) => {
     const next = decisions[i + 1];
+    if (isQuestionOrStamp(decision, context)) return false;
     // "Item 4 was pulled from the consent agenda." neither withdraws nor decides it.
     const words = sliceOf(folded, decision);
     const isPulled = namesConsentList(words, lexicon) && hasPhrase(resultMatchers(lexicon).pulled, words);
@@ -98,21 +92,21 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
     const [unit, ...others] = decision.candidate?.verdict ? [] : unitsIn(segmented, decision);
     if (unit && others.length === 0 && isUndertaking(unit, segmented) && !isOwn()) return false;
     if (!unit || others.length > 0 || unit.words > maxReportWords) return true;
-    if (carried.has(decision.outcome) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
+    if (carried.has(decision.proposed) && hasPhrase(voteMatchers(lexicon).dropped, unit.folded)) return false;
     if (isOwn()) return true;
-    if (decision.outcome === 'elected' && listsNothing(sliceOf(folded, hull(spansIn(layout.blocks, unit))), lexicon))
+    if (decision.proposed === 'elected' && listsNothing(sliceOf(folded, hull(spansIn(layout.blocks, unit))), lexicon))
       return false;
-    if (decision.outcome === 'noted' && notesNothing(unit.folded, lexicon)) return false;
+    if (decision.proposed === 'noted' && notesNothing(unit.folded, lexicon)) return false;
     // "It will be tabled for now." is as good as done, unlike "Ek proposed to table it."
     const isPlanned = !hasPhrase(proposing, unit.folded);
-    if (decision.outcome === 'postponed' && decision.confidence >= sureDelay && isPlanned) return true;
-    if ((decision.outcome === 'adopted' || decision.outcome === 'unknown') && isConditional(decision, segmented))
+    if (decision.proposed === 'postponed' && decision.confidence >= sureDelay && isPlanned) return true;
+    if ((decision.proposed === 'adopted' || decision.proposed === 'unknown') && isConditional(decision, segmented))
       return false;
-    if (decision.outcome === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
+    if (decision.proposed === 'rejected' || openingOf(resultMatchers(lexicon).operativeOpenings, unit.folded))
       return true;
     const isFollowed = next !== undefined && next.start < itemAround(decision, context).end;
     // "Holm was nominated.", before the sentence that says who won.
-    if (isFollowed && decision.outcome === 'elected' && next.outcome === 'elected' && onlyNominates(unit, segmented))
+    if (isFollowed && decision.proposed === 'elected' && next.proposed === 'elected' && onlyNominates(unit, segmented))
       return false;
     const decides = hasPhrase(formal, unit.folded) || hasPhrase(soft, unit.folded);
     return !isHypothetical(unit, source) && (decides || isFollowed || !hasPhrase(proposing, unit.folded));
@@ -156,42 +150,27 @@ function notesNothing(folded: string, lexicon: Lexicon): boolean {
 }
 
 /** "Should the hall be sold?" and the stamp "These minutes were approved on ______", on a later day, in a field or after the close. */
-export function openTextIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+function isQuestionOrStamp(decision: Decision, context: DecisionContext): boolean {
   const { segmented, reading } = context.rules;
   const { folded, lexicon } = segmented;
   const { meetingDate } = reading.context;
   const { outcomes, closings } = decisionMatchers(lexicon);
-  return decisions.filter((decision) => {
-    if (isFormal(decision) || votesOn(decision, undefined, context).some(({ end }) => end > decision.end)) return true;
-    const isLabel = folded[decision.end] === ':';
-    const words = sliceOf(folded, isLabel ? hull(spansIn(segmented.layout.blocks, decision)) : decision);
-    if (words.endsWith('?')) return false;
-    const stamped = findDates(words, lexicon.calendar).find(
-      ({ iso, start }) => (iso && meetingDate && iso > meetingDate) || /^\p{L}{1,20}: $/u.test(words.slice(0, start)),
-    );
-    const lead = words.slice(0, stamped?.start);
-    const isOfMinutes = hasPhrase(minutesWords(lexicon), lead);
-    const isShort = wordCount(lead) <= maxStampWords && openingOf(outcomes, lead) !== null;
-    const above = { start: itemAround(decision, context).start, end: decision.start };
-    const isAfterClose =
-      hasPhrase(closings, sliceOf(folded, above)) && segmented.layout.text[decision.start - 1] === '\n';
-    const isStamp = stamped ? stamped.end >= words.length - 1 && (isOfMinutes || isShort) : isShort && isAfterClose;
-    // The layout stage drops a ruled blank, which leaves the sentence unfinished.
-    const hasBlank =
-      /\.{8}/u.test(words) || lexicon.language.general.functionWords.includes(words.split(' ').at(-1) ?? '');
-    return decision.outcome !== 'adopted' || !(isStamp || (isOfMinutes && hasBlank));
-  });
-}
-
-/** "Ek moved that the plan be adopted. ~An amendment was lost.~ The motion was carried." decides one thing. */
-export function amendmentIsPartOfMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  return decisions.filter((decision, i) => {
-    const [motion, next] = [decisions[i - 1], decisions[i + 1]];
-    const isLost = decision.outcome === 'rejected' && spansIn(context.votes, decision).length === 0;
-    const precedesResult = next?.start === decision.end + 1 && carried.has(next.outcome);
-    if (isLost && precedesResult && !decision.candidate?.verdict && isAboutAnother(decision, next, context))
-      return false;
-    const isBeforeResult = motion?.candidate?.verdict?.related?.some(({ start }) => start >= decision.end);
-    return !(motion && isBeforeResult && !decision.candidate?.verdict && isAboutAnother(decision, motion, context));
-  });
+  if (isFormal(decision) || votesOn(decision, undefined, context).some(({ end }) => end > decision.end)) return false;
+  const isLabel = folded[decision.end] === ':';
+  const words = sliceOf(folded, isLabel ? hull(spansIn(segmented.layout.blocks, decision)) : decision);
+  if (words.endsWith('?')) return true;
+  const stamped = findDates(words, lexicon.calendar).find(
+    ({ iso, start }) => (iso && meetingDate && iso > meetingDate) || /^\p{L}{1,20}: $/u.test(words.slice(0, start)),
+  );
+  const lead = words.slice(0, stamped?.start);
+  const isOfMinutes = hasPhrase(minutesWords(lexicon), lead);
+  const isShort = wordCount(lead) <= maxStampWords && openingOf(outcomes, lead) !== null;
+  const above = { start: itemAround(decision, context).start, end: decision.start };
+  const isAfterClose =
+    hasPhrase(closings, sliceOf(folded, above)) && segmented.layout.text[decision.start - 1] === '\n';
+  const isStamp = stamped ? stamped.end >= words.length - 1 && (isOfMinutes || isShort) : isShort && isAfterClose;
+  // The layout stage drops a ruled blank, which leaves the sentence unfinished.
+  const hasBlank =
+    /\.{8}/u.test(words) || lexicon.language.general.functionWords.includes(words.split(' ').at(-1) ?? '');
+  return decision.proposed === 'adopted' && (isStamp || (isOfMinutes && hasBlank));
 }

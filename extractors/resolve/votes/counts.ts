@@ -1,6 +1,7 @@
 // Constraints on the values of a vote: its counts agree with the names, the size of the body and the result.
 
 import { countedOptions } from '../../annotations/annotation.ts';
+import { carried } from '../../annotations/matter.ts';
 import { textKey } from '../../annotations/quotes.ts';
 import { hull, spansIn } from '../../annotations/spans.ts';
 import { isParty } from '../../assemble/details/parties.ts';
@@ -14,7 +15,6 @@ import { accepted } from '../../tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { itemAround } from '../decisions/context.ts';
-import { carried } from '../decisions/outcomes.ts';
 import {
   isCounted,
   minListed,

@@ -3,6 +3,8 @@
 import type { Vote } from '../../../schemas/record.ts';
 import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
 import { passagesOf } from '../../annotations/annotation.ts';
+import type { LinkedMatter } from '../../annotations/matter.ts';
+import { decided } from '../../annotations/outcome-table.ts';
 import { firstOffset, underOf, united } from '../../annotations/spans.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
 import type { FactContext, Scope } from '../../parse/context.ts';
@@ -15,12 +17,12 @@ import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
 import { countVote, votePassages } from '../../parse/votes/votes.ts';
 import { spanKey } from '../../text/span.ts';
 import { ruled } from '../ruled.ts';
-import { finalOutcome, isOnlyMoved } from './final-outcome.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';
 import { candidatesOf } from './matters/item-candidates.ts';
 import type { Matter } from './matters/matters.ts';
 import { withRulings } from './matters/settled.ts';
+import { isOnlyMoved, proposedMatter } from './proposed-matter.ts';
 
 interface Decided {
   readonly decisions: DecisionAnnotation[];
@@ -50,9 +52,11 @@ export function decisionsOf(item: ItemSegment, scope: Scope): Decided {
     for (const facts of candidate.matter.earlier) found.votes.push(voteFrom(facts, null, candidate, item, scope));
     const vote = votedOn(candidate, outcome, item, scope);
     if (vote) found.votes.push(vote);
-    const decision = decisionOf(candidate, outcome, vote, segmented);
     const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
-    found.decisions.push(informs ? { ...decision, outcome: 'no-decision' } : decision);
+    const matter: LinkedMatter = informs
+      ? { proposed: 'no-decision' }
+      : proposedMatter(candidate, outcome, vote, segmented);
+    found.decisions.push(decided(decisionOf(candidate, outcome, vote, segmented), matter));
   }
   return found;
 }
@@ -157,15 +161,13 @@ function decisionOf(
 ): DecisionAnnotation {
   const { matter, labelled } = candidate;
   const rule = labelled ? 'decision-label' : `decision-${matter.kind}`;
-  const final = finalOutcome(candidate, outcome, vote, segmented);
   const number = [matter.numbered ?? [], matter.texts]
     .flat()
     .map((span) => numberIn(segmented.folded, span, segmented.lexicon));
   return {
     ...ruled(matter.texts, rule, confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor), segmented),
     role: 'decision',
-    outcome: final.outcome,
-    outcomeWords: final.span ?? undefined,
+    outcomeWords: outcome?.span,
     number: number.find((span) => span !== null),
     link: vote?.link,
   };

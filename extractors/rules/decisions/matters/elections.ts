@@ -33,7 +33,7 @@ export function ofElection(
   if (stated?.outcome !== 'adopted') return stated;
   const words = texts.reduce((sum, { start, end }) => sum + wordCount(segmented.folded.slice(start, end)), 0);
   const elects = kind === 'elected' || (words <= t.adoptedCandidates && isElection(item, segmented));
-  return elects ? { ...stated, outcome: 'elected' } : stated;
+  return elects ? { outcome: 'elected', span: stated.span } : stated;
 }
 
 /** Returns the names at the start of the item as one matter; null if other text comes first. */

@@ -1,7 +1,7 @@
-// Proposes an outcome from the wording of a decision and its vote. resolve/decisions/settle.ts settles it.
+// Says what the rules have found of a matter: the meaning of its words, its vote and its result words.
 
-import type { Outcome } from '../../../schemas/record.ts';
 import type { VoteAnnotation } from '../../annotations/annotation.ts';
+import { droppedBy, type LinkedMatter } from '../../annotations/matter.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
 import { type FoundOutcome, isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
@@ -17,36 +17,44 @@ import type { Span } from '../../text/span.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import type { Matter } from './matters/matters.ts';
 
-interface FinalOutcome {
-  readonly outcome: Outcome;
-  /** The words that state it. */
-  readonly span: Span | null;
-}
-
-const unknown: FinalOutcome = { outcome: 'unknown', span: null };
-
-export function finalOutcome(
+/** `stated` is what the words of the decision mean, or its ruling. */
+export function proposedMatter(
   candidate: DecisionCandidate,
   stated: FoundOutcome | null,
   vote: VoteAnnotation | null,
   segmented: Segmented,
-): FinalOutcome {
-  const { matter, labelled } = candidate;
-  if (matter.ruling) return matter.ruling;
-  if (vote?.result === 'fail') {
-    const result = matter.vote.result === 'fail' && stated?.outcome !== 'rejected' ? matter.vote.resultSpan : null;
-    return { outcome: 'rejected', span: result ?? (matter.kind === 'motion' ? null : stated?.span) ?? null };
-  }
-  const isWording = !stated || matter.vote.spans.some(({ start }) => start >= stated.span.end);
-  if (vote?.result === 'tied' && isWording && stated?.outcome !== 'rejected') return unknown;
-  if (!vote?.result && isOnlyMoved(candidate, segmented)) return unknown;
-  if (!vote?.result && !labelled && stated && isProposedWording(matter, stated, segmented)) return unknown;
-  if (stated) return stated;
-  if (matter.kind === 'elected') return { outcome: 'elected', span: null };
+): LinkedMatter {
+  const { kind, ruling, texts, vote: facts } = candidate.matter;
+  const votes = vote?.result ? [vote.result] : [];
+  if (ruling) return { proposed: ruling.outcome, votes, result: droppedBy(ruling.outcome, ruling.span) };
+  const words = vote?.result === 'fail' && facts.result === 'fail' && facts.resultSpan;
   // Unlabelled text was selected for a deciding phrase; a label says nothing about what follows it.
-  const decides =
-    vote?.result === 'pass' || isOperative(segmented, matter.texts) || followsDecidingVerb(matter, segmented);
-  return decides || !labelled ? { outcome: 'adopted', span: null } : unknown;
+  const decides = (): boolean =>
+    !candidate.labelled || isOperative(segmented, texts) || followsDecidingVerb(candidate.matter, segmented);
+  return {
+    proposed: stated?.outcome ?? (kind === 'elected' ? 'elected' : decides() ? 'adopted' : 'unknown'),
+    isPlain: true,
+    isOpen: isOpen(candidate, stated, vote, segmented),
+    votes,
+    result: words ? { fate: 'lost', words } : undefined,
+  };
+}
+
+/** No words say what became of it. Those before a tied vote are only the wording of its motion. */
+function isOpen(
+  candidate: DecisionCandidate,
+  stated: FoundOutcome | null,
+  vote: VoteAnnotation | null,
+  segmented: Segmented,
+): boolean {
+  const { matter, labelled } = candidate;
+  if (vote?.result === 'tied')
+    return (
+      !stated || (stated.outcome !== 'rejected' && matter.vote.spans.some(({ start }) => start >= stated.span.end))
+    );
+  return (
+    isOnlyMoved(candidate, segmented) || (!labelled && stated !== null && isProposedWording(matter, stated, segmented))
+  );
 }
 
 /** "Ek foreslog, at planen godkendes.": the only approval is inside the clause that was proposed. */

@@ -1,20 +1,19 @@
-// Reads the likeliest outcome of a candidate from the network's probabilities and the words of its text.
+// Reads the outcome that the network proposes for a candidate, from its probabilities and the words of the text.
 
 import type { Outcome } from '../../../schemas/record.ts';
+import { passagesOf } from '../../annotations/annotation.ts';
+import { carried, dropped } from '../../annotations/matter.ts';
 import { hull } from '../../annotations/spans.ts';
 import { detailWords } from '../../assemble/details/words.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import { sourced } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
-import { type Decision, reportedOutcome } from './context.ts';
-
-export const carried: ReadonlySet<string | undefined> = new Set(['adopted', 'adopted-amended', 'elected']);
-export const dropped: ReadonlySet<string | undefined> = new Set(['rejected', 'withdrawn', 'postponed', 'no-decision']);
-export const passing: ReadonlySet<string | undefined> = new Set([...carried, 'recommended']);
+import { type Decision, isMoved, reportedOutcome, type Setting } from './context.ts';
 
 /** The probability from which the network may give an outcome that no known word states. */
 export const minUnstated = 0.8;
@@ -28,6 +27,9 @@ const maxDropped = 0.3;
 const minLead = 1.25;
 /** Characters after a verb in which the clause that it governs starts. */
 const clauseReach = 20;
+/** A won vote adopts its motion, unless these outcomes together have this probability. */
+const otherEffects: ReadonlySet<string | undefined> = new Set([...dropped, 'referred', 'returned', 'recommended']);
+const maxOther = 0.45;
 
 /** The network's probability that a candidate has one of these outcomes. */
 export function probabilityOf(outcomes: ReadonlySet<string | undefined>, candidate: Candidate | undefined): number {
@@ -42,7 +44,7 @@ export function decisionAt(candidate: Candidate, segmented: Segmented): Decision
     ...sourced(candidate),
     candidate,
     role: 'decision',
-    outcome: likelyOutcome(candidate, [candidate], segmented),
+    proposed: likelyOutcome(candidate, [candidate], segmented),
   };
 }
 
@@ -86,4 +88,16 @@ export function approves(passages: readonly Span[], segmented: Segmented): boole
   const { start, end } = stated.span;
   const words = segmented.folded.slice(start, Math.min(end + clauseReach, hull(passages).end));
   return !hasPhrase(detailWords(segmented.lexicon).deciding, words);
+}
+
+/** Whether nothing suggests a motion to refuse or to postpone, which may be carried as well. */
+export function isPlainMotion(decision: Decision, { segmented }: Setting): boolean {
+  const passages = passagesOf(decision);
+  if (decision.matter?.isPlain || approves(passages, segmented)) return true;
+  if (decision.source === 'tagger' && probabilityOf(otherEffects, decision.candidate) < maxOther) return true;
+  return (
+    isMoved(decision, segmented) &&
+    !outcomeIn(segmented, passages) &&
+    (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented))
+  );
 }
