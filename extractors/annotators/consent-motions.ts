@@ -74,10 +74,12 @@ function listsIn(draft: Draft): List[] {
     const entries = children.filter(({ id }) => 'isConsentEntry' in (origins.get(id) ?? {}));
     if (entries.length > 0) return { head, entries, draft };
     const isOpen =
-      children.length > 1 &&
-      children.every((each) => each.number && (each === children.at(-1) || each.decisions.length === 0));
+      children.length > 1 && children.every((each) => each === children.at(-1) || each.decisions.length === 0);
     const texts = isOpen ? [...head.decisions, ...(children.at(-1)?.decisions ?? [])] : [];
-    return texts.some(({ text }) => decidesTogether(fold(text), segmented.lexicon))
+    const isList = (wording: string): boolean =>
+      (children.every(({ number }) => number) && decidesTogether(wording, segmented.lexicon)) ||
+      (headsConsentList(fold(head.title), segmented.lexicon) && namesConsentList(wording, segmented.lexicon));
+    return texts.some(({ text }) => isList(fold(text)))
       ? { head, entries: children.filter((each) => isMatter(each, draft)), draft }
       : [];
   });

@@ -9,11 +9,9 @@ import type {
 } from '../annotations/annotation.ts';
 import { originalOf } from '../annotations/annotation.ts';
 import { factSpan, firstOffset, itemIndexAt, lastHeadingAt, overlap } from '../annotations/spans.ts';
-import { startOf } from '../layout/evidence.ts';
 import type { Segmented } from '../outline/model.ts';
 import type { Span } from '../text/span.ts';
 import type { Built } from './build.ts';
-import { factsOfParents } from './parent-facts.ts';
 
 type ItemAnnotation = DecisionAnnotation | VoteAnnotation | AttachmentAnnotation;
 type ItemRole = ItemAnnotation['role'];
@@ -27,15 +25,13 @@ interface ItemFacts {
 interface Placed<Fact> {
   readonly annotation: FactAnnotation;
   readonly fact: Fact;
-  /** The index of its item, or of the sub-item in which it is printed. */
+  /** The index of its item. */
   readonly home: number;
-  /** Its source has named its item. */
-  readonly isPinned: boolean;
   readonly link: number | undefined;
   /** The rules found it, and have set all the links that they see. */
   readonly isRuled: boolean;
-  /** It belongs to the parent of `home`. */
-  ofParent: boolean;
+  /** A language model or a reviewer has moved it to the item above the sub-item in which it is printed. */
+  readonly ofParent: boolean;
   id: string;
 }
 
@@ -54,17 +50,8 @@ export function placeFacts(
   const decisions = facts.decisions.map((built) => placed(built, segmented));
   const votes = facts.votes.map((built) => placed(built, segmented));
   const attachments = facts.attachments.map((built) => placed(built, segmented));
-  const [decisionsAt, votesAt, attachmentsAt] = [byHome(decisions), byHome(votes), byHome(attachments)];
+  const [decisionsAt, votesAt] = [byHome(decisions), byHome(votes)];
   const owners = new Map(items.flatMap((_, i) => [...ownersOf(votesAt(i), decisionsAt(i))]));
-
-  const unmoved = items.map((item, i) => ({
-    ...item,
-    decisions: decisionsAt(i).map(({ fact }) => fact),
-    attachments: attachmentsAt(i).map(({ fact }) => fact),
-  }));
-  const moved = factsOfParents(unmoved, (span) => startOf(segmented.layout, span));
-  for (const entry of [...decisions, ...attachments]) entry.ofParent ||= !entry.isPinned && moved.has(entry.fact);
-  for (const vote of votes) vote.ofParent ||= !vote.isPinned && owners.get(vote)?.ofParent === true;
 
   const decisionsOf = numbered(decisions, items, 'd');
   const votesOf = numbered(votes, items, 'v');
@@ -101,7 +88,7 @@ function placed<R extends ItemRole, Fact extends { evidence: Span[] }>(
   const original: ItemAnnotation = originalOf(annotation);
   const link = original.role === 'attachment' ? undefined : original.link;
   const isRuled = original.source === 'rules';
-  return { annotation, fact, home: ofParent ? printedIn : item, isPinned, link, isRuled, ofParent, id: '' };
+  return { annotation, fact, home: item, link, isRuled, ofParent, id: '' };
 }
 
 /** The index of the item at an offset. Outside the items, an attachment belongs to the document, and a decision or vote to the nearest item. */
@@ -121,10 +108,7 @@ function numbered<Fact>(
   items: readonly Item[],
   letter: string,
 ): (item: string | null) => Placed<Fact>[] {
-  const groups = Map.groupBy(
-    entries,
-    ({ home, ofParent }) => (ofParent ? items[home]?.parent : items[home]?.id) ?? null,
-  );
+  const groups = Map.groupBy(entries, ({ home }) => items[home]?.id ?? null);
   for (const [item, group] of groups)
     for (const [i, entry] of group.entries()) entry.id = `${item ? `${item}.` : ''}${letter}${i + 1}`;
   return (item) => groups.get(item) ?? [];
