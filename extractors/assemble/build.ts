@@ -12,8 +12,8 @@ import { type CorrectableFact, changedValues, markCorrected } from './typed-valu
 
 interface Editor<Fact> {
   valuesOf(fact: Fact): FactValues;
-  /** `changed` has only keys of this role. */
-  retype(fact: Fact, changed: FactValues): Fact;
+  /** `changed` has only keys of this role. `typed` also has the values that were typed as they already stood. */
+  retype(fact: Fact, changed: FactValues, typed: FactValues): Fact;
 }
 
 export interface Builder<R extends Role, Fact> extends Editor<Fact> {
@@ -48,5 +48,5 @@ export function withValues<Fact extends CorrectableFact>(
   const { operative: _operative, amounts: _amounts, dissent: _dissent, elected: _elected, ...own } = values;
   const changed = changedValues(editor.valuesOf(fact), own);
   if (isReviewed && Object.keys(changed).length === 0) return fact;
-  return editor.retype(markCorrected(fact, role, changed), changed);
+  return editor.retype(markCorrected(fact, role, changed), changed, own);
 }

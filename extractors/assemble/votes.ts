@@ -13,13 +13,17 @@ export function voteBuilder(scope: Scope): Builder<'vote', Vote> {
     role: 'vote',
     parse: (annotation) => voteAt(annotation, scope),
     valuesOf: valuesOf.vote,
-    retype: (vote, changed) => retyped(vote, changed, scope),
+    retype: (vote, changed, typed) => retyped(vote, changed, typed, scope),
   };
 }
 
-function retyped(vote: Vote, changed: FactValues, { context }: Scope): Vote {
-  const { result = vote.result, mover = vote.mover, seconder = vote.seconder, ballots: named, ...tally } = changed;
+function retyped(vote: Vote, changed: FactValues, typed: FactValues, { context }: Scope): Vote {
+  const { result: _result, mover = vote.mover, seconder = vote.seconder, ballots: named, ...tally } = changed;
   const counts = Object.assign({ ...vote.counts }, tally);
+  // A result that only the counts gave follows them.
+  const isCounted =
+    vote.resultVerbatim === null && vote.majority !== 'qualified' && vote.result === byMajority(vote.counts);
+  const { result = (isCounted && byMajority(counts)) || vote.result } = typed;
   const ballots =
     named?.map(({ name, option }): Ballot => {
       const { party = null, evidence = [] } = vote.ballots.find((ballot) => ballot.name === name) ?? {};
@@ -28,4 +32,10 @@ function retyped(vote: Vote, changed: FactValues, { context }: Scope): Vote {
   const resultVerbatim = result === vote.result ? vote.resultVerbatim : null;
   const reconciliation = reconciled(counts, ballots, result);
   return { ...vote, counts, result, resultVerbatim, mover, seconder, ballots, reconciliation };
+}
+
+function byMajority({ yes, no }: Vote['counts']): Vote['result'] {
+  if (yes === null || no === null) return null;
+  if (yes === no) return 'tied';
+  return yes > no ? 'pass' : 'fail';
 }

@@ -15,6 +15,7 @@ import { fieldAnnotations } from './fields.ts';
 import { type Located, locate } from './locate.ts';
 import { correctionLog, isPublicationOp, type LoggedCorrection } from './log.ts';
 import { withCorrectedOutline } from './outline.ts';
+import { withCorrectedVotes } from './votes.ts';
 
 /** Closing and opening take effect later, in `withReview`, because closures are found in the finished record. */
 export function withCorrections(
@@ -61,7 +62,7 @@ export function withCorrections(
   const unanchored = [...new Set(lost.map(({ number }) => number))];
   const status = isReviewed ? 'reviewed' : 'corrected';
   const changes = batches.flatMap((batch) => batch.changes);
-  return withSource(withCorrectedEntries(before, draft), 'correction', [], {
+  return withSource(withCorrectedEntries(before, assemble(withCorrectedVotes(before, draft))), 'correction', [], {
     issues,
     corrections: { changes, secondary, access, dismissals, unanchored, status },
   });

@@ -1,0 +1,71 @@
+// Lets an outcome follow the correction or deletion of the vote on which it rested.
+import type { Decision, Vote } from '../../../schemas/record.ts';
+import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
+import type { LinkedMatter } from '../../annotations/matter.ts';
+import { decided } from '../../annotations/outcome-table.ts';
+import { factSpan, sharedLength, united } from '../../annotations/spans.ts';
+import type { Annotated, Draft } from '../../assemble/draft.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { isMotion, reportedOutcome } from '../../resolve/decisions/context.ts';
+import { outside } from '../../text/span.ts';
+
+interface Change {
+  readonly before: readonly Vote[];
+  readonly after: readonly Vote[];
+}
+
+export function withCorrectedVotes(before: Draft, after: Draft): Annotated {
+  const earlier = votedIn(before);
+  const changed = new Map<Annotation, Annotation>();
+  for (const { decision, votes } of votedIn(after)) {
+    const annotation = after.origins.get(decision.id);
+    const old = earlier.find((each) => sharedLength(each.decision.evidence, decision.evidence) > 0);
+    if (annotation?.role !== 'decision' || !old || resultsOf(old.votes).join() === resultsOf(votes).join()) continue;
+    // Another decision, or a reviewer's new heading, may have taken over a vote that is itself unchanged.
+    const isCorrected = ({ id }: Vote): boolean => after.origins.get(id)?.source === 'correction';
+    const isDeleted = (vote: Vote): boolean =>
+      after.items.every((item) => item.votes.every(({ evidence }) => sharedLength(evidence, vote.evidence) === 0));
+    if (votes.some(isCorrected) || old.votes.some(isDeleted))
+      changed.set(annotation, following(annotation, { before: old.votes, after: votes }, after));
+  }
+  if (changed.size === 0) return after.input;
+  return { ...after.input, annotations: after.input.annotations.map((each) => changed.get(each) ?? each) };
+}
+
+function votedIn({ items }: Draft): { decision: Decision; votes: Vote[] }[] {
+  return items.flatMap(({ decisions, votes }) =>
+    decisions.map((decision) => ({ decision, votes: votes.filter(({ id }) => decision.votes.includes(id)) })),
+  );
+}
+
+const resultsOf = (votes: readonly Vote[]): Vote['result'][] => votes.map(({ result }) => result);
+
+/** An outcome that a reviewer has typed or confirmed stays, and a consent entry follows its motion instead. */
+function following(annotation: DecisionAnnotation, change: Change, draft: Draft): DecisionAnnotation {
+  const { values, amends, motion } = annotation;
+  if (values?.outcome || motion) return annotation;
+  if (amends?.role === 'decision') return { ...annotation, amends: following(amends, change, draft) };
+  const next = decided({ ...annotation, outcomeWords: undefined }, matterAfter(annotation, change, draft));
+  return next.outcome === annotation.outcome ? annotation : next;
+}
+
+/** The words of a corrected vote no longer count, and neither does a proposal that only a lost vote supported. */
+function matterAfter(decision: DecisionAnnotation, { before, after }: Change, { segmented }: Draft): LinkedMatter {
+  const matter = decision.matter ?? { proposed: decision.outcome ?? 'unknown' };
+  const own = passagesOf(decision).flatMap((each) => outside(each, united(after.map(factSpan)), segmented.layout.text));
+  const [stated, isReported] = [outcomeIn(segmented, own), own.some((each) => reportedOutcome(each, segmented))];
+  const wasLost = resultsOf(before).includes('fail');
+  const { result } = matter;
+  const words = result?.words ? [result.words] : [];
+  const isInVote = sharedLength([...before, ...after].map(factSpan), words) > 0 && sharedLength(own, words) === 0;
+  const needsVote =
+    wasLost || decision.constraints?.includes('voteImpliesDecision') || own.some((each) => isMotion(each, segmented));
+  return {
+    ...matter,
+    proposed: wasLost && matter.proposed === 'rejected' ? (stated?.outcome ?? 'unknown') : matter.proposed,
+    isPlain: stated === null,
+    isOpen: needsVote && !isReported,
+    votes: resultsOf(after),
+    result: isInVote || (result?.fate === 'carried' && words.length === 0) ? undefined : result,
+  };
+}
