@@ -1,6 +1,7 @@
 // Lists the scores of the tagger that a profile adapts, each with the name of its model.
 import { learnedIn, type Profile, type ProfileGroup } from '../../../../schemas/learning/profile.ts';
 import { meetingFields, voteParts } from '../../../annotations/annotation.ts';
+import { withAliases } from '../../../resolve/waivers.ts';
 import {
   type Attribute,
   attributeNames,
@@ -68,7 +69,7 @@ export const networkScore = 'network score';
 
 /** The names of the constraints that the profile waives. They are stored as a model, which earlier releases ignore. */
 export function waivedIn({ learned }: Profile): string[] {
-  return Object.keys(learned?.models.constraints?.weights ?? {});
+  return withAliases(Object.keys(learned?.models.constraints?.weights ?? {}));
 }
 
 /** Whether the examples agreed with the tagger on a field, on all `roles`, or on its `visitors`. Stored like the waivers. */
