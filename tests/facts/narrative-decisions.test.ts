@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
+import { itemMinutes } from './item-minutes.ts';
 
 async function decisionsOf(...lines: string[]): Promise<string[]> {
   const opening = ['Minutes of Board Meeting', 'May 7, 1987', '', 'Holm called the meeting to order at 8:00 PM.', ''];
@@ -27,4 +28,33 @@ it.each([
 ])('includes the matter in a decision that only refers to it: %s', async (before, verdict, matter) => {
   const decisions = await decisionsOf(`The hall is ready for the fair. ${before}`, verdict);
   expect(decisions).toEqual([expect.stringContaining(matter)]);
+});
+
+const moved = (paper: string) =>
+  `Motion was made by Ek, seconded by Lund, vote unanimous, to approve the following ${paper} on the sale of the lots.`;
+const resolved = (lot: string) =>
+  `WHEREAS, an offer for the ${lot} lot was received; and\nNOW, THEREFORE, BE IT RESOLVED by the Board that the ${lot} lot is hereby sold.`;
+
+it.each([
+  ['its resolution', [moved('resolution'), resolved('north')], 1],
+  ['its resolutions', [moved('resolutions'), resolved('north'), resolved('south')], 1],
+  ['another motion', [moved('resolution'), resolved('north'), 'Berg moved to buy a mower. Motion carried 3-1.'], 2],
+])('counts a motion that is followed by %s', async (_, paragraphs, count) => {
+  const { items } = (await extractPages(itemMinutes('en', paragraphs.join('\n')))).record;
+  expect(items.flatMap(({ decisions }) => decisions)).toHaveLength(count);
+});
+
+it('finds the matter of a planning verdict below a declaration of interest', async () => {
+  const application = (number: string, work: string, lead: string[] = []) =>
+    [`!${number}`, ...lead, 'Applicant: Mr and Mrs Quill', `${work} at 4 Mill Lane, Elmford.`, 'NO OBJECTION'].join(
+      '\n',
+    );
+  const text = [
+    application('21/00411/FUL', 'New porch'),
+    application('21/00412/FUL', 'Rear extension', ['Cllr Lund declared an interest and left the room.']),
+    application('21/00413/FUL', 'Double garage'),
+  ];
+  const { items } = (await extractPages(itemMinutes('en', text.join('\n'), { title: 'Planning' }))).record;
+  const matters = items.flatMap(({ decisions }) => decisions.flatMap(({ operative = [] }) => operative));
+  expect(matters.map(({ text }) => text)).toContain('Rear extension at 4 Mill Lane, Elmford.');
 });

@@ -97,7 +97,10 @@ function descriptionOf(place: Place): Span | undefined {
   const proposal = segment.sections.find(({ role }) => role === 'proposal')?.body;
   const end = Math.min(...item.decisions.map((each) => factSpan(each).start));
   const paragraphs = paragraphsOf(place, { start: (proposal ?? segment.body).start, end });
-  const [sentence] = sentencesOf(place, paragraphs.filter((each) => !isNoMatter(each, place)).slice(0, 1));
+  // A declaration of interest may stand above the applicant.
+  const applicant = paragraphs.findIndex((each) => namesSponsor(each, segmented));
+  const below = applicant < paragraphs.length - 1 ? paragraphs.slice(Math.max(0, applicant)) : paragraphs;
+  const [sentence] = sentencesOf(place, below.filter((each) => !isNoMatter(each, place)).slice(0, 1));
   // The description may share a paragraph with the applicant, and what follows is then a comment.
   const isMerged = paragraphs.some(
     (each) => each.end < (sentence?.start ?? 0) && wordsIn(place, each) > maxSponsorWords,

@@ -631,6 +631,13 @@
         The amendment was lost.
         The motion was carried.
       counted: "500"
+    - en: |-
+        Moved by Hale, seconded by Ortiz, that the council donate $500 to the library.
+        Amendment moved by Ek, seconded by Lund, that the council donate $900 to the library.
+        The amendment was carried.
+        The motion was carried.
+      outcomes: adopted-amended | adopted
+      counted: "-"
     - da: |-
         !Indstilling
         Det indstilles, at der bevilges 90.000 kr. til broen.

@@ -1,5 +1,5 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
-import { sharedLength } from '../../../annotations/spans.ts';
+import { factSpan, sharedLength } from '../../../annotations/spans.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
 import { hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
@@ -58,11 +58,13 @@ export const superiorDecides = doubting(({ sentence, end }, reading) => {
     .some((cue) => !body.includes(sliceOf(segmented.folded, cue).slice(0, -maxEnding)));
 });
 
-/** "Ek moved an amendment to raise it to £900.": the amendment may have been lost. */
-export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, segmented } }) => {
+/** "Ek moved an amendment to raise it to £900.": the amendment may have been lost, or have replaced the sum of the motion. */
+export const amendmentMayBeLost = doubting(({ sentence }, { place: { decision, item, segmented } }) => {
   const { amendments, budgets, changes } = detailWords(segmented.lexicon);
   const has = (matcher: PhraseMatcher<unknown>): boolean => hasCue(matcher, segmented.folded, sentence);
-  return decision.outcome !== 'adopted-amended' && has(amendments) && !has(changes) && !has(budgets);
+  if (decision.outcome !== 'adopted-amended') return has(amendments) && !has(changes) && !has(budgets);
+  const next = item.decisions[item.decisions.findIndex(({ id }) => id === decision.id) + 1];
+  return next !== undefined && /\d/u.test(next.text) && hasCue(amendments, segmented.folded, factSpan(next));
 });
 
 /** Beside a stated sum or approved payments, another in the report may be what was asked for, and one in the motion what was amended. */
