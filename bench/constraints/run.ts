@@ -23,7 +23,7 @@ interface Options extends Folders {
 const patterns = [
   'training/{real,known,councils,historical}/**/*.pdf',
   '{corpus/dev,series}/**/*.pdf',
-  'collections/*/files/*',
+  '{collections,cities,councils}/*/files/*',
 ];
 
 function filesIn({ data, only = '' }: Options): string[] {
@@ -52,12 +52,22 @@ function convertingReader(reader: PageReader): PageReader {
   };
 }
 
-function summaryOf(effects: readonly Effect[]): Record<string, number> {
+interface Measured extends Effect {
+  readonly organisation: string;
+}
+
+/** An archive or a series is one organisation. Elsewhere, each file is taken to be another. */
+function organisationOf(file: string): string {
+  return /^(?:collections|cities|councils|series)\/[^/]{1,100}/u.exec(file)?.[0] ?? file;
+}
+
+function summaryOf(effects: readonly Measured[]): Record<string, number> {
   const count = (test: (effect: Effect) => boolean): number => effects.filter(test).length;
   const changes = ({ added, removed }: Effect): boolean => added.length + removed.length > 0;
   return {
     'acts on': effects.length,
     'changes facts in': count(changes),
+    organisations: new Set(effects.filter(changes).map(({ organisation }) => organisation)).size,
     'of those without gold': count((each) => changes(each) && each.gain === null),
     better: count(({ gain }) => (gain ?? 0) > 0),
     worse: count(({ gain }) => (gain ?? 0) < 0),
@@ -69,14 +79,14 @@ async function measure(options: Options): Promise<void> {
   const { data, work, names = '' } = options;
   const [files, switches, network] = [filesIn(options), installSwitches(new RegExp(names, 'u')), cachedNetwork(work)];
   const reader = convertingReader(await openPageReader(defaultConfiguration, 1));
-  const effects: Effect[] = [];
+  const effects: Measured[] = [];
   if (options.effects) fs.writeFileSync(options.effects, '');
   try {
     for (const file of files) {
       const pages = await cachedPages(reader, path.join(data, file), path.join(work, 'pages', `${file}.json`));
       const { found } = await extractWithCandidates(pages, network);
       const own = effectsOn(found, goldOf(path.join(data, file)), switches);
-      effects.push(...own);
+      effects.push(...own.map((each) => ({ ...each, organisation: organisationOf(file) })));
       if (options.effects) fs.appendFileSync(options.effects, `${JSON.stringify({ file, effects: own })}\n`);
     }
   } finally {
