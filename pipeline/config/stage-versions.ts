@@ -11,7 +11,7 @@ import { engineVersion } from './ocr-version.ts';
  */
 const versions = {
   intake: '1',
-  read: `10 pdfjs ${pdfjs.version}`,
+  read: `11 pdfjs ${pdfjs.version}`,
   judge: '5',
   recognise: `7 ${engineVersion}`,
   'lay out': '23',
