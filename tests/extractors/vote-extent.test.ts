@@ -6,8 +6,9 @@ import { itemMinutes } from '../facts/item-minutes.ts';
 
 it.each([
   ['Nej til en ny legeplads: 20\nJa til en ny legeplads: 10', 'Forslaget blev dermed nedstemt.', 1],
+  ['Der blev stemt ved håndsoprækning.', 'Forslaget blev nedstemt.', 2],
   ['Ændringsforslaget blev forkastet.', 'Forslaget blev nedstemt.', 2],
-])('joins "%s" and "%s" only if the first has no result of its own', async (first, second, count) => {
+])('joins "%s" and "%s" only if the first is a tally without a result', async (first, second, count) => {
   const rules = await extractRuleFacts(itemMinutes('da', `${first}\n${second}`));
   const proposed = [first, second].map((text): Vote => {
     const start = rules.segmented.layout.text.indexOf(text);

@@ -49,7 +49,8 @@ export function oneVotePerMotion(votes: readonly Vote[], context: VoteContext): 
     const [before, own] = [read(last, context).facts, read(vote, context).facts];
     const between = context.rules.segmented.layout.text.slice(last.end, vote.start);
     const isBare = own.result !== null && !own.mover && !isCounted(own);
-    return isBare && last.result === vote.result && before.result === null && !/\p{L}/u.test(between);
+    const isTally = (wordsOf(last, context).match(/\d{1,6}/gu) ?? []).length > 1 && !before.mover;
+    return isBare && isTally && last.result === vote.result && before.result === null && !/\p{L}/u.test(between);
   };
   const kept: Vote[] = [];
   for (const vote of votes) {
