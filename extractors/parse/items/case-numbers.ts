@@ -34,7 +34,7 @@ const shapes = {
     /^\s{0,2}(?:\p{Ll}{2}\.?|#)?\s{0,2}[:#]?\s{0,2}((?:\p{Lu}{1,5}(?:[./]|\s?[:#]?\s?))?[\p{L}\d]{0,12}\d[\p{L}\d]{0,16}(?:[./_‑-][\p{L}\d]{1,16}){0,6})(?=[\s,;).]|$)/u,
   /** In a title: letters, then digits, or parts joined by slashes and dashes. */
   inTitle:
-    /(?<![\p{L}\d./-])((?:\p{Lu}{2,6}-?\d{2,6}(?:[-/]\d{2,8}){1,3})|(?:\p{Lu}{1,3}\/\d{1,4}\/\d{1,4}\p{Lu}?)|(?:\d{2}\/\d{4,6}\/\p{Lu}{2,4})|(?:\d{2}\.\d{2}\.\d{2}-\p{Lu}\d{2}-\d{1,5}-\d{2}))(?![\p{L}\d/-])/gu,
+    /(?<![\p{L}\d./-])((?:\p{Lu}{2,6}-?\d{2,6}(?:[-/]\d{2,8}){1,3})|(?:\p{Lu}(?:19|20)\d\d-\d{2,4})|(?:\p{Lu}{1,3}\/\d{1,4}\/\d{1,4}\p{Lu}?)|(?:\d{2}\/\d{4,6}\/\p{Lu}{2,4})|(?:\d{2}\.\d{2}\.\d{2}-\p{Lu}\d{2}-\d{1,5}-\d{2}))(?![\p{L}\d/-])/gu,
 } as const;
 
 /** Given an item and the document, returns its case number and other numbers as printed. */

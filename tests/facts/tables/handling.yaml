@@ -60,6 +60,9 @@
       title: Budget for PLN13-0060 og PLN13-0061 i havnen
       caseNumbers: PLN13-0060 og PLN13-0061
     - da: Formanden gennemgik sagen.
+      title: Budget for havnen D2021-15
+      caseNumbers: D2021-15
+    - da: Formanden gennemgik sagen.
       title: En ny park (2021-0112345)
       caseNumbers: 2021-0112345
     - da: Formanden gennemgik sagen.
