@@ -51,12 +51,6 @@ export function pageEvidenceOf(layout: Layout, span: Span, rule: string): Eviden
   return runs;
 }
 
-/** The logical page of a span's first word, and its box there. */
-export function startOf(layout: Layout, span: Span): Pick<Line, 'page' | 'box'> {
-  const [line] = linesIn(layout, span);
-  return { page: line?.page ?? 0, box: line?.words.find(({ end }) => end > span.start)?.word.box ?? [0, 0, 0, 0] };
-}
-
 /** The lines that a span touches, found by bisection. */
 export function linesIn(layout: Layout, span: Span): Line[] {
   const { lines } = layout;

@@ -31,14 +31,15 @@ it.each([
 });
 
 const moved = (paper: string) =>
-  `Motion was made by Ek, seconded by Lund, vote unanimous, to approve the following ${paper} on the sale of the lots.`;
+  `Motion was made by Commissioner Bo Ek, seconded by Commissioner Peter Lund, vote unanimous, to approve the following ${paper} accepting the bid for the north lot.`;
 const resolved = (lot: string) =>
-  `WHEREAS, an offer for the ${lot} lot was received; and\nNOW, THEREFORE, BE IT RESOLVED by the Board that the ${lot} lot is hereby sold.`;
+  `!RESOLUTION\nWHEREAS, an offer for the ${lot} lot was received; and\nNOW, THEREFORE, BE IT RESOLVED by the Board that the ${lot} lot is hereby sold.`;
+const another = 'Motion was made by Berg, seconded by Ek, vote unanimous, to approve the purchase of a mower.';
 
 it.each([
   ['its resolution', [moved('resolution'), resolved('north')], 1],
   ['its resolutions', [moved('resolutions'), resolved('north'), resolved('south')], 1],
-  ['another motion', [moved('resolution'), resolved('north'), 'Berg moved to buy a mower. Motion carried 3-1.'], 2],
+  ['another motion', [moved('resolution'), resolved('north'), another], 2],
 ])('counts a motion that is followed by %s', async (_, paragraphs, count) => {
   const { items } = (await extractPages(itemMinutes('en', paragraphs.join('\n')))).record;
   expect(items.flatMap(({ decisions }) => decisions)).toHaveLength(count);

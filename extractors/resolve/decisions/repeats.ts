@@ -119,7 +119,7 @@ function isTextOf(motion: Decision, text: Decision, context: DecisionContext): b
   const paragraphs = hull(spansIn(layout.blocks, text));
   const isResolution =
     text.candidate?.verdict?.rule === 'decision-resolution' ||
-    hasCue(decisionMatchers(lexicon).resolutions, folded, { ...paragraphs, end: text.start + leadReach });
+    hasCue(decisionMatchers(lexicon).resolutions, folded, paragraphs);
   const own = votesOn(motion, text, context);
   const votes = spansIn(context.votes, {
     start: motion.start,
