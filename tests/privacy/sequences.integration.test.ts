@@ -36,8 +36,8 @@ const renames = [
 ] as const;
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
-/** A sequence ends when it has taken each kind of step, which a few repeats may have to make possible. */
-const maxSteps = 16;
+/** A sequence takes each kind of step, which a few repeats may have to make possible, and then goes on at random. */
+const [minSteps, maxSteps] = [13, 16];
 
 it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed) => {
   const chance = chanceOf(seed);
@@ -121,7 +121,8 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     ],
   };
 
-  while (done.length < maxSteps && Object.keys(steps).some((name) => !done.includes(name))) {
+  const isFinished = () => done.length >= minSteps && Object.keys(steps).every((name) => done.includes(name));
+  while (done.length < maxSteps && !isFinished()) {
     const possible = Object.entries(steps).filter(([, [targets]]) => targets().length > 0);
     const untried = possible.filter(([name]) => !done.includes(name));
     const [name, [targets, act]] = chance.pick(untried.length > 0 ? untried : possible);
