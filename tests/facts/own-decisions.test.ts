@@ -276,3 +276,11 @@ it.each([
   const { record, text: printed } = await read('en', text);
   expect(JSON.stringify(publicView(record, printed).record)).not.toContain('SECRET');
 });
+
+it.each([
+  ['and the Parish Council agreed', 'adopted; adopted'],
+  ['and the Planning Committee agreed', '-; adopted'],
+])('reads a committee\'s decision that ends with "%s"', async (clause, expected) => {
+  const text = `${parish}!1. Quay|The Finance Committee agreed that the quay be painted ${clause}.|${swings}`;
+  expect(decided((await read('en', text)).record)).toBe(expected);
+});

@@ -36,7 +36,8 @@ export function decidedByOthers(item: ItemSegment, suspects: readonly Span[], su
       return (
         names.some((name) => isActor(name, sentence, item, survey) && isOtherBody(name, sentence, survey)) &&
         !isUnderDecisionLabel(sentence, item) &&
-        !isVotedOn(sentence, survey)
+        !isVotedOn(sentence, survey) &&
+        !isEndorsed(words, survey)
       );
     });
 }
@@ -81,6 +82,20 @@ function isOtherBody(name: PhraseMatch<true>, sentence: Span, survey: Survey): b
   const naming = decisions.filter((each) => sliceOf(folded, each).includes(noun));
   const isBare = qualifier === undefined && name.phrase.replace('*', '').split(' ')[0] === noun;
   return !isBare || naming.length < maxNamingShare * decisions.length;
+}
+
+/** "The Committee had no objection ~and the Parish Council agreed~." */
+function isEndorsed(words: string, survey: Survey): boolean {
+  const { lexicon } = survey.outline;
+  const { deciding, committees } = regionMatchers(lexicon);
+  const own = ownNames(survey).split(/\s/u);
+  return findPhrases(deciding, words).some(({ start }) => {
+    const before = words.slice(0, start).trimEnd().split(' ');
+    const joint = before.findLastIndex((word) => lexicon.language.general.and.includes(word));
+    const subject = joint < 0 ? [] : before.slice(joint + 1);
+    const isShort = subject.length > 0 && subject.length <= maxNameWords + 1;
+    return isShort && own.includes(subject.at(-1) ?? '') && !hasPhrase(committees, subject.join(' '));
+  });
 }
 
 /** A tally directly below, with no motion of its own, shows that the body sits within this meeting. */
