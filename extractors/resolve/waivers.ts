@@ -6,6 +6,7 @@ const aliases: Readonly<Record<string, string>> = {
   backgroundIsNotDecided: 'recommendationIsNotDecided',
   movedTitleIsDecided: 'headingIsDecidedByVote',
   openTextIsNotDecided: 'reportIsNotDecided',
+  ownResolutionCounts: 'itemHasVerdict',
   resultIsStatedOnce: 'resultJoinsMotion',
   speechIsNotDecided: 'reportIsNotDecided',
   tallyIsNoDecision: 'resultJoinsMotion',

@@ -10,7 +10,7 @@ import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
+import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround, reportedOutcome } from './context.ts';
@@ -82,7 +82,7 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
       .filter((line) => spansIn(decisions, line).length === 0)
       .map((line) => ({ ...line, ...own, proposed: outcomeIn(segmented, [line])?.outcome ?? 'unknown' }));
   });
-  return [...decisions, ...added];
+  return withOwnResolutions([...decisions, ...added].toSorted(byStart), context);
 }
 
 /** The key by which a profile says that a vote does not make a decision of the motion in a heading. */
@@ -119,6 +119,28 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
     !given.includes(each) &&
     spansIn(context.headings, each).length > 0;
   return [...found, ...stated].filter((each) => !isBarred(each));
+}
+
+/** A sentence that the network takes for an earlier decision is this meeting's, if the map of regions does not agree. */
+function withOwnResolutions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const { layout, lexicon } = segmented;
+  const found = [...decisions];
+  for (const earlier of accepted(context, 'earlierDecision')) {
+    const paragraph = hull(spansIn(layout.blocks, earlier));
+    const [sentence, more] = spansIn(sentencesIn(layout.text, paragraph, lexicon), earlier);
+    const taken = [...found, ...(context.regions ?? []).filter(({ kind }) => kind !== 'roster')];
+    if (!sentence || more || taken.some((each) => overlap(each, itemAround(earlier, context)) > 0)) continue;
+    const outcome = outcomeIn(segmented, [sentence])?.outcome;
+    if (outcome)
+      found.push({
+        ...sourced(earlier, sentence),
+        confidence: earlier.probability / 2,
+        role: 'decision',
+        proposed: outcome,
+      });
+  }
+  return found;
 }
 
 /** One of several motions in an item, each with its vote: the network sees a decision, but is unsure where it ends. */
