@@ -145,6 +145,18 @@ testFacts([
         `!1. Quay|A quorum was present.|RESOLVED that the quay be repaired.|Maria Brandt left, and the meeting was no longer quorate.|${agenda}`,
         'true: adopted; -; -',
       ],
+      [
+        'of a committee',
+        'en',
+        `${parish}!1. Reports|…|Ek reported that the Planning Committee did not have a quorum.|!2. Hall|The council decides to paint the hall.`,
+        'unknown: -; adopted',
+      ],
+      [
+        'of this committee',
+        'en',
+        `${committee}!1. Roll call|The Committee did not have a quorum.|${agenda}`,
+        'false: -; -; -',
+      ],
       ['of another meeting', 'en', `!1. Welcome|The last meeting was inquorate.|${swings}`, 'unknown: -; adopted'],
       [
         'a German heading',

@@ -6,6 +6,9 @@ import { sentencesIn } from '../../text/sentences.ts';
 import { placedIn, type Span } from '../../text/span.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
 
+/** Characters at the start of the minutes that name the body. */
+const titleLength = 150;
+
 /** The span is the sentence. */
 export interface QuorumStatement extends Span {
   readonly met: boolean;
@@ -14,7 +17,7 @@ export interface QuorumStatement extends Span {
 
 /** In printed order. A condition, or the missing quorum of another meeting or of a single matter, is no statement. */
 export function quorumStatements(range: Span, { layout, folded, lexicon }: Segmented): QuorumStatement[] {
-  const { quorum, otherQuorums } = regionMatchers(lexicon);
+  const { quorum, otherQuorums, committees } = regionMatchers(lexicon);
   if (!hasPhrase(quorum, folded.slice(range.start, range.end))) return [];
   return sentencesIn(layout.text, range, lexicon).flatMap((sentence) => {
     const text = folded.slice(sentence.start, sentence.end);
@@ -23,7 +26,10 @@ export function quorumStatements(range: Span, { layout, folded, lexicon }: Segme
     const met = found.meaning === 'met';
     // "There being no quorum, the minutes of the last meeting were not signed." is about this meeting.
     const clause = text.slice(0, found.end) + text.slice(found.end).split(/[,;]/u, 1).join();
-    const isAside = hasPhrase(otherQuorums, clause) || openingOf(resultMatchers(lexicon).conditions, text) !== null;
+    // "Ek reported that the planning commission did not have a quorum.", in minutes of no committee.
+    const isOfCommittee = hasPhrase(committees, clause) && !hasPhrase(committees, folded.slice(0, titleLength));
+    const isAside =
+      isOfCommittee || hasPhrase(otherQuorums, clause) || openingOf(resultMatchers(lexicon).conditions, text) !== null;
     return isAside && !met ? [] : { ...sentence, met, words: placedIn(found, sentence) };
   });
 }
