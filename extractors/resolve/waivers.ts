@@ -6,11 +6,9 @@ const aliases: Readonly<Record<string, string>> = {
   backgroundIsNotDecided: 'recommendationIsNotDecided',
   movedTitleIsDecided: 'headingIsDecidedByVote',
   openTextIsNotDecided: 'reportIsNotDecided',
-  ownResolutionCounts: 'itemHasVerdict',
   resultIsStatedOnce: 'resultJoinsMotion',
   speechIsNotDecided: 'reportIsNotDecided',
   tallyIsNoDecision: 'resultJoinsMotion',
-  votedMotionCounts: 'voteImpliesDecision',
 };
 
 export function withAliases(waived: readonly string[]): string[] {

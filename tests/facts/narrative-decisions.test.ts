@@ -68,8 +68,11 @@ it('keeps a sentence that the network takes for an earlier decision, if no regio
   const start = rules.segmented.layout.text.indexOf(text);
   const scores = { probability: 0.9, network: 0.9, touched: 0.9, agreement: 0, values: {} };
   const candidates = [{ start, end: start + text.length, role: 'earlierDecision' as const, ...scores }];
-  const outcomesIn = (regions: Region[]) =>
-    resolveDecisions({ rules, candidates, regions, headings: [], votes: [] }).facts.map(({ outcome }) => outcome);
+  const outcomesIn = (regions: Region[], waived: string[] = []) =>
+    resolveDecisions({ rules, candidates, regions, waived, headings: [], votes: [] }).facts.map(
+      ({ outcome }) => outcome,
+    );
   expect(outcomesIn([])).toEqual(['adopted']);
+  expect(outcomesIn([], ['ownResolutionCounts'])).toEqual([]);
   expect(outcomesIn([{ kind: 'quotation', start, end: start + text.length }])).toEqual([]);
 });

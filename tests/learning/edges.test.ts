@@ -66,10 +66,13 @@ it.each([
   ['openTextIsNotDecided', 'reportIsNotDecided'],
   ['backgroundIsNotDecided', 'recommendationIsNotDecided'],
   ['resultIsStatedOnce', 'resultJoinsMotion'],
-  ['votedMotionCounts', 'voteImpliesDecision'],
 ])('takes the stored waiver %s for %s', (stored, current) => {
   expect(waivedIn(waiving(stored))).toContain(current);
   expect(decisionConventions).toContain(current);
+});
+
+it.each(['votedMotionCounts', 'ownResolutionCounts'])('waives no whole constraint for its part %s', (stored) => {
+  expect(waivedIn(waiving(stored))).toEqual([stored]);
 });
 
 it.each([

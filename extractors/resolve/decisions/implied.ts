@@ -123,6 +123,7 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
 
 /** A sentence that the network takes for an earlier decision is this meeting's, if the map of regions does not agree. */
 function withOwnResolutions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  if (context.waived?.includes('ownResolutionCounts')) return [...decisions];
   const { segmented } = context.rules;
   const { layout, lexicon } = segmented;
   const found = [...decisions];
@@ -145,6 +146,7 @@ function withOwnResolutions(decisions: readonly Decision[], context: DecisionCon
 
 /** One of several motions in an item, each with its vote: the network sees a decision, but is unsure where it ends. */
 function withVotedMotions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  if (context.waived?.includes('votedMotionCounts')) return [...decisions];
   const { segmented } = context.rules;
   const { layout, folded, lexicon } = segmented;
   const candidates = context.candidates.filter(({ role, touched }) => role === 'decision' && touched >= surelyTouched);
