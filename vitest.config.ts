@@ -6,8 +6,9 @@ const slow = 'tests/**/*.slow.test.ts';
 const integration = 'tests/**/*.integration.test.ts';
 const windows = 'tests/**/*.windows.test.ts';
 
-/** One watches the product's modules while they load, and the other patches pdf.js as a reader process does. */
-const slowIsolated = 'tests/{architecture/built-patterns,pipeline/formats/revision}.slow.test.ts';
+/** The first watches the product's modules while they load, and the others patch pdf.js as a reader process does. */
+const slowIsolated =
+  'tests/{architecture/built-patterns,facts/attachments-links,pipeline/formats/revision}.slow.test.ts';
 
 /** These run only in their own process and wait for nothing, so they can have a low priority like those of `corpus`. */
 const slowReading = 'tests/{facts,extractors}/**/*.slow.test.ts';
@@ -101,7 +102,7 @@ export default defineConfig({
         },
       },
       { test: { name: 'slow', include: [slow], exclude: [slowIsolated, slowReading], isolate: false, ...parallel } },
-      { test: { name: 'slow-reading', include: [slowReading], isolate: false, ...parallel } },
+      { test: { name: 'slow-reading', include: [slowReading], exclude: [slowIsolated], isolate: false, ...parallel } },
       { test: { name: 'slow-isolated', include: [slowIsolated], ...parallel } },
     ],
   },
