@@ -42,6 +42,7 @@ export function appendedFrom(layout: Layout, folded: string, lexicon: Lexicon, h
     if (!opens) return false;
     if (i < (decisive.at(-1) ?? 0) && !followsLastItem(source, open, i)) return false;
     if (!isBareLabel(folded, lexicon, block) && numberingContinues(open, i)) return false;
+    if (businessResumes(source, open, i)) return false;
     return !hasPhrase(endings(lexicon), folded.slice(block.end, layout.bodyEnd));
   });
   return Math.min(at < 0 ? Infinity : at, clausesFrom(source, headings));
@@ -56,6 +57,15 @@ function followsClosing(
   const last = open.findLast((one) => one.at < at && one.mark);
   if (!last || numberingContinues(open, at) || furtherHeads.length > 0) return false;
   return hasPhrase(endings(lexicon), folded.slice(layout.blocks[last.at]?.start, layout.blocks[at]?.start));
+}
+
+/** The next item follows the appendix on a new page, and decides something. The regions map such an appendix. */
+function businessResumes(source: SourceText, open: readonly Candidate[], at: number): boolean {
+  const last = open.findLast((one) => one.at < at && one.mark);
+  const isNext = (one: Candidate): boolean =>
+    last !== undefined && numberOf(one) === (numberOf(last) ?? 0) + 1 && styleSimilarity(last, one) === 0;
+  const next = open.find((one) => one.at > at && isNext(one) && opensPage(source.layout, one.at));
+  return next !== undefined && source.layout.blocks.slice(next.at).some((block) => hasDecisionCue(source, block));
 }
 
 /** A label that names its item heads no part of the meeting, so the decisions below it count only if more items follow. */
@@ -170,7 +180,7 @@ export function isAppendixLabel(folded: string, lexicon: Lexicon, block: Block):
 }
 
 /** `Annex I`, `BILAG 2`, `Anlage A`: nothing else. */
-function isBareLabel(folded: string, lexicon: Lexicon, { start, end, cell }: Block): boolean {
+export function isBareLabel(folded: string, lexicon: Lexicon, { start, end, cell }: Block): boolean {
   const text = folded.slice(start, end);
   const noun = text.length > longestLabel || cell ? null : startsWithPhrase(nouns(lexicon), text);
   return (

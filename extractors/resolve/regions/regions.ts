@@ -8,6 +8,7 @@ import type { Tagging } from '../../tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
 import { agendaRegions } from './agendas.ts';
+import { appendixRegions } from './appendices.ts';
 import { correctionRegions } from './corrections.ts';
 import { formRegions } from './forms.ts';
 import { historyRegions } from './history.ts';
@@ -50,10 +51,6 @@ function consentRegions({ outline: { items, folded, lexicon } }: Survey): Region
     .filter(({ title }) => hasPhrase(voteMatchers(lexicon).consent, sliceOf(folded, title)))
     .map((item) => items.filter(({ id, parent }) => id === item.id || parent === item.id))
     .map((list) => ({ ...hull(list.map(({ body }) => body)), kind: 'consent' }));
-}
-
-function appendixRegions({ outline: { layout, appendedFrom = layout.bodyEnd } }: Survey): Region[] {
-  return appendedFrom < layout.bodyEnd ? [{ start: appendedFrom, end: layout.bodyEnd, kind: 'appendix' }] : [];
 }
 
 /** The bare number of the last page, far below its text. Layout removes only one that other pages continue. */

@@ -1,0 +1,81 @@
+// Maps the documents that are bound into the minutes: after the last item, or between two items.
+//
+//   2. Fountain
+//   The motion was lost.
+//   ───────────────────────────── next page
+//   Appendix 1 to Minute 2                  <- from here
+//   RESOLVED that a fountain be built.      <- to here
+//   3. Harbour
+import type { Region } from '../../annotations/regions.ts';
+import { indexAfter } from '../../annotations/spans.ts';
+import { firstLine } from '../../layout/model.ts';
+import { isAppendixLabel, isBareLabel, opensAppendix, opensPage } from '../../outline/document/appendices.ts';
+import type { ItemSegment } from '../../outline/model.ts';
+import { sectionLabel } from '../../outline/sections/labels.ts';
+import type { Span } from '../../text/span.ts';
+import type { Survey } from './survey.ts';
+
+/** From this probability of some decision there, the text above a label has decided its item. */
+const minTouched = 0.5;
+
+export function appendixRegions(survey: Survey): Region[] {
+  const { layout, appendedFrom = layout.bodyEnd } = survey.outline;
+  const spans: Span[] = [];
+  for (const [at, { start }] of layout.blocks.entries()) {
+    const inserted = start >= (spans.at(-1)?.end ?? 0) && start < appendedFrom && insertedAt(at, survey);
+    if (inserted) spans.push(inserted);
+  }
+  if (appendedFrom < layout.bodyEnd) spans.push({ start: appendedFrom, end: layout.bodyEnd });
+  return spans.map((span) => ({ ...span, kind: 'appendix' }));
+}
+
+/** The appendix that starts at a block and is followed by more items. */
+function insertedAt(at: number, survey: Survey): Span | undefined {
+  const { outline } = survey;
+  const { layout, folded, lexicon, items } = outline;
+  const [label, below] = [layout.blocks[at], layout.blocks[at + 1]];
+  if (!label || !below) return undefined;
+  const { bold } = firstLine(label);
+  const namesItem = isAppendixLabel(folded, lexicon, label) && !isBareLabel(folded, lexicon, label);
+  if (!opensAppendix(outline, at) && !(bold && namesItem)) return undefined;
+  // The label may only refer to an attachment, above the item's decision or another of its sections.
+  const before = items.filter(({ heading }) => heading.end <= label.start);
+  const section = sectionLabel(layout, folded, lexicon, below);
+  if (section && (!namesItem || section.role === 'decision')) return undefined;
+  if (!isDecided(before.at(-1), label, survey)) return undefined;
+  const later = items.filter(({ heading }) => heading.start >= label.end);
+  const next = resumingItem(before, later, below);
+  if (!next) return undefined;
+  const resumesAt = indexAfter(layout.blocks, next.heading.start);
+  const isSetApart = bold || namesItem || (isBareLabel(folded, lexicon, label) && opensPage(layout, resumesAt));
+  return isSetApart ? { start: label.start, end: layout.blocks[resumesAt - 1]?.end ?? label.end } : undefined;
+}
+
+function isDecided(item: ItemSegment | undefined, label: Span, { candidates }: Survey): boolean {
+  return candidates.some(
+    (each) =>
+      each.role === 'decision' &&
+      each.start >= (item?.heading.start ?? Infinity) &&
+      each.start < label.start &&
+      (each.touched >= minTouched || each.verdict !== undefined),
+  );
+}
+
+/** The first item of the minutes below a label. The appendix may have a title, and clauses that it numbers from 1. */
+function resumingItem(
+  before: readonly ItemSegment[],
+  later: readonly ItemSegment[],
+  title: Span,
+): ItemSegment | undefined {
+  const last = before.findLast(({ level }) => level === 1)?.number;
+  if (!last) return later.find(({ heading }) => heading.start >= title.end);
+  const numbered = later.filter(({ number }) => number !== null);
+  const clauses: ItemSegment[] = [];
+  const after = numbered.find((item) => {
+    if (item.number === `${clauses.length + 1}`) clauses.push(item);
+    return clauses.at(-1) !== item && !item.number?.startsWith(`${clauses.length}.`);
+  });
+  // After item 2 and an appendix of two clauses, the next item looks like a third clause.
+  const isNext = (item?: ItemSegment): boolean => item?.number === `${Number(last) + 1}`;
+  return isNext(after) ? after : (clauses.find(isNext) ?? after);
+}
