@@ -76,6 +76,8 @@ export interface PublishReport {
   })[];
   /** Published with garbled text on these pages, where a mask or a closure may be missed. */
   readonly garbled: readonly (ReportedDocument & { readonly pages: readonly number[] })[];
+  /** Names and offices that were typed for bodies or people, and are left out because they may have masked words. */
+  readonly withheldTexts?: readonly string[];
   /** Published without a PDF, because it could not be rebuilt. */
   readonly withoutPdf: readonly ReportedDocument[];
   readonly files: { readonly written: number; readonly unchanged: number; readonly deleted: number };

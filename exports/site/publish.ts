@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { parseFilter } from '../../catalogue/filter.ts';
+import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
 import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { isInside } from '../../pipeline/local-paths.ts';
@@ -49,7 +50,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   using folder = openSiteFolder(out, run.signal);
   using db = openCache(run.store, folder.root, run.catalogue);
   const files = await listFiles(run);
-  await updateCache(db, run, files, criteria);
+  const { edits, withheld } = await readPublicEdits(run.store);
+  await updateCache(db, run, files, criteria, edits);
   const archive = readArchive(db);
   if (archive.meetings.length === 0 && folder.previousOptions === null)
     return {
@@ -78,7 +80,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   const changes = folder.commit(given.sort());
   dropWaitingPdfs(db);
-  return { written: true, ...reportOn(db, pdfs.errors), files: changes, droppedOptions };
+  const texts = withheld.length > 0 && { withheldTexts: withheld };
+  return { written: true, ...reportOn(db, pdfs.errors), ...texts, files: changes, droppedOptions };
 }
 
 const isGiven = (name: string, value: unknown): boolean => (name === 'pdf' ? value === false : Boolean(value));

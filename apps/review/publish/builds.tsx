@@ -140,6 +140,11 @@ function Result({ build, isInFolder }: { readonly build: BuildStatus; readonly i
           <Link href={links.document(document)}>{meeting(name, date)}</Link>: {t.undecided} <q>{matches.join('; ')}</q>
         </p>
       ))}
+      {build.withheldTexts && (
+        <p className="notice warning">
+          {t.withheldTexts} <q>{build.withheldTexts.join('; ')}</q>
+        </p>
+      )}
       {problems.map((problem) => (
         <p key={problem} className="notice warning" lang="en">
           {problem}

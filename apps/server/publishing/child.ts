@@ -31,7 +31,7 @@ interface Order {
 }
 
 /** `paths` are those of the result's files, with `/` between folders. */
-type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'undecided' | 'problems'> & {
+type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'undecided' | 'withheldTexts' | 'problems'> & {
   readonly paths: readonly string[];
 };
 
@@ -47,6 +47,7 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
       count,
     })),
     undecided: report.undecided.map(({ id, name, date, matches }) => ({ id, name, date, matches: [...matches] })),
+    ...(report.withheldTexts && { withheldTexts: [...report.withheldTexts] }),
     problems: reported.flatMap(({ name, message }) => (message ? `${name}: ${message}` : [])),
     paths: siteFiles(out),
   };

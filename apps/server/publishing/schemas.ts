@@ -33,6 +33,10 @@ export const buildStatus = exportRequest.partial().extend({
     .array(z.object({ id: z.string(), name: z.string(), date: z.string().nullable(), matches: z.array(z.string()) }))
     .optional()
     .describe('documents on the site with words that may be a masked name'),
+  withheldTexts: z
+    .array(z.string())
+    .optional()
+    .describe('typed names and offices that the site leaves out, because they may have masked words'),
   problems: z.array(z.string()).describe('why the build failed, or which documents had an error'),
   outdated: z.boolean().describe('true if a record was changed or removed since the build started'),
 });

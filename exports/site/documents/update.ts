@@ -4,9 +4,9 @@ import { deflateRawSync } from 'node:zlib';
 import { inTransaction } from '../../../catalogue/database.ts';
 import { insertInto } from '../../../catalogue/inserts.ts';
 import type { Placement } from '../../../catalogue/links/bodies/writing.ts';
+import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import { relink } from '../../../catalogue/links/relinking.ts';
 import { signatureWriter } from '../../../catalogue/links/signature.ts';
-import { readPublicEdits } from '../../../catalogue/protection/typed-text.ts';
 import { hasRepeatedIds, recordRows } from '../../../catalogue/rows/record-rows.ts';
 import { recordTables } from '../../../catalogue/tables/tables.ts';
 import { holdOn, type ProtectedStore } from '../../../pipeline/public/protected-store.ts';
@@ -24,6 +24,7 @@ export async function updateCache(
   run: Run,
   files: ReadonlyMap<string, StoredFile>,
   criteria: Criteria,
+  edits: readonly LinkEdit[],
 ): Promise<void> {
   const fingerprintOf = ({ records, revision, isOutdated, damage }: StoredFile): string =>
     keyOf(
@@ -36,7 +37,6 @@ export async function updateCache(
   const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
   const incoming = [...files.values()].filter((file) => known.get(file.id) !== fingerprintOf(file));
   const outgoing = [...known.keys()].filter((id) => !files.has(id)).concat(incoming.map(({ id }) => id));
-  const { edits } = await readPublicEdits(run.store);
   const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== keyOf(edits);
   if (outgoing.length === 0 && !editsChanged) return;
   await inTransaction(db, async () => {

@@ -234,3 +234,21 @@ it('skips a document with a possible match of a masked name or a sensitive matte
   await row('board-2019').getByRole('checkbox').check();
   await confirm('Approve 1 document for publication', 'You have approved 1 of 1 document');
 });
+
+it('says that the website leaves out a typed name with masked words', async () => {
+  await button('Done').click();
+  const name = 'Cornelia Barnett Committee';
+  const isRenamed = await page.evaluate(
+    async ([header = '', name]) => {
+      const edit = { action: 'rename', targets: ['Board'], name };
+      const headers = { [header]: '1', 'content-type': 'application/json' };
+      return (await fetch('/v1/links/body', { method: 'POST', headers, body: JSON.stringify(edit) })).ok;
+    },
+    [appHeader, name],
+  );
+  expect(isRenamed).toBe(true);
+  await button('Build the website').click();
+  await site.getByText(`because they may have masked words: ${name}`).waitFor();
+  await look('typed-name');
+  expect((await download(site)).text).not.toContain(name);
+});

@@ -2,7 +2,6 @@
 
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { readPublicEdits } from '../../../../catalogue/protection/typed-text.ts';
 import type { Run } from '../../../../exports/site/documents/sources.ts';
 import {
   type PublishReport,
@@ -110,8 +109,7 @@ async function publish(
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
-    const { withheld } = await readPublicEdits(publicStore);
-    if (!settings.json && withheld.length > 0) notice(typedText(withheld));
+    if (!settings.json && report.withheldTexts) notice(typedText(report.withheldTexts));
   } catch (error) {
     if (exitCode() === null) throw error;
     process.exitCode = exitCode() ?? undefined;
