@@ -62,8 +62,11 @@ function followsClosing(
 /** The next item follows the appendix on a new page, and decides something. The regions map such an appendix. */
 function businessResumes(source: SourceText, open: readonly Candidate[], at: number): boolean {
   const last = open.findLast((one) => one.at < at && one.mark);
-  const isNext = (one: Candidate): boolean =>
-    last !== undefined && numberOf(one) === (numberOf(last) ?? 0) + 1 && styleSimilarity(last, one) === 0;
+  const isNext = (one: Candidate): boolean => {
+    const step = (numberOf(one) ?? 0) - (numberOf(last) ?? 0);
+    const isSubItem = step === 0 && (one.mark?.value[1] ?? 0) === (last?.mark?.value[1] ?? 0) + 1;
+    return last !== undefined && (step === 1 || isSubItem) && styleSimilarity(last, one) === 0;
+  };
   const next = open.find((one) => one.at > at && isNext(one) && opensPage(source.layout, one.at));
   return next !== undefined && source.layout.blocks.slice(next.at).some((block) => hasDecisionCue(source, block));
 }
