@@ -3,13 +3,19 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
-import { historyConvention, regionAdmits } from '../regions/admission.ts';
+import { historyConvention } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
 import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
-import { itemHasVerdict, labelConvention, lostMotionCounts, voteImpliesDecision } from './implied.ts';
+import {
+  itemHasVerdict,
+  labelConvention,
+  lostMotionCounts,
+  ownResolutionCounts,
+  voteImpliesDecision,
+} from './implied.ts';
 import { allLinked } from './links.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
@@ -26,6 +32,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   reportIsNotDecided,
   adoptionHasGrounds,
   itemHasVerdict,
+  ownResolutionCounts,
   voteImpliesDecision,
   // Where it starts and ends
   rulesGiveEdges,
@@ -39,8 +46,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   motionIsDecidedOnce,
   onlyWinningOptionIsAdopted,
   failedUndoingChangesNothing,
-  // The text of another meeting must be cut off before it can give an outcome.
-  regionAdmits,
+  // Whether its proposed outcome stands
   proposalHasGrounds,
 };
 
@@ -52,6 +58,7 @@ export const decisionConventions: readonly string[] = [
   'reportIsNotDecided',
   'adoptionHasGrounds',
   'itemHasVerdict',
+  'ownResolutionCounts',
   'voteImpliesDecision',
   'rulesGiveEdges',
   'resultJoinsMotion',

@@ -2,24 +2,20 @@
 
 import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
 import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { isResultLine } from '../../parse/decisions/result-lines.ts';
 import { rulingIn } from '../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { type Decision, type DecisionContext, isFormal, itemAround, reportedOutcome } from './context.ts';
+import { type Decision, type DecisionContext, itemAround, reportedOutcome } from './context.ts';
 import { decisionAt } from './proposals.ts';
 
 /** The network must give this probability to some decision there: "Action:" also labels tasks. */
 const minTouched = 0.2;
-/** From this probability of some decision there, a paragraph with a vote has one. */
-const surelyTouched = 0.55;
 /** The confidence of a decision that only the structure shows. */
 const structural = 0.6;
 /** From this confidence, a won vote implies a likely decision even if no parser can read it. */
@@ -82,7 +78,7 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
       .filter((line) => spansIn(decisions, line).length === 0)
       .map((line) => ({ ...line, ...own, proposed: outcomeIn(segmented, [line])?.outcome ?? 'unknown' }));
   });
-  return withOwnResolutions([...decisions, ...added].toSorted(byStart), context);
+  return [...decisions, ...added];
 }
 
 /** The key by which a profile says that a vote does not make a decision of the motion in a heading. */
@@ -90,8 +86,9 @@ const headingConvention = 'headingIsDecidedByVote';
 
 /** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */
 export function voteImpliesDecision(given: readonly Decision[], context: DecisionContext): Decision[] {
-  const decisions = withVotedMotions(given, context).toSorted(byStart);
   const { segmented, reading } = context.rules;
+  const motions = new Set(context.votes.flatMap((vote) => mainMotionOf(vote, given, context) ?? []));
+  const decisions = [...given, ...Array.from(motions, (each) => decisionAt(each, segmented))].toSorted(byStart);
   const isParsed = (vote: VoteAnnotation): boolean => {
     const facts = factsIn(passagesOf(vote), { segmented, context: reading.context });
     return Boolean(
@@ -122,8 +119,7 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
 }
 
 /** A sentence that the network takes for an earlier decision is this meeting's, if the map of regions does not agree. */
-function withOwnResolutions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  if (context.waived?.includes('ownResolutionCounts')) return [...decisions];
+export function ownResolutionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
   const { layout, lexicon } = segmented;
   const found = [...decisions];
@@ -144,39 +140,6 @@ function withOwnResolutions(decisions: readonly Decision[], context: DecisionCon
   return found;
 }
 
-/** One of several motions in an item, each with its vote: the network sees a decision, but is unsure where it ends. */
-function withVotedMotions(decisions: readonly Decision[], context: DecisionContext): Decision[] {
-  if (context.waived?.includes('votedMotionCounts')) return [...decisions];
-  const { segmented } = context.rules;
-  const { layout, folded, lexicon } = segmented;
-  const candidates = context.candidates.filter(({ role, touched }) => role === 'decision' && touched >= surelyTouched);
-  const found = [...decisions];
-  for (const [i, vote] of context.votes.entries()) {
-    const main = mainMotionOf(vote, found, context);
-    if (main) {
-      found.push(decisionAt(main, segmented));
-      continue;
-    }
-    const paragraph = hull(spansIn(layout.blocks, vote));
-    const since = Math.max(context.votes[i - 1]?.end ?? 0, itemAround(vote, context).start);
-    // With another vote in the paragraph, the text after this one belongs to the next motion.
-    const isLast = (context.votes[i + 1]?.start ?? Infinity) >= paragraph.end;
-    const own = { start: Math.min(vote.start, since), end: isLast ? paragraph.end : vote.end };
-    const leadsIn = /[,:]/u.test(layout.text.charAt(paragraph.end - 1));
-    // The result of a motion is joined to its label or amendment later.
-    const isJoined = spansIn(decisions, itemAround(vote, context)).some(
-      (each) => isFormal(each) || isOnAnother('', sliceOf(folded, each), lexicon),
-    );
-    if (vote.result !== 'pass' || leadsIn || isJoined || found.some((each) => overlap(each, own) > 1)) continue;
-    const [best] = spansIn(candidates, paragraph)
-      .filter(({ start }) => start >= own.start && start < own.end)
-      .sort((a, b) => b.probability - a.probability);
-    const isMain = best && !isOnAnother('', sliceOf(folded, paragraph), lexicon);
-    if (isMain && !lacksSubject(sliceOf(folded, best), lexicon)) found.push(decisionAt(best, segmented));
-  }
-  return found;
-}
-
 /** The motion that the rules link to a won vote, if its item would otherwise show only the defeat of a later motion. */
 function mainMotionOf(
   vote: VoteAnnotation,
@@ -193,7 +156,7 @@ function mainMotionOf(
       touched >= minTouched &&
       start >= item.start &&
       sharedLength(verdict.related ?? [], [vote]) > 0 &&
-      others.every((each) => each.proposed === 'rejected' && each.start >= end && each.end <= vote.start),
+      others.every((each) => each.proposed === 'rejected' && each.start >= end),
   );
 }
 
