@@ -11,10 +11,6 @@ const business = {
 };
 const own = 'adopted; rejected; -';
 const motion = '!Motion on a fountain|RESOLVED that £9,000 be spent on a fountain.';
-const fountain = business.en.replace(/\|!3\..*/u, '');
-const clauses = '!1. Site|The Committee approved the site.|!2. Cost|RESOLVED that £9,000 be spent on a fountain.';
-const next = '!3. Swings|RESOLVED that the swings be painted.';
-const resumed = 'adopted; rejected; adopted';
 const report =
   '!1. Budget|Resolved: that the tax be raised.|!2. Roads|Cabinet agreed to spend £90,000 on roads.|!3. Libraries|The closure was rejected.|!4. Buses|It was agreed to extend the service.';
 const minutes = (text: string) =>
@@ -69,41 +65,6 @@ testFacts([
       'en',
       `${business.en}\f!Closed session|!1. Lease|The Council approved the lease.|!2. Staff|The Council approved the new post.`,
       `${own}; adopted; adopted`,
-    ],
-  ]),
-  ...cases('appendix between two items', [
-    ['on pages of its own', 'en', `${fountain}\fAppendix 1 to Minute 2|${motion}\f${next}`, resumed],
-    ['on the same page', 'en', `${fountain}|!Appendix 1 to Minute 2|${motion}|${next}`, resumed],
-    ['with two clauses', 'en', `${fountain}\fAppendix 1|${clauses}\f${next}`, resumed],
-    [
-      'with a clause that has the number of the next item',
-      'en',
-      `${fountain}\fAppendix 1|${clauses}|!3. Date|It was agreed to build in May.\f${next}`,
-      resumed,
-    ],
-    [
-      'between sub-items',
-      'en',
-      `${fountain.replace('!2.', '!2. Parks|!2.1')}\fAppendix 1|${motion}\f!2.2 Benches|RESOLVED that the benches be sold.|${next}`,
-      'adopted; -; rejected; adopted; adopted',
-    ],
-    [
-      'without item numbers',
-      'en',
-      '!Harbour|RESOLVED that the quay be repaired.|!Fountain|RESOLVED that a survey be made.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.\f!Swings|RESOLVED that the swings be painted.|The meeting closed at 8.40 pm.',
-      'adopted; adopted; adopted',
-    ],
-    [
-      'German',
-      'de',
-      '!TOP 1 Hafen|Beschluss: Die Kaimauer wird saniert.|!TOP 2 Brunnen|Beschluss: Der Antrag wird abgelehnt.\fAnlage 1 zu TOP 2|!Antrag|Beschluss: Ein Brunnen wird für 9.000 Euro gebaut.\f!TOP 3 Schaukel|Beschluss: Die Schaukel wird erneuert.',
-      resumed,
-    ],
-    [
-      'a label above the decision only names an attachment',
-      'en',
-      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The clerk presented the plan.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.|${next}|The meeting closed at 8.40 pm.`,
-      'adopted; adopted 9000; adopted',
     ],
   ]),
   ...cases('corrected minutes', [

@@ -180,7 +180,8 @@ export const messages = defineMessages({
     },
     garbled: 'Et navn eller et lukket punkt kan være overset, fordi der er ulæselig tekst på side',
     undecided: 'Kontrollér, om dette er et navn, du har maskeret:',
-    withheldTexts: 'Hjemmesiden udelader disse navne eller poster, du har skrevet, fordi de kan indeholde maskerede ord:',
+    withheldTexts:
+      'Hjemmesiden udelader disse navne eller poster, du har skrevet, fordi de kan indeholde maskerede ord:',
     unplaced: 'Åbn dokumentet, og tag stilling. En anden version af mødet skjuler tekst, som ikke blev fundet her:',
     damage: damageMessages.da,
     preview: 'Offentlig PDF',

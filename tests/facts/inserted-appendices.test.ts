@@ -1,0 +1,48 @@
+// An appendix that is bound between two items decides nothing, and the minutes go on after it.
+import { cases } from './decided-items.ts';
+import { testFacts } from './table.ts';
+
+const fountain =
+  '!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The motion to build a fountain was lost.';
+const motion = '!Motion on a fountain|RESOLVED that £9,000 be spent on a fountain.';
+const clauses = '!1. Site|The Committee approved the site.|!2. Cost|RESOLVED that £9,000 be spent on a fountain.';
+const next = '!3. Swings|RESOLVED that the swings be painted.';
+const resumed = 'adopted; rejected; adopted';
+
+testFacts(
+  cases('appendix between two items', [
+    ['on pages of its own', 'en', `${fountain}\fAppendix 1 to Minute 2|${motion}\f${next}`, resumed],
+    ['on the same page', 'en', `${fountain}|!Appendix 1 to Minute 2|${motion}|${next}`, resumed],
+    ['with two clauses', 'en', `${fountain}\fAppendix 1|${clauses}\f${next}`, resumed],
+    [
+      'with a clause that has the number of the next item',
+      'en',
+      `${fountain}\fAppendix 1|${clauses}|!3. Date|It was agreed to build in May.\f${next}`,
+      resumed,
+    ],
+    [
+      'between sub-items',
+      'en',
+      `${fountain.replace('!2.', '!2. Parks|!2.1')}\fAppendix 1|${motion}\f!2.2 Benches|RESOLVED that the benches be sold.|${next}`,
+      'adopted; -; rejected; adopted; adopted',
+    ],
+    [
+      'without item numbers',
+      'en',
+      '!Harbour|RESOLVED that the quay be repaired.|!Fountain|RESOLVED that a survey be made.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.\f!Swings|RESOLVED that the swings be painted.|The meeting closed at 8.40 pm.',
+      'adopted; adopted; adopted',
+    ],
+    [
+      'German',
+      'de',
+      '!TOP 1 Hafen|Beschluss: Die Kaimauer wird saniert.|!TOP 2 Brunnen|Beschluss: Der Antrag wird abgelehnt.\fAnlage 1 zu TOP 2|!Antrag|Beschluss: Ein Brunnen wird für 9.000 Euro gebaut.\f!TOP 3 Schaukel|Beschluss: Die Schaukel wird erneuert.',
+      resumed,
+    ],
+    [
+      'a label above the decision only names an attachment',
+      'en',
+      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The clerk presented the plan.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.|${next}|The meeting closed at 8.40 pm.`,
+      'adopted; adopted 9000; adopted',
+    ],
+  ]),
+);
