@@ -1,4 +1,4 @@
-// `npm run accuracy`: measures the offline reader, and writes the figures into docs/accuracy.md.
+// `npm run accuracy`: measures the offline reader, and writes the figures into the docs.
 // It prints only totals, so that nobody tunes on the errors of a validation set.
 import os from 'node:os';
 import path from 'node:path';
@@ -9,6 +9,7 @@ import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
 import { defaultConfiguration } from '../pipeline/config/configuration.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { archiveFigures, cityFigures } from './accuracy/archives.ts';
+import { expectationFigures } from './accuracy/expectations.ts';
 import {
   extractAll,
   heldOutMinutes,
@@ -56,6 +57,8 @@ async function measure(part: Part, options: Options, model: Model, reader: PageR
       return archiveFigures(real, buildCheckout(cache));
     case 'cities':
       return cityFigures(real, buildCheckout(cache));
+    case 'expectations':
+      return expectationFigures({ ...real, answers: options.answers ?? '' }, buildCheckout(cache));
     case 'notations':
       buildCheckout(cache);
       return notationFigures(real);
@@ -73,7 +76,7 @@ async function report(options: Options): Promise<void> {
       for (const [name, markdown] of Object.entries(figures)) console.log(`## ${name}\n\n${markdown}\n`);
       if (!writes) continue;
       writeFigures(figures, packageRoot);
-      console.error(`Wrote the figures for ${part} into docs/accuracy.md.\n`);
+      console.error(`Wrote the figures for ${part} into the docs.\n`);
     }
   } finally {
     await reader.close();
@@ -82,9 +85,10 @@ async function report(options: Options): Promise<void> {
 
 await runCommand(
   commandWithSources('npm run accuracy --')
-    .description('Measures the offline reader. docs/accuracy.md explains the tables.')
+    .description('Measures the offline reader. docs/evaluation.md explains the tables.')
     .addOption(new Option('--only <parts...>', 'measure only these parts').choices(parts))
     .option('--model <folder>', 'score the model that `npm run train -- --out` wrote, instead of the installed one')
+    .option('--answers <folder>', "the folder of a language model's batch files, which the part `expectations` needs")
     .option('--cache <folder>', 'where imported archives are kept, as for `npm run compare`', defaultCache)
     .option('--python <program>', 'the Python that scores archives, cities and notations', 'python3')
     .option('--jobs <n>', 'documents to process in parallel', atLeast(1))

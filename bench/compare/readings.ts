@@ -56,9 +56,9 @@ export async function readArchive(
     console.error(`Reading ${archive.name} with ${build.name}`);
     fs.mkdirSync(build.stores, { recursive: true });
     if (earlier) await copyCaches(path.join(earlier.stores, archive.key), store);
-    run(build, ['import', ...archive.paths, '--text-files', '--store', store, ...flags]);
+    runMinutebook(build, ['import', ...archive.paths, '--text-files', '--store', store, ...flags]);
     // Any query updates the catalogue, which decides the sums that are counted.
-    run(build, ['query', 'select 1', '--format', 'csv', '--store', store]);
+    runMinutebook(build, ['query', 'select 1', '--format', 'csv', '--store', store]);
     fs.writeFileSync(finished, '');
   }
   return meetingsIn(store);
@@ -71,7 +71,7 @@ export async function copyCaches(from: string, to: string): Promise<void> {
 }
 
 /** Runs without the user's settings, which may name a language model. A document that fails does not stop the comparison. */
-function run({ name, root, stores }: Build, args: readonly string[]): void {
+export function runMinutebook({ name, root, stores }: Build, args: readonly string[]): void {
   const env = Object.fromEntries(Object.entries(process.env).filter(([key]) => !key.startsWith('MINUTEBOOK_')));
   const command = [path.join(root, 'bin', 'minutebook.mjs'), ...args, '--quiet'];
   const { status } = spawnSync(process.execPath, command, { cwd: stores, env, stdio: ['ignore', 'ignore', 2] });

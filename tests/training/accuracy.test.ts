@@ -3,7 +3,8 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { archiveTable } from '../../training/accuracy/archives.ts';
-import { type Figures, withHeadlines, writeFigures } from '../../training/accuracy/pages.ts';
+import { keyedDecisions } from '../../training/accuracy/gold-key.ts';
+import { type Figures, rangeOf, writeFigures } from '../../training/accuracy/pages.ts';
 import { type Choice, planOf } from '../../training/accuracy/plan.ts';
 import { parseBusiness } from '../../training/accuracy/scorers.ts';
 import { scratchFolder } from '../scratch.ts';
@@ -21,6 +22,7 @@ describe('the written figures', () => {
     fs.mkdirSync(path.join(root, 'docs'));
     fs.writeFileSync(path.join(root, 'docs', 'accuracy.md'), page);
     fs.writeFileSync(path.join(root, 'README.md'), readme);
+    fs.writeFileSync(path.join(root, 'docs', 'evaluation.md'), '');
     writeFigures(figures, root);
     return pagesIn(root);
   }
@@ -34,18 +36,17 @@ describe('the written figures', () => {
     expect(() => written({ cities: 'new' }, start + marked('volumes', 'old'))).toThrow('needs the line');
   });
 
-  it('are rounded for the README, whose words stay', () => {
-    const results =
-      '| set | items | meeting | attendance status | decisions | votes |\n|-|\n| old | 70.4 | 90.7 | 80.0 | 63.5 | 37.5 |';
-    const head = '| minutes | date, time and place | who attended | agenda items | decisions | votes |\n|-|\n';
-    const { readme } = written({ results }, marked('results', ''), `${head}| 34 old | 1 | 2 | 3 | 4 | too few |\n`);
-    expect(readme).toBe(`${head}| 34 old | 91 | 80 | 70 | 64 | too few |\n`);
-    expect(() => written({ results }, marked('results', ''))).toThrow('README.md needs a table');
+  it('go into every page that has their marker', () => {
+    const { readme, page } = written({ cities: 'new' }, marked('cities', 'old'), `Intro\n${marked('cities', 'older')}`);
+    expect([readme, page]).toEqual([`Intro\n${marked('cities', 'new')}`, marked('cities', 'new')]);
   });
 
   it('are the same in the README and in docs/accuracy.md', () => {
-    const { readme, page } = pagesIn(packageRoot);
-    expect(readme).toBe(withHeadlines(readme, page));
+    const [inReadme, inPage] = Object.values(pagesIn(packageRoot)).map((text) =>
+      text.slice(...rangeOf('expectations', text)),
+    );
+    expect(inReadme).toContain('| a typewritten scan |');
+    expect(inReadme).toBe(inPage);
   });
 });
 
@@ -69,7 +70,24 @@ describe('the plan', () => {
   it('refuses a part that cannot be measured', () => {
     expect(() => plan({ data: false, only: ['archives'] })).toThrow('MINUTEBOOK_DATA');
     expect(() => plan({ model: 'mine', only: ['archives'] })).toThrow('only the installed model');
+    expect(() => plan({ only: ['expectations'] })).toThrow('--answers');
   });
+
+  it("includes the table of expectations only with a model's answers", () => {
+    expect(plan({}).map(({ part }) => part)).not.toContain('expectations');
+    expect(plan({ answers: 'batches' })).toContainEqual({ part: 'expectations', writes: true });
+  });
+});
+
+it("gives a gold record's decisions the outcomes of a key, and leaves out those that only take note", () => {
+  const outcomes = ['elected', 'noted', 'rejected', 'returned'] as const;
+  const item = { number: '1', title: 'Pier', level: 1, page: 1, public: null, caseNumber: null } as const;
+  const items = [{ ...item, decisions: outcomes.map((outcome) => ({ text: outcome, outcome })) }];
+  expect(keyedDecisions({ items })).toEqual([
+    { words: 'elected', outcome: 'adopted' },
+    { words: 'rejected', outcome: 'rejected' },
+    { words: 'returned', outcome: 'referred' },
+  ]);
 });
 
 describe("a scorer's output", () => {

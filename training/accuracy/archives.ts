@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Build } from '../../bench/compare/builds.ts';
-import { archivesIn, copyCaches, readArchive } from '../../bench/compare/readings.ts';
+import { type Archive, archivesIn, copyCaches, readArchive } from '../../bench/compare/readings.ts';
 import { requireData } from '../../evaluation/data-folder.ts';
 import { mean } from '../../evaluation/tally.ts';
 import type { Folders } from '../options.ts';
@@ -10,7 +10,7 @@ import { markdownTable } from '../score-table.ts';
 import type { Figures } from './pages.ts';
 import { type Business, type Scorers, scoreBusiness, scoreMembers } from './scorers.ts';
 
-interface Options extends Folders, Scorers {
+export interface ImportOptions extends Folders, Scorers {
   readonly jobs?: string;
 }
 
@@ -20,7 +20,10 @@ interface Imported {
   readonly store: string;
 }
 
-/** By folder, in the order of the table. The tagger was not trained on those in bold. */
+/** The tagger was not trained on these archives, which the table shows in bold. */
+export const untrained: readonly string[] = ['arrowhead', 'leipzig', 'ville', 'watson'];
+
+/** By folder, in the order of the table. */
 const descriptions: Readonly<Record<string, string>> = {
   arrowhead: "**US homeowners' association**",
   leipzig: '**German village council**',
@@ -38,20 +41,27 @@ const descriptions: Readonly<Record<string, string>> = {
 
 const businessColumns = ['decisions', 'false decisions', 'right totals'];
 
-async function importSet(set: string, { data, work, jobs }: Options, build: Build): Promise<Imported[]> {
-  const root = requireData(data, set);
+/** Returns the store. */
+export async function importArchive(archive: Archive, { work, jobs }: ImportOptions, build: Build): Promise<string> {
   // A change to the source discards the stores, so their pages and OCR are also kept here.
   const kept = { stores: path.resolve(work, 'pages', 'archives') };
-  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.');
-  return Array.fromAsync(archives, async (archive) => {
-    const store = path.join(build.stores, archive.key);
-    await readArchive(archive, build, jobs ? ['--jobs', jobs] : [], kept);
-    await copyCaches(store, path.join(kept.stores, archive.key));
-    return { name: archive.name, folder: path.join(root, archive.name), store };
-  });
+  const store = path.join(build.stores, archive.key);
+  await readArchive(archive, build, jobs ? ['--jobs', jobs] : [], kept);
+  await copyCaches(store, path.join(kept.stores, archive.key));
+  return store;
 }
 
-export async function archiveFigures(options: Options, build: Build): Promise<Figures> {
+async function importSet(set: string, options: ImportOptions, build: Build): Promise<Imported[]> {
+  const root = requireData(options.data, set);
+  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.');
+  return Array.fromAsync(archives, async (archive) => ({
+    name: archive.name,
+    folder: path.join(root, archive.name),
+    store: await importArchive(archive, options, build),
+  }));
+}
+
+export async function archiveFigures(options: ImportOptions, build: Build): Promise<Figures> {
   const scored = (await importSet('collections', options, build)).map(({ name, folder, store }) => ({
     name,
     files: fs
@@ -86,7 +96,7 @@ export function archiveTable(scored: readonly (Business & { name: string; files:
 }
 
 /** One row for each set, because only the totals of the validation cities may be seen. */
-export async function cityFigures(options: Options, build: Build): Promise<Figures> {
+export async function cityFigures(options: ImportOptions, build: Build): Promise<Figures> {
   const row = async (set: string, label: string): Promise<(string | number)[]> => {
     const cities = await importSet(set, options, build);
     const scored = cities.map(({ folder, store }) => scoreBusiness(options, folder, store));
@@ -108,7 +118,7 @@ export function keyedFiles(archive: string): string[] {
   return files.filter((file) => names.has(path.basename(file).normalize())).map((file) => path.join(archive, file));
 }
 
-function businessCells(scored: readonly Business[]): string[] {
+export function businessCells(scored: readonly Business[]): string[] {
   const share = (part: number, whole: number): string => (whole === 0 ? '–' : `${part} of ${whole}`);
   const decisions = (key: 'wrong' | 'total'): number => sumOf(scored, (each) => each.decisions[key]);
   const spending = (key: 'right' | 'total'): number => sumOf(scored, (each) => each.spending[key]);

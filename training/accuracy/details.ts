@@ -15,6 +15,9 @@ interface Detailed {
 /** Dissent is left out, because its labels do not count everyone who voted against. */
 const shown = new Set(['operative text', 'expenditure', 'elected people', 'elected people with office']);
 
+/** A row with fewer labelled facts would be mostly chance. */
+const minLabelled = 50;
+
 export function detailTable(documents: readonly Detailed[]): string {
   const totals = new Map<string, Tally>();
   for (const { set, labels, record } of documents) {
@@ -27,7 +30,7 @@ export function detailTable(documents: readonly Detailed[]): string {
       totals.set(key, { right: right + own.right, wrong: wrong + own.wrong, missed: missed + own.missed });
     }
   }
-  const present = [...totals].filter(([, { right, wrong, missed }]) => right + wrong + missed > 0);
+  const present = [...totals].filter(([, { right, missed }]) => right + missed >= minLabelled);
   const rows = present.map(([fact, each]) => [
     fact,
     each.right + each.missed,

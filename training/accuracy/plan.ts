@@ -11,11 +11,14 @@ export const parts = [
   'archives',
   'cities',
   'notations',
+  'expectations',
 ] as const;
 export type Part = (typeof parts)[number];
 
 export interface Choice extends Pick<Sources, 'data' | 'gold'> {
   readonly model?: string;
+  /** The folder with a language model's batch files. */
+  readonly answers?: string;
   readonly only?: readonly Part[];
 }
 
@@ -27,7 +30,7 @@ const onlyPrinted: readonly Part[] = ['no-tagger', 'regression'];
 export function planOf(choice: Choice): { part: Part; writes: boolean }[] {
   const { data, gold, model, only } = choice;
   const isDocumented = data !== false && model === undefined && gold.length === 0;
-  const wanted = only ?? (isDocumented ? parts : withGoldRecords.filter((part) => !obstacleTo(part, choice)));
+  const wanted = only ?? (isDocumented ? parts : withGoldRecords).filter((part) => !obstacleTo(part, choice));
   return wanted.map((part) => {
     const obstacle = obstacleTo(part, choice);
     if (obstacle) throw new MinutebookError('bad_args', `The part "${part}" ${obstacle}`);
@@ -35,10 +38,12 @@ export function planOf(choice: Choice): { part: Part; writes: boolean }[] {
   });
 }
 
-function obstacleTo(part: Part, { data, model }: Choice): string | null {
+function obstacleTo(part: Part, { data, model, answers }: Choice): string | null {
   if (data === false && !withoutRealMinutes.includes(part))
     return "needs the project's real minutes, which are not distributed. If you have them, set MINUTEBOOK_DATA to their folder.";
   if (model !== undefined && !withGoldRecords.includes(part))
     return 'measures only the installed model. Install yours, and leave out --model.';
+  if (part === 'expectations' && answers === undefined)
+    return "needs a language model's answers. Use --answers to name a folder for the requests and results.";
   return null;
 }

@@ -1,0 +1,109 @@
+// Scores the decisions of each kind of minutes with one measure, offline and with a language model's answers from batch files.
+import { hash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Build } from '../../bench/compare/builds.ts';
+import { archivesIn, runMinutebook } from '../../bench/compare/readings.ts';
+import { requireData } from '../../evaluation/data-folder.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { markdownTable } from '../score-table.ts';
+import { businessCells, type ImportOptions, importArchive, keyedFiles, untrained } from './archives.ts';
+import { writeGoldKey } from './gold-key.ts';
+import type { Figures } from './pages.ts';
+import { type Business, scoreBusiness } from './scorers.ts';
+
+interface Options extends ImportOptions {
+  /** The folder of the batch files. */
+  readonly answers: string;
+}
+
+interface Kind {
+  readonly label: string;
+  readonly set: string;
+  /** The archives of the set that are scored, if not all. */
+  readonly only?: readonly string[];
+  /** The set has gold records instead of keys, and is scored as one archive. */
+  readonly hasGold?: boolean;
+  /** Whether its errors were studied while the code was written. */
+  readonly isStudied: boolean;
+}
+
+const kinds: readonly Kind[] = [
+  { label: 'a council with an agenda system', set: 'validation-cities', isStudied: false },
+  { label: 'an association or village council, in free prose', set: 'collections', only: untrained, isStudied: true },
+  { label: 'old minutes, transcribed', set: 'validation-historical', hasGold: true, isStudied: false },
+  { label: 'a typewritten scan', set: 'scans', isStudied: true },
+];
+
+interface Keyed {
+  readonly name: string;
+  /** The folder of its keys. */
+  readonly folder: string;
+  readonly files: readonly string[];
+  /** Changes with the files. */
+  readonly stamp: string;
+}
+
+async function archivesOf({ set, only, hasGold }: Kind, { data, work }: Options): Promise<Keyed[]> {
+  const root = requireData(data, set);
+  const archives = (await archivesIn(root)).filter(({ name }) => name !== '.' && (only?.includes(name) ?? true));
+  if (hasGold) {
+    const folder = path.resolve(work, 'keys', set);
+    return [{ name: set, folder, files: writeGoldKey(root, folder), stamp: archives.map(({ key }) => key).join() }];
+  }
+  return archives.map(({ name, key }) => {
+    const folder = path.join(root, name);
+    return { name, folder, files: keyedFiles(folder), stamp: key };
+  });
+}
+
+/** Applies the answers to a copy of the store. Returns null if requests are left unanswered. */
+function assisted(store: string, name: string, { answers }: Options, build: Build): string | null {
+  const copy = `${store}-assisted`;
+  fs.rmSync(copy, { recursive: true, force: true });
+  fs.cpSync(store, copy, { recursive: true });
+  const [requests, responses] = [
+    path.resolve(answers, `${name}.requests.jsonl`),
+    path.resolve(answers, `${name}.jsonl`),
+  ];
+  const assist = (...args: string[]): void =>
+    runMinutebook(build, ['assist', '--model-reads', 'all', '--store', copy, ...args]);
+  assist('--model', 'large', '--requests', requests);
+  if (!fs.existsSync(responses)) return null;
+  assist('--responses', responses);
+  // A new request file holds only the unanswered requests.
+  assist('--model', 'large', '--requests', requests);
+  return fs.statSync(requests).size === 0 ? copy : null;
+}
+
+export async function expectationFigures(options: Options, build: Build): Promise<Figures> {
+  fs.mkdirSync(options.answers, { recursive: true });
+  const [rows, unanswered]: [(string | number)[][], string[]] = [[], []];
+  for (const kind of kinds) {
+    const [offline, withModel]: [Business[], Business[]] = [[], []];
+    const archives = await archivesOf(kind, options);
+    for (const { name, folder, files, stamp } of archives) {
+      const key = hash('sha256', `keyed ${stamp}`).slice(0, 12);
+      const store = await importArchive({ name, paths: files, key }, options, build);
+      offline.push(scoreBusiness(options, folder, store));
+      const copy = assisted(store, name, options, build);
+      if (copy) withModel.push(scoreBusiness(options, folder, copy));
+      else unanswered.push(`${name}.requests.jsonl`);
+    }
+    const count = archives.flatMap(({ files }) => files).length;
+    rows.push([kind.label, count, cellOf(offline), cellOf(withModel), kind.isStudied ? 'yes' : 'no']);
+  }
+  if (unanswered.length > 0)
+    throw new MinutebookError(
+      'bad_args',
+      `${options.answers} has unanswered requests in ${unanswered.join(', ')}. Add the results for NAME.requests.jsonl to NAME.jsonl, and repeat the command.`,
+    );
+  const head = ['kind of minutes', 'files', 'offline', 'with a large model', 'their errors guided the code'];
+  const { version } = JSON.parse(fs.readFileSync(path.join(build.root, 'package.json'), 'utf8'));
+  return { expectations: `${markdownTable(head, rows)}\n\nMeasured with minutebook ${version}.` };
+}
+
+function cellOf(scored: readonly Business[]): string {
+  const [score, wrong] = businessCells(scored);
+  return `**${score}** (${wrong} false)`;
+}
