@@ -9,7 +9,7 @@ import { emptyTallies } from './tally.ts';
 const nothing: Compared = { meeting: null, attendance: [], items: [], attachments: [] };
 
 /**
- * Compares group by group, by the rules of docs/accuracy.md. `record` null (nothing was extracted): all is missed.
+ * Compares group by group, by the rules of docs/evaluation.md. `record` null (nothing was extracted): all is missed.
  * A group that the gold record leaves out is not counted.
  */
 export function compareRecord(gold: GoldRecord, record: Compared | null): Comparison {

@@ -21,7 +21,7 @@ export interface LeaveOutReport {
 
 /**
  * Shows how much the overall number rests on single folders and templates. Nothing is trained on the documents, so
- * nothing is fitted again for the part left out; see docs/accuracy.md.
+ * nothing is fitted again for the part left out.
  */
 export function leaveOut(documents: readonly DocumentReport[]): LeaveOutReport {
   const folders = parts(documents, ({ folder }) => folder || '.');

@@ -88,7 +88,7 @@ export function withSchemaInPrompt({ body, instructions = current }: ModelReques
 /** The output limit ends a model that repeats itself. */
 const defaultParameters = { temperature: 0, max_completion_tokens: 12_000 };
 
-/** See docs/accuracy.md#language-models for how these were measured. */
+/** Fitted to a large model's answers for the validation sets. */
 const bytesPerToken = { instructions: 4, document: 3.4 } as const;
 const outputTokens = { fixed: 450, perDocumentToken: 0.2 } as const;
 

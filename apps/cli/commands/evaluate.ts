@@ -47,7 +47,7 @@ export function addEvaluate(program: Command): void {
     .description(
       'Compares records with gold labels. Reports precision, recall and F1 per fact group, scores per ' +
         'document (worst first) and confidence calibration. Without --out, the PDFs next to the gold ' +
-        'files are extracted first. docs/accuracy.md defines the scoring.',
+        'files are extracted first. docs/evaluation.md defines the scoring.',
     )
     .requiredOption('--gold <dir>', 'folder with NAME.gold.json files (searched recursively)')
     .option('--out <dir>', 'folder with extracted NAME.json files')

@@ -18,7 +18,7 @@ const moved = new Map([
   ['corrections.md', 'review.md'],
   ['extraction.md', 'architecture.md'],
   ['glossary.md', 'handbook/glossary.md'],
-  ['labelling.md', 'accuracy.md'],
+  ['labelling.md', 'evaluation.md'],
   ['linking.md', 'questions.md'],
   ['reading.md', 'importing.md'],
   ['server.md', 'operating.md'],

@@ -42,7 +42,7 @@ export function addLearn(program: Command): void {
     .description(
       'Learns a profile for each template with reviewed documents in the store, and previews what it changes. ' +
         'With --gold, learns one profile from labelled files instead. Reports how well the profile reads examples that were set aside. ' +
-        'If it makes a group of facts worse, that group is read without it. docs/accuracy.md shows how to label minutes.',
+        'If it makes a group of facts worse, that group is read without it. docs/evaluation.md shows how to label minutes.',
     )
     .addOption(storeOption().conflicts(fileOptions))
     .addOption(new Option('--document <id>', 'learn only the template of this document').conflicts(fileOptions))
