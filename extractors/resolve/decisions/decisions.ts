@@ -3,7 +3,7 @@
 import type { DecisionAnnotation } from '../../annotations/annotation.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
-import { historyConvention } from '../regions/admission.ts';
+import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
 import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
@@ -46,7 +46,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   motionIsDecidedOnce,
   onlyWinningOptionIsAdopted,
   failedUndoingChangesNothing,
-  // Whether its proposed outcome stands
+  // Whether its proposed outcome stands. This one must be the last.
   proposalHasGrounds,
 };
 
@@ -72,6 +72,8 @@ export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnot
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   const waived = decisionConventions.filter((name) => given.waived?.includes(name));
-  const { readings, dropped } = constrained(proposed, decisionConstraints, context, waived);
+  // The regions bind every role. They must cut off a footer or another meeting's text before it can give an outcome.
+  const steps = Object.entries(decisionConstraints).toSpliced(-1, 0, ['regionAdmits', regionAdmits]);
+  const { readings, dropped } = constrained(proposed, Object.fromEntries(steps), context, waived);
   return { facts: withOperative(allLinked(readings, context), context.headings, context), dropped };
 }

@@ -64,7 +64,7 @@ export function admitted<A extends FactAnnotation>({ facts, dropped }: Resolved<
   return { facts: kept.facts, dropped: [...dropped, ...kept.dropped] };
 }
 
-function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagging: Tagging): A[] {
+export function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagging: Tagging): A[] {
   return facts.flatMap((each) => {
     const passages = admittedParts(each.role, passagesOf(each), tagging);
     if (!passages) return [each];
