@@ -9,13 +9,7 @@ import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
-import {
-  itemHasVerdict,
-  labelConvention,
-  lostMotionCounts,
-  ownResolutionCounts,
-  voteImpliesDecision,
-} from './implied.ts';
+import { itemHasVerdict, labelConvention, lostMotionCounts, voteImpliesDecision } from './implied.ts';
 import { allLinked } from './links.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
@@ -32,7 +26,6 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   reportIsNotDecided,
   adoptionHasGrounds,
   itemHasVerdict,
-  ownResolutionCounts,
   voteImpliesDecision,
   // Where it starts and ends
   rulesGiveEdges,
@@ -46,6 +39,8 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   motionIsDecidedOnce,
   onlyWinningOptionIsAdopted,
   failedUndoingChangesNothing,
+  // The regions cut off a footer or another meeting's text before it can give an outcome.
+  regionAdmits,
   // Whether its proposed outcome stands. This one must be the last.
   proposalHasGrounds,
 };
@@ -58,7 +53,6 @@ export const decisionConventions: readonly string[] = [
   'reportIsNotDecided',
   'adoptionHasGrounds',
   'itemHasVerdict',
-  'ownResolutionCounts',
   'voteImpliesDecision',
   'rulesGiveEdges',
   'resultJoinsMotion',
@@ -72,8 +66,6 @@ export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnot
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
   const waived = decisionConventions.filter((name) => given.waived?.includes(name));
-  // The regions bind every role. They must cut off a footer or another meeting's text before it can give an outcome.
-  const steps = Object.entries(decisionConstraints).toSpliced(-1, 0, ['regionAdmits', regionAdmits]);
-  const { readings, dropped } = constrained(proposed, Object.fromEntries(steps), context, waived);
+  const { readings, dropped } = constrained(proposed, decisionConstraints, context, waived);
   return { facts: withOperative(allLinked(readings, context), context.headings, context), dropped };
 }
