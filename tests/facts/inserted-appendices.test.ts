@@ -26,6 +26,31 @@ testFacts(
       `${fountain.replace('!2.', '!2. Parks|!2.1')}\fAppendix 1|${motion}\f!2.2 Benches|RESOLVED that the benches be sold.|${next}`,
       'adopted; -; rejected; adopted; adopted',
     ],
+    ['with the next item on its page', 'en', `${fountain}\f!Appendix 1|${motion}|${next}`, resumed],
+    [
+      'before a gap in the item numbers',
+      'en',
+      `${fountain}\fAppendix 1|${clauses}\f${next.replace('3.', '5.')}|The meeting closed at 8.40 pm.`,
+      resumed,
+    ],
+    [
+      'between minute numbers',
+      'en',
+      `${fountain}\fAppendix 1|${motion}\f${next}`.replaceAll(/!(\d)\./gu, '!21/11$1'),
+      resumed,
+    ],
+    [
+      'between lettered sub-items',
+      'en',
+      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Parks|!(a) Fountain|RESOLVED that a survey be made.\fAppendix 1|${motion}\f!(b) Benches|RESOLVED that the benches be sold.|${next}`,
+      'adopted; -; adopted; adopted; adopted',
+    ],
+    [
+      'the clauses of a last appendix are no further items',
+      'en',
+      `${fountain}\fAppendix 1|${clauses}|!3. Date|RESOLVED that it be built in May.`,
+      'adopted; rejected',
+    ],
     [
       'without item numbers',
       'en',
@@ -41,7 +66,7 @@ testFacts(
     [
       'a label above the decision only names an attachment',
       'en',
-      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The clerk presented the plan.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.|${next}|The meeting closed at 8.40 pm.`,
+      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The clerk presented the plan.\fAppendix 1|RESOLVED that £9,000 be spent on a fountain.|${next}`,
       'adopted; adopted 9000; adopted',
     ],
   ]),

@@ -12,7 +12,8 @@ import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../../tex
 import type { Span } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
-import { styleSimilarity } from '../numbering/chain.ts';
+import { isStyled, styleSimilarity } from '../numbering/chain.ts';
+import { type Continuation, continuations } from '../numbering/continuation.ts';
 import { withPeers } from '../numbering/numbering.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';
@@ -59,16 +60,21 @@ function followsClosing(
   return hasPhrase(endings(lexicon), folded.slice(layout.blocks[last.at]?.start, layout.blocks[at]?.start));
 }
 
-/** The next item follows the appendix on a new page, and decides something. The regions map such an appendix. */
+/** The next item follows the appendix, and decides something. The regions map such an appendix. */
 function businessResumes(source: SourceText, open: readonly Candidate[], at: number): boolean {
-  const last = open.findLast((one) => one.at < at && one.mark);
-  const isNext = (one: Candidate): boolean => {
-    const step = (numberOf(one) ?? 0) - (numberOf(last) ?? 0);
-    const isSubItem = step === 0 && (one.mark?.value[1] ?? 0) === (last?.mark?.value[1] ?? 0) + 1;
-    return last !== undefined && (step === 1 || isSubItem) && styleSimilarity(last, one) === 0;
-  };
-  const next = open.find((one) => one.at > at && isNext(one) && opensPage(source.layout, one.at));
-  return next !== undefined && source.layout.blocks.slice(next.at).some((block) => hasDecisionCue(source, block));
+  const { layout } = source;
+  const next = nextItems(open, at).find(({ heading, mayBeClause }) => !mayBeClause || opensPage(layout, heading.at));
+  return next !== undefined && layout.blocks.slice(next.heading.at).some((block) => hasDecisionCue(source, block));
+}
+
+/** The candidates below a block that have the style and the next number of an item above it. */
+export function nextItems(open: readonly Candidate[], at: number): Continuation<Candidate>[] {
+  const numbered = open.filter(({ mark }) => mark);
+  const last = numbered.findLast((one) => one.at <= at);
+  // An earlier number in plain type is more often that of a list than that of an item.
+  const above = numbered.filter((one) => one === last || (one.at <= at && isStyled(one)));
+  const below = numbered.filter((one) => one.at > at);
+  return continuations(above, below, (a, b) => styleSimilarity(a, b) === 0).filter(({ isNext }) => isNext);
 }
 
 /** A label that names its item heads no part of the meeting, so the decisions below it count only if more items follow. */

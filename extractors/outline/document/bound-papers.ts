@@ -12,9 +12,8 @@ import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
-import { styleSimilarity } from '../numbering/chain.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
-import { type Headings, numberOf, opensPage } from './appendices.ts';
+import { type Headings, nextItems, numberOf, opensPage } from './appendices.ts';
 import { isSignature } from './tail.ts';
 
 /** Words of a title. */
@@ -88,9 +87,5 @@ function meetingGoesOn(end: number, at: number, source: SourceText, { open, furt
   const [closing, title] = [layout.blocks[end], layout.blocks[at]];
   if (!closing || !title || furtherHeads.some(({ start }) => start >= title.start)) return true;
   if (hasPhrase(matchers(lexicon).furtherBusiness, folded.slice(closing.end, title.end))) return true;
-  const numbers = numbered(open);
-  const last = numbers.findLast((one) => one.at <= end);
-  const after = numbers.filter((one) => one.at > end && last && styleSimilarity(last, one) === 0);
-  const next = (numberOf(last) ?? 0) + 1;
-  return after.some((one, i) => numberOf(one) === next && numberOf(after[i - 1]) !== next - 1);
+  return nextItems(numbered(open), end).some(({ mayBeClause }) => !mayBeClause);
 }

@@ -8,10 +8,14 @@
 //   3. Harbour
 import type { Region } from '../../annotations/regions.ts';
 import { indexAfter } from '../../annotations/spans.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
 import { firstLine } from '../../layout/model.ts';
+import { numberMark } from '../../layout/number-marks.ts';
 import { isAppendixLabel, isBareLabel, opensAppendix, opensPage } from '../../outline/document/appendices.ts';
 import type { ItemSegment } from '../../outline/model.ts';
+import { continuations, type Numbered } from '../../outline/numbering/continuation.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
+import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
 
@@ -44,7 +48,7 @@ function insertedAt(at: number, survey: Survey): Span | undefined {
   if (section && (!namesItem || section.role === 'decision')) return undefined;
   if (!isDecided(before.at(-1), label, survey)) return undefined;
   const later = items.filter(({ heading }) => heading.start >= label.end);
-  const next = resumingItem(before, later, below);
+  const next = resumingItem(before, later, below, lexicon);
   if (!next) return undefined;
   const resumesAt = indexAfter(layout.blocks, next.heading.start);
   const isSetApart = bold || namesItem || (isBareLabel(folded, lexicon, label) && opensPage(layout, resumesAt));
@@ -61,21 +65,21 @@ function isDecided(item: ItemSegment | undefined, label: Span, { candidates }: S
   );
 }
 
-/** The first item of the minutes below a label. The appendix may have a title, and clauses that it numbers from 1. */
+/** The first item of the minutes below a label. The appendix may have a title, and numbered clauses. */
 function resumingItem(
   before: readonly ItemSegment[],
   later: readonly ItemSegment[],
   title: Span,
+  lexicon: Lexicon,
 ): ItemSegment | undefined {
-  const last = before.findLast(({ level }) => level === 1)?.number;
-  if (!last) return later.find(({ heading }) => heading.start >= title.end);
-  const numbered = later.filter(({ number }) => number !== null);
-  const clauses: ItemSegment[] = [];
-  const after = numbered.find((item) => {
-    if (item.number === `${clauses.length + 1}`) clauses.push(item);
-    return clauses.at(-1) !== item && !item.number?.startsWith(`${clauses.length}.`);
+  const withMark = (item: ItemSegment): ItemSegment & Numbered => ({
+    ...item,
+    mark: item.number === null ? null : numberMark(`${fold(item.number)}.`, lexicon),
   });
+  if (!before.findLast(({ level }) => level === 1)?.number)
+    return later.find(({ heading }) => heading.start >= title.end);
+  const found = continuations(before.map(withMark), later.map(withMark), (a, b) => a.mark?.numeral === b.mark?.numeral);
+  const sure = found.find(({ mayBeClause }) => !mayBeClause);
   // After item 2 and an appendix of two clauses, the next item looks like a third clause.
-  const isNext = (item?: ItemSegment): boolean => item?.number === `${Number(last) + 1}`;
-  return isNext(after) ? after : (clauses.find(isNext) ?? after);
+  return (sure?.isNext ? sure : found.find((each) => each.isNext || each === sure))?.heading;
 }
