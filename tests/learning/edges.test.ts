@@ -2,8 +2,6 @@
 import { expect, it } from 'vitest';
 import { textKey } from '../../extractors/annotations/quotes.ts';
 import { waivedIn } from '../../extractors/annotators/profile/residual/targets.ts';
-import { decisionConventions, resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
-import { attributes } from '../../extractors/tagger/labels.ts';
 import { exampleOf } from '../../learning/profile/example.ts';
 import { train } from '../../learning/profile/train.ts';
 import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
@@ -11,7 +9,6 @@ import type { GoldRecord } from '../../schemas/learning/gold.ts';
 import { type Profile, profile as profileSchema } from '../../schemas/learning/profile.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
-import { itemMinutes } from '../facts/item-minutes.ts';
 import { conventions, minutesWith } from './conventions.ts';
 
 async function learn(convention: string[]) {
@@ -21,9 +18,6 @@ async function learn(convention: string[]) {
   });
   return train(examples)({ formatVersion: '1.0.0', name: 'marsh' });
 }
-
-const waiving = (name: string) =>
-  ({ learned: { models: { constraints: { weights: { [name]: [1] } } } } }) as unknown as Profile;
 
 const read = async (convention: string[], ...profiles: Profile[]) =>
   (await extractPages(documentOf(...minutesWith(convention, 2).pages), undefined, undefined, { profiles })).record;
@@ -59,45 +53,4 @@ it('still reads a lost motion as rejected', async () => {
   const convention = conventions['a motion with its movers'];
   const { items } = await read(convention.with(-1, 'The motion was lost.]'), await learn(convention));
   expect(items.flatMap(({ decisions }) => decisions.map(({ outcome }) => outcome))).toEqual(Array(3).fill('rejected'));
-});
-
-it.each([
-  ['speechIsNotDecided', 'reportIsNotDecided'],
-  ['openTextIsNotDecided', 'reportIsNotDecided'],
-  ['backgroundIsNotDecided', 'recommendationIsNotDecided'],
-  ['resultIsStatedOnce', 'resultJoinsMotion'],
-])('takes the stored waiver %s for %s', (stored, current) => {
-  expect(waivedIn(waiving(stored))).toContain(current);
-  expect(decisionConventions).toContain(current);
-});
-
-it.each(['votedMotionCounts', 'ownResolutionCounts'])('waives no whole constraint for its part %s', (stored) => {
-  expect(waivedIn(waiving(stored))).toEqual([stored]);
-});
-
-it.each([
-  ['speechIsNotDecided', 'If the plan is approved, the bridge will be painted.', 0.9, [], 1],
-  ['movedTitleIsDecided', 'Ek, Holm: That we buy a mower.', 0.3, ['pass'], 0],
-] as const)('keeps the effect of the stored waiver %s', async (name, text, probability, results, count) => {
-  const rules = await extractRuleFacts(itemMinutes('en', `${text}\nCarried 4-0.`));
-  const at = (quote: string) => {
-    const start = rules.segmented.layout.text.indexOf(quote);
-    return { start, end: start + quote.length, source: 'tagger', confidence: probability } as const;
-  };
-  const values = { outcome: attributes.outcome.values.map((value) => Number(value === 'adopted')) };
-  const scores = { probability, network: probability, touched: probability, agreement: 0 };
-  const context = {
-    rules,
-    candidates: [{ ...at(text), role: 'decision' as const, values, ...scores }],
-    headings: results.map(() => ({
-      ...at(text),
-      role: 'heading' as const,
-      from: at(text).start,
-      number: null,
-      level: 1,
-    })),
-    votes: results.map((result) => ({ ...at('Carried 4-0.'), role: 'vote' as const, result })),
-  };
-  const found = (waived: string[]) => resolveDecisions({ ...context, isAdapted: true, waived }).facts.length;
-  expect([found([]), found(waivedIn(waiving(name)))]).toEqual([1 - count, count]);
 });

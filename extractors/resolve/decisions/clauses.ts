@@ -5,6 +5,7 @@ import { isOnAnother } from '../../parse/decisions/main-motions.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { openingOf } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
+import { follows } from '../waivers.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
 import { likelyOutcome } from './proposals.ts';
 
@@ -20,10 +21,9 @@ export const joinConventions = { clauses: 'clausesJoin', label: 'labelJoins' } a
 export function passagesJoin(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented } = context.rules;
   const { layout, folded, lexicon } = segmented;
-  const follows = (convention: string): boolean => !context.waived?.includes(convention);
   return joined(decisions, context, (first, second) => {
     const whole = withPassage(first, second);
-    if (follows(joinConventions.clauses)) {
+    if (follows(context, joinConventions.clauses)) {
       if (sharesVote(first, second, context)) return whole;
       // "After discussion, the council:" and the clauses below it, or clauses that end in a semicolon.
       const between = layout.text.slice(first.end - 1, second.start + 1);
@@ -31,7 +31,9 @@ export function passagesJoin(decisions: readonly Decision[], context: DecisionCo
         return between.includes(':') ? { ...whole, proposed: second.proposed } : whole;
     }
     const sharesLabel =
-      follows(joinConventions.label) && isFormal(first) && first.candidate?.verdict === second.candidate?.verdict;
+      follows(context, joinConventions.label) &&
+      isFormal(first) &&
+      first.candidate?.verdict === second.candidate?.verdict;
     // "(a) that …" and, after the vote, "(b) that …"
     const continues = (second.candidate?.values.passage?.[1] ?? 0) > minFurther;
     if (!first.candidate || !(sharesLabel || continues)) return null;

@@ -15,9 +15,9 @@ import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
 import { failedUndoingChangesNothing } from './reconsideration.ts';
 import { motionIsDecidedOnce } from './repeats.ts';
-import { resultJoinsMotion } from './result-joins.ts';
+import { resultConventions, resultJoinsMotion } from './result-joins.ts';
 import { onlyWinningOptionIsAdopted, rowHasVerdict } from './rows.ts';
-import { recommendationIsNotDecided, reportIsNotDecided } from './undecided.ts';
+import { recommendationIsNotDecided, reportConventions, reportIsNotDecided } from './undecided.ts';
 
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
@@ -45,27 +45,32 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   proposalHasGrounds,
 };
 
-/** The constraints that a profile may waive. The others keep closed text out of a decision, or a lost motion from passing. */
-export const decisionConventions: readonly string[] = [
-  historyConvention,
-  labelConvention,
+/** The constraints that a profile may waive whole. The others keep closed text out of a decision, or a lost motion from passing. */
+const waivable: readonly string[] = [
   'recommendationIsNotDecided',
-  'reportIsNotDecided',
   'adoptionHasGrounds',
   'itemHasVerdict',
   'voteImpliesDecision',
   'rulesGiveEdges',
-  'resultJoinsMotion',
-  ...Object.values(joinConventions),
   'resultHasSubject',
   'rowHasVerdict',
   'motionIsDecidedOnce',
 ];
 
+/** All keys that a profile can learn to waive: those of whole constraints, and those of their parts. */
+export const decisionConventions: readonly string[] = [
+  historyConvention,
+  labelConvention,
+  ...Object.values(reportConventions),
+  ...waivable,
+  ...Object.values(resultConventions),
+  ...Object.values(joinConventions),
+];
+
 export function resolveDecisions(given: DecisionContext): Resolved<DecisionAnnotation> {
   const context = withinItems(given);
   const proposed = accepted(context, 'decision').map((each) => decisionAt(each, context.rules.segmented));
-  const waived = decisionConventions.filter((name) => given.waived?.includes(name));
+  const waived = waivable.filter((name) => given.waived?.includes(name));
   const { readings, dropped } = constrained(proposed, decisionConstraints, context, waived);
   return { facts: withOperative(allLinked(readings, context), context.headings, context), dropped };
 }

@@ -11,6 +11,7 @@ import type { Candidate } from '../../tagger/decode/candidates.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { follows } from '../waivers.ts';
 import { type Decision, type DecisionContext, itemAround, reportedOutcome } from './context.ts';
 import { decisionAt } from './proposals.ts';
 
@@ -54,7 +55,7 @@ function withLabelled(decisions: readonly Decision[], context: DecisionContext):
 
 /** An item without a decision has one under a label, in a line such as "referred to Finance", or in "Valg af dirigent: Alma". */
 export function itemHasVerdict(found: readonly Decision[], context: DecisionContext): Decision[] {
-  const decisions = context.waived?.includes(labelConvention) ? found : withLabelled(found, context).toSorted(byStart);
+  const decisions = follows(context, labelConvention) ? withLabelled(found, context).toSorted(byStart) : found;
   const { segmented } = context.rules;
   const { layout, lexicon } = segmented;
   const added = context.headings.flatMap((heading): Decision[] => {
@@ -83,6 +84,8 @@ export function itemHasVerdict(found: readonly Decision[], context: DecisionCont
 
 /** The key by which a profile says that a vote does not make a decision of the motion in a heading. */
 const headingConvention = 'headingIsDecidedByVote';
+/** The key by which it says so of a motion that comes before a lost one. */
+const motionConvention = 'votedMotionCounts';
 
 /** "Carried 6-0." in an item without a decision, if a parser can read the vote or the network is sure of it. */
 export function voteImpliesDecision(given: readonly Decision[], context: DecisionContext): Decision[] {
@@ -112,9 +115,7 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
     return outcome && isAlone ? [{ start, end, source, confidence, role: 'decision', proposed: outcome }] : [];
   });
   const isBarred = (each: Decision): boolean =>
-    context.waived?.includes(headingConvention) === true &&
-    !given.includes(each) &&
-    spansIn(context.headings, each).length > 0;
+    !follows(context, headingConvention) && !given.includes(each) && spansIn(context.headings, each).length > 0;
   return [...found, ...stated].filter((each) => !isBarred(each));
 }
 
@@ -126,7 +127,7 @@ function mainMotionOf(
 ): Candidate | undefined {
   const item = itemAround(vote, context);
   const others = found.filter((each) => overlap(each, item) > 0);
-  if (vote.result !== 'pass' || others.length === 0) return undefined;
+  if (vote.result !== 'pass' || others.length === 0 || !follows(context, motionConvention)) return undefined;
   return context.candidates.find(
     ({ verdict, agreement, touched, start, end }) =>
       verdict?.rule === 'decision-motion' &&

@@ -10,6 +10,7 @@ import { lacksSubject } from '../../parse/decisions/subjectless.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sliceOf } from '../../text/span.ts';
+import { follows } from '../waivers.ts';
 import { joined, maxGap, withPassage } from './clauses.ts';
 import {
   type Decision,
@@ -30,17 +31,29 @@ const moverReach = 30;
 /** The share of a decision that a vote must cover for it to be nothing but that vote. */
 const minCovered = 0.8;
 
+/** The keys by which a profile keeps an amendment, a tally, a result or its repetition apart from the motion. */
+export const resultConventions = {
+  amendment: 'amendmentIsPartOfMotion',
+  tally: 'tallyIsNoDecision',
+  result: 'resultJoinsMotion',
+  repetition: 'resultIsStatedOnce',
+} as const;
+
 /** "Ek moved that the plan be approved. The motion was lost." is one decision. */
 export function resultJoinsMotion(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const joins = (part: keyof typeof resultConventions): boolean => follows(context, resultConventions[part]);
   const main = decisions.filter(
-    (each, i) => !isAmendment(each, decisions[i - 1], decisions[i + 1], context) && !isOnlyNames(decisions, i, context),
+    (each, i) =>
+      !(joins('amendment') && isAmendment(each, decisions[i - 1], decisions[i + 1], context)) &&
+      !isOnlyNames(decisions, i, context),
   );
   return joined(main, context, (motion, next) => {
-    if (isTally(next, motion, context)) return motion;
+    if (joins('tally') && isTally(next, motion, context)) return motion;
     if (isAboutAnother(next, motion, context) || isAboutAnother(motion, next, context)) return null;
-    if (isResultOf(motion, next, context))
+    if (joins('result') && isResultOf(motion, next, context))
       return withResult(next.candidate?.agreement ? withPassage(motion, next) : motion, next);
-    return repeatsResult(motion, next, context) ? withResult(withPassage(motion, next), next) : null;
+    const isRepeated = joins('repetition') && repeatsResult(motion, next, context);
+    return isRepeated ? withResult(withPassage(motion, next), next) : null;
   });
 }
 

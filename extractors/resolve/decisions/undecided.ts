@@ -17,6 +17,7 @@ import { findDates } from '../../text/dates.ts';
 import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { follows } from '../waivers.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround, votesOn } from './context.ts';
 import { onlyNominates } from './lost-election.ts';
 
@@ -69,6 +70,9 @@ export function recommendationIsNotDecided(decisions: readonly Decision[], conte
   });
 }
 
+/** The keys by which a profile lets a report, or a question or stamp, stand as a decision. */
+export const reportConventions = { report: 'reportIsNotDecided', openText: 'openTextIsNotDecided' } as const;
+
 /** "If the plan is approved, …", "It was adopted last year.", "The chair proposes to buy two benches." */
 export function reportIsNotDecided(decisions: readonly Decision[], context: DecisionContext): Decision[] {
   const { segmented, reading } = context.rules;
@@ -77,7 +81,8 @@ export function reportIsNotDecided(decisions: readonly Decision[], context: Deci
   const source = { ...reading.context, text: layout.text, folded, lexicon };
   return decisions.filter((decision, i) => {
     const next = decisions[i + 1];
-    if (isQuestionOrStamp(decision, context)) return false;
+    if (follows(context, reportConventions.openText) && isQuestionOrStamp(decision, context)) return false;
+    if (!follows(context, reportConventions.report)) return true;
     // "Item 4 was pulled from the consent agenda." neither withdraws nor decides it.
     const words = sliceOf(folded, decision);
     const isPulled = namesConsentList(words, lexicon) && hasPhrase(resultMatchers(lexicon).pulled, words);
