@@ -24,6 +24,7 @@ const paged = (...pages: Lines[]) =>
   votesOf({ info: emptyInfo(pages.length), pages: pages.map((lines, i) => pageOf(lines, i + 1)) });
 const present = 'Anna Holm, Peter Lund, Ida Berg, Bo Ek, Eva Dahl, Carl Friis, Lis Krog';
 const sale = 'It was resolved that the ferry be sold.\n';
+const moved = 'Motion by Lund, seconded by Berg, to sell the ferry.\n';
 const opening: Lines = [
   { text: 'Minutes of the meeting of the Harbour Board', y: 90, bold: true },
   'Held on 9 March 2021',
@@ -96,6 +97,26 @@ testFacts([
   ...rows('an answer with its subject', inItem('de'), [
     ['Abstimmung:\nJa zum Verkauf: 12 Stimmen\nNein zum Verkauf: 3 Stimmen', '12 3 pass'],
   ]),
+  ...rows('a vote with its subject', inItem('en', { present }), [
+    [`${moved}Vote on the motion: 1-4.`, '1 4 fail'],
+    [`${moved}Vote on Ordinance 24-07: 4-1-1`, '4 1 pass'],
+    [`${moved}Vote on Ordinance: 24-07`, ''],
+  ]),
+  ...rows('a table with a row label', inItem('en'), [
+    [
+      `${sale}~             For         Against     Withheld\nVotes         1,204       9,345       120`,
+      '1204 9345 fail',
+    ],
+  ]),
+  [
+    'figures that are not read as a tally adopt nothing',
+    async () => {
+      const { items, issues } = (await extractPages(itemMinutes('en', `${moved}Vote: 1/4`, { present }))).record;
+      const [{ decisions, votes }] = items.slice(1);
+      return [decisions[0]?.outcome, votes[0]?.result, issues.some(({ code }) => code === 'VOTE_TALLY_MISMATCH')];
+    },
+    ['unknown', null, true],
+  ],
   ...rows('a council of seven', inItem('en', { present }), [
     [`${sale}For: 2. Against: 41.`, '2 41 ? | to check'],
     [`${sale}For: 1. Against: 12.`, '1 12 ? | to check'],

@@ -5,7 +5,7 @@ import type { Vote } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { spelledNumbers } from '../../text/number-words.ts';
-import { findPhrases, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, openingOf, type PhraseMatch } from '../../text/phrases/matcher.ts';
 import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { wholeNumberOf } from '../../text/whole-numbers.ts';
@@ -53,6 +53,8 @@ function numbersIn(folded: string, lexicon: Lexicon, known: WordKeys): FoundCoun
   const alone = lonePairIn(figures);
   if (alone)
     return { counts: { ...noCounts, ...alone }, sided: false, spans: [{ start, end: start + figures.length }] };
+  const headed = headedTally(folded, lexicon);
+  if (headed) return headed;
   const { text, printed } = tallyText(folded, lexicon);
   const keys = text === folded ? known : wordKeys(text);
   const [labelled = [], other] = labelledCounts(text, lexicon, keys).map(entriesOf);
@@ -61,6 +63,17 @@ function numbersIn(folded: string, lexicon: Lexicon, known: WordKeys): FoundCoun
   const alternative = other && countsOf(other)?.counts;
   const differs = alternative && hasBothSides(alternative) && alternative.yes !== found.counts.yes;
   return { ...found, spans: found.spans.map(printed), ...(differs && { alternative }) };
+}
+
+/** "Vote on the motion: 1-4.": the word for a vote and its subject stand before the figures. */
+function headedTally(folded: string, lexicon: Lexicon): FoundCounts | null {
+  const [, lead = '', figures = ''] = /^([^:]{4,80}): (\d{1,3}(?: ?- ?\d{1,3}){1,2})\.?$/u.exec(folded) ?? [];
+  const heading = lead ? openingOf(voteMatchers(lexicon).headings, lead) : null;
+  // "Vote (against-for): 1-4" has labels of its own.
+  if (!heading || isDate(figures) || /\p{L}[-/]\p{L}/u.test(lead.slice(heading.end))) return null;
+  const start = lead.length + 2;
+  const counts = { ...noCounts, ...Object.fromEntries(tallyValues(figures)) };
+  return { counts, sided: false, spans: [{ start, end: start + figures.length }] };
 }
 
 interface CountEntry extends Span {

@@ -31,8 +31,11 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
       words.every((word) => optionsOf(lexicon).meaning(word) ?? totalsOf(lexicon).meaning(word));
     const head = sidesOf(isJoined ? { ...row, cells: words } : row, lexicon);
     if (head) {
-      const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== head.length);
-      return tallyUnder(row, head, rows.slice(i + 1, end < 0 ? undefined : end), lexicon);
+      // The labels of the rows may have no head.
+      const [label = '', ...values] = rows[i + 1]?.cells ?? [];
+      const columns = values.length === head.length && !/\d/u.test(label) ? [null, ...head] : head;
+      const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== columns.length);
+      return tallyUnder(row, columns, rows.slice(i + 1, end < 0 ? undefined : end), lexicon);
     }
     if (totalsOf(lexicon).meaning(row.cells.at(-1) ?? ''))
       return totalsBeside(row, rows.slice(i + 1, i + 1 + sides.most), lexicon);

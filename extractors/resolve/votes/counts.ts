@@ -14,6 +14,7 @@ import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { wholeNumberOf } from '../../text/whole-numbers.ts';
 import { itemAround } from '../decisions/context.ts';
 import {
   isCounted,
@@ -32,6 +33,13 @@ const sureResult = 0.8;
 
 /** Characters after a vote that may state its result. */
 const resultReach = 80;
+
+/** Two to four numbers that end a vote. */
+const figure = String.raw`\d{1,3}(?:[.,]\d{3}){0,2}`;
+const figures = new RegExp(
+  String.raw`(?<![\d.,/-])(${figure})[ :/-]{1,3}(${figure})(?:[ :/-]{1,3}${figure}){0,2}\)?\.?$`,
+  'u',
+);
 
 /** "Re-elected with 13 votes": the parser finds a number of votes, and the network only says whose they are. */
 export function networkAssignsCounts(vote: Vote, context: VoteContext): Vote {
@@ -148,7 +156,17 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
     return facts.majority && !isSure ? { ...vote, result: null, settled: { ...vote.settled, result: null } } : vote;
   }
   const isDenied = vote.result === 'pass' && !facts.majority && outcomeIn(segmented, near)?.outcome === 'rejected';
-  return isDenied ? { ...vote, result: null } : vote;
+  if (isDenied) return { ...vote, result: null };
+  const isGuess = vote.result === 'pass' && !facts.majority && !outcomeIn(segmented, facts.spans);
+  return isGuess && counts.yes === null && mayBeLostTally(wordsOf(vote, context))
+    ? withheld({ ...vote, result: null }, { result: null }, 'Its figures could not be read as a tally.')
+    : vote;
+}
+
+/** "1/4", "204 345 12": the first of some adjacent numbers is not the higher one. The network cannot compare numbers. */
+function mayBeLostTally(words: string): boolean {
+  const [, first, second] = figures.exec(words) ?? [];
+  return first !== undefined && (wholeNumberOf(first) ?? 0) <= (wholeNumberOf(second) ?? 0);
 }
 
 /** "For: 3. Against: 8." failed, and so did what most of those present voted against. "Carried 3-8" has no result. */
