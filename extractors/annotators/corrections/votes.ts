@@ -59,7 +59,10 @@ function matterAfter(decision: DecisionAnnotation, { before, after }: Change, { 
   const words = result?.words ? [result.words] : [];
   const isInVote = sharedLength([...before, ...after].map(factSpan), words) > 0 && sharedLength(own, words) === 0;
   const needsVote =
-    wasLost || decision.constraints?.includes('voteImpliesDecision') || own.some((each) => isMotion(each, segmented));
+    wasLost ||
+    resultsOf(after).includes('tied') ||
+    decision.constraints?.includes('voteImpliesDecision') ||
+    own.some((each) => isMotion(each, segmented));
   return {
     ...matter,
     proposed: wasLost && matter.proposed === 'rejected' ? (stated?.outcome ?? 'unknown') : matter.proposed,
