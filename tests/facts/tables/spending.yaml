@@ -650,3 +650,19 @@
       counted: "14750"
     - en: Resolved that the report of the clerk be received and that the grant of $14,750 from the county be accepted.
       counted: "-"
+- topic: Sums that only look like the same money
+  cases:
+    - en: Resolved to buy a bench for £1,000 plus VAT and a swing for £1,200 plus VAT.
+      expenditure: "1000 | 1200"
+    - en: Resolved to buy a bench for £1,000 plus VAT, which is £1,200 including VAT.
+      expenditure: "1200"
+    - en: |-
+        RESOLVED that a grant of £250 be made to the choir.
+        RESOLVED that a grant of £250 be made to the band.
+      expenditure: "250"
+      unknownAmounts: "250"
+    - en: |-
+        RESOLVED that a grant of £200 be made to the choir.
+        RESOLVED that a grant of £300 be made to the band.
+        RESOLVED that a grant of £500 be made to the chess club.
+      expenditure: "200 | 300 | 500"

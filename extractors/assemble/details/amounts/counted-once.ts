@@ -1,10 +1,11 @@
 // Steps for money that a paragraph prints twice: as a whole and its parts, as another mention, or with and without tax.
 import { type Span, sliceOf } from '../../../text/span.ts';
-import { detailWords, hasCue } from '../words.ts';
+import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { labelReach, maxTax, partsOf } from './arithmetic.ts';
 import { isListed } from './lists.ts';
 import type { Reading } from './owners.ts';
 import { covered, doubted, isCounted, isPossible, isUncovered, likelihood, type Sum, standingFor } from './states.ts';
+import { isParallel } from './wording.ts';
 
 const isReceived = ({ kind }: Sum): boolean => kind === 'income' || kind === 'fee';
 
@@ -25,14 +26,16 @@ export function wholeCoversBreakdown(sums: readonly Sum[]): Sum[] {
 }
 
 /** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless one sentence has both. */
-export function mentionCountsOnce(sums: readonly Sum[]): Sum[] {
+export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   return [...Map.groupBy(sums, ({ value }) => value).values()].flatMap((equal) => {
     const ranked = equal.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || likelihood(b) - likelihood(a));
     const kept = ranked.find((sum) => isListed(sum) && isPossible(sum)) ?? ranked[0];
     if (!kept) return [];
     const mentions = equal.filter((sum) => isMention(sum, kept));
     const mayBeSecond = (sum: Sum): boolean =>
-      sum.sentence.start === kept.sentence.start && sum.isOwn && isCounted(sum);
+      (sum.sentence.start === kept.sentence.start || isParallel(sum, kept, segmented.folded)) &&
+      sum.isOwn &&
+      isCounted(sum);
     return [
       standingFor(kept, kept.isOwn ? [] : mentions.filter(({ isOwn }) => isOwn)),
       ...mentions.map((sum) => (mayBeSecond(sum) ? doubted(sum) : { ...covered(sum, kept), isRepeat: true })),
@@ -75,6 +78,10 @@ function asShareOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Sum
 export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   const sums = all.filter(isUncovered).filter(isPossible);
   const isTaxed = (sum: Sum): boolean => hasCue(detailWords(segmented.lexicon).tax, segmented.folded, around(sum));
+  const taxAfter = ({ end, clause }: Sum): string | undefined =>
+    cuesIn(detailWords(segmented.lexicon).tax, segmented.folded, { start: end, end: clause.end })
+      .map((cue) => segmented.folded.slice(end, cue.end))
+      .at(0);
   let paired: Sum | undefined;
   return sums.flatMap((sum, i) => {
     const next = sums[i + 1];
@@ -84,7 +91,9 @@ export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Re
     const areTwoRows = isListed(sum) && sum.line !== next.line && sums.length > 3;
     const hasNameBetween = /\p{Lu}\p{Ll}/u.test(segmented.layout.text.slice(sum.end, next.start));
     const areTwoOffers = !sum.isOwn && ![sum, next].some(isCounted) && hasNameBetween;
-    if (areTwoRows || areTwoOffers) return [];
+    // "a bench for £1,000 plus VAT and a swing for £1,200 plus VAT"
+    const areTwoPrices = taxAfter(sum) !== undefined && taxAfter(sum) === taxAfter(next);
+    if (areTwoRows || areTwoOffers || areTwoPrices) return [];
     paired = next;
     return [standingFor(gross, [net]), covered(net, gross)];
   });

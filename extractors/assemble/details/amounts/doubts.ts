@@ -1,8 +1,9 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
 import { factSpan, sharedLength } from '../../../annotations/spans.ts';
+import { regionMatchers } from '../../../languages/matchers/regions.ts';
 import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
 import { fold } from '../../../text/folding.ts';
-import { hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
+import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../../text/span.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
@@ -32,6 +33,17 @@ export const newRateIsNoPayment = doubting(({ sentence, clause, list, head }, re
   if (head === 'payments') return false;
   if (list !== undefined && ownTextUpTo(list, reading).some(setsRate)) return true;
   return setsRate(sentence) && (namesRate(clause) || wordingIn([clause], segmented) !== 'spending');
+});
+
+/** "to approve the minutes, with item 6 corrected to show a price of £900": the earlier meeting has spent it. */
+export const correctionIsNoPayment = doubting(({ start }, reading) => {
+  const { segment, segmented } = reading.place;
+  const { minutes, corrections } = regionMatchers(segmented.lexicon);
+  if (!hasCue(minutes, segmented.folded, segment.title)) return false;
+  const lead = ownTextUpTo(start, reading).map((span) => sliceOf(segmented.folded, span));
+  const rest = lead.join(' ').slice(firstPhrase(minutes, lead.join(' '))?.end ?? Infinity);
+  const isQuoted = rest.split('"').length % 2 === 0;
+  return isQuoted || hasPhrase(corrections, rest);
 });
 
 /** Accepting a bid brings money in if the item is about a sale. */

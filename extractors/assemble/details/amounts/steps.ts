@@ -5,6 +5,7 @@ import { grossCoversNet, mentionCountsOnce, wholeCoversBreakdown, wholeCoversSha
 import {
   amendmentMayBeLost,
   bidInSaleIsIncome,
+  correctionIsNoPayment,
   newRateIsNoPayment,
   statedSumPrevails,
   superiorDecides,
@@ -38,6 +39,7 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   tableNeedsApproval,
   wordsRuleOut,
   newRateIsNoPayment,
+  correctionIsNoPayment,
   bidInSaleIsIncome,
   superiorDecides,
   amendmentMayBeLost,

@@ -8,7 +8,7 @@ import { isListed, tablesAmong } from './lists.ts';
 import type { Reading } from './owners.ts';
 import { covered, doubted, isCounted, isPossible, isUncovered, perhapsCovered, type Sum } from './states.ts';
 import type { PrintedSum } from './sums.ts';
-import { isAgainst } from './wording.ts';
+import { isAgainst, isParallel } from './wording.ts';
 
 /** Rows of a list that one more row does not equal by chance. */
 const minOtherRows = 3;
@@ -56,12 +56,14 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
       isListed(sum) &&
       (label === 'payee' ? exact <= 2 || exact < rows : label === 'none' && !isLast && exact <= 2 && exact < rows) &&
       groups.at(-exact)?.members[0]?.line !== sum.line;
+    const [neighbour] = groups.at(-1)?.members ?? [];
+    const isSeparate = !isListed(sum) && neighbour !== undefined && isParallel(sum, neighbour, segmented.folded);
     const isLarge = sum.value >= minTotalShare * totalOf(groups.slice(-rows));
     // A row that says nothing but "Total" is one, even if a misread row exceeds it.
     const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
     const isTotal = label === 'total' ? isLarge || (isLast && isBare) : label === 'none' && isLarge && isLast;
     const isClosing = side === 'above' && rows > 0 && isTotal;
-    const count = exact > 0 && !isChance ? exact : isClosing ? rowsUnder(sum, groups, rows) : 0;
+    const count = exact > 0 && !isChance && !isSeparate ? exact : isClosing ? rowsUnder(sum, groups, rows) : 0;
     const parts = count > 0 ? groups.splice(-count) : [];
     const isExact = Math.abs(totalOf(parts) - sum.value) < tolerance;
     // If it has no label or is far too large, a sum that does not add up may be a balance or the total of several lists.

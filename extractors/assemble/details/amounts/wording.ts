@@ -73,6 +73,15 @@ export function withWording<T extends Span>(sums: readonly T[], segmented: Segme
   return worded;
 }
 
+/** "That a grant of £250 be made to the choir. That a grant of £250 be made to the band.": two payments in the same words. */
+export function isParallel(one: Span & Worded, other: Span & Worded, folded: string): boolean {
+  const before = ({ sentence, start }: Span & Worded): string =>
+    folded.slice(sentence.start, start).replace(/^\S{1,3}[.)] /u, '');
+  const after = ({ sentence, end }: Span & Worded): string =>
+    folded.slice(end, sentence.end).replace(/\P{L}{1,3}$/u, '');
+  return before(one) === before(other) && !after(one).startsWith(after(other)) && !after(other).startsWith(after(one));
+}
+
 /** "£30 to £60", "£30-£60" */
 function formRange(one: Span, other: Span, { folded, lexicon }: Segmented): boolean {
   const link = folded.slice(Math.min(one.end, other.end), Math.max(one.start, other.start)).trim();
