@@ -3,7 +3,8 @@ reports: ['*beretning', '*rapport', '*redegørelse', notat, nyhedsbrev, orienter
 inquorate: ['ikke (længere|mere|er|var|blev) [længere] beslutningsdygtig*', manglende beslutningsdygtighed]
 otherQuorums: [(sidste|forrige|første) (møde|*møde|generalforsamling), vedtægtsændring*, uanset]
 noBusiness: [ingen (beslutninger|afgørelser), 'ikke (truffet|træffes|træffe|taget) [nogen] beslutning*',
-  ingen (af punkterne|punkter|sager) … behandlet, mødet (blev aflyst|aflyses|aflyst)]
+  ingen (af punkterne|punkter|sager) … behandlet, mødet (blev aflyst|aflyses|aflyst),
+  '(kan|kunne) [derfor] ikke (træffe|behandle|beslutte)']
 adjourning: [(nyt|ekstraordinært|næste) møde, (ny|ekstraordinær) generalforsamling, indkald*]
 drafts: [godkender, vedtager, beslutter, bevilger, godkendes]
 submitted: [følgende … (forelagt|forelægges|fremlagt) til (godkendelse|behandling)]
@@ -18,4 +19,5 @@ authorities: ['*klagenævnet', ankestyrelsen, ministeriet]
 deciding: [(har|havde) … (godkendt|vedtaget|besluttet|afvist|bevilget|afslået), godkendte, vedtog, besluttede,
   afviste, bevilgede, afslog]
 advising: [(har|havde) … (anbefalet|indstillet), anbefalede, indstillede]
+rulings: [afgørelse*, afgjort, afgjorde, kendelse*]
 agents: [(godkendt|vedtaget|besluttet|afvist|bevilget) (af|i)]

@@ -6,7 +6,8 @@ inquorate: [nicht mehr (beschlussfähig*|beschlußfähig*),
 otherQuorums: [(letzte*|vorige*|erste*) (sitzung|*versammlung), satzungsänderung*, ohne rücksicht, unabhängig von,
   solange]
 noBusiness: [keine (beschlüsse|beschlussfassung*|abstimmung*), beschlüsse … nicht gefasst,
-  '*punkte … nicht (behandelt|beraten)', sitzung … (aufgehoben|abgebrochen|abgesagt)]
+  '*punkte … nicht (behandelt|beraten)', sitzung … (aufgehoben|abgebrochen|abgesagt),
+  (kann|konnte) … nicht … (beschließen|beschlossen)]
 adjourning: [(neue*|erneute*|nächste*|weitere*) (sitzung|*versammlung), einberuf*, einzuberufen, vertag*]
 drafts: [beschließt, beschliesst, genehmigt, stimmt, bewilligt, wird]
 submitted: [folgende* … zur (genehmigung|beschlussfassung) vorgelegt]
@@ -20,4 +21,5 @@ authorities: [kreistag, landratsamt, verwaltungsgericht, kommunalaufsicht]
 deciding: ['(hat|hatte) … [*] [*] [*] (zugestimmt|beschlossen|genehmigt|abgelehnt|bewilligt|erteilt)', stimmte,
   beschloss, genehmigte, lehnte, bewilligte]
 advising: ['(hat|hatte) … [*] [*] [*] (empfohlen|befürwortet)', empfahl]
+rulings: [entschieden, entschied, entscheidung*, urteil*]
 agents: [(wurde|wurden) … (vom|von der|im)]

@@ -49,6 +49,7 @@ authorities: [(district|borough|county|unitary) council, cabinet, planning autho
 deciding: ['[has|had|have] [also|already|previously|unanimously|since|now] [met and|reviewed and|considered and] (approved|adopted|agreed|resolved|decided|voted|endorsed|rejected|refused|denied|granted|dismissed|allowed|awarded|deferred|tabled)',
   had no objection*, met … and (approved|agreed|resolved|decided|voted)]
 advising: ['[has|had] [also|previously|unanimously] [voted to|voted unanimously to|voted … to] (recommended|recommends|recommend)']
+rulings: [decision*, decided, determined, ruled, ruling*]
 agents: ['(approved|adopted|granted|refused|rejected|denied|dismissed|allowed|permitted) [unanimously] by']
 own: [resolved, agreed, decided (to|that), proposed (by|that), moved, seconded, motion, ratif*, object*, support*,
   recommend*, no comment*]

@@ -4,7 +4,8 @@ inquorate: ['no (existir|haber|había|existía|alcanzarse|haberse alcanzado) [el
   'no se (reúne|logra|logró) [el] (quórum|quorum)']
 otherQuorums: [(sesión|reunión|junta) anterior, segunda convocatoria]
 noBusiness: ['no se (adopta*|adoptó|toma*|tomó) [ningún] acuerdo*', ningún acuerdo, sin adoptar acuerdo*,
-  no (puede|pudo) celebrarse, se suspende la sesión]
+  no (puede|pudo) celebrarse, se suspende la sesión,
+  no se celebra la sesión]
 adjourning: [(nueva|próxima) (sesión|reunión|convocatoria), convocar, aplaz*]
 drafts: [acuerda, aprueba, resuelve, autoriza]
 submitted: ['siguientes … (presenta*|somete*) (para|a) [su] (aprobación|consideración)']
@@ -17,4 +18,5 @@ committees: ['comisión [informativa] [de] [*]', 'comité [de] [*]']
 authorities: ['diputación [provincial]', 'junta de gobierno [local]']
 deciding: [(ha|había) (aprobado|acordado|concedido|denegado|rechazado), aprobó, acordó, concedió, denegó, rechazó]
 advising: [(ha|había) (recomendado|dictaminado), recomendó, dictaminó]
+rulings: [resuelto, resolvió, resolución, resoluciones, sentencia*]
 agents: [(aprobad*|concedid*|denegad*|rechazad*) por]

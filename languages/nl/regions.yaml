@@ -4,7 +4,8 @@ inquorate: ['quorum … niet [meer] (aanwezig|bereikt|gehaald|behaald)', '(gebre
   quorum ontbreekt, niet in aantal]
 otherQuorums: [(vorige|eerste|tweede) (vergadering|zitting|oproeping), ongeacht, statutenwijziging*]
 noBusiness: ['geen [*] (besluiten|beslissingen|besluitvorming)', '*punten … niet behandeld',
-  vergadering (gaat|ging) niet door]
+  vergadering (gaat|ging) niet door,
+  '(kan|kon) [dus|bijgevolg] niet [geldig|rechtsgeldig] (beraadslagen|besluiten|beslissen)']
 adjourning: [(nieuwe|volgende|tweede) (vergadering|zitting), verdaag*, verdagen, schors*]
 drafts: [besluit, beslist, keurt, stelt, stemt]
 submitted: [volgende … ter (goedkeuring|vaststelling) voorgelegd]
@@ -18,4 +19,5 @@ authorities: [deputatie, gedeputeerde staten, raad van state]
 deciding: ['(heeft|had) … [*] [*] [*] (goedgekeurd|besloten|beslist|ingestemd|afgewezen|verleend|geweigerd)', keurde,
   besloot, besliste, stemde, verleende, weigerde]
 advising: [(heeft|had) … geadviseerd, adviseerde]
+rulings: [uitspraak, uitspraken, beslist, beslissing*]
 agents: [(goedgekeurd|vastgesteld|afgewezen|verleend|geweigerd) door]

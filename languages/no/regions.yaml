@@ -4,7 +4,8 @@ inquorate: ['ikke (lenger|var|er) [lenger] (beslutningsdyktig*|vedtaksfør*)',
   manglende (beslutningsdyktighet|vedtaksførhet)]
 otherQuorums: [(forrige|siste|første) (møte|*møte), vedtektsendring*, uansett]
 noBusiness: [ingen (vedtak|beslutninger), 'ikke (fattet|fattes|fatte|gjort) [noen] vedtak',
-  ingen (av sakene|saker) … behandlet, møtet (ble avlyst|avlyses)]
+  ingen (av sakene|saker) … behandlet, møtet (ble avlyst|avlyses),
+  '(kan|kunne) [derfor] ikke (fatte|behandle|vedta)']
 adjourning: [(nytt|ekstraordinært|neste) (møte|årsmøte), innkall*]
 drafts: [godkjenner, vedtar, beslutter, bevilger, godkjennes]
 submitted: [følgende … (lagt fram|lagt frem|fremlagt) til (godkjenning|behandling)]
@@ -18,4 +19,5 @@ authorities: [statsforvalteren, fylkesmannen, departementet]
 deciding: [(har|hadde) … (godkjent|vedtatt|besluttet|avvist|bevilget|avslått), godkjente, vedtok, besluttet, avviste,
   avslo]
 advising: [(har|hadde) … (anbefalt|innstilt), anbefalte, innstilte]
+rulings: [avgjørelse*, avgjort, avgjorde, '(fattet|gjort) [følgende] vedtak']
 agents: [(godkjent|vedtatt|besluttet|avvist|avslått) (av|i)]

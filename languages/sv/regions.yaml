@@ -18,4 +18,5 @@ authorities: [länsstyrelsen, förvaltningsrätten, miljödomstolen]
 deciding: [(har|hade) … (godkänt|antagit|beslutat|avslagit|beviljat), godkände, antog, beslutade, beslöt, avslog,
   beviljade]
 advising: [(har|hade) … tillstyrkt, tillstyrkte]
+rulings: [avgörande*, avgjort, avgjorde, '(fattat|meddelat) [följande] (beslut|dom)']
 agents: [(godkänts|godkändes|antagits|antogs|beviljats|beviljades|avslogs) av]

@@ -19,6 +19,7 @@ export const regionMatchers = perLexicon(({ language: { regions, attendance, dec
   committees: listMatcher(regions.committees),
   authorities: listMatcher(regions.authorities),
   deciding: listMatcher(regions.deciding),
+  rulings: listMatcher(regions.rulings),
   advising: listMatcher(regions.advising),
   agents: listMatcher(regions.agents),
   own: listMatcher(regions.own),

@@ -33,6 +33,8 @@ export const regionWords = z.strictObject({
   deciding: phrases,
   /** The same for its recommendation. */
   advising: phrases,
+  /** Words which say that such a body has ruled, without saying how. */
+  rulings: phrases,
   /** Words before the name of the body that decided: "approved by". */
   agents: phrases,
   /** Words of the meeting's own response to what others decided. Votes and taking note need none. */

@@ -1,7 +1,7 @@
 // Finds the sentences that say whether the meeting has a quorum.
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { firstPhrase, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { placedIn, type Span } from '../../text/span.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
@@ -23,7 +23,9 @@ export function quorumStatements(range: Span, { layout, folded, lexicon }: Segme
     const text = folded.slice(sentence.start, sentence.end);
     const found = firstPhrase(quorum, text);
     if (!found) return [];
-    const met = found.meaning === 'met';
+    // "The council can not ~validly meet~."
+    const isDenied = findPhrases(resultMatchers(lexicon).negations, text).some(({ end }) => end + 1 === found.start);
+    const met = found.meaning === 'met' && !isDenied;
     // "There being no quorum, the minutes of the last meeting were not signed." is about this meeting.
     const clause = text.slice(0, found.end) + text.slice(found.end).split(/[,;]/u, 1).join();
     // "Ek reported that the planning commission did not have a quorum.", in minutes of no committee.

@@ -62,7 +62,7 @@ function withoutQuorum(survey: Survey): Span[] {
     if (statement.met) return [];
     const end = statements.slice(i + 1).find(({ met }) => met)?.start ?? tail.start;
     const isOnlyAtClose = statements.length === 1 && isNeverQuorate(statement, survey);
-    const range = { start: isOnlyAtClose ? 0 : statement.end, end };
+    const range = { start: isOnlyAtClose ? 0 : statement.start, end };
     const isBarren = decidesNothing(statement, range, survey);
     return items.flatMap((item) => {
       const { start, end: itemEnd } = itemSpan(item);

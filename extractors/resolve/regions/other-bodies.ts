@@ -42,6 +42,13 @@ export function decidedByOthers(item: ItemSegment, suspects: readonly Span[], su
     });
 }
 
+/** Whether folded text names a body with powers of its own, other than this meeting. */
+export function namesAuthority(words: string, survey: Survey): boolean {
+  return findPhrases(regionMatchers(survey.outline.lexicon).authorities, words).some(
+    (name) => !ownNames(survey).includes(sliceOf(words, name).split(' ', 1).join()),
+  );
+}
+
 /** The body decides, and the sentence tells of no other decision. */
 function isActor(name: Span, sentence: Span, { body }: ItemSegment, { outline }: Survey): boolean {
   const { folded, lexicon } = outline;
@@ -72,7 +79,7 @@ function isOtherBody(name: PhraseMatch<true>, sentence: Span, survey: Survey): b
   const own = ownNames(survey);
   const noun = folded.slice(sentence.start + name.start, sentence.start + name.end);
   const [first = noun] = noun.split(' ');
-  if (hasPhrase(authorities, noun)) return !own.includes(first);
+  if (hasPhrase(authorities, noun)) return namesAuthority(noun, survey);
   const lead = layout.text.slice(sentence.start, sentence.start + name.start);
   const word = /(\p{Lu}[\p{L}-]{0,30}) $/u.exec(lead)?.[1]?.toLowerCase();
   const qualifier = word && !lexicon.language.general.functionWords.includes(word) ? word : undefined;
