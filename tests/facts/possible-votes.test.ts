@@ -112,7 +112,7 @@ testFacts([
     'figures that are not read as a tally adopt nothing',
     async () => {
       const { items, issues } = (await extractPages(itemMinutes('en', `${moved}Vote: 1/4`, { present }))).record;
-      const [{ decisions, votes }] = items.slice(1);
+      const { decisions = [], votes = [] } = items[1] ?? {};
       return [decisions[0]?.outcome, votes[0]?.result, issues.some(({ code }) => code === 'VOTE_TALLY_MISMATCH')];
     },
     ['unknown', null, true],

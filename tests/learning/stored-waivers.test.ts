@@ -120,7 +120,7 @@ async function contextOf({ text, proposed, votes = [], heading, isLinked }: Tria
     isAdapted: true,
     headings: heading ? [{ ...at(heading), role: 'heading', from: at(heading).start, number: null, level: 1 }] : [],
     votes: votes.map(([quote, result]) => ({ ...at(quote), role: 'vote', result })),
-  } as Parameters<typeof resolveDecisions>[0];
+  } as unknown as Parameters<typeof resolveDecisions>[0];
 }
 
 function waiving(...names: string[]): string[] {

@@ -70,7 +70,7 @@ function headedTally(folded: string, lexicon: Lexicon): FoundCounts | null {
   const [, lead = '', figures = ''] = /^([^:]{4,80}): (\d{1,3}(?: ?- ?\d{1,3}){1,2})\.?$/u.exec(folded) ?? [];
   const heading = lead ? openingOf(voteMatchers(lexicon).headings, lead) : null;
   // "Vote (against-for): 1-4" has labels of its own.
-  if (!heading || isDate(figures) || /\p{L}[-/]\p{L}/u.test(lead.slice(heading.end))) return null;
+  if (!heading || isDate(figures) || /\p{L}[-/]\p{L}/u.test(lead)) return null;
   const start = lead.length + 2;
   const counts = { ...noCounts, ...Object.fromEntries(tallyValues(figures)) };
   return { counts, sided: false, spans: [{ start, end: start + figures.length }] };
