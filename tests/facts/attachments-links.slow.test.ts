@@ -67,6 +67,7 @@ testFacts([
       'Survey <a.pdf>; Cost of the wall <b.xlsx>',
     ],
     ['<p><a href=a.pdf>Survey</a> | <a href=b.pdf>Site map</a>', 'Survey <a.pdf>; Site map <b.pdf>'],
+    ['<p><a href=/f/q.docx>Quotation</a> (Word, 40 KB)', 'Quotation </f/q.docx>'],
     [
       '<p><a href=/f/17>Survey</a> (PDF, 212 KB)<br><a href=getfile.php?id=8>Map</a>',
       'Survey </f/17>; Map <getfile.php?id=8>',

@@ -21,7 +21,10 @@ const types = 'pdf|docx?|xls[xm]?|pptx?|od[tsp]|rtf|csv|zip|msg|eml';
 const fileAddress = new RegExp(String.raw`\.(?:${types})(?:$|[?#&;/])`, 'iu');
 
 /** "(PDF, 212 KB)" shows a file whatever its address. */
-const fileNote = new RegExp(String.raw`(?<!\p{L})(?:${types})(?!\p{L})|\d ?[km]i?[bot](?!\p{L})`, 'giu');
+const fileNote = new RegExp(
+  String.raw`(?<!\p{L})(?:${types}|(?<=\()(?:word|excel|powerpoint))(?!\p{L})|\d ?[km]i?[bot](?!\p{L})`,
+  'giu',
+);
 
 /** A number or a letter before an entry. */
 const numbering = /^\W{0,3}\p{L}{1,3}[.)]/u;
