@@ -666,3 +666,7 @@
         RESOLVED that a grant of £300 be made to the band.
         RESOLVED that a grant of £500 be made to the chess club.
       expenditure: "200 | 300 | 500"
+    - en: Resolved to make these grants. £200 is granted to the choir. £300 is granted to the band. £500 is granted in total.
+      expenditure: "500"
+    - pt: A Câmara deliberou adjudicar a obra por 10.000,00 €, acrescido de IVA no valor de 2.300,00 €, perfazendo 12.300,00 €.
+      expenditure: "12300"

@@ -82,10 +82,16 @@ export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Re
     cuesIn(detailWords(segmented.lexicon).tax, segmented.folded, { start: end, end: clause.end })
       .map((cue) => segmented.folded.slice(end, cue.end))
       .at(0);
-  let paired: Sum | undefined;
+  let paired: readonly Sum[] = [];
   return sums.flatMap((sum, i) => {
     const next = sums[i + 1];
-    if (!next || sum === paired) return [];
+    const third = sums[i + 2];
+    if (!next || paired.includes(sum)) return [];
+    // "£1,000 plus VAT of £200, making £1,200"
+    if (third?.sentence.start === sum.sentence.start && isTaxed(next) && partsOf(third.value, [sum, next]) > 0) {
+      paired = [next, third];
+      return [standingFor(third, [sum]), covered(sum, third), covered(next, third)];
+    }
     const [net, gross] = sum.value < next.value ? [sum, next] : [next, sum];
     if (net.value === gross.value || gross.value > maxTax * net.value || ![sum, next].some(isTaxed)) return [];
     const areTwoRows = isListed(sum) && sum.line !== next.line && sums.length > 3;
@@ -94,7 +100,7 @@ export function grossCoversNet(all: readonly Sum[], { place: { segmented } }: Re
     // "a bench for £1,000 plus VAT and a swing for £1,200 plus VAT"
     const areTwoPrices = taxAfter(sum) !== undefined && taxAfter(sum) === taxAfter(next);
     if (areTwoRows || areTwoOffers || areTwoPrices) return [];
-    paired = next;
+    paired = [next];
     return [standingFor(gross, [net]), covered(net, gross)];
   });
 }

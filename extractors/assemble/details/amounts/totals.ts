@@ -57,7 +57,7 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
       (label === 'payee' ? exact <= 2 || exact < rows : label === 'none' && !isLast && exact <= 2 && exact < rows) &&
       groups.at(-exact)?.members[0]?.line !== sum.line;
     const [neighbour] = groups.at(-1)?.members ?? [];
-    const isSeparate = !isListed(sum) && neighbour !== undefined && isParallel(sum, neighbour, segmented.folded);
+    const isSeparate = !isListed(sum) && neighbour !== undefined && isSeparateFrom(neighbour, sum, segmented);
     const isLarge = sum.value >= minTotalShare * totalOf(groups.slice(-rows));
     // A row that says nothing but "Total" is one, even if a misread row exceeds it.
     const isBare = /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
@@ -74,6 +74,11 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
     groups.push({ value: sum.value, list: sum.list, members: both.filter(isUncovered) });
   }
   return judged;
+}
+
+/** A sum in the same words as the one before it is another payment, unless its sentence calls it a total. */
+function isSeparateFrom(previous: Sum, sum: Sum, { folded, lexicon }: Segmented): boolean {
+  return isParallel(sum, previous, folded) && !hasCue(detailWords(lexicon).totals, folded, sum.sentence);
 }
 
 /** A page break may have divided the table, so a total closes all rows above it if they come closer to it than its own. */
