@@ -117,6 +117,15 @@ testFacts([
     },
     ['unknown', null, true],
   ],
+  [
+    'a tally that does not fit gives no outcome',
+    async () => {
+      const text = 'Forslaget om å selge hallen ble tatt opp til votering.\nFor: 14 stemmer. Mot: 31 stemmer.';
+      const { items } = (await extractPages(itemMinutes('no', text, { present }))).record;
+      return items[1]?.decisions.map(({ outcome }) => outcome);
+    },
+    ['unknown'],
+  ],
   ...rows('a council of seven', inItem('en', { present }), [
     [`${sale}For: 2. Against: 41.`, '2 41 ? | to check'],
     [`${sale}For: 1. Against: 12.`, '1 12 ? | to check'],

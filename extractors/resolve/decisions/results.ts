@@ -160,6 +160,7 @@ export function isOpen(decision: Decision, hasMainVerb: boolean, setting: Settin
   const { candidate, proposed } = decision;
   if (!candidate) return decision.matter?.isOpen === true;
   if (proposed === 'rejected' && endsInTie(decision, setting)) return true;
+  if (carried.has(proposed) && restsOnDoubtfulVote(decision, setting)) return true;
   const ruled = ruledAs(decision, setting);
   if (ruled?.outcome !== 'unknown') return false;
   const isSure = Math.max(...(candidate.values.outcome ?? [])) >= minUnstated;
@@ -179,6 +180,12 @@ function isOpenMotion(ruled: DecisionAnnotation, { segmented: { layout, folded, 
   const { moving, motions } = voteMatchers(lexicon);
   const isPut = ruled.rule !== 'decision-label' || [moving, motions, proposing].some(has);
   return (isPut && !has(soft)) || [negations, disagreement].some(has);
+}
+
+/** "The sale was put to the vote. For: 14. Against: 31.", in a body of five: nothing but that tally could give the outcome. */
+function restsOnDoubtfulVote(decision: Decision, { segmented, ownVotes }: Setting): boolean {
+  const isDoubtful = ownVotes.some(({ result, contradiction }) => contradiction && !result);
+  return isDoubtful && !isFormal(decision) && !outcomeIn(segmented, passagesOf(decision));
 }
 
 function endsInTie(decision: Decision, { segmented, ownVotes }: Setting): boolean {
