@@ -23,7 +23,7 @@ export type RegionKind =
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
   readonly kind: RegionKind;
-  /** A history with a label and dated heads. */
+  /** A history with a label and dated heads, or an appendix between two items. The minutes are read again without it. */
   readonly isSetApart?: boolean;
   /** The meeting that this part of a history reports. */
   readonly head?: MeetingHead | undefined;

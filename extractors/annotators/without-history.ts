@@ -1,5 +1,5 @@
-// Reads minutes a second time without their labelled histories, because a history changes the rules' outline and the
-// network's scores around it. The first reading is still needed to find the histories and any closure within them.
+// Reads minutes a second time without their labelled histories and inserted appendices, because these change the rules'
+// outline and the network's scores around them. The first reading is still needed to find them, and any closure in them.
 import { type Annotation, passagesOf } from '../annotations/annotation.ts';
 import type { Region } from '../annotations/regions.ts';
 import { byStart, itemSpan, spansIn } from '../annotations/spans.ts';

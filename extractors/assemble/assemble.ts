@@ -57,7 +57,7 @@ function draftOf(input: Annotated): Draft {
         ...reading.context,
         meetingDate: meeting.date,
         decisions: merge(annotations, 'decision').toSorted(byStart),
-        mapped: regions.filter(({ isSetApart }) => isSetApart),
+        mapped: regions.filter(({ kind, isSetApart }) => kind === 'history' && isSetApart),
       },
       notes.earlier?.closed,
     ),

@@ -179,7 +179,9 @@ export function isAppendixLabel(folded: string, lexicon: Lexicon, block: Block):
   const reference = before || rest;
   const leads = (match: Span): boolean => wordCount(reference, 0, match.start) <= maxLinkWords;
   const endsWithNumber = ({ end }: Span): boolean =>
-    /^\s?(?:\p{L}{1,3}[.°º]\s?)?\p{L}{0,3}\d[\p{L}\d/.()-]{0,12}[\s,:)-]{0,3}$/u.test(reference.slice(end));
+    /^\s?(?:\p{L}{1,3}[.°º]\s?)?\p{L}{0,3}\d[\p{L}\d/.()-]{0,12}(?:\s\p{L}{1,10}\))?[\s,:)-]{0,3}$/u.test(
+      reference.slice(end),
+    );
   const namesItem = findPhrases(itemWords(lexicon), reference).some((each) => leads(each) && endsWithNumber(each));
   // "Appendix 1: Minutes of the Board" is a title, and may be an entry of a list.
   const namesMinutes =

@@ -15,6 +15,7 @@ import { isAppendixLabel, isBareLabel, opensAppendix, opensPage } from '../../ou
 import type { ItemSegment } from '../../outline/model.ts';
 import { continuations, type Numbered } from '../../outline/numbering/continuation.ts';
 import { sectionLabel } from '../../outline/sections/labels.ts';
+import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
@@ -24,13 +25,13 @@ const minTouched = 0.5;
 
 export function appendixRegions(survey: Survey): Region[] {
   const { layout, appendedFrom = layout.bodyEnd } = survey.outline;
-  const spans: Span[] = [];
+  const regions: Region[] = [];
   for (const [at, { start }] of layout.blocks.entries()) {
-    const inserted = start >= (spans.at(-1)?.end ?? 0) && start < appendedFrom && insertedAt(at, survey);
-    if (inserted) spans.push(inserted);
+    const inserted = start >= (regions.at(-1)?.end ?? 0) && start < appendedFrom && insertedAt(at, survey);
+    if (inserted) regions.push({ ...inserted, kind: 'appendix', isSetApart: true });
   }
-  if (appendedFrom < layout.bodyEnd) spans.push({ start: appendedFrom, end: layout.bodyEnd });
-  return spans.map((span) => ({ ...span, kind: 'appendix' }));
+  if (appendedFrom < layout.bodyEnd) regions.push({ start: appendedFrom, end: layout.bodyEnd, kind: 'appendix' });
+  return regions;
 }
 
 /** The appendix that starts at a block and is followed by more items. */
@@ -46,22 +47,23 @@ function insertedAt(at: number, survey: Survey): Span | undefined {
   const before = items.filter(({ heading }) => heading.end <= label.start);
   const section = sectionLabel(layout, folded, lexicon, below);
   if (section && (!namesItem || section.role === 'decision')) return undefined;
-  if (!isDecided(before.at(-1), label, survey)) return undefined;
   const later = items.filter(({ heading }) => heading.start >= label.end);
   const next = resumingItem(before, later, below, lexicon);
   if (!next) return undefined;
   const resumesAt = indexAfter(layout.blocks, next.heading.start);
-  const isSetApart = bold || namesItem || (isBareLabel(folded, lexicon, label) && opensPage(layout, resumesAt));
-  return isSetApart ? { start: label.start, end: layout.blocks[resumesAt - 1]?.end ?? label.end } : undefined;
+  const fillsPages = opensPage(layout, at) && opensPage(layout, resumesAt);
+  if (!(namesItem && fillsPages) && !isDecided(before.at(-1), label, survey)) return undefined;
+  const standsOut = bold || namesItem || (isBareLabel(folded, lexicon, label) && fillsPages);
+  return standsOut ? { start: label.start, end: layout.blocks[resumesAt - 1]?.end ?? label.end } : undefined;
 }
 
-function isDecided(item: ItemSegment | undefined, label: Span, { candidates }: Survey): boolean {
+function isDecided(item: ItemSegment | undefined, label: Span, { candidates, outline }: Survey): boolean {
   return candidates.some(
     (each) =>
       each.role === 'decision' &&
       each.start >= (item?.heading.start ?? Infinity) &&
       each.start < label.start &&
-      (each.touched >= minTouched || each.verdict !== undefined),
+      (each.touched >= minTouched || each.verdict !== undefined || hasGrounds('rejected', [each], outline)),
   );
 }
 
