@@ -2,6 +2,7 @@
 reports: ['*beretning', '*rapport', '*redegørelse', notat, nyhedsbrev, orientering fra]
 inquorate: ['ikke (længere|mere|er|var|blev) [længere] beslutningsdygtig*', manglende beslutningsdygtighed]
 otherQuorums: [(sidste|forrige|første) (møde|*møde|generalforsamling), vedtægtsændring*, uanset]
+laterQuorums: [(ved|fra) mødets (start|begyndelse), (før|indtil) kl*, i første omgang]
 noBusiness: [ingen (beslutninger|afgørelser), 'ikke (truffet|træffes|træffe|taget) [nogen] beslutning*',
   ingen (af punkterne|punkter|sager) … behandlet, mødet (blev aflyst|aflyses|aflyst),
   '(kan|kunne) [derfor] ikke (træffe|behandle|beslutte)']
@@ -15,7 +16,7 @@ announced: [(afgørelser|beslutninger) truffet (af|siden|mellem|administrativt),
   (meddelelse*|orientering) om (afgørelser|beslutninger)]
 annualReports: ['*beretning']
 committees: ['*udvalg', '*udvalget', '*nævnet']
-authorities: ['*klagenævnet', ankestyrelsen, ministeriet]
+authorities: ['*klagenævnet*', ankestyrelsen*, ministeriet*]
 deciding: [(har|havde) … (godkendt|vedtaget|besluttet|afvist|bevilget|afslået), godkendte, vedtog, besluttede,
   afviste, bevilgede, afslog]
 advising: [(har|havde) … (anbefalet|indstillet), anbefalede, indstillede]

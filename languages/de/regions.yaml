@@ -5,6 +5,7 @@ inquorate: [nicht mehr (beschlussfähig*|beschlußfähig*),
   (fehlende*|mangelnde*|mangels) (beschlussfähigkeit|beschlußfähigkeit), beschlußunfähig*, 'beschlussfähig* : nein']
 otherQuorums: [(letzte*|vorige*|erste*) (sitzung|*versammlung), satzungsänderung*, ohne rücksicht, unabhängig von,
   solange]
+laterQuorums: [zunächst, anfangs, zu beginn]
 noBusiness: [keine (beschlüsse|beschlussfassung*|abstimmung*), beschlüsse … nicht gefasst,
   '*punkte … nicht (behandelt|beraten)', sitzung … (aufgehoben|abgebrochen|abgesagt),
   (kann|konnte) … nicht … (beschließen|beschlossen)]
@@ -14,10 +15,10 @@ submitted: [folgende* … zur (genehmigung|beschlussfassung) vorgelegt]
 minutes: ['*niederschrift*', niederschrift*, '*protokoll*', protokoll*]
 corrections: [(muss|muß|müsse|soll|sollte|müsste) … (lauten|heißen|heissen), lautet (richtig|korrekt|nun|nunmehr),
   wie folgt (berichtigt|geändert|korrigiert|gefasst), (richtige|korrekte|berichtigte) (fassung|wortlaut)]
-announced: [(bekanntgabe*|mitteilung*) … (eilentscheidung*|entscheidungen)]
+announced: [(bekanntgabe*|mitteilung*) … (eilentscheidung*|entscheidungen), (gefassten|gefasster) beschlüsse]
 annualReports: [jahresbericht*, rechenschaftsbericht*, tätigkeitsbericht*]
 committees: [ausschuss, '*ausschuss', '*ausschuß', '*kommission', '*beirat']
-authorities: [kreistag, landratsamt, verwaltungsgericht, kommunalaufsicht]
+authorities: [kreistag, landratsamt*, verwaltungsgericht*, kommunalaufsicht]
 deciding: ['(hat|hatte) … [*] [*] [*] (zugestimmt|beschlossen|genehmigt|abgelehnt|bewilligt|erteilt)', stimmte,
   beschloss, genehmigte, lehnte, bewilligte]
 advising: ['(hat|hatte) … [*] [*] [*] (empfohlen|befürwortet)', empfahl]

@@ -7,7 +7,10 @@ inquorate: [no longer quorate, (lost|losing) (its|the|a) quorum, 'loss of [a|the
   (lacked|lacking|short of) a quorum, 'quorum [present] : no', non-quorate]
 otherQuorums: ['(last|previous|earlier) [*] meeting*',
   (january|february|march|april|may|june|july|august|september|october|november|december) meeting,
+  had been (cancelled|canceled|postponed|abandoned),
   second (call|notice), (this|that) (application|item), in the event, to avoid, risk of]
+laterQuorums: [(quorum|quorate|inquorate) until, quorum … (present|reached|met) until, at first, initially, recessed … when,
+  second call]
 noBusiness: ['no [formal|official|further] (action*|decision*|business|vote*|resolution*) … (taken|made|transacted|conducted|passed|held)',
   '(could not|unable to|cannot) (transact|conduct|take|make) [any] [formal|official] (business|action*|decisions)',
   none of the (items|business|matters), (items|business) … not (considered|taken|heard|transacted),
@@ -37,6 +40,7 @@ permits: [granted, grant (permission|with), permitted, permit, approved, approve
   allowed, upheld, withdrawn]
 grants: ['(permission|consent|application) [has been|had been|was] (granted|refused)',
   'appeal [has been|had been|was] (dismissed|allowed|upheld)',
+  (*dc|*bc|*cc|lpa) decision,
   'decision : (granted|refused|dismissed|allowed|permitted)']
 consultees: [(parish|community|town) council, parish meeting]
 granting: [planning (committee|sub-committee|board|commission|panel), development (control|management), licensing,

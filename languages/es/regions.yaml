@@ -3,6 +3,7 @@ reports: [informe, memoria, boletín]
 inquorate: ['no (existir|haber|había|existía|alcanzarse|haberse alcanzado) [el] (quórum|quorum)',
   'no se (reúne|logra|logró) [el] (quórum|quorum)']
 otherQuorums: [(sesión|reunión|junta) anterior, segunda convocatoria]
+laterQuorums: [(celebra|celebró|comienza|comenzó|inicia|inició|constituye|abre) … segunda convocatoria, inicialmente]
 noBusiness: ['no se (adopta*|adoptó|toma*|tomó) [ningún] acuerdo*', ningún acuerdo, sin adoptar acuerdo*,
   no (puede|pudo) celebrarse, se suspende la sesión,
   no se celebra la sesión]

@@ -1,7 +1,9 @@
 # Finnish: text that is not this meeting's own account. Keys: extractors/languages/word-lists/region-words.ts.
 reports: ['*kertomus', '*raportti', '*katsaus', tiedote, selvitys]
-inquorate: ['ei [ollut|ole] enää päätösvaltainen', päätösvaltaisuuden puuttu*]
+inquorate: ['ei [ollut|ole] enää päätösvaltainen', päätösvaltaisuuden puuttu*,
+  '(ei|ettei) [*] (ollut|ole) [enää] päätösvaltainen']
 otherQuorums: [(edellinen|edellisen) kokou*, sääntömuuto*]
+laterQuorums: [aluksi, kokouksen alkaessa]
 noBusiness: [päätöksiä ei, ei (tehty|tehdä|voitu tehdä) päätöksiä, asioita ei käsitelty, kokous peruttiin]
 adjourning: [(uusi|uuden|seuraava*) kokou*, koolle]
 drafts: [päättää, hyväksyy, myöntää]
@@ -12,8 +14,8 @@ corrections: [(tulee|pitää|pitäisi|tulisi) (kuulua|lukea),
 announced: [viranhaltijapäätökset, viranhaltijoiden päätökset]
 annualReports: [toimintakertomu*, vuosikertomu*]
 committees: [lautakunta, '*lautakunta', '*jaosto', '*toimikunta']
-authorities: [hallinto-oikeus, aluehallintovirasto]
+authorities: [hallinto-oikeu(s|den), aluehallintovirasto*]
 deciding: [(on|oli) … (hyväksynyt|päättänyt|hylännyt|myöntänyt), hyväksyi, päätti, hylkäsi, myönsi]
 advising: [(on|oli) … (puoltanut|suositellut), puolsi, suositteli]
-rulings: [ratkaisu*, ratkaissut, ratkaisi, (antanut|antoi) … päätö*]
+rulings: [päätös, ratkaisu*, ratkaissut, ratkaisi, (antanut|antoi) … päätö*]
 agents: []

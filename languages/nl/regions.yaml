@@ -3,6 +3,7 @@ reports: ['*verslag', '*rapport', '*rapportage', nieuwsbrief, memo, notitie]
 inquorate: ['quorum … niet [meer] (aanwezig|bereikt|gehaald|behaald)', '(gebrek aan|ontbreken van) [het|een] quorum',
   quorum ontbreekt, niet in aantal]
 otherQuorums: [(vorige|eerste|tweede) (vergadering|zitting|oproeping), ongeacht, statutenwijziging*]
+laterQuorums: [aanvankelijk, bij aanvang]
 noBusiness: ['geen [*] (besluiten|beslissingen|besluitvorming)', '*punten … niet behandeld',
   vergadering (gaat|ging) niet door,
   '(kan|kon) [dus|bijgevolg] niet [geldig|rechtsgeldig] (beraadslagen|besluiten|beslissen)']

@@ -3,6 +3,7 @@ reports: ['*beretning', '*rapport', årsmelding, notat, nyhetsbrev, orientering 
 inquorate: ['ikke (lenger|var|er) [lenger] (beslutningsdyktig*|vedtaksfør*)',
   manglende (beslutningsdyktighet|vedtaksførhet)]
 otherQuorums: [(forrige|siste|første) (møte|*møte), vedtektsendring*, uansett]
+laterQuorums: [(ved|fra) møtets (start|begynnelse), ved møtestart, (før|inntil) kl*]
 noBusiness: [ingen (vedtak|beslutninger), 'ikke (fattet|fattes|fatte|gjort) [noen] vedtak',
   ingen (av sakene|saker) … behandlet, møtet (ble avlyst|avlyses),
   '(kan|kunne) [derfor] ikke (fatte|behandle|vedta)']
@@ -15,9 +16,9 @@ corrections: ['(skal|skulle|bør|burde) [i stedet] (lyde|stå|ha stått)', (rett
 announced: [delegerte (vedtak|saker), (vedtak|avgjørelser) (fattet|truffet) (av|etter delegert|siden)]
 annualReports: ['*beretning', årsmelding*]
 committees: ['*utvalg', '*utvalget', '*utvalet', '*nemnda', '*komiteen']
-authorities: [statsforvalteren, fylkesmannen, departementet]
+authorities: [statsforvalteren*, fylkesmannen*, departementet*]
 deciding: [(har|hadde) … (godkjent|vedtatt|besluttet|avvist|bevilget|avslått), godkjente, vedtok, besluttet, avviste,
   avslo]
 advising: [(har|hadde) … (anbefalt|innstilt), anbefalte, innstilte]
-rulings: [avgjørelse*, avgjort, avgjorde, '(fattet|gjort) [følgende] vedtak']
+rulings: [avgjørelse*, avgjort, avgjorde, vedtak]
 agents: [(godkjent|vedtatt|besluttet|avvist|avslått) (av|i)]

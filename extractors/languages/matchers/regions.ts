@@ -6,6 +6,7 @@ export const regionMatchers = perLexicon(({ language: { regions, attendance, dec
   reports: listMatcher(regions.reports),
   quorum: phraseMatcher([['not-met', regions.inquorate], ...attendance.quorum]),
   otherQuorums: listMatcher([...regions.otherQuorums, ...presence.singleItems]),
+  laterQuorums: listMatcher(regions.laterQuorums),
   arrivals: phraseMatcher(attendance.changes.filter(([change]) => change === 'arrival')),
   departures: phraseMatcher(attendance.changes.filter(([change]) => change === 'departure')),
   noBusiness: listMatcher(regions.noBusiness),

@@ -9,6 +9,8 @@ export const regionWords = z.strictObject({
   inquorate: phrases,
   /** Words that make such a statement concern another meeting or a single matter. */
   otherQuorums: phrases,
+  /** Words which show that the quorum was missing only at first. An arrival needs none. */
+  laterQuorums: phrases,
   /** Statements that the meeting decided nothing. */
   noBusiness: phrases,
   /** What a meeting may resolve without a quorum. */

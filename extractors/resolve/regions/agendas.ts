@@ -64,7 +64,7 @@ function withoutQuorum(survey: Survey): Span[] {
     const isOnlyAtClose = statements.length === 1 && isNeverQuorate(statement, survey);
     const range = { start: isOnlyAtClose ? 0 : statement.start, end };
     const isBarren = decidesNothing(statement, range, survey);
-    return items.flatMap((item) => {
+    const proposed = items.flatMap((item) => {
       const { start, end: itemEnd } = itemSpan(item);
       const text = { start: Math.max(start, range.start), end: Math.min(itemEnd, range.end) };
       if (text.start >= text.end || spansIn(survey.votes, text).length > 0) return [];
@@ -77,6 +77,8 @@ function withoutQuorum(survey: Survey): Span[] {
       });
       return outside(text, done, layout.text);
     });
+    // The statement may stand above the first item.
+    return isBarren && !needsNoQuorum(statement, survey) ? [hull([statement]), ...proposed] : proposed;
   });
 }
 

@@ -8,6 +8,8 @@ import { hull, spansIn, united } from '../../annotations/spans.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -33,14 +35,19 @@ export function correctionRegions({ outline, decisions }: Survey): Region[] {
     const sentences = sentencesIn(layout.text, body, lexicon);
     const introduced = sentences.flatMap((sentence, i) =>
       isOnMinutes || hasPhrase(minutes, sliceOf(folded, sentence))
-        ? correctedBy(sentence, sentences.slice(i + 1, i + 3), quotes, outline)
+        ? correctedBy(sentence, sentences.slice(i + 1), quotes, outline)
         : [],
     );
-    // Any quotation under that title is from those minutes, if the item is decided outside it and it is no motion on them.
+    // Any quotation under that title is from those minutes, if the item is decided outside it and it is no motion of this meeting.
     const isDecided = spansIn(decisions, body).some((each) => spansIn(quotes, each).length === 0);
+    const isMotion = (quote: Span): boolean =>
+      hasPhrase(minutes, sliceOf(folded, quote)) ||
+      hasPhrase(
+        voteMatchers(lexicon).moverBefore,
+        folded.slice(Math.max(body.start, quote.start - leadReach), quote.start),
+      );
     const quoted = quotes.filter(
-      (quote) =>
-        isOnMinutes && isDecided && spansIn(decisions, quote)[0] && !hasPhrase(minutes, sliceOf(folded, quote)),
+      (quote) => isOnMinutes && isDecided && spansIn(decisions, quote)[0] && !isMotion(quote),
     );
     return [...introduced, ...quoted];
   });
@@ -58,7 +65,12 @@ function correctedBy(sentence: Span, following: readonly Span[], quotes: readonl
   const quote = quotes.find(({ start }) => start >= from && start <= from + leadReach);
   const colon = words.indexOf(':', cue.end);
   // A label such as "Resolved:" may stand between the colon and the text.
-  const count = following[0] && folded[following[0].end - 1] === ':' ? 2 : 1;
+  const least = following[0] && folded[following[0].end - 1] === ':' ? 2 : 1;
+  // Without quotation marks, the text runs up to the approval of the minutes.
+  const approval = following.findIndex(
+    (each) => hasPhrase(minutes, sliceOf(folded, each)) && outcomeIn(outline, [each]),
+  );
+  const count = Math.max(least, approval);
   const unquoted = words.endsWith(':')
     ? hull(following.slice(0, count))
     : { start: colon < 0 ? from : sentence.start + colon + 1, end: sentence.end };

@@ -8,15 +8,16 @@ import { hull, itemSpan, spansIn, united } from '../../annotations/spans.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { linesIn } from '../../layout/evidence.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
+import type { ItemSegment } from '../../outline/model.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { outside, type Span, sliceOf } from '../../text/span.ts';
-import { decidedByOthers, namesAuthority } from './other-bodies.ts';
+import { decidedByOthers } from './other-bodies.ts';
 import { isOwnAct, isUnderDecisionLabel, ownNames, votedIn } from './own-business.ts';
+import { rulingsOfAuthorities } from './rulings.ts';
 import type { Survey } from './survey.ts';
 
 /** Words of a line that heads a list of results. */
@@ -35,8 +36,7 @@ export function reportRegions(survey: Survey): Region[] {
     ...chronicle(item, survey),
     ...earlierElections(item, survey),
     ...decidedByOthers(item, suspects, survey),
-    ...labelledRulings(item, survey),
-    ...listedRulings(item, survey),
+    ...rulingsOfAuthorities(item, survey).flatMap((span) => withoutResponse(span, undefined, survey)),
   ]);
   return united([...spans, ...planningResults(survey)]).map((span) => ({ ...span, kind: 'report' }));
 }
@@ -47,14 +47,15 @@ function titlesOf(item: ItemSegment, { outline: { items, folded } }: Survey): st
   return [item, ...parent].map(({ title }) => sliceOf(folded, title));
 }
 
-/** A range without the meeting's own response: a vote, a resolution, taking note, or what stands under a decision label. */
-function withoutResponse(range: Span, item: ItemSegment, survey: Survey): Span[] {
+/** A range without the meeting's own response: a vote, a resolution, taking note, or what stands under a decision label of `item`. */
+function withoutResponse(range: Span, item: ItemSegment | undefined, survey: Survey): Span[] {
   const { outline } = survey;
   const { layout, folded, lexicon } = outline;
   const notes = (sentence: Span): boolean => outcomeIn(outline, [sentence])?.outcome === 'noted';
   const responses = sentencesIn(layout.text, range, lexicon).filter((sentence) => {
     const words = sliceOf(folded, sentence);
-    const isLabelled = isUnderDecisionLabel(sentence, item) && !hasPhrase(regionMatchers(lexicon).permits, words);
+    const isLabelled =
+      item && isUnderDecisionLabel(sentence, item) && !hasPhrase(regionMatchers(lexicon).permits, words);
     return isLabelled || isOwnAct(words, lexicon) || notes(sentence);
   });
   // "RESOLVED:" stands for the text below it, but "The following were noted:" introduces the decisions of others.
@@ -71,45 +72,6 @@ function announced(item: ItemSegment, survey: Survey): Span[] {
   const children = items.filter(({ parent }) => parent === item.id);
   const isList = children.every(({ body }) => spansIn(survey.votes, body).length === 0);
   return [item, ...(isList ? children : [])].flatMap((each) => withoutResponse(each.body, each, survey));
-}
-
-/** Whether the text says that an authority has decided, and so introduces its verdict. */
-function introducesRuling(span: Span, survey: Survey): boolean {
-  const words = sliceOf(survey.outline.folded, span);
-  return hasPhrase(regionMatchers(survey.outline.lexicon).rulings, words) && namesAuthority(words, survey);
-}
-
-/** "The tribunal has decided the appeal.⏎Ruling: ~Dismissed.~⏎Decision: Noted." The meeting's own label is the last. */
-function labelledRulings({ sections }: ItemSegment, survey: Survey): Span[] {
-  const { layout, folded, lexicon } = survey.outline;
-  const own = sections.findLast(({ role }) => role === 'decision')?.heading;
-  return sections.flatMap(({ role, heading, body }, i) => {
-    const above = sections[i - 1];
-    if (role !== 'decision' || !heading || !own || !above || sliceOf(folded, heading) === sliceOf(folded, own))
-      return [];
-    const lead = sentencesIn(layout.text, above.body, lexicon).at(-1);
-    return lead && introducesRuling(lead, survey) && spansIn(survey.votes, body).length === 0 ? body : [];
-  });
-}
-
-/** "The county has decided on these applications:", and the bare verdicts below it. */
-function listedRulings(item: ItemSegment, survey: Survey): Span[] {
-  const { layout, folded } = survey.outline;
-  const blocks = spansIn(layout.blocks, item.body);
-  return blocks.flatMap(({ start, end }, i) => {
-    const lead = { start, end: start + folded.slice(start, end).indexOf(':') + 1 };
-    if (!introducesRuling(lead, survey) || isUnderDecisionLabel(lead, item)) return [];
-    const entries = [...(lead.end < end ? [{ start: lead.end + 1, end }] : []), ...blocks.slice(i + 1)];
-    const count = entries.findIndex((entry) => !isBareVerdict(entry, survey.outline));
-    return entries.slice(0, count < 0 ? undefined : count).flatMap((entry) => withoutResponse(entry, item, survey));
-  });
-}
-
-/** "3 Mill Lane, a porch: refused" */
-function isBareVerdict(block: Span, outline: Segmented): boolean {
-  const verdict = outcomeIn(outline, [block])?.span;
-  const before = verdict && outline.layout.text.slice(block.start, verdict.start);
-  return before !== undefined && /[:,.\t–—-]\s{0,3}$/u.test(before);
 }
 
 /** The verdicts on planning applications below a heading of results, or in the minutes of a body that can only comment. */
