@@ -101,6 +101,14 @@ testFacts([
     [`${moved}Vote on the motion: 1-4.`, '1 4 fail'],
     [`${moved}Vote on Ordinance 24-07: 4-1-1`, '4 1 pass'],
     [`${moved}Vote on Ordinance: 24-07`, ''],
+    [`${sale}Voting on items: 4-6.`, ''],
+    [`${moved}All voted aye on Ordinance 24-31.`, ''],
+  ]),
+  ...rows('a table by party without a head for the parties', inItem('de'), [
+    [
+      'Beschluss: Die Halle wird saniert.\n~             Ja          Nein        Enthaltung\nCSU           0           2           0\nSPD           3           0           0',
+      '3 2 pass',
+    ],
   ]),
   ...rows('a table with a row label', inItem('en'), [
     [

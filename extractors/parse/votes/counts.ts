@@ -68,9 +68,10 @@ function numbersIn(folded: string, lexicon: Lexicon, known: WordKeys): FoundCoun
 /** "Vote on the motion: 1-4.": the word for a vote and its subject stand before the figures. */
 function headedTally(folded: string, lexicon: Lexicon): FoundCounts | null {
   const [, lead = '', figures = ''] = /^([^:]{4,80}): (\d{1,3}(?: ?- ?\d{1,3}){1,2})\.?$/u.exec(folded) ?? [];
-  const heading = lead ? openingOf(voteMatchers(lexicon).headings, lead) : null;
-  // "Vote (against-for): 1-4" has labels of its own.
-  if (!heading || isDate(figures) || /\p{L}[-/]\p{L}/u.test(lead)) return null;
+  const { headings, subjects } = voteMatchers(lexicon);
+  if (!lead || !openingOf(headings, lead) || !hasPhrase(subjects, lead) || isDate(figures)) return null;
+  // "Vote on the motion (against-for): 1-4" has labels of its own.
+  if (/\p{L}[-/]\p{L}/u.test(lead)) return null;
   const start = lead.length + 2;
   const counts = { ...noCounts, ...Object.fromEntries(tallyValues(figures)) };
   return { counts, sided: false, spans: [{ start, end: start + figures.length }] };

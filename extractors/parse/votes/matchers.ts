@@ -2,7 +2,7 @@
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 
-export const voteMatchers = perLexicon(({ language: { details, votes, results } }: Lexicon) => ({
+export const voteMatchers = perLexicon(({ language: { decisions, details, votes, results } }: Lexicon) => ({
   motions: listMatcher(votes.motions),
   moving: listMatcher(votes.moving),
   dropped: listMatcher(votes.dropped),
@@ -14,6 +14,12 @@ export const voteMatchers = perLexicon(({ language: { details, votes, results } 
   seconderAfter: listMatcher(votes.seconderAfter),
   pairAfter: listMatcher(votes.pairAfter),
   proposals: listMatcher(votes.proposals),
+  /** What a vote is taken on: "the motion", "Ordinance 12". */
+  subjects: listMatcher([
+    ...votes.proposals,
+    ...decisions.proposed,
+    ...decisions.numberLabels.map((label) => `${label} #`),
+  ]),
   firstPerson: listMatcher(votes.firstPerson),
   results: phraseMatcher(votes.results),
   verdicts: phraseMatcher(votes.verdicts),

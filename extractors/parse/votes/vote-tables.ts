@@ -9,7 +9,7 @@ import type { Span } from '../../text/span.ts';
 import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
-import { type CountKey, countedAs, optionsOf, totalsOf } from './options.ts';
+import { type CountKey, countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
 
 /** Minimum and maximum sides that a table counts: one alone may be any heading over a number. */
 const sides = { fewest: 2, most: 6 } as const;
@@ -33,7 +33,8 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
     if (head) {
       // The labels of the rows may have no head.
       const [label = '', ...values] = rows[i + 1]?.cells ?? [];
-      const columns = values.length === head.length && !/\d/u.test(label) ? [null, ...head] : head;
+      const isLabelled = values.length === head.length && (countersOf(lexicon).meaning(label) || isInitials(label));
+      const columns = isLabelled ? [null, ...head] : head;
       const end = rows.findIndex(({ cells }, k) => k > i && cells.length !== columns.length);
       return tallyUnder(row, columns, rows.slice(i + 1, end < 0 ? undefined : end), lexicon);
     }
@@ -46,7 +47,10 @@ export function voteTablesIn(text: string, folded: string, span: Span, lexicon: 
 /** The row of totals, or else the sum of the parties' rows, or else the first row. */
 function tallyUnder(title: Row, head: readonly (CountKey | null)[], rows: readonly Row[], lexicon: Lexicon): Tally[] {
   const total = rows.find(({ cells }) => totalsOf(lexicon).meaning(cells[0] ?? ''));
-  const own = total ? [total] : columnKindOf(title.cells[0] ?? '', lexicon) === 'party' ? rows : rows.slice(0, 1);
+  const isByParty =
+    columnKindOf(title.cells[0] ?? '', lexicon) === 'party' ||
+    2 * rows.filter(({ cells }) => isInitials(cells[0] ?? '')).length > rows.length;
+  const own = total ? [total] : isByParty ? rows : rows.slice(0, 1);
   const [first, second] = own;
   const sums = head.map((_, k) =>
     String(own.reduce((sum, { cells }) => sum + (wholeNumberOf(cells[k]?.replace(/^-$/u, '0')) ?? Number.NaN), 0)),
@@ -54,6 +58,9 @@ function tallyUnder(title: Row, head: readonly (CountKey | null)[], rows: readon
   const counts = first && countsUnder(head, second ? { ...first, cells: sums } : first);
   return counts ? [{ span: { start: title.start, end: own.at(-1)?.end ?? title.end }, ballots: [], counts }] : [];
 }
+
+/** The short name of a party. */
+const isInitials = (label: string): boolean => /^\p{L}{1,4}$/u.test(label);
 
 /** A row for each option and a column for each party: the vote is in the last column, "Total". */
 function totalsBeside(head: Row, rows: readonly Row[], lexicon: Lexicon): Tally[] {

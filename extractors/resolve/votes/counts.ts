@@ -34,10 +34,10 @@ const sureResult = 0.8;
 /** Characters after a vote that may state its result. */
 const resultReach = 80;
 
-/** Two to four numbers that end a vote. */
+/** Two to four numbers that end a vote, after a colon or on their own. */
 const figure = String.raw`\d{1,3}(?:[.,]\d{3}){0,2}`;
 const figures = new RegExp(
-  String.raw`(?<![\d.,/-])(${figure})[ :/-]{1,3}(${figure})(?:[ :/-]{1,3}${figure}){0,2}\)?\.?$`,
+  String.raw`(?<=^|: |\()(${figure})[ :/-]{1,3}(${figure})(?:[ :/-]{1,3}${figure}){0,2}\)?\.?$`,
   'u',
 );
 
@@ -163,7 +163,7 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
     : vote;
 }
 
-/** "1/4", "204 345 12": the first of some adjacent numbers is not the higher one. The network cannot compare numbers. */
+/** "Vote: 1/4": the first of some adjacent numbers is not the higher one. The network cannot compare numbers. */
 function mayBeLostTally(words: string): boolean {
   const [, first, second] = figures.exec(words) ?? [];
   return first !== undefined && (wholeNumberOf(first) ?? 0) <= (wholeNumberOf(second) ?? 0);
