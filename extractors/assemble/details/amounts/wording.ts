@@ -6,6 +6,7 @@ import { overlap, spansIn, withinLine } from '../../../annotations/spans.ts';
 import { perLexicon } from '../../../languages/lexicon.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { resultMatchers } from '../../../parse/decisions/rulings.ts';
+import { wordCount } from '../../../text/characters.ts';
 import { listMatcher, phraseMatcher } from '../../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../../text/sentences.ts';
 import type { Span } from '../../../text/span.ts';
@@ -18,6 +19,8 @@ export type Wording = 'spending' | 'income' | 'fee' | 'other' | 'transfer' | 'do
 const sentenceReach = 600;
 /** Characters between a sum and a word that stands directly beside it. */
 const adjacent = 2;
+/** Words before their sums that two parallel sentences share. */
+const minLeadWords = 2;
 
 const matchers = perLexicon(({ language: { details, general, sums } }) => ({
   // The earlier row wins a word that fits two.
@@ -79,7 +82,9 @@ export function isParallel(one: Span & Worded, other: Span & Worded, folded: str
     folded.slice(sentence.start, start).replace(/^\S{1,3}[.)] /u, '');
   const after = ({ sentence, end }: Span & Worded): string =>
     folded.slice(end, sentence.end).replace(/\P{L}{1,3}$/u, '');
-  return before(one) === before(other) && !after(one).startsWith(after(other)) && !after(other).startsWith(after(one));
+  const [short = '', long = ''] = [before(one), before(other)].sort((a, b) => a.length - b.length);
+  const isSameLead = wordCount(short) >= minLeadWords && long.endsWith(short);
+  return isSameLead && !after(one).startsWith(after(other)) && !after(other).startsWith(after(one));
 }
 
 /** "£30 to £60", "£30-£60" */
