@@ -2,7 +2,8 @@
 reports: ['*beretning', '*rapport', '*redegørelse', notat, nyhedsbrev, orientering fra]
 inquorate: ['ikke (længere|mere|er|var|blev) [længere] beslutningsdygtig*', manglende beslutningsdygtighed]
 otherQuorums: [(sidste|forrige|første) (møde|*møde|generalforsamling), vedtægtsændring*, uanset]
-laterQuorums: [(ved|fra) mødets (start|begyndelse), (før|indtil) kl*, i første omgang]
+laterQuorums: [beslutningsdygtig* (før|indtil)]
+nobody: [ingen, ikke]
 noBusiness: [ingen (beslutninger|afgørelser), 'ikke (truffet|træffes|træffe|taget) [nogen] beslutning*',
   ingen (af punkterne|punkter|sager) … behandlet, mødet (blev aflyst|aflyses|aflyst),
   '(kan|kunne) [derfor] ikke (træffe|behandle|beslutte)']

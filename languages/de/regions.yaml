@@ -5,7 +5,8 @@ inquorate: [nicht mehr (beschlussfähig*|beschlußfähig*),
   (fehlende*|mangelnde*|mangels) (beschlussfähigkeit|beschlußfähigkeit), beschlußunfähig*, 'beschlussfähig* : nein']
 otherQuorums: [(letzte*|vorige*|erste*) (sitzung|*versammlung), satzungsänderung*, ohne rücksicht, unabhängig von,
   solange]
-laterQuorums: [zunächst, anfangs, zu beginn]
+laterQuorums: [(zunächst|anfangs) (nicht beschlussfähig|beschlussunfähig)]
+nobody: [kein*, niemand, nicht]
 noBusiness: [keine (beschlüsse|beschlussfassung*|abstimmung*), beschlüsse … nicht gefasst,
   '*punkte … nicht (behandelt|beraten)', sitzung … (aufgehoben|abgebrochen|abgesagt),
   (kann|konnte) … nicht … (beschließen|beschlossen)]

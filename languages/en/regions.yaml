@@ -9,8 +9,9 @@ otherQuorums: ['(last|previous|earlier) [*] meeting*',
   (january|february|march|april|may|june|july|august|september|october|november|december) meeting,
   had been (cancelled|canceled|postponed|abandoned),
   second (call|notice), (this|that) (application|item), in the event, to avoid, risk of]
-laterQuorums: [(quorum|quorate|inquorate) until, quorum … (present|reached|met) until, at first, initially, recessed … when,
-  second call]
+laterQuorums: [(quorum|quorate|inquorate) until,
+  '(was|being) (at first|initially) (inquorate|not quorate|no quorum)', recessed … when]
+nobody: ['no', none, nobody, not]
 noBusiness: ['no [formal|official|further] (action*|decision*|business|vote*|resolution*) … (taken|made|transacted|conducted|passed|held)',
   '(could not|unable to|cannot) (transact|conduct|take|make) [any] [formal|official] (business|action*|decisions)',
   none of the (items|business|matters), (items|business) … not (considered|taken|heard|transacted),

@@ -3,7 +3,8 @@ reports: [informe, memoria, boletín]
 inquorate: ['no (existir|haber|había|existía|alcanzarse|haberse alcanzado) [el] (quórum|quorum)',
   'no se (reúne|logra|logró) [el] (quórum|quorum)']
 otherQuorums: [(sesión|reunión|junta) anterior, segunda convocatoria]
-laterQuorums: [(celebra|celebró|comienza|comenzó|inicia|inició|constituye|abre) … segunda convocatoria, inicialmente]
+laterQuorums: [(celebra|celebró|comienza|comenzó|inicia|inició|constituye|abre) … segunda convocatoria]
+nobody: [ningún, nadie, 'no']
 noBusiness: ['no se (adopta*|adoptó|toma*|tomó) [ningún] acuerdo*', ningún acuerdo, sin adoptar acuerdo*,
   no (puede|pudo) celebrarse, se suspende la sesión,
   no se celebra la sesión]

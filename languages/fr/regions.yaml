@@ -4,7 +4,8 @@ inquorate: [quorum (n'est|n'étant|n'était) plus (atteint|réuni), quorum n'aya
   absence du quorum, 'ne (peut|pouvant) [donc] (pas|plus) [valablement] délibérer']
 otherQuorums: [(dernière|précédente|première) (séance|réunion|assemblée|convocation), (seconde|deuxième) convocation,
   sans condition de quorum, à nouveau convoqué*, lors de la (séance|réunion) du]
-laterQuorums: [dans un premier temps, (ouverte|ouvre|débute|commence) … (seconde|deuxième) convocation]
+laterQuorums: [(ouverte|ouvre|débute|commence) … (seconde|deuxième) convocation]
+nobody: [aucun*, personne]
 noBusiness: [aucune (délibération|décision), aucun (vote|point),
   'ne (peut|pouvant) [donc] (pas|plus) [valablement] délibérer', séance est (annulée|reportée)]
 adjourning: [(nouvelle|prochaine) (séance|réunion|convocation), ajourn*, reconvoqu*]

@@ -3,7 +3,8 @@ reports: ['*verslag', '*rapport', '*rapportage', nieuwsbrief, memo, notitie]
 inquorate: ['quorum … niet [meer] (aanwezig|bereikt|gehaald|behaald)', '(gebrek aan|ontbreken van) [het|een] quorum',
   quorum ontbreekt, niet in aantal]
 otherQuorums: [(vorige|eerste|tweede) (vergadering|zitting|oproeping), ongeacht, statutenwijziging*]
-laterQuorums: [aanvankelijk, bij aanvang]
+laterQuorums: [aanvankelijk (niet|geen)]
+nobody: [geen, niemand, niet]
 noBusiness: ['geen [*] (besluiten|beslissingen|besluitvorming)', '*punten … niet behandeld',
   vergadering (gaat|ging) niet door,
   '(kan|kon) [dus|bijgevolg] niet [geldig|rechtsgeldig] (beraadslagen|besluiten|beslissen)']

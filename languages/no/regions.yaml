@@ -3,7 +3,8 @@ reports: ['*beretning', '*rapport', årsmelding, notat, nyhetsbrev, orientering 
 inquorate: ['ikke (lenger|var|er) [lenger] (beslutningsdyktig*|vedtaksfør*)',
   manglende (beslutningsdyktighet|vedtaksførhet)]
 otherQuorums: [(forrige|siste|første) (møte|*møte), vedtektsendring*, uansett]
-laterQuorums: [(ved|fra) møtets (start|begynnelse), ved møtestart, (før|inntil) kl*]
+laterQuorums: [(beslutningsdyktig*|vedtaksfør*) (før|inntil)]
+nobody: [ingen, ikke]
 noBusiness: [ingen (vedtak|beslutninger), 'ikke (fattet|fattes|fatte|gjort) [noen] vedtak',
   ingen (av sakene|saker) … behandlet, møtet (ble avlyst|avlyses),
   '(kan|kunne) [derfor] ikke (fatte|behandle|vedta)']

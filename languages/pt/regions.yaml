@@ -2,7 +2,8 @@
 reports: [relatório, boletim, informação (do|da)]
 inquorate: [não (haver|houve|há|existir|existe) (quórum|quorum), (quórum|quorum) não foi (atingido|alcançado)]
 otherQuorums: [(reunião|sessão|assembleia) anterior, segunda (convocação|convocatória|chamada)]
-laterQuorums: [(início|inici*|realiz*|reuniu*) … segunda (convocação|convocatória|chamada), inicialmente]
+laterQuorums: [(início|iniciou*|realizou*|reuniu*) … segunda (convocação|convocatória|chamada)]
+nobody: [nenhum*, ninguém, não]
 noBusiness: [nenhuma (deliberação|decisão), 'não (foi|foram) tomada* [quaisquer|qualquer] (deliberaç*|decis*)',
   não (houve|haverá) (deliberaç*|votaç*), não se realizou,
   não (pode|pôde) deliberar]

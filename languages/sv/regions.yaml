@@ -3,7 +3,8 @@ reports: ['*berättelse', '*rapport', nyhetsbrev, promemoria, information från]
 inquorate: ['(inte|ej) (längre|är|var) [längre] (beslutför*|beslutsför*|beslutsmässig*)',
   bristande (beslutförhet|beslutsförhet)]
 otherQuorums: [(förra|föregående|första) (möte*|sammanträde*), stadgeändring*, oavsett]
-laterQuorums: [förrän, inledningsvis, vid (mötets|sammanträdets) början]
+laterQuorums: [(beslutför*|beslutsför*) förrän]
+nobody: [ingen, inga, inte]
 noBusiness: [inga beslut, '(inte|ej) fatta* [några] beslut', inga ärenden … behandla*,
   (mötet|sammanträdet) (ställdes|ställs) in]
 adjourning: [(nytt|extra|nästa) (möte|sammanträde), ajourner*, kalla*]

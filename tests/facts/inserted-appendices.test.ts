@@ -33,6 +33,12 @@ testFacts(
       '!TOP 1 Hafen|Beschluss: Die Kaimauer wird saniert.|!TOP 2 Bericht|Die Vorsitzende berichtet aus dem Verband.\fAnlage 1 zu TOP 2|!Verbandsversammlung|Beschluss: Für die Kläranlage werden 18.000 Euro bereitgestellt.|\f!TOP 3 Schaukel|Beschluss: Der Kauf einer Schaukel wird genehmigt.',
       'adopted; -; adopted',
     ],
+    [
+      'the decision below an appendix without a title',
+      'en',
+      `!1. Harbour|RESOLVED that the quay be repaired.|!2. Fountain|The clerk presented the plan.|\fAppendix 1 to Minute 2|The plan shows two basins.|RESOLVED that the plan be approved.|\f${next}`,
+      'adopted; adopted; adopted',
+    ],
     ['with two clauses', 'en', `${fountain}\fAppendix 1|${clauses}\f${next}`, resumed],
     [
       'with a clause that has the number of the next item',

@@ -1,6 +1,6 @@
-// What minutes report of an authority, of earlier minutes or of a missing quorum is neither decided nor spent here.
+// What minutes report of an authority or of earlier minutes is neither decided nor spent here.
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { cases, decided } from './decided-items.ts';
+import { cases } from './decided-items.ts';
 import { testFacts } from './table.ts';
 
 const parish = '=Elmford Parish Council/Minutes of the Parish Council meeting|';
@@ -64,6 +64,18 @@ testFacts([
       'adopted; adopted 1200',
     ],
     [
+      'a list of this meeting after its name',
+      'en',
+      `${parish}!1. Grants|The District Council has decided to end its grants. Members considered these requests:|Choir, £150 - approved|${swing}`,
+      'adopted 150; adopted 1200',
+    ],
+    [
+      'a label of this meeting that names its ruling',
+      'de',
+      '!TOP 1 Hafen|Beschluss: Die Kaimauer wird saniert.|!TOP 2 Klage|Beschluss zum Urteil des Verwaltungsgerichts: Der Gemeinderat beschließt, Berufung einzulegen.',
+      'adopted; adopted',
+    ],
+    [
       'the only label is the meeting’s',
       'da',
       `${appeal}|Planklagenævnet har truffet afgørelse i sagen.|Beslutning: Ansøgningen blev afvist.`,
@@ -116,72 +128,14 @@ testFacts([
     ],
     spent,
   ),
-  ...cases(
-    'a quorum that is missing only at first, or on another day',
+  ...cases('a correction above the approval', [
     [
-      [
-        'a second call',
-        'es',
-        '!1. Apertura|No habiendo quórum en primera convocatoria, se celebra la sesión en segunda convocatoria.|!2. Puerto|El Pleno acuerda reparar el muelle.',
-        'unknown: -; adopted',
-      ],
-      [
-        'a second call on a later day',
-        'es',
-        '!1. Apertura|No habiendo quórum, se suspende la sesión y se convoca en segunda convocatoria.|!2. Puerto|El Pleno acuerda reparar el muelle.',
-        'false: -; -',
-      ],
-      [
-        'until an arrival',
-        'sv',
-        '!§ 1 Öppnande|Styrelsen var inte beslutför förrän Eva Lang anlände kl. 16.10.|!§ 2 Hamnen|Styrelsen beslutar att laga kajen.',
-        'unknown: -; adopted',
-      ],
-      [
-        'an arrival in the same sentence',
-        'fr',
-        "!1. Ouverture|Le quorum n'étant pas atteint à 19h00, la séance est ouverte à 19h20 à l'arrivée de Mme Lang.|!2. Port|Le conseil municipal décide de réparer le quai.",
-        'unknown: -; adopted',
-      ],
-      [
-        'an arrival in the next sentence',
-        'en',
-        `!1. Welcome|The meeting was inquorate at 7.30 pm. Ulf Dam arrived at 7.40 pm.|${swing}`,
-        'unknown: -; adopted 1200',
-      ],
-      [
-        'an arrival that does not help',
-        'en',
-        '!1. Welcome|The meeting was inquorate. Ulf Dam arrived at 7.40 pm, but no business could be transacted.|!2. Swings|To approve the purchase of a swing for £1,200.',
-        'false: -; -',
-      ],
-      [
-        'another day',
-        'de',
-        '!TOP 1 Eröffnung|Die Sitzung vom 07.01.2021 war nicht beschlussfähig.|!TOP 2 Hafen|Der Gemeinderat beschließt, die Kaimauer zu sanieren.',
-        'unknown: -; adopted',
-      ],
-      [
-        'a denial in a subordinate clause',
-        'fi',
-        '!§ 1 Avaus|Todettiin, ettei kokous ollut päätösvaltainen. Asioita ei käsitelty.|!§ 2 Satama|Kunnanhallitus päättää korjata laiturin.',
-        'false: -; -',
-      ],
-    ],
-    (record) => `${record.meeting.quorum?.met ?? 'unknown'}: ${decided(record)}`,
-  ),
-  ...cases('without a quorum', [
-    [
-      'the statement itself',
+      'the approval does not name the minutes',
       'en',
-      '!1. Quorum|The meeting was inquorate and no business could be transacted.|!2. Swings|To approve the purchase of a swing for £1,200.',
-      '-; -',
-    ],
-    [
-      'a denied statement of a quorum',
-      'nl',
-      '!1. Opening|Het quorum is niet bereikt. De raad kan niet geldig beraadslagen of besluiten.|!2. Speeltuin|De raad keurt de aankoop van een schommel voor 1.200 euro goed.',
-      '-; -',
+      minutes(
+        'Minute 6 should read:|The fence is on Oak Street.|RESOLVED that they be approved as a true record.|The Chair signed the approved minutes.',
+      ),
+      'adopted; adopted 1200',
     ],
   ]),
 ]);

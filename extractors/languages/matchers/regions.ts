@@ -7,6 +7,7 @@ export const regionMatchers = perLexicon(({ language: { regions, attendance, dec
   quorum: phraseMatcher([['not-met', regions.inquorate], ...attendance.quorum]),
   otherQuorums: listMatcher([...regions.otherQuorums, ...presence.singleItems]),
   laterQuorums: listMatcher(regions.laterQuorums),
+  nobody: listMatcher(regions.nobody),
   arrivals: phraseMatcher(attendance.changes.filter(([change]) => change === 'arrival')),
   departures: phraseMatcher(attendance.changes.filter(([change]) => change === 'departure')),
   noBusiness: listMatcher(regions.noBusiness),

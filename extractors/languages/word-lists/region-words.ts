@@ -11,6 +11,8 @@ export const regionWords = z.strictObject({
   otherQuorums: phrases,
   /** Words which show that the quorum was missing only at first. An arrival needs none. */
   laterQuorums: phrases,
+  /** Words that deny an arrival: "no other member arrived". */
+  nobody: phrases,
   /** Statements that the meeting decided nothing. */
   noBusiness: phrases,
   /** What a meeting may resolve without a quorum. */

@@ -1,10 +1,12 @@
 // Finds the sentences that say whether the meeting has a quorum.
-import { hull } from '../../annotations/spans.ts';
+import { hull, spansIn } from '../../annotations/spans.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { wordCount } from '../../text/characters.ts';
 import { findDates } from '../../text/dates.ts';
-import { findPhrases, firstPhrase, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
+import { findPhrases, firstPhrase, hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { placedIn, type Span, sliceOf } from '../../text/span.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
@@ -13,6 +15,10 @@ import { resultMatchers } from '../decisions/rulings.ts';
 const titleLength = 150;
 /** The same for its date. */
 const headerLength = 400;
+/** Characters after a missing quorum in which the minutes say what follows from it. */
+export const consequenceReach = 300;
+
+const meetingWords = perLexicon(({ language }) => listMatcher(language.meeting.meetings));
 
 /** The span is the sentence. */
 export interface QuorumStatement extends Span {
@@ -25,7 +31,7 @@ export function quorumStatements(range: Span, segmented: Segmented): QuorumState
   const { layout, folded, lexicon } = segmented;
   const { quorum, otherQuorums, committees } = regionMatchers(lexicon);
   if (!hasPhrase(quorum, folded.slice(range.start, range.end))) return [];
-  return sentencesIn(layout.text, range, lexicon).flatMap((sentence, i, all) => {
+  return sentencesIn(layout.text, range, lexicon).flatMap((sentence) => {
     const text = folded.slice(sentence.start, sentence.end);
     const found = firstPhrase(quorum, text);
     if (!found) return [];
@@ -39,27 +45,38 @@ export function quorumStatements(range: Span, segmented: Segmented): QuorumState
     const isAside =
       isOfCommittee || hasPhrase(otherQuorums, clause) || openingOf(resultMatchers(lexicon).conditions, text) !== null;
     const words = placedIn(found, sentence);
-    const [next = sentence] = all.slice(i + 1, i + 2).filter(({ start }) => layout.text[start - 1] !== '\n');
     const isElsewhere = (): boolean =>
-      isAside ||
-      namesOtherDay(text.slice(0, found.end), segmented) ||
-      isMadeUp(words, hull([sentence, next]), segmented);
+      isAside || namesOtherDay(text, found, segmented) || isMadeUp(sentence, words, segmented);
     return !met && isElsewhere() ? [] : { ...sentence, met, words };
   });
 }
 
-/** "The meeting on 7 May had no quorum.", in minutes whose title gives another day. */
-function namesOtherDay(lead: string, { folded, lexicon }: Segmented): boolean {
-  const own = findDates(folded.slice(0, headerLength), lexicon.calendar)[0];
-  return findDates(lead, lexicon.calendar).some(({ day, month }) => own && (day !== own.day || month !== own.month));
+/** "The meeting on 7 May had no quorum.", in minutes whose title gives another day. The date of the summons is none. */
+function namesOtherDay(sentence: string, statement: Span, { folded, lexicon }: Segmented): boolean {
+  const [own] = findDates(folded.slice(0, headerLength), lexicon.calendar);
+  const meetings = findPhrases(meetingWords(lexicon), sentence);
+  return findDates(sentence.slice(0, statement.end), lexicon.calendar).some(
+    ({ day, month, start }) =>
+      own &&
+      (day !== own.day || month !== own.month) &&
+      (start > statement.start || meetings.some(({ end }) => end <= start && wordCount(sentence, end, start) <= 1)),
+  );
 }
 
-/** "There was no quorum until Ek arrived.", "… so it was held at the second call.", unless the meeting then ends. */
-function isMadeUp(words: Span, passage: Span, { folded, lexicon }: Segmented): boolean {
-  const { laterQuorums, arrivals, noBusiness } = regionMatchers(lexicon);
-  const text = sliceOf(folded, passage);
-  const arrival = findPhrases(arrivals, text).find(({ end }) => passage.start + end > words.end);
-  const cue = arrival ?? firstPhrase(laterQuorums, text);
-  if (!cue) return false;
-  return ![noBusiness, meetingMatchers(lexicon).closed].some((each) => hasPhrase<unknown>(each, text.slice(cue.start)));
+/** "There was no quorum until Ek arrived.", "… so it was held at the second call.", unless the minutes say that nothing was done. */
+function isMadeUp(sentence: Span, statement: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const { laterQuorums, arrivals, nobody, noBusiness } = regionMatchers(lexicon);
+  if (hasPhrase(noBusiness, folded.slice(sentence.start, sentence.end + consequenceReach))) return false;
+  const paragraph = hull(spansIn(layout.blocks, sentence));
+  const rest = folded.slice(statement.end, Math.min(paragraph.end, sentence.end + consequenceReach));
+  if (hasPhrase(meetingMatchers(lexicon).closed, rest)) return false;
+  // "No other member arrived."
+  const arrival = firstPhrase(arrivals, rest);
+  const clause =
+    arrival &&
+    rest
+      .slice(0, arrival.end)
+      .split(/[.,;] (?=\p{L}{2})/u)
+      .at(-1);
+  return (clause ? !hasPhrase(nobody, clause) : false) || hasPhrase(laterQuorums, sliceOf(folded, sentence));
 }

@@ -10,7 +10,7 @@ import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { hasDecisionCue } from '../../outline/outline/decision-cues.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type QuorumStatement, quorumStatements } from '../../parse/meeting/quorum.ts';
+import { consequenceReach, type QuorumStatement, quorumStatements } from '../../parse/meeting/quorum.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { acceptedOnce } from '../../tagger/decode/choice.ts';
 import { findPhrases, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
@@ -18,8 +18,6 @@ import { outside, type Span, sliceOf } from '../../text/span.ts';
 import { isUnderDecisionLabel, reportsDecision } from './own-business.ts';
 import type { Survey } from './survey.ts';
 
-/** Characters after a missing quorum in which the minutes say what follows from it. */
-const consequenceReach = 300;
 /** Characters from the start of a list of proposals to the motion on them. */
 const maxListLength = 1500;
 /** Characters between a decision and the next paragraph. */
@@ -77,8 +75,10 @@ function withoutQuorum(survey: Survey): Span[] {
       });
       return outside(text, done, layout.text);
     });
-    // The statement may stand above the first item.
-    return isBarren && !needsNoQuorum(statement, survey) ? [hull([statement]), ...proposed] : proposed;
+    // The statement itself decides nothing, unless the rest of its sentence does.
+    const rest = outside(statement, [statement.words], layout.text);
+    const decides = rest.some((each) => needsNoQuorum(each, survey) || (!isBarren && outcomeIn(outline, [each])));
+    return decides ? proposed : [hull([statement]), ...proposed];
   });
 }
 

@@ -52,7 +52,7 @@ function insertedAt(at: number, survey: Survey): Span | undefined {
   if (!next) return undefined;
   const resumesAt = indexAfter(layout.blocks, next.heading.start);
   const fillsPages = opensPage(layout, at) && opensPage(layout, resumesAt);
-  if (!(namesItem && fillsPages) && !isDecided(before.at(-1), label, survey)) return undefined;
+  if (!(namesItem && fillsPages && firstLine(below).bold) && !isDecided(before.at(-1), label, survey)) return undefined;
   const standsOut = bold || namesItem || (isBareLabel(folded, lexicon, label) && fillsPages);
   return standsOut ? { start: label.start, end: layout.blocks[resumesAt - 1]?.end ?? label.end } : undefined;
 }

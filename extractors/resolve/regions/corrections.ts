@@ -66,11 +66,11 @@ function correctedBy(sentence: Span, following: readonly Span[], quotes: readonl
   const colon = words.indexOf(':', cue.end);
   // A label such as "Resolved:" may stand between the colon and the text.
   const least = following[0] && folded[following[0].end - 1] === ':' ? 2 : 1;
-  // Without quotation marks, the text runs up to the approval of the minutes.
-  const approval = following.findIndex(
-    (each) => hasPhrase(minutes, sliceOf(folded, each)) && outcomeIn(outline, [each]),
-  );
-  const count = Math.max(least, approval);
+  // A whole minute, which opens with its heading, runs up to the approval of the minutes.
+  const isWhole = following[0] !== undefined && /\p{L}$/u.test(sliceOf(folded, following[0]));
+  const approval = following.findIndex((each) => hasPhrase(minutes, sliceOf(folded, each)));
+  const decided = following.findIndex((each) => outcomeIn(outline, [each]));
+  const count = isWhole && decided > 1 && decided < approval ? decided + 1 : least;
   const unquoted = words.endsWith(':')
     ? hull(following.slice(0, count))
     : { start: colon < 0 ? from : sentence.start + colon + 1, end: sentence.end };

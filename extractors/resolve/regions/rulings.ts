@@ -12,10 +12,10 @@ import { findPhrases } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { namesAuthority } from './other-bodies.ts';
-import { isUnderDecisionLabel } from './own-business.ts';
+import { isOwnAct, isUnderDecisionLabel } from './own-business.ts';
 import type { Survey } from './survey.ts';
 
-/** Words before the name of an authority that is the subject, and between "decision" and its name. */
+/** Words before "decisions" in a sentence, and between it and the name of the authority. */
 const maxLinkWords = 2;
 /** Words of a label such as "Decision of the county, 2 April:". */
 const maxLabelWords = 7;
@@ -29,11 +29,13 @@ function introducesRuling(span: Span, survey: Survey): boolean {
   const { rulings, authorities } = regionMatchers(survey.outline.lexicon);
   const words = sliceOf(survey.outline.folded, span);
   const names = findPhrases(authorities, words).filter((name) => namesAuthority(sliceOf(words, name), survey));
+  // "Resolution on the ruling of the court" is a label of this meeting.
+  const maxBefore = wordCount(words) <= maxLabelWords ? 1 : maxLinkWords;
   return findPhrases(rulings, words).some((ruling) =>
     names.some(({ start }) =>
       start < ruling.start
-        ? wordCount(words, 0, start) < maxLinkWords
-        : wordCount(words, ruling.end, start) <= maxLinkWords,
+        ? wordCount(words, 0, start) <= 1
+        : wordCount(words, 0, ruling.start) <= maxBefore && wordCount(words, ruling.end, start) <= maxLinkWords,
     ),
   );
 }
@@ -46,7 +48,8 @@ function labelled({ sections }: ItemSegment, survey: Survey): Span[] {
     if (role !== 'decision' || !heading || !last) return [];
     const [paragraph = body] = spansIn(layout.blocks, body);
     if (introducesRuling(heading, survey)) return { start: body.start, end: Math.min(body.end, paragraph.end) };
-    const above = sliceOf(folded, heading) === sliceOf(folded, last) ? undefined : sections[i - 1];
+    const label = sliceOf(folded, heading);
+    const above = label === sliceOf(folded, last) || isOwnAct(label, lexicon) ? undefined : sections[i - 1];
     const lead = above && sentencesIn(layout.text, above.body, lexicon).at(-1);
     return lead && introducesRuling(lead, survey) ? body : [];
   });
@@ -54,13 +57,16 @@ function labelled({ sections }: ItemSegment, survey: Survey): Span[] {
 
 /** What follows a colon: the rest of the paragraph after a short label, and any bare verdicts. */
 function listed(item: ItemSegment, survey: Survey): Span[] {
-  const { layout, folded } = survey.outline;
+  const { layout, folded, lexicon } = survey.outline;
   const blocks = spansIn(layout.blocks, item.body);
   return blocks.flatMap(({ start, end }, i) => {
-    const lead = { start, end: start + folded.slice(start, end).indexOf(':') + 1 };
-    if (!introducesRuling(lead, survey) || isUnderDecisionLabel(lead, item)) return [];
-    const rest = lead.end < end ? [{ start: lead.end + 1, end }] : [];
+    const colon = folded.slice(start, end).indexOf(':');
+    const lead = colon < 0 ? undefined : sentencesIn(layout.text, { start, end: start + colon + 1 }, lexicon).at(-1);
+    if (!lead || !introducesRuling(lead, survey) || isUnderDecisionLabel(lead, item)) return [];
     const isLabel = wordCount(folded, lead.start, lead.end) <= maxLabelWords;
+    // "The county has decided to end its grants, so the members considered these requests:"
+    if (!isLabel && sliceOf(folded, lead).includes(', ')) return [];
+    const rest = lead.end < end ? [{ start: lead.end + 1, end }] : [];
     const entries = [...rest, ...blocks.slice(i + 1)];
     const count = entries.findIndex(
       (each) =>
