@@ -1,7 +1,10 @@
 // Recognises printed file names and file sizes, as in `Budget 2024.pdf (217 KB)`.
+import { officePrograms } from './international.ts';
 
-const fileSize =
-  /[\s,(–-]{0,3}(?:(?<![.\p{L}])(?:pdf|docx?|xlsx?|pptx?|(?<=\()(?:word|excel|powerpoint))\s?[,-]?\s?)?\(?(?:\d{1,3}(?:,\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,2})?\s?(?:kb|mb|kib|mib)\)?\s{0,2}$/iu;
+const fileSize = new RegExp(
+  String.raw`[\s,(–-]{0,3}(?:(?<![.\p{L}])(?:pdf|docx?|xlsx?|pptx?|${officePrograms})\s?[,-]?\s?)?\(?(?:\d{1,3}(?:,\d{3}){1,2}|\d{1,4})(?:[.,]\d{1,2})?\s?(?:kb|mb|kib|mib)\)?\s{0,2}$`,
+  'iu',
+);
 
 const fileExtension =
   /\.(?:pdf|docx?|pptx?|xlsx?|xlsm|odt|ods|odp|rtf|txt|csv|msg|eml|jpe?g|png|tiff?|gif|zip|html?|mp[34]|pages|key|numbers)$/iu;

@@ -113,3 +113,6 @@ export const surnameParticle = '(?:v[ao]n |de[nr]? )';
 /** The address of a script that delivers files, as meeting systems name it in every country. */
 export const downloadAddress =
   /\b(?:get|show|view)_?(?:file|doc|document)\b|filestream|\bdownload(?:\.\w{3,4})?[?/].{0,80}\d|view\.ashx\?m=f/iu;
+
+/** Programs by which a note names the type of a file, as a pattern: "(Word, 40 KB)". */
+export const officePrograms: string = '(?<=\\()(?:word|excel|powerpoint)';

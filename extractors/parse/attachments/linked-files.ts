@@ -10,7 +10,7 @@ import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import { type LinkedSpan, linkedSpans } from '../../layout/links.ts';
 import type { Segmented } from '../../outline/model.ts';
-import { downloadAddress } from '../../text/international.ts';
+import { downloadAddress, officePrograms } from '../../text/international.ts';
 import { memoised } from '../../text/memoised.ts';
 import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -22,7 +22,7 @@ const fileAddress = new RegExp(String.raw`\.(?:${types})(?:$|[?#&;/])`, 'iu');
 
 /** "(PDF, 212 KB)" shows a file whatever its address. */
 const fileNote = new RegExp(
-  String.raw`(?<!\p{L})(?:${types}|(?<=\()(?:word|excel|powerpoint))(?!\p{L})|\d ?[km]i?[bot](?!\p{L})`,
+  String.raw`(?<!\p{L})(?:${types}|${officePrograms})(?!\p{L})|\d ?[km]i?[bot](?!\p{L})`,
   'giu',
 );
 
