@@ -77,7 +77,7 @@ export function inventedMeeting(seed: number): MinutesRecord {
 const textOf = (seed: number): string => sentence(chanceOf(seed), 60, 100);
 
 /** A store of so many items. It only reads, and makes each record anew. */
-export function inventedArchive(items: number, recordOf = inventedMeeting): Store {
+export function inventedArchive(items: number): Store {
   const seeds = new Map(
     Array.from({ length: Math.ceil(items / itemsPerMeeting) }, (_, seed) => [sha256(`meeting ${seed}`), seed] as const),
   );
@@ -97,7 +97,7 @@ export function inventedArchive(items: number, recordOf = inventedMeeting): Stor
     async get(key) {
       const seed = seeds.get(partsOfKey(key)?.id ?? '');
       if (seed === undefined) return null;
-      return Buffer.from(key.startsWith('records/') ? JSON.stringify(recordOf(seed)) : textOf(seed));
+      return Buffer.from(key.startsWith('records/') ? JSON.stringify(inventedMeeting(seed)) : textOf(seed));
     },
     async *list(prefix) {
       for (const id of ids) {
