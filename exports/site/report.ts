@@ -3,7 +3,7 @@ import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
 const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
-  'not-cleared': 'Not cleared for publication. Clear it in `minutebook review`, or add --unreviewed.',
+  'not-cleared': 'Not cleared for publication. Approve it in `minutebook review`, or add --unreviewed.',
   unchecked:
     'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',

@@ -99,14 +99,14 @@ const editCommands: readonly (readonly [
     'leave quoted text public, and stop suggesting a mask for it',
     (quotes, place) => quotes.map((quote) => ({ op: 'dismiss-mask', selection: { quote, ...place } })),
   ],
-  ['clear <id>', 'clear a document for publication, without confirming its facts', () => ({ op: 'clear' })],
+  ['clear <id>', 'approve a document for publication, without confirming its facts', () => ({ op: 'clear' })],
   [
     'add-boundary <id> <quote>',
     'start another meeting at the quoted line',
     ([quote], place) => ({ op: 'add-boundary', selection: { quote, ...place } }),
   ],
   ['remove-boundary <id>', 'join a meeting to the one before it', () => ({ op: 'remove-boundary', edge: 'start' })],
-  ['review <id>', 'confirm all facts of a document, and clear it for publication', () => ({ op: 'review' })],
+  ['review <id>', 'confirm all facts of a document, and approve it for publication', () => ({ op: 'review' })],
   [
     'undo <id> [number]',
     'undo a correction (default: the latest)',

@@ -79,7 +79,7 @@ export function addExport(program: Command): void {
     )
     .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
     .addOption(
-      new Option('--cleared', 'like --public, and only documents that are cleared for publication').conflicts('all'),
+      new Option('--cleared', 'like --public, and only documents that are approved for publication').conflicts('all'),
     )
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .action(exportRecords);

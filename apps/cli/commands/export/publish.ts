@@ -42,7 +42,7 @@ export function addPublish(program: Command): void {
     .command('publish')
     .summary('write a public website with search, PDFs and downloads')
     .description(
-      'Writes a static website of the documents that are cleared for publication, without closed business and masked text. It reports what it left out. ' +
+      'Writes a static website of the documents that are approved for publication, without closed business and masked text. It reports what it left out. ' +
         'A later run writes only what has changed, and deletes what was removed or closed. It never deletes files that you added. Options are not remembered: give the same ones each time.',
     )
     .addOption(storeOption())
@@ -61,7 +61,7 @@ export function addPublish(program: Command): void {
     .option('--accessibility-url <url>', 'address of your accessibility statement, for a link in the footer')
     .option(
       '--unreviewed',
-      'also publish documents that are not cleared, which may reveal closed business and personal data',
+      'also publish documents that are not approved, which may reveal closed business and personal data',
     )
     .option('--people', 'add a page for each member, with attendance and votes')
     .option('--no-pdf', 'leave out the public PDFs')
@@ -72,7 +72,7 @@ export function addPublish(program: Command): void {
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .action(publish);
   addExamples(command, [
-    ['publish --out site/', 'publishes the cleared documents of ./minutes-store'],
+    ['publish --out site/', 'publishes the approved documents of ./minutes-store'],
     [
       'publish --out site/ --title "Klithede Kommune" --logo arms.svg --base-url https://example.org/minutes/',
       'adds a title, a logo and a sitemap',

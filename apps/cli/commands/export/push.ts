@@ -50,7 +50,7 @@ export function addPush(program: Command): void {
     .option('--index <name>', 'name of the index', parseIndex, indexName)
     .option('--follow', 'keep running and send new changes')
     .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
-    .addOption(new Option('--cleared', 'only documents that are cleared for publication').conflicts('all'))
+    .addOption(new Option('--cleared', 'only documents that are approved for publication').conflicts('all'))
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .option('--reset', 'delete the index first')
     .action(push);
