@@ -1,5 +1,5 @@
 // The one way by which text leaves for the public or for a model. It brings masks and closures up to date, and gives
-// the proof of that which every output requires. See docs/architecture.md#the-way-out.
+// the proof of that which every output requires. See docs/architecture.md#protecting-hidden-text.
 import PQueue from 'p-queue';
 import type { Checked, CheckedDocument, Protect, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import type { Archive } from '../../pipeline/review/corrections/save.ts';
