@@ -18,7 +18,7 @@ const versions = {
   split: '9',
   segment: '22',
   extract: '25',
-  tag: `22 ${checksums['network.onnx']}`,
+  tag: `23 ${checksums['network.onnx']}`,
   annotate: '20',
   assemble: '18',
   validate: '15',

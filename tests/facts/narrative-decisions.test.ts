@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import type { Region } from '../../extractors/annotations/regions.ts';
+import { resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
+import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes } from './item-minutes.ts';
 
@@ -58,4 +60,19 @@ it('finds the matter of a planning verdict below a declaration of interest', asy
   const { items } = (await extractPages(itemMinutes('en', text.join('\n'), { title: 'Planning' }))).record;
   const matters = items.flatMap(({ decisions }) => decisions.flatMap(({ operative = [] }) => operative));
   expect(matters.map(({ text }) => text)).toContain('Rear extension at 4 Mill Lane, Elmford.');
+});
+
+it('keeps a sentence that the network takes for an earlier decision, if no region agrees', async () => {
+  const text = 'The council decided to renew the lease of the pier.';
+  const rules = await extractRuleFacts(itemMinutes('en', text));
+  const start = rules.segmented.layout.text.indexOf(text);
+  const scores = { probability: 0.9, network: 0.9, touched: 0.9, agreement: 0, values: {} };
+  const candidates = [{ start, end: start + text.length, role: 'earlierDecision' as const, ...scores }];
+  const outcomesIn = (regions: Region[], waived: string[] = []) =>
+    resolveDecisions({ rules, candidates, regions, waived, headings: [], votes: [] }).facts.map(
+      ({ outcome }) => outcome,
+    );
+  expect(outcomesIn([])).toEqual(['adopted']);
+  expect(outcomesIn([], ['ownResolutionCounts'])).toEqual([]);
+  expect(outcomesIn([{ kind: 'quotation', start, end: start + text.length }])).toEqual([]);
 });

@@ -9,7 +9,13 @@ import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
-import { itemHasVerdict, labelConvention, lostMotionCounts, voteImpliesDecision } from './implied.ts';
+import {
+  itemHasVerdict,
+  labelConvention,
+  lostMotionCounts,
+  ownResolutionCounts,
+  voteImpliesDecision,
+} from './implied.ts';
 import { allLinked } from './links.ts';
 import { withOperative } from './operative.ts';
 import { decisionAt } from './proposals.ts';
@@ -26,6 +32,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   reportIsNotDecided,
   adoptionHasGrounds,
   itemHasVerdict,
+  ownResolutionCounts,
   voteImpliesDecision,
   // Where it starts and ends
   rulesGiveEdges,
@@ -50,6 +57,7 @@ const waivable: readonly string[] = [
   'recommendationIsNotDecided',
   'adoptionHasGrounds',
   'itemHasVerdict',
+  'ownResolutionCounts',
   'voteImpliesDecision',
   'rulesGiveEdges',
   'resultHasSubject',

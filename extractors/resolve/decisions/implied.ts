@@ -8,7 +8,7 @@ import { rulingIn } from '../../parse/decisions/rulings.ts';
 import { electedByTitle } from '../../parse/items/elections.ts';
 import { factsIn } from '../../parse/votes/vote-text.ts';
 import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
+import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { follows } from '../waivers.ts';
@@ -117,6 +117,28 @@ export function voteImpliesDecision(given: readonly Decision[], context: Decisio
   const isBarred = (each: Decision): boolean =>
     !follows(context, headingConvention) && !given.includes(each) && spansIn(context.headings, each).length > 0;
   return [...found, ...stated].filter((each) => !isBarred(each));
+}
+
+/** A sentence that the network takes for an earlier decision is this meeting's, if the map of regions does not agree. */
+export function ownResolutionCounts(decisions: readonly Decision[], context: DecisionContext): Decision[] {
+  const { segmented } = context.rules;
+  const { layout, lexicon } = segmented;
+  const found = [...decisions];
+  for (const earlier of accepted(context, 'earlierDecision')) {
+    const paragraph = hull(spansIn(layout.blocks, earlier));
+    const [sentence, more] = spansIn(sentencesIn(layout.text, paragraph, lexicon), earlier);
+    const taken = [...found, ...(context.regions ?? []).filter(({ kind }) => kind !== 'roster')];
+    if (!sentence || more || taken.some((each) => overlap(each, itemAround(earlier, context)) > 0)) continue;
+    const outcome = outcomeIn(segmented, [sentence])?.outcome;
+    if (outcome)
+      found.push({
+        ...sourced(earlier, sentence),
+        confidence: earlier.probability / 2,
+        role: 'decision',
+        proposed: outcome,
+      });
+  }
+  return found;
 }
 
 /** The motion that the rules link to a won vote, if its item would otherwise show only the defeat of a later motion. */

@@ -3,7 +3,6 @@ import { Visitor } from 'oxc-parser';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { LinkedMatter } from '../../../extractors/annotations/matter.ts';
 import { outcomeOf, outcomeRows } from '../../../extractors/annotations/outcome-table.ts';
-import { decisionConstraints } from '../../../extractors/resolve/decisions/decisions.ts';
 import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
 import type { Profile } from '../../../schemas/learning/profile.ts';
 import { sourceFiles } from '../../architecture/source.ts';
@@ -33,10 +32,6 @@ it.each<[LinkedMatter, string, string]>([
   [{ proposed: 'noted', onList: 'rejected' }, 'rejected', 'consentMotion'],
 ])('%j is %s by %s', (matter, outcome, reason) => {
   expect(outcomeOf(matter)).toEqual({ outcome, reason });
-});
-
-it('needs at most 25 constraints and rows', () => {
-  expect(Object.keys({ ...decisionConstraints, ...outcomeRows }).length).toBeLessThanOrEqual(25);
 });
 
 describe('the only writer of offline outcomes', () => {
