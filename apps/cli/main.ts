@@ -1,6 +1,5 @@
 // Runs the command line.
-import { translate } from './exit.ts';
-import { buildProgram } from './program.ts';
+import { runCommandLine } from './run.ts';
 
 /** A reader of our output that goes away (`minutebook show x | head`) is no error. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -8,8 +7,4 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   throw error;
 });
 
-try {
-  await (await buildProgram(process.argv[2])).parseAsync();
-} catch (error) {
-  process.exitCode = translate(error, process.argv.includes('--json'));
-}
+await runCommandLine(process.argv.slice(2));

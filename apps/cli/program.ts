@@ -1,4 +1,4 @@
-// The command line: all commands and what they share. `main.ts` runs it; `reference.ts` writes it into the docs.
+// The command line: all commands and what they share. `run.ts` runs it; `reference.ts` writes it into the docs.
 import { Command } from 'commander';
 import packageFile from '../../package.json' with { type: 'json' };
 import { errorTable } from '../../pipeline/errors.ts';
