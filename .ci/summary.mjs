@@ -1,12 +1,13 @@
 // Ends a CI run: prints the slowest files, what failed, each step's time and the totals. Exits with 1 if anything failed.
 //
-// The argument is a folder with `steps` (lines of "NAME EXIT_CODE SECONDS"), each step's output as NAME.log, and
-// Vitest's report as NAME.json. CI services may keep only the end of a log, so all of this is brief.
+// The first argument is a folder with `steps` (lines of "NAME EXIT_CODE SECONDS"), each step's output as NAME.log,
+// Vitest's report as NAME.json, and that of file-times.mjs as NAME.times. The second is the run's time in seconds.
+// CI services may keep only the end of a log, so all of this is brief.
 import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
-const limits = { failures: 30, failuresWithMessage: 10, messageLines: 5, logLines: 25, columns: 200, slowest: 15 };
+const limits = { failures: 30, failuresWithMessage: 10, messageLines: 5, logLines: 25, columns: 200, slowest: 20 };
 /** The exit code of `timeout`. */
 const timedOut = 124;
 
@@ -42,24 +43,21 @@ function failuresOf(report) {
   });
 }
 
-const steps = linesOf(read('steps')).map((line) => {
+// A continued run repeats some steps, and only their last result counts.
+const lastLines = new Map(linesOf(read('steps')).map((line) => [line.split(' ')[0], line]));
+const steps = Array.from(lastLines.values(), (line) => {
   const [name, code, seconds] = line.split(' ');
   const report = reportOf(name);
   return { name, code: Number(code), seconds, report, failures: failuresOf(report) };
 });
-// `test:all` lists its own steps, so it counts by itself only if it ran out of time or failed without them.
-const failedParts = steps.filter(({ name, code }) => code !== 0 && name !== 'test:all');
-const failedSteps = steps.filter(
-  (step) => failedParts.includes(step) || step.code === timedOut || (step.code !== 0 && failedParts.length === 0),
-);
+const failedSteps = steps.filter(({ code }) => code !== 0);
 
 print('== slowest test files');
 const files = steps
-  .flatMap(({ report }) => report?.testResults ?? [])
-  .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1000) }))
-  .sort((one, other) => other.seconds - one.seconds);
-for (const { name, seconds } of files.slice(0, limits.slowest))
-  print(`${String(seconds).padStart(5)} s  ${path.relative('.', name)}`);
+  .flatMap(({ name }) => linesOf(read(`${name}.times`)).map((line) => line.split(' ')))
+  .sort(([one], [other]) => other - one);
+for (const [seconds, file] of files.slice(0, limits.slowest))
+  print(`${String(Math.round(seconds)).padStart(5)} s  ${file}`);
 
 print('== summary');
 for (const { name, failures } of failedSteps) {
@@ -82,6 +80,7 @@ for (const { name, code, seconds } of steps) {
   const result = { 0: 'ok', [timedOut]: 'FAILED (out of time)' }[code] ?? `FAILED (exit code ${code})`;
   print(`${name.padEnd(18)}${seconds.padStart(5)} s  ${result}`);
 }
+print(`${'this run'.padEnd(18)}${process.argv[3].padStart(5)} s`);
 
 const total = (field) => steps.reduce((sum, { report }) => sum + (report?.[field] ?? 0), 0);
 // A step that fails without a failed test (lint, a missing server, a timeout) counts as one failure.

@@ -6,7 +6,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { inspected, inspectionOf } from '../extractors/judgement/inspection.ts';
 import { type JudgedDocument, judgePages, type PageJudgement } from '../extractors/judgement/judgement.ts';
-import { openReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
+import { openReaderPool, type ReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
 import { type OcrPool, openOcrPool } from '../pipeline/ocr/pool.ts';
 
 /** Hex digits of a SHA-256 that name a document in the list. */
@@ -32,8 +32,8 @@ export async function readLabelledPages(): Promise<readonly LabelledPage[]> {
 /** Judgements by document, under the name that the list uses. */
 export type JudgedFolder = ReadonlyMap<string, readonly PageJudgement[]>;
 
-/** Reads and judges every PDF below a folder. A document that cannot be read is left out. */
-export async function judgeFolder(folder: string, onDocument: () => void = () => undefined): Promise<JudgedFolder> {
+/** Reads and judges every PDF below a folder. `read` can supply pages that were read before. */
+export async function judgeFolder(folder: string, read?: ReaderPool['read']): Promise<JudgedFolder> {
   const files = fs.globSync('**/*.pdf', { cwd: folder }).map((file) => path.join(folder, file));
   const pool = await openReaderPool({ size: readers });
   const ocr = await openOcrPool({ size: 1 });
@@ -44,8 +44,7 @@ export async function judgeFolder(folder: string, onDocument: () => void = () =>
           .update(await readFile(file))
           .digest('hex')
           .slice(0, nameLength);
-        const judgements = await withPicturesInspected(file, judgePages(await pool.read(file)), ocr);
-        onDocument();
+        const judgements = await withPicturesInspected(file, judgePages(await (read ?? pool.read)(file)), ocr);
         return [name, judgements] as const;
       }),
     );

@@ -1,21 +1,41 @@
 // Compiles dist/ before the tests, so that end-to-end tests run what users install and never a stale build.
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import type { TestProject } from 'vitest/node';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { isCurrent } from '../scripts/build-stamp.ts';
 import { bundle } from '../scripts/bundle.ts';
 
-let hostsFolder: string | undefined;
+declare module 'vitest' {
+  interface ProvidedContext {
+    /** For what the files of one run share. */
+    runFolder: string;
+  }
+}
 
-export async function setup(): Promise<void> {
+let runFolder: string | undefined;
+
+/** The recordings of warm/recorded-ocr.ts last until a dependency or the choice of language data changes. */
+function recordingsFolder(): string {
+  const inputs = ['package-lock.json', 'pipeline/ocr/engine/language-data.ts'];
+  const version = hash('sha256', Buffer.concat(inputs.map((file) => fs.readFileSync(path.join(packageRoot, file)))));
+  const folder = path.join(packageRoot, '.cache', 'ocr', version.slice(0, 12));
+  fs.mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
+export async function setup(project: TestProject): Promise<void> {
+  if (runFolder) return;
   if (!isCurrent(packageRoot)) await bundle();
+  runFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-hosts-'));
+  project.provide('runFolder', runFolder);
+  process.env.MINUTEBOOK_TEST_OCR ??= recordingsFolder();
   // The shared workers of warm/hosts.ts need Unix sockets.
-  if (process.platform === 'win32' || process.env.MINUTEBOOK_TEST_HOSTS !== undefined) return;
-  hostsFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-hosts-'));
-  process.env.MINUTEBOOK_TEST_HOSTS = hostsFolder;
+  if (process.platform !== 'win32') process.env.MINUTEBOOK_TEST_HOSTS ??= runFolder;
 }
 
 export function teardown(): void {
-  if (hostsFolder) fs.rmSync(hostsFolder, { recursive: true, force: true, maxRetries: 5 });
+  if (runFolder) fs.rmSync(runFolder, { recursive: true, force: true, maxRetries: 5 });
 }

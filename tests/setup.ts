@@ -1,10 +1,14 @@
 // Runs before each test file, and keeps it and its child processes from compiling the same TypeScript again.
 import module from 'node:module';
 import path from 'node:path';
-import { afterAll } from 'vitest';
+import { afterAll, expect, vi } from 'vitest';
 import { packageRoot, programs } from '../pipeline/config/installation.ts';
+import { setEnvironment } from './environment.ts';
+import { fromRoot, isTestIn } from './levels/files.ts';
+import { liveOcrTests } from './levels/levels.ts';
 import { removeScratchFolder } from './scratch.ts';
 import { hostsFolder } from './warm/hosts.ts';
+import './warm/recorded-ocr.ts';
 
 afterAll(removeScratchFolder);
 
@@ -13,6 +17,21 @@ process.env.NODE_COMPILE_CACHE ??= path.join(packageRoot, 'node_modules', '.cach
 module.enableCompileCache();
 // Node writes the cache when a process exits, but Vitest kills its workers.
 afterAll(() => module.flushCompileCache());
+
+// The next file may run in the same process.
+const environment = { ...process.env };
+afterAll(() => {
+  vi.unstubAllEnvs();
+  setEnvironment(environment);
+});
+
+// Commands run in this process too, and their output is compared as plain text.
+process.env.NO_COLOR = '1';
+
+// Every child process would parse these certificates when it starts. Only the cold tests reach a registry.
+if (hostsFolder) delete process.env.NODE_EXTRA_CA_CERTS;
+
+if (isTestIn(fromRoot(expect.getState().testPath ?? ''), liveOcrTests)) process.env.MINUTEBOOK_TEST_OCR = '';
 
 // Code under test starts the compiled programs, as an installation does. global-setup.ts has built them.
 for (const name of Object.keys(programs)) Object.assign(programs, { [name]: `dist/${name}.js` });

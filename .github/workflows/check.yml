@@ -1,4 +1,4 @@
-# The README's two commands, and the static checks. `.ci/run` runs all tests.
+# The README's two commands, and the static checks. `.ci/run` runs more; see CONTRIBUTING.md#tests.
 # This file passes actionlint, but has not run on GitHub.
 name: Check
 

@@ -61,7 +61,7 @@ it('keeps paths and metadata in a cluster', async () => {
   const redis = await startRedis();
   onTestFinished(redis.kill);
   const folder = folderWith(files);
-  const enqueue = (...more: string[]) => end(start(['enqueue', ...options, ...more], folder, redis.environment));
+  const enqueue = (...more: string[]) => minutebook(['enqueue', ...options, ...more], folder, redis.environment);
   await enqueue();
   expect(statuses(folder)).toEqual(['queued', 'queued', 'queued', 'skipped', 'failed']);
   const worker = start(['work', '--ocr', 'never', '--jobs', '1'], folder, redis.environment);
@@ -140,7 +140,7 @@ it('joins folders of images, with their metadata, gaps and a damaged one', async
 
   const redis = await startRedis();
   onTestFinished(() => redis.kill());
-  const queued = await end(start(['enqueue', 'in', '--ocr', 'never', ...join, '--json'], folder, redis.environment));
+  const queued = await minutebook(['enqueue', 'in', '--ocr', 'never', ...join, '--json'], folder, redis.environment);
   expect(JSON.parse(queued.stdout)).toMatchObject({ known: 2, refused: 1 });
   expect(queued.stderr).toContain('skips 2');
 });

@@ -10,7 +10,7 @@ import { answerTo, decisionsOf, minutes, missed, modelIssues, textOf } from '../
 import { keysIn, meetingsIn } from '../pipeline/volumes/samples.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
 import { startRedis } from '../servers/redis.ts';
-import { end, makePdf, start } from './command.ts';
+import { end, makePdf, minutebook, start } from './command.ts';
 import { axeFindings, launchBrowser, openTab } from './review/browser.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-assist-'));
@@ -18,7 +18,8 @@ const at = (name: string) => path.join(folder, name);
 const model = await startScriptedModel((text) => completion(answerTo(text)));
 const launch = (line: string, more = {}) =>
   start(`${line} --jobs 1`.split(' '), folder, { MINUTEBOOK_MODEL_URL: model.url, ...more });
-const run = (line: string, more = {}) => end(launch(line, more));
+const run = (line: string, more = {}) =>
+  minutebook(`${line} --jobs 1`.split(' '), folder, { MINUTEBOOK_MODEL_URL: model.url, ...more });
 const store = () => openStore(at('minutes-store'), { create: false });
 const improved = async () => (await meetingsIn(await store())).filter((record) => decisionsOf(record).includes(missed));
 

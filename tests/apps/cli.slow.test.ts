@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { errorTable } from '../../pipeline/errors.ts';
 import { failure } from '../../schemas/failure.ts';
 import { minutesRecord } from '../../schemas/record.ts';
-import { hashesBelow, makePdf, minutebook, minutesLines, start } from './command.ts';
+import { hashesBelow, makePdf, inNewProcess as minutebook, minutesLines, start } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-cli-'));
 const at = (...parts: string[]): string => path.join(scratch, ...parts);

@@ -1,4 +1,4 @@
-// Starts the command line as a user does, and invented PDFs for it to work on.
+// Runs the command line, and makes invented PDFs for it to work on.
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -8,6 +8,7 @@ import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import PDFDocument from 'pdfkit';
 import { hostsFolder } from '../warm/hosts.ts';
+import { isRunningCommand, runInOwnProcess, workingFolder } from '../warm/own-process.ts';
 
 export const program = path.join(import.meta.dirname, '..', '..', 'bin', 'minutebook.mjs');
 
@@ -20,6 +21,8 @@ export interface Ended {
 
 export type Running = ChildProcessByStdio<null, Readable, Readable>;
 
+type Variables = Readonly<NodeJS.ProcessEnv>;
+
 const batchCommands = new Set(['demo', 'evaluate', 'extract', 'import', 'reextract', 'retry']);
 
 /** A second worker takes longer to start than a test's few documents take to read. A later `--jobs` overrides this. */
@@ -29,7 +32,7 @@ function withOneJob(args: readonly string[]): readonly string[] {
 
 /** A function that starts this command line with further arguments; `more` is added to its environment. */
 export function starter(...[file = '', ...before]: readonly string[]) {
-  return (args: readonly string[], cwd = process.cwd(), more: Readonly<Record<string, string>> = {}): Running => {
+  return (args: readonly string[], cwd = workingFolder(), more: Variables = {}): Running => {
     const env = { PATH: process.env.PATH, NO_COLOR: '1', ...more };
     return spawn(file, [...before, ...withOneJob(args)], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   };
@@ -44,12 +47,18 @@ const startPreloaded = starter(
   program,
 );
 
+/** With the same language, a command can borrow the same workers as the test. */
+const inheritedVariables = /^(?:PATH|LANG|NODE_COMPILE_CACHE|MINUTEBOOK_TEST_(?:HOSTS|OCR))$/;
+
+/** The whole environment of a command with shared workers. */
+export function warmEnvironment(more: Variables = {}): Variables {
+  const inherited = Object.entries(process.env).filter(([name]) => inheritedVariables.test(name));
+  return { ...Object.fromEntries(inherited), NO_COLOR: '1', ...more };
+}
+
 /** Starts `minutebook ...args`, with shared workers if the test project has them. */
-export const start: typeof startCold = (args, cwd, more) => {
-  if (!hostsFolder) return startCold(args, cwd, more);
-  const { NODE_COMPILE_CACHE = '' } = process.env;
-  return startPreloaded(args, cwd, { MINUTEBOOK_TEST_HOSTS: hostsFolder, NODE_COMPILE_CACHE, ...more });
-};
+export const start: typeof startCold = (args, cwd, more) =>
+  hostsFolder ? startPreloaded(args, cwd, warmEnvironment(more)) : startCold(args, cwd, more);
 
 /** Waits for the end of a command, gathering what it prints. */
 export async function end(running: Running): Promise<Ended> {
@@ -64,9 +73,20 @@ export async function end(running: Running): Promise<Ended> {
   return { code: running.exitCode, signal: running.signalCode, ...printed };
 }
 
-/** Runs `minutebook ...args` to its end. */
-export function minutebook(args: readonly string[], cwd?: string): Promise<Ended> {
-  return end(start(args, cwd));
+/** Runs `minutebook ...args` to its end in a new process, as a user does. */
+export function inNewProcess(args: readonly string[], cwd?: string, more?: Variables): Promise<Ended> {
+  return end(start(args, cwd, more));
+}
+
+/** Runs it in the test's own process, unless that is running another command or the test project shares no workers. */
+export async function minutebook(args: readonly string[], cwd = workingFolder(), more?: Variables): Promise<Ended> {
+  if (!hostsFolder || isRunningCommand()) return inNewProcess(args, cwd, more);
+  const printed = { stdout: [] as Buffer[], stderr: [] as Buffer[] };
+  const code = await runInOwnProcess(withOneJob(args), cwd, warmEnvironment(more), (stream, bytes) => {
+    printed[stream].push(bytes);
+  });
+  const text = (pieces: Buffer[]): string => Buffer.concat(pieces).toString();
+  return { code, signal: null, stdout: text(printed.stdout), stderr: text(printed.stderr) };
 }
 
 /** Waits until `happened` says so. */

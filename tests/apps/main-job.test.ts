@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { packageRoot } from '../../pipeline/config/installation.ts';
-import { minutebook } from './command.ts';
+import { inNewProcess as minutebook } from './command.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-main-job-'));
 afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));

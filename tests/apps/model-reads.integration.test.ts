@@ -13,7 +13,7 @@ import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
 import { freePort } from '../servers/program.ts';
 import { startRedis } from '../servers/redis.ts';
-import { end, makePdf, start } from './command.ts';
+import { end, makePdf, minutebook, start } from './command.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-reads-'));
 const at = (name: string) => path.join(folder, name);
@@ -44,8 +44,9 @@ async function setUp(answers = Infinity, environment = {}) {
     return completion(answerTo(text));
   });
   onTestFinished(() => model[Symbol.dispose]());
+  const variables = { MINUTEBOOK_MODEL_URL: model.url, ...environment };
   const launch = (line: string) => {
-    const child = start(`${line} --jobs 1`.split(' '), folder, { MINUTEBOOK_MODEL_URL: model.url, ...environment });
+    const child = start(`${line} --jobs 1`.split(' '), folder, variables);
     const ended = end(child);
     const stop = () => {
       child.kill();
@@ -58,7 +59,7 @@ async function setUp(answers = Infinity, environment = {}) {
     model,
     launch,
     async json(line: string) {
-      const { code, stdout, stderr } = await launch(`${line} --json`).ended;
+      const { code, stdout, stderr } = await minutebook(`${line} --json --jobs 1`.split(' '), folder, variables);
       expect(code, stderr).toBe(0);
       return JSON.parse(stdout);
     },

@@ -17,7 +17,7 @@ import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
 import { freePort } from '../servers/program.ts';
 import { startRedis } from '../servers/redis.ts';
-import { end, makePdf, start } from './command.ts';
+import { end, makePdf, minutebook, start } from './command.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-routes-'));
 const at = (name: string) => path.join(folder, name);
@@ -42,14 +42,18 @@ async function siteOf(prepared: 'pending' | 'applied') {
   const store = await openStore(address, { create: false });
   const model = await startScriptedModel((text) => completion(answerTo(text), {}, 4000));
   onTestFinished(model[Symbol.dispose]);
+  const command = (line: string, environment: Record<string, string>): Parameters<typeof start> => [
+    [...line.split(' '), '--store', address, '--jobs', '1'],
+    folder,
+    { MINUTEBOOK_MODEL_URL: model.url, MINUTEBOOK_API_KEYS: admin.line, ...environment },
+  ];
   const site = {
     ...{ address, store, model },
     /** What the commands have printed. */
     output: '',
     written: [] as string[],
     launch(line: string, environment = {}) {
-      const variables = { MINUTEBOOK_MODEL_URL: model.url, MINUTEBOOK_API_KEYS: admin.line, ...environment };
-      const child = start([...line.split(' '), '--store', address, '--jobs', '1'], folder, variables);
+      const child = start(...command(line, environment));
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (site.output += data));
       const ended = end(child);
       onTestFinished(async () => {
@@ -59,7 +63,8 @@ async function siteOf(prepared: 'pending' | 'applied') {
       return { child, ended };
     },
     async run(line: string, environment = {}) {
-      await site.launch(line, environment).ended;
+      const { stdout, stderr } = await minutebook(...command(line, environment));
+      site.output += stdout + stderr;
       return site.output;
     },
     async serve(options: string) {
@@ -126,7 +131,7 @@ beforeAll(async () => {
     const lines = minutes(Number.parseInt(name, 10), ...secrets).flatMap((line) => [line.replace('!', ''), ' ']);
     fs.writeFileSync(at(`pdfs/${name}`), await makePdf([{ lines }]));
   }
-  const run = async (line: string) => expect((await end(start(line.split(' '), folder))).code).toBe(0);
+  const run = async (line: string) => expect((await minutebook(line.split(' '), folder)).code).toBe(0);
   await run('import pdfs --store pending --jobs 1');
   await putArchiveMask(await openStore(at('pending'), { create: false }), 'Zelda Quillfeather', 'test');
   fs.cpSync(at('pending'), at('applied'), { recursive: true });

@@ -1,12 +1,10 @@
-import { execFile } from 'node:child_process';
 import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { minutebook as run } from '../apps/command.ts';
 import { inventedGold } from './invented.ts';
 import { recordFromGold } from './specimen.ts';
-
-const bin = path.join(import.meta.dirname, '..', '..', 'bin', 'minutebook.mjs');
 
 let work = '';
 beforeAll(async () => {
@@ -18,18 +16,9 @@ beforeAll(async () => {
 });
 afterAll(() => fs.rm(work, { recursive: true }));
 
-interface Ended {
-  code: number;
-  out: string;
-  err: string;
-}
-
-function minutebook(...args: string[]): Promise<Ended> {
-  return new Promise((resolve) => {
-    execFile(process.execPath, [bin, ...args], { cwd: work }, (error, out, err) => {
-      resolve({ code: typeof error?.code === 'number' ? error.code : 0, out, err });
-    });
-  });
+async function minutebook(...args: string[]) {
+  const { code, stdout, stderr } = await run(args, work);
+  return { code, out: stdout, err: stderr };
 }
 
 describe('minutebook evaluate', () => {

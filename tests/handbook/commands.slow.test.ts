@@ -1,15 +1,13 @@
 // Runs each command of the handbook on its example, and compares what it prints with the box below it.
 // `npx vitest run tests/handbook/commands --update` writes changed output into the pages. Read its diff.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { providers } from '../../assist/endpoint/providers.ts';
-import { program } from '../apps/command.ts';
+import { end, start, warmEnvironment } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { startScriptedModel } from '../servers/model.ts';
-import { hostsFolder } from '../warm/hosts.ts';
+import { runInOwnProcess } from '../warm/own-process.ts';
 import { readExample } from './model.ts';
 import { handbookFolder, pages, readPage } from './pages.ts';
 
@@ -42,30 +40,31 @@ function argumentsOf(command: string, modelUrl: string) {
   return Array.from(line.matchAll(/"([^"]*)"|\S+/g), ([word, quoted]) => quoted ?? word).slice(1);
 }
 
-/** Standard output and standard error go to one file, so that they keep the order that a terminal shows. */
+/** The line with which a server says that it is ready. */
+async function served(args: string[], cwd: string) {
+  const server = start(args, cwd);
+  const ended = end(server);
+  let log = '';
+  server.stderr.on('data', (piece) => (log += piece));
+  await vi.waitUntil(() => log.includes('"serving"') || server.exitCode !== null, { timeout: 300_000 });
+  server.kill();
+  expect((await ended).code, log).toBe(0);
+  return /^.*"serving".*\n/m.exec(log)?.[0] ?? log;
+}
+
+/** Standard output and standard error, in the order that a terminal shows. */
 async function run(line: string, cwd: string) {
   using model = await startScriptedModel(readExample);
   const [command = '', appendTo] = line.split(' >> ');
-  const screenFile = path.join(cwd, 'screen.log');
-  await using screen = await fs.promises.open(screenFile, 'w');
-  await using redirected = appendTo ? await fs.promises.open(path.join(cwd, appendTo), 'a') : undefined;
-  const preload = hostsFolder ? [`--import=${import.meta.resolve('../warm/programs/preload.ts')}`] : [];
-  const { PATH, NODE_COMPILE_CACHE, MINUTEBOOK_TEST_HOSTS } = process.env;
-  const child = spawn(process.execPath, [...preload, program, '--jobs', '1', ...argumentsOf(command, model.url)], {
-    cwd,
-    env: { PATH, NODE_COMPILE_CACHE, MINUTEBOOK_TEST_HOSTS, NO_COLOR: '1', USER: 'anna' },
-    stdio: ['ignore', (redirected ?? screen).fd, screen.fd],
+  const args = [...argumentsOf(command, model.url), '--jobs', '1'];
+  if (command.includes('serve --keys')) return asDocumented(await served(args, cwd), cwd);
+  let screen = '';
+  const code = await runInOwnProcess(args, cwd, warmEnvironment({ USER: 'anna' }), (stream, bytes) => {
+    if (appendTo && stream === 'stdout') fs.appendFileSync(path.join(cwd, appendTo), bytes);
+    else screen += bytes;
   });
-  const exited = once(child, 'exit');
-  const printed = () => asDocumented(fs.readFileSync(screenFile, 'utf8'), cwd);
-  let output: string | undefined;
-  if (command.includes('serve --keys')) {
-    await vi.waitUntil(() => printed().includes('"serving"') || child.exitCode !== null, { timeout: 300_000 });
-    output = /^.*"serving".*\n/m.exec(printed())?.[0];
-    child.kill();
-  }
-  expect((await exited)[0], `${line}\n${printed()}`).toBe(0);
-  return output ?? printed();
+  expect(code, `${line}\n${screen}`).toBe(0);
+  return asDocumented(screen, cwd);
 }
 
 /** The page, with the true output wherever that differs from the documented one. */

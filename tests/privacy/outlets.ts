@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { newKey } from '../../apps/server/access-keys.ts';
-import { end, starter } from '../apps/command.ts';
+import { end, minutebook, start, starter } from '../apps/command.ts';
 import { connectMcp } from '../apps/mcp-client.ts';
 import { scratchFolder } from '../scratch.ts';
 import { meilisearchKey, startMeilisearch } from '../servers/meilisearch.ts';
@@ -15,6 +15,8 @@ import type { Outlets } from './ways-out.ts';
 /** Another built checkout can be tested, such as an earlier release. */
 const root = process.env.FUZZ_CHECKOUT ?? path.join(import.meta.dirname, '..', '..');
 const program = path.join(root, 'bin', 'minutebook.mjs');
+const begin = process.env.FUZZ_CHECKOUT ? starter(process.execPath, program) : start;
+const run: typeof minutebook = process.env.FUZZ_CHECKOUT ? (...command) => end(begin(...command)) : minutebook;
 
 export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
@@ -23,17 +25,15 @@ export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
   const [index, model] = [await startMeilisearch(), await startScriptedModel(() => ({ status: 400, body: {} }))];
   const keys = { public: newKey(['public'], ''), review: newKey(['review'], '') };
   fs.writeFileSync(path.join(folder, 'keys'), `${keys.public.line}\n${keys.review.line}\n`);
-  const start = (...args: string[]) =>
-    starter(process.execPath, program)([...args, '--jobs', '1', '--store', store], folder, {
-      MINUTEBOOK_MEILISEARCH_KEY: meilisearchKey,
-    });
+  const command = (...args: string[]): Parameters<typeof start> => [
+    [...args, '--jobs', '1', '--store', store],
+    folder,
+    { MINUTEBOOK_MEILISEARCH_KEY: meilisearchKey },
+  ];
   const port = await freePort();
   // With a catalogue of its own, the server gains nothing from the work of the other processes.
-  const server = start(
-    ...`serve --keys keys --port ${port} --catalogue own.sqlite --site built --model any --model-url ${model.url}`.split(
-      ' ',
-    ),
-  );
+  const serve = `serve --keys keys --port ${port} --catalogue own.sqlite --site built --model any --model-url ${model.url}`;
+  const server = begin(...command(...serve.split(' ')));
   const ended = end(server);
   const mcp = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);
   onTestFinished(async () => {
@@ -43,7 +43,7 @@ export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
   });
   await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).ok, { timeout: 60_000 }).toBe(true);
   const cli: Outlets['cli'] = async (...args) => {
-    const { code, stdout, stderr } = await end(start(...args));
+    const { code, stdout, stderr } = await run(...command(...args));
     if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;
   };

@@ -1,11 +1,11 @@
-// Validates PDF files as PDF/A-2b with veraPDF, which .ci/validators installs.
+// Validates PDF files as PDF/A-2b with veraPDF, which .ci/verapdf installs.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { toolFolder } from './program.ts';
 
-const jar = path.join(toolFolder, 'validators', 'verapdf', 'greenfield-apps.jar');
+const jar = path.join(toolFolder, 'verapdf', 'greenfield-apps.jar');
 
 const rule = z.object({
   clause: z.string(),
@@ -27,7 +27,7 @@ const output = z.object({ report: z.object({ jobs: z.array(job) }) });
  * if all files conform. Each call starts one JVM, which takes a few seconds. File names must end in `.pdf`.
  */
 export function pdfaViolations(files: readonly string[]): string[] {
-  if (!fs.existsSync(jar)) throw new Error('veraPDF is not installed. Run .ci/servers.');
+  if (!fs.existsSync(jar)) throw new Error('veraPDF is not installed. Run `.ci/servers verapdf`.');
   const java = ['-XX:TieredStopAtLevel=1', '-cp', jar, 'org.verapdf.apps.GreenfieldCliWrapper'];
   const options = ['--flavour', '2b', '--format', 'json', '--maxfailuresdisplayed', '1'];
   const run = spawnSync('java', [...java, ...options, ...files], { encoding: 'utf8', maxBuffer: Infinity });

@@ -1,4 +1,4 @@
-// The upgrade checks that need no servers. The integration tests in this folder cover every command and route.
+// The upgrade checks that need no servers. servers.integration.test.ts adds the commands and routes of a cluster.
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -8,7 +8,14 @@ import { stageLabels } from '../../pipeline/config/stage-versions.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { openSite } from '../apps/server/site.ts';
-import { expectCursor, expectReadCommands, expectReadRoutes, newVersion, reextractAll } from './expectations.ts';
+import {
+  expectCursor,
+  expectOtherCommands,
+  expectReadCommands,
+  expectReadRoutes,
+  newVersion,
+  reextractAll,
+} from './expectations.ts';
 import { cliFor, copyFrozen, edit, frozen, ids, oldVersions } from './frozen-store.ts';
 
 describe('a folder store written by 0.1.0', () => {
@@ -20,6 +27,8 @@ describe('a folder store written by 0.1.0', () => {
       const site = await openSite({ redis: null, store: cli.store });
       try {
         await expectReadCommands(cli, phase);
+        await expectOtherCommands(cli);
+        if (phase === 'before') expect((await cli.run('doctor')).stdout).toMatch(/good +store/);
         await expectCursor(cli, phase);
         await expectReadRoutes(site, phase);
       } finally {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { end, start } from '../apps/command.ts';
+import { end, minutebook, start } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { publicChanges, readMeetings } from './public-text.ts';
 
@@ -53,9 +53,11 @@ async function checkedUpgrade<Result>(folder: string, name: string, step: () => 
   return result;
 }
 
-export function cliFor(store: string, environment: Record<string, string> = {}, launch = start) {
-  const begin = (...args: string[]) => launch([...args, '--store', store], scratchFolder(), environment);
-  const run = (...args: string[]) => end(begin(...args));
+/** With `launch`, each command gets a new process. */
+export function cliFor(store: string, environment: Record<string, string> = {}, launch?: typeof start) {
+  const begin = (...args: string[]) => (launch ?? start)([...args, '--store', store], scratchFolder(), environment);
+  const run = (...args: string[]) =>
+    launch ? end(begin(...args)) : minutebook([...args, '--store', store], scratchFolder(), environment);
   const exiting = async (code: number, ...args: string[]) => {
     const ended = await run(...args, '--json', '--quiet');
     expect(ended.code, `${args.join(' ')}: ${ended.stderr}`).toBe(code);

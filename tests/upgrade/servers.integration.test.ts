@@ -1,4 +1,4 @@
-// The frozen store with every command and route, in a folder and on S3; and stores with mixed options.
+// The frozen store with every command and route on S3, and with workers; and stores with mixed options.
 import fs from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
@@ -84,11 +84,8 @@ async function expectWriteRoutes(site: Site) {
 }
 
 describe('a store', () => {
-  it.each([
-    ['in a folder', async () => copyFrozen()],
-    ['on S3', uploadFrozen],
-  ])('of 0.1.0 %s works with every command and route, before and after re-extraction', async (_, oldStore) => {
-    const cli = cliAt(await oldStore());
+  it('of 0.1.0 on S3 works with every command and route, before and after re-extraction', async () => {
+    const cli = cliAt(await uploadFrozen());
     const site = await openSite({ redis, store: cli.store, takeFrom: 's3://inbox' });
     onTestFinished(site.close);
     for (const phase of ['before', 'after'] as const) {

@@ -44,7 +44,7 @@ export function openWine(): Wine {
   const installation = path.join(folder, programFolder);
   const nodeExe = path.join(installation, 'program', 'node.exe');
   try {
-    if (!succeeds(() => run('wine', '--version'))) throw new Error('Wine is not installed. Run .ci/wine.');
+    if (!succeeds(() => run('wine', '--version'))) throw new Error('Wine is not installed. Run `.ci/servers wine`.');
     fs.mkdirSync(prefix);
     // Otherwise the server stops between commands, and a command can meet it while it does.
     run('wineserver', '--persistent=600');

@@ -9,7 +9,7 @@ import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { end, fillFolder, start } from '../../apps/command.ts';
+import { end, fillFolder, minutebook, start } from '../../apps/command.ts';
 import { sha256 } from '../../pipeline/samples.ts';
 import { withBoundary } from '../../protected.ts';
 import { until } from '../../servers/cluster.ts';
@@ -175,7 +175,7 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
   it('equals a full export after imports, a re-extraction, a removal and kill -9', async () => {
     const folder = emptyFolder();
     const run = async (...args: string[]) => {
-      const { code, stdout, stderr } = await end(start(args, folder, searchEnvironment));
+      const { code, stdout, stderr } = await minutebook(args, folder, searchEnvironment);
       expect(code, stderr).toBe(0);
       return stdout;
     };

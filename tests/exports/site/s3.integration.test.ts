@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { end, fillFolder, start } from '../../apps/command.ts';
+import { fillFolder, minutebook } from '../../apps/command.ts';
 import { startS3 } from '../../servers/s3.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { brokenLinks, filesOf } from './publishing.ts';
@@ -15,9 +15,10 @@ it('publishes an S3 store with its PDFs', async () => {
   });
   const [inbox, out, cache] = [emptyFolder(), emptyFolder(), emptyFolder()];
   const run = (...args: string[]) =>
-    end(
-      start([...args, '--store', 's3://minutes/site', '--json'], inbox, { ...s3.environment, XDG_CACHE_HOME: cache }),
-    );
+    minutebook([...args, '--store', 's3://minutes/site', '--json'], inbox, {
+      ...s3.environment,
+      XDG_CACHE_HOME: cache,
+    });
   await fillFolder(inbox, 1);
   expect((await run('import', inbox)).code).toBe(0);
   expect(JSON.parse((await run('publish', '--out', out, '--unreviewed')).stdout)).toMatchObject({ published: 1 });

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
-import { packageRoot } from '../../../pipeline/config/installation.ts';
+import { minutebook } from '../../apps/command.ts';
 import { launchBrowser } from '../../apps/review/browser.ts';
 import { docx, paragraph, run } from './documents.ts';
 import { folderWith } from './folder.ts';
@@ -36,11 +36,10 @@ function minutes(passages: string[], write: (text: string) => string): string {
 }
 
 async function expectSamePublicWords(folder: string, name: string, ways: string[]): Promise<void> {
-  const minutebook = (...rest: string[]) =>
-    execute(process.execPath, [path.join(packageRoot, 'bin/minutebook.mjs'), '--jobs', '1', ...rest], { cwd: folder });
+  const command = async (...args: string[]) => expect(await minutebook(args, folder)).toMatchObject({ code: 0 });
   const publicWords = async (file: string) => {
-    await minutebook('import', file, '--store', `${file}-store`);
-    await minutebook('export', '--store', `${file}-store`, '--to', 'ndjson', '--public', '--out', `${file}-out`);
+    await command('import', file, '--store', `${file}-store`);
+    await command('export', '--store', `${file}-store`, '--to', 'ndjson', '--public', '--out', `${file}-out`);
     return new Set(fs.readFileSync(path.join(folder, `${file}-out/records.ndjson`), 'utf8').match(/Zor[a-v]+x/g));
   };
   const [direct, printed] = [await publicWords(name), await publicWords('minutes.pdf')];

@@ -4,65 +4,28 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { verifyStore } from '../../../operations/verify.ts';
 import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import type { QueueName } from '../../../pipeline/queue/jobs.ts';
-import type { QueueDepth } from '../../../pipeline/queue/queues.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { fillFolder, makePdf, minutebook } from '../../apps/command.ts';
-import {
-  type Cluster,
-  isGone,
-  localPdf,
-  type Ocr,
-  objectsIn,
-  openCluster,
-  recordsIn,
-  streamedPdf,
-  until,
-} from '../../servers/cluster.ts';
+import { fillFolder } from '../../apps/command.ts';
+import { type Cluster, isGone, objectsIn, openCluster, recordsIn, streamedPdf, until } from '../../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../../servers/redis.ts';
 import { type S3Server, startS3 } from '../../servers/s3.ts';
+import { expectFinished, hand, importedAlone } from './batches.ts';
 
 const documents = 12;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-faults-'));
 const minutes = path.join(scratch, 'minutes');
-/** Pictures of pages: two ranges of pages, so two jobs to recognise them. */
-const scans = path.join(scratch, 'scans');
-const scannedPages = 12;
-
-/** Hands all PDFs of a folder to a cluster, as one batch. */
-async function hand({ intake }: Cluster, folder: string): Promise<string> {
-  const batch = await intake.openBatch();
-  for (const name of fs.readdirSync(folder).sort())
-    await intake.accept(localPdf(path.join(folder, name), name), { priority: 'bulk', batch });
-  await intake.closeBatch(batch);
-  return batch;
-}
-
-const isAtRest = ({ active, delayed }: QueueDepth): boolean => active + delayed === 0;
 
 describe('a cluster of which a part breaks', () => {
   let redis: RedisServer;
   let s3: S3Server;
   let undisturbed: Record<string, string>;
-  let undisturbedScans: Record<string, string>;
   let cluster: Cluster;
-
-  /** One process, no queue: what every cluster must come to as well. */
-  const aloneWith = async (folder: string, ocr: Ocr): Promise<Record<string, string>> => {
-    const alone = path.join(scratch, `alone-${ocr}`);
-    expect((await minutebook(['import', folder, '--store', alone, '--quiet', '--ocr', ocr])).stderr).toBe('');
-    return objectsIn(await openFolderStore(alone, { create: false }));
-  };
 
   beforeAll(async () => {
     await fillFolder(minutes, documents);
-    fs.mkdirSync(scans);
-    fs.writeFileSync(path.join(scans, 'scan.pdf'), await makePdf(new Array(scannedPages).fill({ picture: true })));
-    undisturbed = await aloneWith(minutes, 'never');
-    undisturbedScans = await aloneWith(scans, 'auto');
+    undisturbed = await importedAlone(minutes, 'never');
     [redis, s3] = await Promise.all([startRedis({ durable: true }), startS3('minio')]);
   });
   afterEach(() => cluster.close());
@@ -75,52 +38,7 @@ describe('a cluster of which a part breaks', () => {
     cluster = await openCluster(redis, s3);
     return hand(cluster, minutes);
   };
-  /** Waits for the last record, and compares every object with those of the undisturbed run. */
-  const expectAll = async (batch: string, some = cluster, expected = undisturbed): Promise<void> => {
-    await until(async () => (await statusOfBatch(some.store, batch)).left === 0);
-    await until(async () =>
-      Object.values(await some.intake.queue.depth()).every((depth) => depth.active + depth.waiting === 0),
-    );
-    expect(await statusOfBatch(some.store, batch)).toMatchObject({ failed: 0, left: 0 });
-    expect(await objectsIn(some.store)).toEqual(expected);
-  };
-
-  /** Brings a batch to a stage, kills the worker that is at it, and waits for another one to finish the batch. */
-  const killAt = async (stage: QueueName, some: Cluster, folder: string, expected: typeof undisturbed) => {
-    const batch = await hand(some, folder);
-    const before = { read: [], ocr: ['read'], extract: ['read', 'ocr'], emit: ['read', 'ocr', 'extract'] }[stage];
-    if (before.length > 0) {
-      const earlier = await some.work('--stages', before.join(','));
-      const waiting = async () => (await some.intake.queue.depth())[stage].waiting;
-      await until(async () => (await waiting()) > 0 && Object.values(await some.intake.queue.depth()).every(isAtRest));
-      earlier.signal('SIGTERM');
-      expect(await earlier.ended()).toBe(0);
-    }
-    const killed = await some.work('--stages', stage);
-    // A stage may be active only briefly.
-    await vi.waitUntil(async () => (await some.intake.queue.depth())[stage].active > 0, {
-      interval: 5,
-      timeout: 180_000,
-    });
-    const family = killed.family();
-    killed.signal('SIGKILL');
-    await killed.ended();
-    // A recogniser sees that its worker is gone when its page is done; four clusters share the machine meanwhile.
-    await Promise.all([some.work(), until(() => family.every(isGone))]);
-    await expectAll(batch, some, expected);
-  };
-
-  it('goes on after kill -9 of a worker at every stage, with the same bytes and no process left behind', async () => {
-    cluster = await openCluster(redis, s3, 'auto');
-    const others = await Promise.all([openCluster(redis, s3), openCluster(redis, s3), openCluster(redis, s3)]);
-    const [reading, extracting, emitting] = others;
-    await Promise.all([
-      killAt('ocr', cluster, scans, undisturbedScans),
-      killAt('read', reading, minutes, undisturbed),
-      killAt('extract', extracting, minutes, undisturbed),
-      killAt('emit', emitting, minutes, undisturbed),
-    ]).finally(() => Promise.all(others.map((other) => other.close())));
-  });
+  const expectAll = (batch: string): Promise<void> => expectFinished(cluster, batch, undisturbed);
 
   it('is not confused by a worker that was frozen past its locks', async () => {
     const batch = await begin();

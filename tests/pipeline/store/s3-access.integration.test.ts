@@ -6,7 +6,7 @@ import { AssumeRoleProvider } from 'minio/dist/esm/AssumeRoleProvider.mjs';
 import { beforeAll, expect, it } from 'vitest';
 import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
 import { openS3Store } from '../../../pipeline/store/objects/s3/s3.ts';
-import { end, fillFolder, start } from '../../apps/command.ts';
+import { fillFolder, minutebook } from '../../apps/command.ts';
 import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
 import { type S3Server, startS3 } from '../../servers/s3.ts';
 
@@ -50,7 +50,7 @@ it('imports with a session token that is limited to a prefix', async () => {
   };
   const folder = emptyFolder();
   await fillFolder(folder, 1);
-  const run = (...args: string[]) => end(start([...args, '--store', 's3://shared/minutes'], folder, environment));
+  const run = (...args: string[]) => minutebook([...args, '--store', 's3://shared/minutes'], folder, environment);
   expect(await run('import', '.')).toMatchObject({ code: 0 });
   expect((await run('doctor')).stdout).toMatch(/good +store .* enforces conditional writes/);
   const keys = { ...server.service, accessKey, secretKey };

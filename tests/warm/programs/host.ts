@@ -4,7 +4,9 @@ import net from 'node:net';
 import path from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import type { Reply, Request } from '../../../pipeline/processes/protocol.ts';
+import { setEnvironment } from '../../environment.ts';
 import { type Borrow, hostsFolder, receive, send, workerProgram } from '../hosts.ts';
+import '../recorded-ocr.ts';
 
 const [kind, firstClaim = ''] = process.argv.slice(2);
 const address = path.join(hostsFolder, `h${process.pid}`);
@@ -37,8 +39,7 @@ function call(request: Request & { kind: 'call' }, onReply?: (reply: Reply) => v
 
 function inherit({ cwd, env }: Borrow): void {
   process.chdir(cwd);
-  for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
-  Object.assign(process.env, env);
+  setEnvironment(env);
   // A volume changes this option.
   for (const flag of process.execArgv) if (flag.startsWith('--heap-growing')) setFlagsFromString(flag);
 }

@@ -2,6 +2,7 @@
 import childProcess, { type ForkOptions } from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
 import { relayProgram, workerProgram } from '../hosts.ts';
+import '../recorded-ocr.ts';
 
 const { fork } = childProcess;
 Object.assign(childProcess, {

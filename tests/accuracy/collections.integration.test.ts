@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { minutebook } from '../apps/command.ts';
+import { testFolder } from '../catalogue/archive.ts';
 import { shared, whereShared } from '../shared.ts';
-import { testFolder } from './archive.ts';
 
 const collections = path.join(shared, 'collections');
 const scorer = path.join(shared, 'eval', 'check-archive.py');

@@ -1,11 +1,10 @@
 // Every evidence span of every dev document reads back to the fact it stands for.
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openReaderPool, type ReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { describe, expect, it } from 'vitest';
+import { misreadings } from '../extractors/rereading.ts';
 import { shared, whereShared } from '../shared.ts';
-import { misreadings } from './rereading.ts';
+import { useRealMinutes } from './real-minutes.ts';
 
 const corpus = path.join(shared, 'corpus', 'dev');
 const present = whereShared(corpus);
@@ -17,18 +16,10 @@ const documents = present
   : [];
 
 describe.skipIf(!present)('evidence of the dev documents (skipped without the real minutes)', () => {
-  let pool: ReaderPool;
-  beforeAll(async () => {
-    pool = await openReaderPool({ size: 1 });
-  });
-  afterAll(async () => {
-    await pool.close();
-  });
+  const { minutesOf } = useRealMinutes();
 
   it.each(documents)('reads back in %s', async (name) => {
-    const document = await pool.read(path.join(corpus, name));
-    const original = { sha256: '0'.repeat(64), name, size: 1 };
-    const { record, text } = await extractPages(document, original);
+    const { record, text } = await minutesOf(path.join(corpus, name));
     expect(misreadings(record, text)).toEqual([]);
   });
 });

@@ -2,22 +2,32 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { buildProgram } from '../../apps/cli/program.ts';
-import { newKey } from '../../apps/server/access-keys.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { end, hashesBelow, program, starter } from '../apps/command.ts';
-import { openSite } from '../apps/server/site.ts';
-import { freePort } from '../servers/program.ts';
-import { startRedis } from '../servers/redis.ts';
+import { buildProgram } from '../../../apps/cli/program.ts';
+import { newKey } from '../../../apps/server/access-keys.ts';
+import { packageRoot } from '../../../pipeline/config/installation.ts';
+import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { end, hashesBelow, program, start, starter } from '../../apps/command.ts';
+import { openSite } from '../../apps/server/site.ts';
+import { freePort } from '../../servers/program.ts';
+import { startRedis } from '../../servers/redis.ts';
 import {
   expectCursor,
   expectOtherCommands,
   expectReadCommands,
   expectReadRoutes,
   reextractAll,
-} from './expectations.ts';
-import { cliFor, copyFrozen, edit, frozen, ids, newFolder, oldVersions, pdfOf, savedCursor } from './frozen-store.ts';
+} from '../../upgrade/expectations.ts';
+import {
+  cliFor,
+  copyFrozen,
+  edit,
+  frozen,
+  ids,
+  newFolder,
+  oldVersions,
+  pdfOf,
+  savedCursor,
+} from '../../upgrade/frozen-store.ts';
 
 const preloading = (module: string) => ({ NODE_OPTIONS: `--import=${import.meta.resolve(module)}` });
 
@@ -36,10 +46,8 @@ describe('a store of an older schema', () => {
         json.replace('"1.0.0"', '"0.8.0"').replace('\n  "items"', '\n  "points"').replace('"attempts"', '"tries"'),
       );
     expect((await cliFor(store).run('show', ids.scan)).code).toBe(10);
-    // The sources, so that the preloaded module shares its imports with the program.
-    const fromSource = starter(process.execPath, path.join(packageRoot, 'apps', 'cli', 'main.ts'));
-    const { NODE_COMPILE_CACHE = '' } = process.env;
-    const cli = cliFor(store, { ...preloading('./programs/old-schema.ts'), NODE_COMPILE_CACHE }, fromSource);
+    // The commands run in this process, and so know its migrations.
+    const cli = cliFor(store);
     await import('./programs/old-schema.ts');
     await expectCursor(cli, 'before');
     const site = await openSite({ redis: null, store });
@@ -49,7 +57,13 @@ describe('a store of an older schema', () => {
     await expectReadCommands(cli, 'before');
     await expectOtherCommands(cli);
     expect(await cli.json('show', path.join(store, keys.record(ids.scan, oldVersions.auto)))).toHaveProperty('items');
-    await reextractAll(cli, '--apply');
+    // The sources, so that the preloaded module shares its imports with the workers.
+    const fromSource = starter(process.execPath, path.join(packageRoot, 'apps', 'cli', 'main.ts'));
+    const { NODE_COMPILE_CACHE = '' } = process.env;
+    await reextractAll(
+      cliFor(store, { ...preloading('./programs/old-schema.ts'), NODE_COMPILE_CACHE }, fromSource),
+      '--apply',
+    );
     await expectReadCommands(cli, 'after');
   });
 });
@@ -150,7 +164,7 @@ describe('a read-only store written by 0.1.0', () => {
 
 describe('a file system without hard links', () => {
   it('gives concurrent commands one journal and one whole catalogue', async () => {
-    const cli = cliFor(copyFrozen(), preloading('../pipeline/store/programs/no-hard-links.ts'));
+    const cli = cliFor(copyFrozen(), preloading('./programs/no-hard-links.ts'), start);
     for (const name of ['changes', 'catalogue.sqlite']) fs.rmSync(path.join(cli.store, name), { recursive: true });
     const [first, ...others] = await Promise.all([1, 2, 3].map(() => cli.json('changes')));
     expect(first.changes).toHaveLength(4);

@@ -1,0 +1,171 @@
+// The levels of the tests that `npm test` leaves out; see CONTRIBUTING.md#tests.
+
+export interface Level {
+  /** What `.ci/servers` installs for it. */
+  readonly needs: readonly string[];
+  /**
+   * Patterns below tests/, without `.slow.test.ts` or the like. A file belongs to the first pattern that matches it.
+   * Files start in this order, so the longest come first.
+   */
+  readonly tests: readonly string[];
+  /** A change to one of these files calls for the lane. */
+  readonly sources: readonly string[];
+}
+
+/** What would harm users most. `.ci/run` runs it after every change. */
+const core: Level = {
+  needs: ['chromium', 'meilisearch', 'minio', 'poppler', 'redis', 'tesseract', 'verapdf', 'ocr-models'],
+  tests: [
+    // Hidden text
+    'privacy/*',
+    'exports/pdf/{columns,masked-ink,public}',
+    'exports/site/{leaks,reimport,safety,site}',
+    'exports/{answers,hidden-text,public-cases,selection}',
+    'pipeline/ocr/{pictures-of-text,typed-copies,typescripts}',
+    'pipeline/formats/{formatted-cases,revision,style-sheets}',
+    'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
+    'pipeline/{corrections/*,pdf/reading,public-masks,volumes/removal}',
+    'operations/{boundary,damage,inheritance}',
+    'assist/{answer-parts,answers,privacy,transcription}',
+    'apps/{mcp,model-routes,undecided}',
+    'fixtures/hostile',
+    // Frozen stores
+    'upgrade/*',
+    // Three journeys in Chromium
+    'apps/review/{archive,document/person,publish}',
+    // The server, the sandbox, and the queue on Redis and MinIO
+    'apps/server/{alone,archive-masks,corrections,intake,manage,masks,security}',
+    'apps/review/builds',
+    'pipeline/{processes/protocol,queue/killed-worker,store/s3}',
+    // The command line and the library
+    'apps/{cli,library}',
+    'handbook/*',
+    'catalogue/{catalogue,query,questions}',
+    // Facts
+    'extractors/unlabelled',
+    'catalogue/{check-up,former-ids,offices,person-record,whole-archive}',
+    'facts/*',
+    'extractors/**',
+    'evaluation/held-out-floor',
+    'fixtures/layouts',
+    'schemas/*',
+    'architecture/*',
+  ],
+  sources: [],
+};
+
+/** Each has the rest of one area. */
+export const lanes: Readonly<Record<string, Level>> = {
+  ocr: {
+    needs: ['ocr-models', 'tesseract'],
+    tests: ['pipeline/ocr/paddle/*', 'pipeline/{geometry,glyphs,ocr}/*', 'apps/broken-renderer', 'evaluation/letters'],
+    sources: [
+      'pipeline/{config/ocr-models,ocr,pdf,processes}/**',
+      'pipeline/stages/ocr.ts',
+      'extractors/{judgement,layout,spelling}/**',
+      'evaluation/letters/**',
+    ],
+  },
+  formats: {
+    needs: ['chromium', 'pdf-producers', 'poppler', 'redis', 'tesseract'],
+    tests: [
+      'pipeline/{formats,pdf,transcriptions,volumes}/*',
+      'apps/{archives,replacements,server/transcriptions,supplied,volumes}',
+      'fixtures/hostile-limits',
+    ],
+    sources: [
+      'pipeline/{edits,formats,intake,pdf,processes,stages}/**',
+      'pipeline/limits.ts',
+      'extractors/{layout,meetings}/**',
+      'apps/cli/intake/**',
+      'operations/**',
+    ],
+  },
+  model: {
+    needs: ['chromium', 'llama', 'redis', 'seaweedfs'],
+    tests: [
+      'apps/{model-reads,assist,learn,profiles}',
+      'apps/review/{document/disputes,document/recurring,first-website,model,office}',
+      '{assist,learning,pipeline/profiles}/*',
+    ],
+    sources: [
+      '{assist,extractors/annotators,learning,models,pipeline/profiles}/**',
+      'apps/cli/{assist,commands/profiles}/**',
+      'apps/{library,review,server/model,server/teaching}/**',
+      'schemas/{assist,learning}/**',
+    ],
+  },
+  app: {
+    needs: ['chromium', 'minio', 'ocr-models'],
+    tests: ['apps/review/document/journey', 'apps/review/**', 'apps/review-demo', 'operations/look-alikes'],
+    sources: [
+      'apps/{review,server}/**',
+      'apps/cli/{check-up,commands/inspect,corrections,masks}/**',
+      '{catalogue,operations,schemas}/**',
+      'pipeline/{edits,public,review}/**',
+    ],
+  },
+  cluster: {
+    needs: ['minio', 'openssl', 'redis', 'seaweedfs', 'valkey'],
+    tests: ['pipeline/queue/*', 'apps/{cluster,import,server/*}', 'pipeline/{sandbox/*,worker-pool}'],
+    sources: [
+      'pipeline/{config,intake,processes,queue,stages,store,workers}/**',
+      'pipeline/*.ts',
+      'apps/{cli/commands/cluster,cli/commands/process,server}/**',
+      'apps/cli/*.ts',
+    ],
+  },
+  storage: {
+    needs: ['minio', 'redis', 'seaweedfs', 'versity'],
+    tests: ['pipeline/store/*', 'catalogue/*'],
+    sources: ['{catalogue,pipeline/store,schemas}/**', 'pipeline/config/services.ts', '.ci/versity'],
+  },
+  exports: {
+    needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'tesseract', 'validators', 'verapdf'],
+    tests: ['exports/push/*', 'exports/**'],
+    sources: ['{apps/cli/commands/export,catalogue,exports,pipeline/public,schemas}/**'],
+  },
+  package: {
+    needs: ['chromium', 'wine'],
+    tests: ['windows/*', 'package/*', 'apps/{damaged-model,tagger-options}', '{bench,levels}/*'],
+    sources: [
+      '{apps/library,bench/compare,bin,extractors/explain,scripts}/**',
+      'pipeline/{config,processes,tagger}/**',
+      '{.ci/run,.ci/summary.mjs,apps/cli/launch.ts,index.ts,pipeline/local-paths.ts,package.json}',
+    ],
+  },
+  accuracy: {
+    needs: ['python'],
+    tests: ['accuracy/{unlabelled,floors,collections,cities,evidence}', 'accuracy/*', 'evaluation/parity'],
+    sources: [
+      '{catalogue/links,evaluation,extractors,languages,learning,models}/**',
+      'pipeline/{pdf,stages,tagger}/**',
+    ],
+  },
+};
+
+export const levels: Readonly<Record<string, Level>> = { core, ...lanes };
+
+/** A change to one of these calls for every lane. */
+export const commonSources: readonly string[] = [
+  '{.ci/servers,package-lock.json,vitest.config.ts}',
+  'tests/{global-setup.ts,setup.ts,warm/**}',
+];
+
+/** These patch pdf.js, register migrations or watch modules load, so each gets a process of its own. */
+export const isolatedTests: readonly string[] = [
+  'architecture/built-patterns',
+  'facts/attachments-links',
+  'pipeline/formats/revision',
+  'pipeline/store/compatibility',
+];
+
+/** These kill or count processes, or install programs, so each of their commands and workers is a new process. */
+export const coldTests: readonly string[] = [
+  'apps/{import,server/ending}',
+  'pipeline/{ocr/native,queue/faults,queue/queue}',
+  '{package,windows}/*',
+];
+
+/** OCR is their subject, so they replay no recording of it. */
+export const liveOcrTests: readonly string[] = ['pipeline/ocr/**'];
