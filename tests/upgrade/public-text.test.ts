@@ -1,13 +1,17 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { packageRoot } from '../../pipeline/config/installation.ts';
+import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { documentOf } from '../extractors/typeset.ts';
+import { testsOf } from '../levels/files.ts';
 import { openMeeting } from '../pipeline/corrections/meeting.ts';
 import { publicChanges } from './public-text.ts';
 
-it('compares the public text of every frozen store in an upgrade', () => {
-  const tests = fs
-    .globSync('*.{slow,integration}.test.ts', { cwd: import.meta.dirname })
-    .map((name) => fs.readFileSync(path.join(import.meta.dirname, name), 'utf8'));
+it('compares the public text of every frozen store in an upgrade of the core tests', () => {
+  const tests = testsOf('core')
+    .filter((file) => file.startsWith('tests/upgrade/'))
+    .map((file) => fs.readFileSync(path.join(packageRoot, file), 'utf8'));
   const compared = Array.from(tests.join().matchAll(/\bupgrade\(\s*'([^']+)'/gu), ([, name]) => name);
   const stores = fs
     .readdirSync(path.join(import.meta.dirname, '../../fixtures/stores'), { withFileTypes: true })
@@ -27,4 +31,32 @@ it('notices a word that appears, an item that disappears and a lost clearance', 
   expect(changes(closed, masked)).toMatch(/hidden words appear: .*dredging/u);
   expect(changes(masked, closed)).toMatch(/public words disappear: .*dredging/u);
   expect(changes(cleared, original)).toBe('minutes.pdf: its clearance is lost');
+});
+
+const printed = [
+  'Minutes of the Harbour Board, 4 May 2021',
+  '!1. Slipway',
+  'Two boatyards had sent estimates.',
+  'The repair was not approved.',
+  '!2. Crane',
+  'The repair was not approved.',
+].join('\n\n');
+
+async function scanOf(lines: string) {
+  const { record, text } = await extractPages(documentOf(lines.split('\n')));
+  record.extraction.coverage.ocrPages = 1;
+  return [{ record, text }];
+}
+
+it.each([
+  ['drops a line', 'Two boatyards had sent estimates.', '', 'boatyards estimates had sent two'],
+  ['drops a line that is printed twice', 'The repair was not approved.', '', 'approved not repair the was'],
+  ['drops one word', 'not approved', 'approved', 'not'],
+  ['reads noise for words', 'sent estimates', 'iii llllllll', 'estimates sent'],
+  ['spells words differently', 'boatyards had', 'hoatyarcls bad', ''],
+  ['splits and joins words', 'boatyards had sent', 'boat yards hadsent', ''],
+  ['changes their order', 'Two boatyards had sent estimates', 'sent estimates Two boatyards had', ''],
+])('names the lost words when new OCR %s', async (_, before, after, lost) => {
+  const changes = publicChanges(await scanOf(printed), await scanOf(printed.replace(before, after))).join();
+  expect(changes.replace('minutes.pdf: public words disappear: ', '').split(' ').sort().join(' ')).toBe(lost);
 });

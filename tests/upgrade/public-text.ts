@@ -8,6 +8,7 @@ import { readText } from '../../pipeline/store/records/repository.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { assumeProtected } from '../protected.ts';
+import { droppedWords } from './dropped-words.ts';
 
 export interface Meeting {
   readonly record: MinutesRecord;
@@ -26,7 +27,9 @@ export async function readMeetings(store: Store): Promise<Meeting[]> {
 }
 
 const word = /[\p{L}\p{N}]+/gu;
-const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join(' ').toLowerCase().match(word));
+const listWords = (texts: readonly string[]): string[] => texts.join(' ').toLowerCase().match(word) ?? [];
+const wordsIn = (texts: readonly string[]): Set<string> => new Set(listWords(texts));
+const textsOf = (meetings: readonly Meeting[]): string[] => meetings.map(({ text }) => text);
 
 const stringsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
@@ -64,11 +67,15 @@ export function publicChanges(before: readonly Meeting[], after: readonly Meetin
     const shownIn = (meetings: readonly Meeting[]) => wordsIn(meetings.flatMap(shownWords));
     const [was, is] = [shownIn(earlier.filter(isServed)), shownIn(later.filter(isServed))];
     const appeared = wordsIn(earlier.flatMap(hiddenWords)).difference(shownIn(earlier)).intersection(is);
-    const named = wordsIn(later.filter(isNamedAsLeftOut).map(({ text }) => text));
+    const named = wordsIn(textsOf(later.filter(isNamedAsLeftOut)));
     const gone = was.difference(is).difference(named);
-    // OCR may read the same ink as other words.
     const isScan = earlier.some(({ record }) => record.extraction.coverage.ocrPages > 0);
-    const lost = isScan ? gone.intersection(wordsIn(later.map(({ text }) => text))) : gone;
+    // OCR may spell a word differently, but it may not leave one out.
+    const lost = isScan
+      ? gone
+          .intersection(wordsIn(textsOf(later)))
+          .union(was.intersection(new Set(droppedWords(listWords(textsOf(earlier)), listWords(textsOf(later))))))
+      : gone;
     const staysCleared = later.some((meeting) => isCleared(meeting.record) || isNamedAsLeftOut(meeting));
     return [
       ...(appeared.size > 0 ? [`hidden words appear: ${[...appeared].join(' ')}`] : []),
