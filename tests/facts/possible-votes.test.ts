@@ -125,15 +125,22 @@ testFacts([
     },
     ['unknown', null, true],
   ],
-  [
+  ...rows<[Code, string]>(
     'a tally that does not fit gives no outcome',
-    async () => {
-      const text = 'Forslaget om å selge hallen ble tatt opp til votering.\nFor: 14 stemmer. Mot: 31 stemmer.';
-      const { items } = (await extractPages(itemMinutes('no', text, { present }))).record;
+    async ([code, text]) => {
+      const { items } = (await extractPages(itemMinutes(code, text, { present }))).record;
       return items[1]?.decisions.map(({ outcome }) => outcome);
     },
-    ['unknown'],
-  ],
+    [
+      [
+        ['no', 'Forslaget om å selge hallen ble tatt opp til votering.\nFor: 14 stemmer. Mot: 31 stemmer.'],
+        ['unknown'],
+      ],
+      [['da', 'Forslaget om at sælge hallen blev sat til afstemning.\nFor: 14. Imod: 31.'], ['unknown']],
+      [['en', 'That the hall be sold.\nFor: 14. Against: 31.'], ['unknown']],
+      [['de', 'Die Halle wird verkauft.\nJa: 14, Nein: 31'], ['unknown']],
+    ],
+  ),
   ...rows('a council of seven', inItem('en', { present }), [
     [`${sale}For: 2. Against: 41.`, '2 41 ? | to check'],
     [`${sale}For: 1. Against: 12.`, '1 12 ? | to check'],
