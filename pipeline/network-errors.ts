@@ -3,6 +3,11 @@ import { errnoOf } from './system-errors.ts';
 
 /** A predicate for "the server …". */
 export function describeNetworkError(error: unknown): string {
+  // undici gives the status of a proxy only in its message.
+  const [, status] = /^Proxy [\w ]{1,30}\((\d{3})\)/.exec(error instanceof Error ? error.message : '') ?? [];
+  if (status === '407')
+    return 'cannot be reached, because the proxy wants a password (HTTP 407); give it as http://NAME:PASSWORD@HOST:PORT';
+  if (status) return `cannot be reached, because the proxy refuses the connection (HTTP ${status})`;
   const code = errnoOf(error);
   if (code === null)
     return error instanceof Error && error.cause ? describeNetworkError(error.cause) : 'does not respond';

@@ -1,11 +1,10 @@
-// Downloads the paddle engine's models from Hugging Face. Only the user's command or button calls this.
+// Downloads the paddle engine's models from Hugging Face. Only the user's command, answer or button calls this.
 import { hash, randomUUID } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../errors.ts';
-import { describeNetworkError } from '../../network-errors.ts';
-import { proxyDispatcher } from '../../proxy.ts';
 import { storeFault } from '../../system-errors.ts';
+import { downloadFailure, fetchBytes } from './fetch-bytes.ts';
 import { type ModelFile, publishedFiles, relativePathOf } from './files.ts';
 import { faultOf } from './installed.ts';
 
@@ -19,12 +18,6 @@ export interface DownloadOptions {
 }
 
 export const downloadBytes: number = Object.values(publishedFiles).reduce((sum, { bytes }) => sum + bytes, 0);
-
-/** Milliseconds without any data. A slow connection may take as long as it needs. */
-const stallTimeout = 60_000;
-
-const retryAdvice =
-  'Check the connection and HTTPS_PROXY, and try again. Or download the models on another machine, copy their folder here, and set MINUTEBOOK_OCR_MODELS to it.';
 
 /**
  * Fetches the files that are missing or damaged. A file gets its name only when its checksum is right. Rejects with a
@@ -68,12 +61,9 @@ async function save(
 
 async function verifiedContent(file: ModelFile, signal: AbortSignal, report: (bytes: number) => void): Promise<Buffer> {
   const url = addressOf(file);
-  const content = await fetchBytes(url, file.bytes, signal, report).catch((error: unknown) => {
-    signal.throwIfAborted();
-    throw error instanceof MinutebookError ? error : failure(url, `the server ${describeNetworkError(error)}`);
-  });
+  const content = await fetchBytes(url, { maxBytes: file.bytes, signal, report });
   if (hash('sha256', content) === file.sha256) return content;
-  throw failure(
+  throw downloadFailure(
     url,
     'the file has the wrong checksum, and was not saved. A proxy or a sign-in page may have replaced it',
   );
@@ -88,34 +78,4 @@ function addressOf({ repository, revision, name }: ModelFile): URL {
     'bad_args',
     'HF_ENDPOINT must be a URL without a password, such as https://models.example.',
   );
-}
-
-/** Stops reading once there are more than `maxBytes`. */
-async function fetchBytes(
-  url: URL,
-  maxBytes: number,
-  signal: AbortSignal,
-  report: (bytes: number) => void,
-): Promise<Buffer> {
-  const { fetch } = await import('undici');
-  const { dispatcher } = await proxyDispatcher(url, { headersTimeout: stallTimeout, bodyTimeout: stallTimeout });
-  try {
-    const response = await fetch(url, { dispatcher, signal, headers: { 'user-agent': 'minutebook' } });
-    if (!response.ok) throw failure(url, `the server answered with HTTP ${response.status}`);
-    const chunks: Uint8Array[] = [];
-    let bytes = 0;
-    for await (const chunk of response.body ?? []) {
-      chunks.push(chunk);
-      bytes += chunk.length;
-      if (bytes > maxBytes) break;
-      report(bytes);
-    }
-    return Buffer.concat(chunks);
-  } finally {
-    await dispatcher.destroy();
-  }
-}
-
-function failure(url: URL, reason: string): MinutebookError {
-  return new MinutebookError('store_unavailable', `Downloading ${url} failed: ${reason}.`, { advice: retryAdvice });
 }

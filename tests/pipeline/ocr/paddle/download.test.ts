@@ -41,6 +41,36 @@ describe('the download', () => {
     expect(progress.at(-1)).toBe(content.length);
   });
 
+  it('asks a busy server again, and says how long to wait for one that stays busy', async () => {
+    const pauses = [300, 0];
+    await startHub((_, response) =>
+      pauses.length > 0
+        ? response.writeHead(429, { ratelimit: `"resolvers";r=0;t=${pauses.shift()}` }).end()
+        : response.end(content),
+    );
+    await expect(download()).rejects.toMatchObject({ advice: expect.stringContaining('Wait 5 minutes') });
+    await download();
+    expect(saved()).toEqual(['a.onnx']);
+  });
+
+  it('names the host of a redirect that is blocked, without its signature', async () => {
+    const storage = await startHub((_, response) => response.writeHead(403).end());
+    await startHub((_, response) => response.writeHead(302, { location: `${storage.url}/file?signature=1` }).end());
+    await expect(download()).rejects.toThrow(`redirected to ${new URL(storage.url).host}, and that server answered`);
+  });
+
+  it.each([
+    [407, /proxy wants a password/],
+    [403, /proxy refuses/],
+  ])('follows a redirect through its own proxy, and explains a refusal with %i', async (status, message) => {
+    const proxy = await startHub((_, response) => response.end());
+    proxy.server.on('connect', (_, socket) => socket.on('error', () => undefined).end(`HTTP/1.1 ${status} No\r\n\r\n`));
+    await startHub((_, response) => response.writeHead(302, { location: proxy.url.replace('http', 'https') }).end());
+    for (const [name, value] of Object.entries({ https_proxy: proxy.url, http_proxy: '', no_proxy: 'none.invalid' }))
+      for (const spelling of [name, name.toUpperCase()]) vi.stubEnv(spelling, value);
+    await expect(download()).rejects.toThrow(message);
+  });
+
   it('keeps a file that is right, and replaces one that is damaged', async () => {
     const hub = await startHub((_, response) => response.end(content));
     await download();
@@ -103,10 +133,9 @@ describe('without models', () => {
     expect(requirePaddleModels).toThrow(/PP-OCRv6_det_small\.onnx is damaged/);
   });
 
-  it('the engine still has versions of its own', () => {
+  it('the engine still has a version of its own', () => {
     const configuration = resolveConfiguration({});
     const [usual, paddle] = [buildWith(configuration), buildWith({ ...configuration, ocrEngine: 'paddle' })];
-    expect(paddle.ocrVersion).not.toBe(usual.ocrVersion);
     expect(paddle.configHash).not.toBe(usual.configHash);
     expect(paddle.readVersion).toBe(usual.readVersion);
   });

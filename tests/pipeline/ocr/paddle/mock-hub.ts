@@ -19,5 +19,5 @@ export async function startHub(respond: http.RequestListener) {
     stop();
     vi.unstubAllEnvs();
   });
-  return { url, requests, stop };
+  return { url, requests, server, stop };
 }
