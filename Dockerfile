@@ -23,8 +23,12 @@ COPY assist ./assist
 COPY operations ./operations
 COPY apps ./apps
 # The image has the right Node.js already, so the package's own copy goes.
-RUN node scripts/bundle.ts && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
-  && rm -rf node_modules/node-linux-* node_modules/.bin/node
+# The native ONNX Runtime is kept, without the libraries of other systems.
+RUN node scripts/bundle.ts && mv node_modules/onnxruntime-node /tmp/ \
+  && rm -rf /tmp/onnxruntime-node/bin/*/darwin /tmp/onnxruntime-node/bin/*/win32 \
+  && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
+  && rm -rf node_modules/node-linux-* node_modules/.bin/node node_modules/onnxruntime-node \
+  && mv /tmp/onnxruntime-node node_modules/
 
 FROM node:24.21.0-bookworm-slim
 ENV NODE_ENV=production TMPDIR=/scratch

@@ -33,7 +33,9 @@ const shared: BuildOptions = {
   bundle: true,
   format: 'esm',
   platform: 'node',
-  external: Object.keys(packageFile.dependencies).filter((name) => !inlined.includes(name)),
+  external: Object.keys({ ...packageFile.dependencies, ...packageFile.peerDependencies }).filter(
+    (name) => !inlined.includes(name),
+  ),
   define: { 'import.meta.main': 'false' },
   // Otherwise each literal with \p{…} becomes `new RegExp(…)`, which is built again at every call.
   supported: { 'regexp-unicode-property-escapes': true },

@@ -40,11 +40,17 @@ export function packagesFor(platform: Platform): Map<string, LockEntry> {
     if (!entry || found.has(place) || !fits(entry.os, os) || !fits(entry.cpu, cpu) || !fits(entry.libc, 'glibc'))
       return;
     found.set(place, entry);
+    // Its other dependencies serve only its install script.
+    if (name === 'onnxruntime-node') return void add('onnxruntime-common', place);
     const { dependencies, optionalDependencies, peerDependencies = {}, peerDependenciesMeta } = entry;
     const peers = Object.keys(peerDependencies).filter((peer) => !peerDependenciesMeta?.[peer]?.optional);
     for (const child of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) add(child, place);
   };
-  for (const name of Object.keys({ ...packageFile.dependencies, ...packageFile.optionalDependencies }))
+  for (const name of Object.keys({
+    ...packageFile.dependencies,
+    ...packageFile.optionalDependencies,
+    ...packageFile.peerDependencies,
+  }))
     if (!inlined.includes(name)) add(name, '.');
   return found;
 }
