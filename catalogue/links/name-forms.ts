@@ -1,4 +1,5 @@
 // Splits a printed name into given names and surname, and compares the forms of one name.
+import { skeletonOf } from '../../extractors/text/look-alikes.ts';
 import { liesWithin, withinOneEdit } from '../../extractors/text/similarity.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
@@ -129,9 +130,6 @@ export function isTransposed(one: NameForm, other: NameForm): boolean {
   return at > 0 && other.family === family.slice(0, at) + family.charAt(at + 1) + family[at] + family.slice(at + 2);
 }
 
-/** Character pairs that OCR confuses. */
-const confusables = new Set(['il', 'i1', 'l1', 'o0', 'ce', 'bh', 'nu', 'ft', 'ij', 'vy', 'gq', 's5', 'hn']);
-
 /** True if two names differ in one letter that is easily misread, or in `rn` for `m`. */
 export function isOneMisread(one: readonly string[], other: readonly string[]): boolean {
   if (one.length !== other.length || one.join('').length < rules.minFuzzyLength) return false;
@@ -143,7 +141,5 @@ export function isOneMisread(one: readonly string[], other: readonly string[]): 
 function isMisreadWord(one: string, other: string): boolean {
   if (one.length !== other.length) return one.replaceAll('rn', 'm') === other.replaceAll('rn', 'm');
   const at = Array.from(one).flatMap((letter, index) => (letter === other[index] ? [] : [index]));
-  const [only, ...more] = at;
-  if (only === undefined || more.length > 0) return false;
-  return confusables.has([one[only] ?? '', other[only] ?? ''].sort().join(''));
+  return at.length === 1 && skeletonOf(one) === skeletonOf(other);
 }

@@ -1,4 +1,4 @@
-// Reduces a folded word to a skeleton that is shared by the words that OCR confuses.
+// Lists the characters that OCR confuses, and reduces a folded word to a skeleton that its misreadings share.
 //
 //   forrnand, formand, f0rmancl → formaud        mødet, modet, mødct → modcf
 
@@ -29,6 +29,14 @@ const classes = [
 const representative = new Map(
   classes.flatMap((letters) => Array.from(letters, (letter) => [letter, letters.charAt(0)] as const)),
 );
+
+/** What worn type confuses besides, in lowercase. These groups overlap, and a pair may be capitals, as E and B are. */
+const whenWorn = 'il1tj ceo aeos oq0 hbn mn vw s59 sz2 eb ef cg rb rp fp do wn mh'.split(' ');
+
+export function looksAlike(one: string, other: string): boolean {
+  const isClose = (representative.get(one) ?? one) === (representative.get(other) ?? other);
+  return isClose || whenWorn.some((group) => group.includes(one) && group.includes(other));
+}
 
 /** Given a folded word, returns its skeleton. Never longer than the word. */
 export function skeletonOf(word: string): string {

@@ -1,7 +1,8 @@
 // Decides whether two names in a scan may be one person's.
 //
 //   Mre Ao Te Lindblooh      Anna T. Lindbloch
-import { looksAlike, mayBeMisread } from './misreadings.ts';
+import { looksAlike } from './look-alikes.ts';
+import { mayBeMisread } from './misreadings.ts';
 import { liesWithin } from './similarity.ts';
 
 /** Letters of a word. Anything shorter is an initial, whose full stop may have been read as a letter. */

@@ -1,12 +1,10 @@
 // Decides whether OCR may have made one word of another.
 //
 //   lindbloch, lindblooh      winter, viinter      k2abc, kzabc
+import { looksAlike } from './look-alikes.ts';
 
 /** Letters that a word needs before one, two and three of them may be misread. */
 const misreadLetters = [3, 5, 9];
-
-/** Characters that worn type and OCR turn into each other, in lowercase. A group of two may be capitals, as E and B are. */
-const lookAlikes = 'il1tj ceo aeos oq0 hbn nu mn ft vy vw gq9 s59 sz2 b68 eb ef cg rb rp fp do wn mh'.split(' ');
 
 /** Two characters that are read for one. Names spell "ø" as "oe" and "å" as "aa", and OCR loses the diacritic. */
 const splitLetters: ReadonlyMap<string, string> = new Map(
@@ -21,9 +19,6 @@ function isEasilyAdded(word: string, at: number): boolean {
 
 /** In the distance between two words, a look-alike counts 1 and any other edit counts this. */
 const otherEdit = 2;
-
-export const looksAlike = (one: string, other: string): boolean =>
-  one === other || lookAlikes.some((group) => group.includes(one) && group.includes(other));
 
 /**
  * Takes words in lowercase, without diacritics. Longer words may differ more. Names that differ in another letter than a
