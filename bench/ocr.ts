@@ -79,6 +79,7 @@ const { values } = parseArgs({
     language: { type: 'string', default: 'eng' },
   },
 });
+const paddle = values.engine === 'paddle' && ({ paddle: true } as const);
 const styles = values.quick ? allStyles.slice(0, 1) : allStyles;
 const cores = os.availableParallelism();
 const folder = await mkdtemp(path.join(os.tmpdir(), 'minutebook-bench-'));
@@ -170,7 +171,7 @@ async function compare(kind: Density, seeds: number): Promise<void> {
 }
 
 async function readWith(pool: OcrPool, { pdf, language }: Sample): Promise<readonly BoxedWord[]> {
-  const { failed, words } = await pool.recognise({ path: pdf, page: 1, images: 1, languages: [language] });
+  const { failed, words } = await pool.recognise({ path: pdf, page: 1, images: 1, languages: [language], ...paddle });
   if (failed !== null) throw new Error(`${pdf} failed: ${failed}.`);
   return words;
 }
@@ -227,7 +228,7 @@ async function longScan(count: number): Promise<void> {
   const started = performance.now();
   let done = 0;
   const one = async (page: number): Promise<void> => {
-    const { failed } = await pool.recognise({ path: file, page, images: 1, languages: ['eng'] });
+    const { failed } = await pool.recognise({ path: file, page, images: 1, languages: ['eng'], ...paddle });
     if (failed !== null) throw new Error(`Page ${page} failed: ${failed}.`);
     done += 1;
     if (done % 25 > 0) return;

@@ -13,7 +13,7 @@ import type { Outcome } from '../pipeline/workers/outcome.ts';
 import type { Replacement } from '../schemas/replacement.ts';
 import type { ReturnedFile } from '../schemas/returned-file.ts';
 
-interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome'> {
+interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome' | 'offerModels'> {
   /** Called when no more outcomes will come, before the language model starts. */
   readonly onProcessed?: () => void;
 }

@@ -4,7 +4,9 @@ import type { DocumentInput, MeetingRange, NewInput } from '../schemas/edits/inp
 import type { ReadDocument } from '../schemas/pages.ts';
 import { describeBuild } from './config/build.ts';
 import type { Configuration } from './config/configuration.ts';
+import type { AutoEngine } from './config/ocr-models/engine-choice.ts';
 import { stageLabels } from './config/stage-versions.ts';
+import { newReading } from './edits/kept-scans.ts';
 import { inputsIn } from './edits/plan.ts';
 import { routeCorrections } from './edits/routing.ts';
 import { optionsOfVersion } from './edits/stored-options.ts';
@@ -90,22 +92,20 @@ export async function readJudgedPages(store: Store, file: DocumentState): Promis
   return (await readPages(store, file, configuration, reading)).document.pages;
 }
 
-/** Some pages of a file as the second OCR engine reads them. `recognise` runs that engine, and its results are cached. */
-export function readWithSecondEngine(
+/** Some pages of a file as an engine reads them today. `recognise` runs it, and its results are cached. */
+export function readAgain(
   store: Store,
   file: DocumentState,
   numbers: readonly number[],
   recognise: Context['recognise'],
   own: Configuration,
+  ocrEngine: AutoEngine,
 ): Promise<readonly OcrPage[]> {
   const stages = reading.to({
     async run({ original, content }, context): Promise<Carried<readonly OcrPage[]>> {
-      // The cached first reading of a page has the languages, which then need not be detected again.
-      const [first] = (await processPages(original, content, numbers.slice(0, 1), context)).found;
-      const languages = first?.languages.length ? { ocrLanguages: first.languages } : {};
-      const configuration: Configuration = { ...own, ...languages, ocr: 'force', ocrEngine: 'paddle' };
-      const second = { ...context, configuration, build: describeBuild(stageLabels, configuration), recognise };
-      return { original, content: (await processPages(original, content, numbers, second)).found };
+      const configuration: Configuration = { ...own, ocr: 'force', ocrEngine };
+      const anew = { ...context, configuration, build: describeBuild(stageLabels, configuration), recognise };
+      return { original, content: (await processPages(original, content, numbers, newReading(anew), anew)).found };
     },
   });
   return readPages(store, file, own, stages);
@@ -124,6 +124,7 @@ async function readPages<Content>(
     build: describeBuild(stageLabels, configuration),
     configuration,
     inputs,
+    showsRecord: true,
     signal: new AbortController().signal,
     async read(path, signal, styleSheets) {
       const readers = await openReaderPool({ size: 1, limits: configuration.limits });

@@ -23,7 +23,10 @@ export const textStyle = z.strictObject({
   opacity: z.number().optional().describe('0..1; omitted when opaque'),
   descent: z.number().optional().describe('points from the baseline to the foot of the box; only for turned text'),
   diagonal: z.literal(true).optional().describe('the baseline is parallel to no edge of the page'),
-  watermark: z.literal(true).optional().describe('read by OCR from grey shapes behind the text'),
+  watermark: z
+    .literal(true)
+    .optional()
+    .describe('read by OCR from grey shapes behind the text, or from a strip of the facing page'),
   struck: z.literal(true).optional().describe('a line is drawn through the text'),
   furniture: z.enum(['page-number', 'running-line', 'margin']).optional().describe('as a transcription marks it'),
   footnoteMark: z.literal(true).optional().describe('a superscript that refers to a note'),
@@ -162,12 +165,16 @@ export const pageModel = z.strictObject({
   hasTypedCopy: z.literal(true).optional().describe('a scan whose text the next page repeats'),
   handwritten: z.literal(true).optional().describe('OCR found handwriting, which it cannot read'),
   unreadInk: z.array(boxSchema).optional().describe('lines of ink in which OCR read no words; omitted when empty'),
+  unreadWords: z
+    .array(boxSchema)
+    .optional()
+    .describe('shorter ink that OCR could not read or place; omitted when empty'),
   poorText: z.literal(true).optional().describe('a scan with many misread words or much unread ink'),
   placesChanged: z
     .literal(true)
     .optional()
     .describe('OCR replaced a text layer or transcription that may have had its words in other places'),
-  secondEngine: z.literal(true).optional().describe('the second OCR engine has read it'),
+  secondEngine: z.literal(true).optional().describe('PP-OCR has read it'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

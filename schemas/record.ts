@@ -66,7 +66,7 @@ export const coverage = z.strictObject({
   secondEnginePages: z
     .array(z.int().positive())
     .optional()
-    .describe('1-based numbers of pages that the second OCR engine has read; omitted if there are none'),
+    .describe('1-based numbers of pages that were read with the OCR models; omitted if there are none'),
   characters: z
     .int()
     .nonnegative()

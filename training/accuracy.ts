@@ -6,7 +6,7 @@ import { Option } from 'commander';
 import { cachedNetwork } from '../bench/cached-network.ts';
 import { buildCheckout, defaultCache } from '../bench/compare/builds.ts';
 import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { portableConfiguration } from '../pipeline/config/configuration.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { archiveFigures, cityFigures } from './accuracy/archives.ts';
 import { expectationFigures } from './accuracy/expectations.ts';
@@ -69,7 +69,7 @@ async function report(options: Options): Promise<void> {
   const plan = planOf(options);
   const model = options.model === undefined ? { network: cachedNetwork(options.work) } : await loadModel(options.model);
   if (options.data === false) console.error('Without the real minutes (MINUTEBOOK_DATA), invented ones are scored.');
-  const reader = await openPageReader(defaultConfiguration, Number(options.jobs ?? os.availableParallelism()));
+  const reader = await openPageReader(portableConfiguration, Number(options.jobs ?? os.availableParallelism()));
   try {
     for (const { part, writes } of plan) {
       const figures = await measure(part, options, model, reader);

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import PQueue from 'p-queue';
 import { openPageReader } from '../evaluation/read-pages.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { portableConfiguration } from '../pipeline/config/configuration.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { modelFolder } from '../pipeline/tagger/model-files.ts';
 import type { Network } from '../pipeline/tagger/network.ts';
@@ -54,8 +54,8 @@ async function train(options: Options): Promise<void> {
 
 async function writeExamples(run: string, own: OwnGold[], options: Options): Promise<TrainingDocument[]> {
   const { data, work, fresh } = options;
-  const withOcr = await openPageReader(defaultConfiguration, os.availableParallelism());
-  const withoutOcr = await openPageReader({ ...defaultConfiguration, ocr: 'never' }, 1);
+  const withOcr = await openPageReader(portableConfiguration, os.availableParallelism());
+  const withoutOcr = await openPageReader({ ...portableConfiguration, ocr: 'never' }, 1);
   try {
     if (own.length > 0) console.log(`Checking ${own.length} gold records against their PDFs.`);
     const all = await allDocuments(data, own, { withOcr, withoutOcr }, path.join(work, 'pages'));

@@ -4,13 +4,14 @@ import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/c
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import { nativeVersion } from '../../pipeline/config/native-ocr-version.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
+import { hasPaddleModels } from '../../pipeline/config/ocr-models/installed.ts';
 import { resolveConfiguration } from '../../pipeline/config/options.ts';
 import { limitOption } from './limit-option.ts';
 
 export interface OcrOptions {
   readonly ocr: Configuration['ocr'];
   readonly ocrLanguages?: readonly OcrLanguage[];
-  readonly ocrEngine?: OcrEngine;
+  readonly ocrEngine?: OcrEngine | 'auto';
   readonly split?: boolean;
   readonly limit?: LimitOverrides;
 }
@@ -27,10 +28,10 @@ export const ocrOption = (): Option =>
 export const ocrEngineOption = (): Option =>
   new Option(
     '--ocr-engine <name>',
-    'OCR engine; native runs the installed tesseract program, and paddle reads worn pages better after download-ocr-models',
+    'OCR engine; auto is paddle after download-ocr-models and tesseract.js before, and native runs the installed tesseract program',
   )
-    .choices(ocrEngines)
-    .default('tesseract.js');
+    .choices(['auto', ...ocrEngines])
+    .default('auto');
 
 export const nativeAdvice = '--ocr-engine native reads scans faster, in a weaker sandbox';
 
@@ -39,7 +40,7 @@ const manyScans = 50;
 
 /** For the end of a run that has read so many pages with OCR. Null unless the native engine works and would have helped. */
 export function engineTip(pages: number, engine: OcrEngine | undefined): string | null {
-  if (pages < manyScans || (engine ?? 'tesseract.js') !== 'tesseract.js') return null;
+  if (pages < manyScans || (engine ? engine !== 'tesseract.js' : hasPaddleModels())) return null;
   try {
     return `Tesseract is installed (${nativeVersion()}): ${nativeAdvice}.`;
   } catch {

@@ -13,6 +13,8 @@ const estimateOver = 200;
 
 export interface Progress {
   add(outcome: Outcome): void;
+  /** Hides the bar while `talk` uses the terminal. */
+  pause?(talk: () => Promise<void>): Promise<void>;
   end(): void;
 }
 
@@ -49,12 +51,23 @@ function startBar(total: number): Progress {
   const options = { format, formatTime, stream: process.stderr, etaBuffer: estimateOver, barsize: 24 };
   const bar = new SingleBar({ ...options, clearOnComplete: true, hideCursor: true }, Presets.shades_classic);
   const pace = startPace();
+  let [done, hasEnded] = [0, false];
   bar.start(total, 0, { pagesPerSecond: '–' });
   return {
     add(outcome) {
-      if (bar.isActive) bar.increment(1, { pagesPerSecond: pace(outcome).pagesPerSecond });
+      const { documents, pagesPerSecond } = pace(outcome);
+      done = documents;
+      if (bar.isActive) bar.update(done, { pagesPerSecond });
     },
-    end: () => bar.stop(),
+    async pause(talk) {
+      bar.stop();
+      await talk();
+      if (!hasEnded) bar.start(total, done, { pagesPerSecond: '–' });
+    },
+    end() {
+      hasEnded = true;
+      bar.stop();
+    },
   };
 }
 

@@ -15,6 +15,7 @@ import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { showReplacements, showReturned } from './intake/replacements.ts';
 import { type Interruption, listenForInterruption } from './interruption.ts';
+import { canAsk, offerModels } from './ocr-models.ts';
 import { engineTip } from './ocr-options.ts';
 import { warnOfIgnoredWeights } from './profile-upgrade.ts';
 import { startProgress } from './progress.ts';
@@ -45,6 +46,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const interruption = run.interruption ?? listenForInterruption();
   const progress = startProgress(total, settings, interruption.signal);
   let ocrPages = 0;
+  const offer = (): Promise<void> => offerModels(settings, interruption.signal);
   const end = await completeRun(run, {
     jobs: settings.jobs,
     signal: interruption.signal,
@@ -53,6 +55,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
       progress.add(outcome);
       ocrPages += result?.ocrPageCount ?? 0;
     },
+    offerModels: canAsk(settings) ? () => progress.pause?.(offer) ?? offer() : undefined,
     onProcessed: progress.end,
   });
   const { assist, notJoined = [], metadata, replacements } = end.report;

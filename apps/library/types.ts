@@ -23,8 +23,8 @@ export interface ProcessingOptions extends Abortable, ModelOptions {
   readonly ocr?: 'auto' | 'never' | 'force';
   /** Up to four, most likely first. Default: detected per document. */
   readonly ocrLanguages?: readonly OcrLanguage[];
-  /** Default `tesseract.js`; `native` runs an installed `tesseract`; `paddle` needs `minutebook download-ocr-models`. */
-  readonly ocrEngine?: 'tesseract.js' | 'native' | 'paddle';
+  /** Default `auto`: `paddle` after `minutebook download-ocr-models`, else `tesseract.js`. `native` runs `tesseract`. */
+  readonly ocrEngine?: 'auto' | 'tesseract.js' | 'native' | 'paddle';
   readonly limits?: LimitOverrides;
   /** Paths or parsed profiles. Each document gets the one that matches best, or none. An archive keeps them. */
   readonly profiles?: readonly (string | URL | Profile)[];

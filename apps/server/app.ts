@@ -21,6 +21,7 @@ import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { LiveCatalogue } from './catalogue/live-catalogue.ts';
 import type { ServerLimits } from './limits.ts';
+import type { PendingOffer } from './models-offer.ts';
 
 export type App = FastifyInstance<
   RawServerDefault,
@@ -57,6 +58,7 @@ export interface ServerContext {
   readonly redis?: URL | null;
   /** `site` is the absolute path of the folder for the website, if the operator gave one. */
   readonly publishing?: { readonly site: string | undefined; readonly jobs: number };
+  readonly modelsOffer?: PendingOffer;
   readonly feed: ChangeFeed;
   /** Null without --take-from. */
   readonly bucket: ImportBucket | null;

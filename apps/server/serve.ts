@@ -21,6 +21,7 @@ import type { AccessKey } from './access-keys.ts';
 import type { App } from './app.ts';
 import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
+import { openModelsOffer } from './models-offer.ts';
 import { buildServer } from './server.ts';
 
 export interface ServeOptions {
@@ -100,6 +101,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     bucket,
     limits,
     closing: closing.signal,
+    modelsOffer: openModelsOffer(closing.signal),
   };
   const board = redis === null ? null : { redis, place: await queuePlaceOf(store), version };
   const app: App = await buildServer({

@@ -58,6 +58,7 @@ function cropPage(page: PageModel, origins: readonly PageOrigin[], range: Meetin
     areas: page.areas.filter(isVisible),
     images: page.images.filter(isVisible),
     links: page.links.filter(isVisible),
+    ...(page.unreadWords && { unreadWords: page.unreadWords.filter((box) => isVisible({ box })) }),
     ...(page.unreadInk && { unreadInk: page.unreadInk.filter((box) => isVisible({ box })) }),
     ...(page.outlineRows && { outlineRows: page.outlineRows.filter(isVisible) }),
   };

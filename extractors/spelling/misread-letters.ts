@@ -12,6 +12,7 @@ interface Knowledge {
   readonly dictionary: Dictionary;
   readonly own: OwnWords;
   readonly rates: ReadonlyMap<Confusion, number>;
+  readonly keepsNames: boolean;
 }
 
 /** Letters as they were read, in their place among the tokens of a page. */
@@ -70,6 +71,7 @@ function likeliest(reading: Reading, sources: readonly Source[], knowledge: Know
     if (isListed && !(isInContext || dictionary.isKeyword(printed) || own.count(printed) >= t.ownWord)) return [];
     // A ton must not become ten.
     if (isListed && Object.hasOwn(dictionary.lexicon.language.general.numberWords, printed)) return [];
+    if (knowledge.keepsNames && areTwoNames(reading, printed, knowledge)) return [];
     if (mayBeName && !mayReplaceName(reading, printed, isInContext, knowledge)) return [];
     return { text, chance, score: frequencyOf(printed, knowledge) * chance * (isInContext ? t.contextFactor : 1) };
   });
@@ -117,7 +119,14 @@ function rivalScore(read: string, knowledge: Knowledge): number {
   return t.rivalRate * Math.max(0, ...listed.map((word) => frequencyOf(word, knowledge)));
 }
 
-/** Hanson and Hansen may both be present. A list of words is no evidence of how a person spells a name. */
+/** Hanson and Hansen may both be present, also at the start of a sentence. "Forguson" is a name to nobody. */
+function areTwoNames({ text, token }: Reading, printed: string, { dictionary, own }: Knowledge): boolean {
+  const lower = text.toLowerCase();
+  if (isLowercase(text) || dictionary.isKeyword(printed) || own.isInLowercase(printed)) return false;
+  return dictionary.isListed(lower) || (isWellRead(token) && own.areTwoPeople(lower, printed));
+}
+
+/** A list of words is no evidence of how a person spells a name. */
 function mayReplaceName(
   { text, token, previous }: Reading,
   printed: string,

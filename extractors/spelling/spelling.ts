@@ -14,19 +14,29 @@ import { correcting, learning } from './thresholds.ts';
 import { withDoubleL } from './titles.ts';
 import { isLowercase, type Token } from './tokens.ts';
 
+/** What may be corrected on a page. Only pages that are kept from earlier releases have other rules than `words`. */
+export type SpellingRules = 'words' | 'words and names' | 'none';
+
 /** `pages` are all pages of a document. Those without OCR are returned as they are. */
-export function withSpellingChecked(pages: readonly PageModel[], lists: WordLists): PageModel[] {
-  const scanned = pages.map(scannedPageReader(pages, lists)).map(withSplitWordsJoined);
+export function withSpellingChecked(
+  pages: readonly PageModel[],
+  lists: WordLists,
+  rulesOf: (page: PageModel) => SpellingRules = () => 'words',
+): PageModel[] {
+  const scanned = pages
+    .map(scannedPageReader(pages, lists))
+    .map((one) => (rulesOf(one.page) === 'none' ? one : withSplitWordsJoined(one)));
   const own = ownWordsOf(scanned);
   const evidence = scanned.map((one) => ({ one, ...evidenceOf(one, own), ...stopEvidenceOf(one, own) }));
   return evidence.map((ofPage, index) => {
     const { one } = ofPage;
     const { tokens, dictionary } = one;
-    if (tokens.length === 0) return corrected(one, []);
+    const rules = rulesOf(one.page);
+    if (tokens.length === 0 || rules === 'none') return corrected(one, []);
     // A volume may have been written on several typewriters.
     const around = evidence.slice(Math.max(0, index - learning.pagesAround), index + learning.pagesAround + 1);
     const respelled: Respeller = dictionary
-      ? respellerOf(tokens, { dictionary, own, rates: confusionRates(ofPage, around) })
+      ? respellerOf(tokens, { dictionary, own, rates: confusionRates(ofPage, around), keepsNames: rules === 'words' })
       : (text) => text;
     const stops = restoredStops(one, ofPage, around, own, respelled);
     const marks = correctedListMarks(tokens);

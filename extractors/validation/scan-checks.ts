@@ -7,15 +7,15 @@ import { issueOf } from '../assemble/issues.ts';
 import type { Layout } from '../layout/model.ts';
 
 /** Handwriting has its own issue, and a transcription replaces what OCR read. */
-const isReadByOcr = ({ handwritten, transcription, failed }: PageModel): boolean =>
+export const isReadByOcr = ({ handwritten, transcription, failed }: PageModel): boolean =>
   !handwritten && !transcription && failed === null;
 
 export const isPoor = (page: PageModel): boolean => page.poorText === true && isReadByOcr(page);
 
 export function poorPageIssue({ number, secondEngine }: PageModel, path: string): Issue {
   const advice = secondEngine
-    ? 'The second OCR engine has read it already. Let a language model read it with --model NAME --transcribe unreadable, or correct its lines.'
-    : 'Read it again with the second OCR engine, in the app or with `minutebook reread`.';
+    ? 'The OCR models have read it already. Let a language model read it with --model NAME --transcribe unreadable, or correct its lines.'
+    : 'Read it again with the OCR models, in the app or with `minutebook reread`.';
   return issueOf(
     'OCR_LOW_CONFIDENCE',
     'warning',

@@ -18,6 +18,7 @@ import { withDismissals } from './dismissals.ts';
 import { disputesOf } from './disputes/disputes.ts';
 import { evidenceIssues } from './evidence-checks.ts';
 import { withEstimates } from './grade.ts';
+import { unreadFactIssues } from './ink-checks.ts';
 import { unsureValueIssues } from './ocr-checks.ts';
 import { pageIssues } from './page-checks.ts';
 import { peopleIssues } from './people-checks.ts';
@@ -71,7 +72,11 @@ export function validate(
     issues,
   };
   if (facts.corrections?.status !== 'reviewed')
-    record.issues.push(...contradictionIssues(facts, issues), ...unsureValueIssues(record, layout));
+    record.issues.push(
+      ...contradictionIssues(facts, issues),
+      ...unsureValueIssues(record, layout),
+      ...unreadFactIssues(record, layout),
+    );
   const closed = withInheritedClosures(withClosures(record, facts), facts);
   const estimated = withEstimates(
     withDismissals(closed, facts.corrections?.dismissals),

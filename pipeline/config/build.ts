@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto';
 import packageFile from '../../package.json' with { type: 'json' };
 import type { Configuration, OcrEngine } from './configuration.ts';
-import { nativeVersion } from './native-ocr-version.ts';
-import { paddleVersion } from './ocr-models/installed.ts';
+import { hasNativeEngine, nativeVersion } from './native-ocr-version.ts';
+import { paddleVersion, paddleVersions } from './ocr-models/installed.ts';
+import { ocrStages } from './ocr-version.ts';
 
 /** Hex digits of a digest in a version: enough that two builds of one project do not collide. */
 const digestLength = 8;
@@ -22,7 +23,7 @@ export interface Build {
   readonly configHash: string;
   /** Names the page models that a reader of this version and configuration makes. */
   readonly readVersion: string;
-  /** Names cached OCR pages, together with their languages. */
+  /** Names cached OCR pages, together with their engine and languages. */
   readonly ocrVersion: string;
   /** Names records, texts and failures: pipeline version and configuration in one. */
   readonly version: string;
@@ -34,22 +35,50 @@ export interface Build {
  */
 export function describeBuild(stages: readonly StageLabel[], { ocrEngine, ...configuration }: Configuration): Build {
   const untilRead = stages.slice(0, stages.findIndex((stage) => stage.name === 'read') + 1);
-  const ocrStages = stages.filter((stage) => stage.name === 'recognise');
+  const recognition = stages.filter((stage) => stage.name === 'recognise');
   const pipelineVersion = `${packageFile.version}-${short(labelsOf(stages))}`;
   const engine = engineLabel(ocrEngine);
   const configHash = digest(sortedJson({ ...configuration, ...engine }));
-  // The other OCR limits only kill a process, and a page that fails that way is never cached.
-  const { imageMegapixels, pictureMegapixels, pageImages } = configuration.ocrLimits ?? {};
   return {
     pipelineVersion,
     configHash,
     readVersion: short(labelsOf(untilRead) + sortedJson(configuration.limits)),
-    ocrVersion: short(labelsOf(ocrStages) + sortedJson({ imageMegapixels, pictureMegapixels, pageImages, ...engine })),
+    ocrVersion: ocrVersionOf(recognition, configuration, ocrEngine === 'native' ? engine : {}),
     version: `${pipelineVersion}-${configHash.slice(0, digestLength)}`,
   };
 }
 
-/** Empty for the default engine, whose version is in the label of its stage. */
+/** The other OCR limits only kill a process, and a page that fails that way is never cached. */
+function ocrVersionOf(stages: readonly StageLabel[], { ocrLimits }: Configuration, engine: object): string {
+  const { imageMegapixels, pictureMegapixels, pageImages } = ocrLimits ?? {};
+  return short(labelsOf(stages) + sortedJson({ imageMegapixels, pictureMegapixels, pageImages, ...engine }));
+}
+
+/** The OCR packages of all releases up to 0.12.0. The first stage labelled two of them differently. */
+const formerPackages =
+  'tesseract.js 7.0.0, pdfjs 6.5.438, canvas 1.1.1, dan 1.0.0, deu 1.0.0, eng 1.0.0, fin 1.0.0, fra 1.0.0, frk 1.0.0, nld 1.0.0, nor 1.0.0, por 1.0.0, spa 1.0.0, swe 1.0.0';
+
+const paddleLabels = paddleVersions.map((version) => ({ ocrEngine: `paddle ${version}` }));
+
+/** What `ocrVersion` may have been in such a release. */
+export function formerOcrVersions(stage: number, configuration: Configuration): string[] {
+  const { ocrEngine } = configuration;
+  if (ocrEngine === 'native' && !hasNativeEngine()) return [];
+  const packages =
+    stage === ocrStages.first
+      ? formerPackages.replace('tesseract.js 7.0.0', 'tesseract 5.5.0').replace('frk 1.0.0, ', '')
+      : formerPackages;
+  const stages = [{ name: 'recognise', version: `${stage} ${packages}` }];
+  const engines = ocrEngine === 'paddle' ? paddleLabels : [engineLabel(ocrEngine)];
+  return engines.map((engine) => ocrVersionOf(stages, configuration, engine));
+}
+
+/** For `auto`, the digests of the same options with `paddle`, whose documents it can update too. */
+export function optionsWithPaddle({ ocrEngine, ...configuration }: Configuration): string[] {
+  return ocrEngine ? [] : paddleLabels.map((engine) => short(sortedJson({ ...configuration, ...engine })));
+}
+
+/** Empty for `auto`, so that installing the models outdates no record and divides no cluster. */
 function engineLabel(engine: OcrEngine | undefined): { ocrEngine?: string } {
   if (engine === 'native') return { ocrEngine: `native ${nativeVersion()}` };
   return engine === 'paddle' ? { ocrEngine: `paddle ${paddleVersion()}` } : {};

@@ -14,7 +14,7 @@ export interface Configuration {
   readonly ocr: 'auto' | 'never' | 'force';
   /** Languages to recognise pages in, most likely first; left out, each document's own. */
   readonly ocrLanguages?: readonly OcrLanguage[];
-  /** `native` runs the installed `tesseract` program, and `paddle` adds PP-OCRv6 to the default, `tesseract.js`. */
+  /** `paddle` is PP-OCRv6, and `native` the installed `tesseract` program. Left out for `auto`. */
   readonly ocrEngine?: OcrEngine;
   /** Keeps a file with several meetings as one record. */
   readonly split?: false;
@@ -27,3 +27,6 @@ export interface Configuration {
 }
 
 export const defaultConfiguration: Configuration = { ocr: 'auto', limits: {} };
+
+/** The defaults of a machine without the OCR models, which give the same text on every processor. */
+export const portableConfiguration: Configuration = { ...defaultConfiguration, ocrEngine: 'tesseract.js' };

@@ -36,3 +36,12 @@ function unusable(reason: string): MinutebookError {
       'Install it (apt install tesseract-ocr, brew install tesseract) or use the default engine, tesseract.js.',
   );
 }
+
+export function hasNativeEngine(): boolean {
+  try {
+    return nativeVersion() !== '';
+  } catch (error) {
+    if (error instanceof MinutebookError) return false;
+    throw error;
+  }
+}

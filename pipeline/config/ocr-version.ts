@@ -15,3 +15,13 @@ export const engineVersion = [
   `canvas ${canvas.version}`,
   ...ocrLanguage.options.map(labelOf),
 ].join(', ');
+
+/** The versions of the OCR stage whose pages a store may have kept. */
+export const ocrStages = {
+  first: 6,
+  /** It erases what a marker hides, and corrects the spelling. */
+  withMarkers: 7,
+  /** PP-OCR reads by itself, and one name is never corrected into another. */
+  withOneEngine: 8,
+  current: 8,
+} as const;

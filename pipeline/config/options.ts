@@ -7,7 +7,7 @@ import { requirePaddleModels } from './ocr-models/installed.ts';
 export interface ConfigurationOptions {
   readonly ocr?: Configuration['ocr'] | undefined;
   readonly ocrLanguages?: Configuration['ocrLanguages'];
-  readonly ocrEngine?: Configuration['ocrEngine'];
+  readonly ocrEngine?: Configuration['ocrEngine'] | 'auto';
   readonly split?: boolean | undefined;
   readonly tagger?: boolean | undefined;
   readonly limits?: Readonly<Record<string, unknown>> | undefined;
@@ -24,7 +24,7 @@ export function resolveConfiguration(options: ConfigurationOptions): Configurati
     ocr,
     ...resolveLimits(limits),
     ...(ocrLanguages && { ocrLanguages: [...new Set(ocrLanguages)] }),
-    ...(ocrEngine !== undefined && ocrEngine !== 'tesseract.js' && { ocrEngine }),
+    ...(ocrEngine !== undefined && ocrEngine !== 'auto' && { ocrEngine }),
     ...(options.split === false && { split: false }),
     ...(options.tagger === false && { tagger: false }),
   };

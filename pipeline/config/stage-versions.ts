@@ -2,7 +2,7 @@
 import pdfjs from 'pdfjs-dist/package.json' with { type: 'json' };
 import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
 import type { StageLabel } from './build.ts';
-import { engineVersion } from './ocr-version.ts';
+import { engineVersion, ocrStages } from './ocr-version.ts';
 
 /**
  * By label, in the order of the stages. Raise a version whenever the same input may give another output.
@@ -13,7 +13,7 @@ const versions = {
   intake: '1',
   read: `11 pdfjs ${pdfjs.version}`,
   judge: '5',
-  recognise: `7 ${engineVersion}`,
+  recognise: `${ocrStages.current} ${engineVersion}`,
   'lay out': '23',
   split: '9',
   segment: '22',
@@ -21,7 +21,7 @@ const versions = {
   tag: `23 ${checksums['network.onnx']}`,
   annotate: '20',
   assemble: '18',
-  validate: '15',
+  validate: '16',
   emit: '4',
 };
 

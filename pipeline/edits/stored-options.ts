@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { type Build, describeBuild, sortedJson } from '../config/build.ts';
 import { type Configuration, defaultConfiguration, ocrEngines } from '../config/configuration.ts';
+import { hasNativeEngine } from '../config/native-ocr-version.ts';
 import { ocrLanguage } from '../config/ocr-languages.ts';
 import { resolveConfiguration } from '../config/options.ts';
 import { stageLabels } from '../config/stage-versions.ts';
@@ -32,11 +33,21 @@ function commonOptions(version: string): Configuration | undefined {
 
 export async function storeOptions(store: Store, { version }: Build, configuration: Configuration): Promise<void> {
   if (commonOptions(version)) return;
-  await store.putIfAbsent(keys.options(optionsOf(version)), Buffer.from(`${sortedJson(configuration)}\n`));
+  // `tesseract.js` has the digest of `auto`.
+  const options = configuration.ocrEngine === 'tesseract.js' ? withoutEngine(configuration) : configuration;
+  await store.putIfAbsent(keys.options(optionsOf(version)), Buffer.from(`${sortedJson(options)}\n`));
+}
+
+const withoutEngine = ({ ocrEngine: _, ...configuration }: Configuration): Configuration => configuration;
+
+/** The options with which this machine makes the record again. Its stored pages need no engine. */
+export async function optionsOfVersion(store: Store, version: string | null | undefined): Promise<Configuration> {
+  const options = await importOptions(store, version);
+  return options.ocrEngine === 'native' && !hasNativeEngine() ? withoutEngine(options) : options;
 }
 
 /** The defaults if the options are unknown, because a release before 0.3.0 made the record. */
-export async function optionsOfVersion(store: Store, version: string | null | undefined): Promise<Configuration> {
+export async function importOptions(store: Store, version: string | null | undefined): Promise<Configuration> {
   if (!version) return defaultConfiguration;
   const common = commonOptions(version);
   if (common) return common;

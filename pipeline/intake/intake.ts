@@ -20,6 +20,7 @@ import type { RunLog } from '../store/records/run-log.ts';
 import { type Summary, summarise } from '../store/records/summary.ts';
 import { isOutdated } from '../store/records/versions.ts';
 import { ignoreReadOnly } from '../system-errors.ts';
+import type { ModelsOffer } from '../workers/engine-offer.ts';
 import { openBatchLogs } from './batch-logs.ts';
 import type { InputFile } from './files/input-files.ts';
 import { type IntakeContext, type RegisterOptions, register, withOpenFile } from './register.ts';
@@ -39,6 +40,8 @@ export interface Receipt {
 
 interface AcceptOptions extends Pick<RegisterOptions, 'aid' | 'inOrder' | 'onReplacement' | 'onReturn'> {
   readonly priority: Priority;
+  /** Called before a scan is read on this machine, if the OCR models are missing. */
+  readonly offerModels?: ModelsOffer | undefined;
   /** From `openBatch`. Defaults to the intake's own run. */
   readonly batch?: string;
 }
@@ -114,7 +117,12 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
     build,
     queue,
     accept: async (file, own) =>
-      accept(file, { store, build, maxBytes, offer, log: logs.of(own.batch), modelJobs: intake.modelJobs }, queue, own),
+      accept(
+        file,
+        { store, build, configuration, maxBytes, offer, log: logs.of(own.batch), modelJobs: intake.modelJobs },
+        queue,
+        own,
+      ),
     openBatch: logs.open,
     closeBatch: logs.end,
     status: (id) => statusOf(id, store, build, queue),
@@ -133,9 +141,9 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
 
 async function accept(
   file: InputFile,
-  context: IntakeContext & Pick<Intake, 'modelJobs'> & { readonly log: RunLog },
+  context: IntakeContext & Pick<Intake, 'modelJobs'> & Pick<IntakeOptions, 'configuration'> & { readonly log: RunLog },
   queue: JobQueue,
-  { priority, ...options }: AcceptOptions,
+  { priority, offerModels, ...options }: AcceptOptions,
 ): Promise<Receipt> {
   const result = await withOpenFile(file, context, async (opened): Promise<Receipt> => {
     const { requested, wasStored } = await register(file, opened, context, { ...options, durable: true });
@@ -143,7 +151,17 @@ async function accept(
     const receipt = { id, name, duplicate: wasStored, batch: context.log.runId };
     await context.modelJobs?.add(id);
     if (requested && requested.status !== 'needed') return { ...receipt, status: requested.status };
-    await queue.add({ id, name, size, batch: receipt.batch, priority });
+    await queue.add(
+      {
+        id,
+        name,
+        size,
+        batch: receipt.batch,
+        priority,
+        ...(context.configuration.ocrEngine === 'tesseract.js' && { ocrEngine: 'tesseract.js' }),
+      },
+      offerModels,
+    );
     return { ...receipt, status: 'queued' };
   });
   if ('error' in result) throw result.error;

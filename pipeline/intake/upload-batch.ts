@@ -8,6 +8,7 @@ import { sourceLimits } from '../formats/limits.ts';
 import { NotJoined, type Skipped, type Source } from '../formats/source.ts';
 import { rebuildExtracted, type StoredFile } from '../review/metadata.ts';
 import type { Store } from '../store/objects/store.ts';
+import type { ModelsOffer } from '../workers/engine-offer.ts';
 import type { Rebuilder } from '../workers/rebuild.ts';
 import { asValue, type InputFile, isStreamedZip, type StreamedFile, withStreamedZip } from './files/input-files.ts';
 import type { ListingOptions } from './files/listing.ts';
@@ -29,6 +30,7 @@ interface UploadContext {
   readonly rebuilder: Rebuilder;
   readonly limits: { readonly uploadBytes: number; readonly filesPerUpload: number };
   readonly listing: ListingOptions;
+  readonly offerModels?: ModelsOffer | undefined;
   /** Called for each PDF, scan and ZIP entry. */
   onFile(file: UploadedFile): void;
 }
@@ -95,7 +97,14 @@ export class UploadBatch {
     for (const file of files) {
       const { path, relative } = file;
       const receipt = await intake
-        .accept(file, { priority, batch: this.#id, aid: this.metadata.aid, onReplacement, onReturn })
+        .accept(file, {
+          priority,
+          offerModels: this.#context.offerModels,
+          batch: this.#id,
+          aid: this.metadata.aid,
+          onReplacement,
+          onReturn,
+        })
         .catch(asValue);
       if (receipt instanceof NotJoined && 'singles' in file && file.singles) {
         await this.#accept(file.singles, []);

@@ -47,10 +47,21 @@ export async function cachedOrNew(
   return found;
 }
 
+/** Null if `version` has not cached the page. */
+export function cachedPage(
+  request: OcrRequest,
+  original: Original,
+  context: OcrContext,
+  version: string = context.build.ocrVersion,
+): Promise<OcrPage | null> {
+  return readCache(keys.ocr(original.sha256, `${version}-${variantOf(request)}`, request.page), ocrPage, context);
+}
+
 /** What the result depends on besides the page and the OCR version. */
-function variantOf({ languages, erase, inspection }: OcrRequest): string {
-  if (!erase && !inspection) return languages.join('-');
-  return [...languages, hash('sha256', JSON.stringify([erase, inspection])).slice(0, 12)].join('-');
+function variantOf({ languages, paddle, erase, inspection, earlier }: OcrRequest): string {
+  const models = paddle ? ['paddle', ...languages] : languages;
+  if (!erase && !inspection && !earlier) return models.join('-');
+  return [...models, hash('sha256', JSON.stringify([erase, inspection ?? earlier])).slice(0, 12)].join('-');
 }
 
 /** A timeout, memory kill or crash may not recur, so those results are not cached. */

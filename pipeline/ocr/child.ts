@@ -8,20 +8,20 @@ import { openTesseractJs } from './engine/tesseract-js.ts';
 import type { OcrChildRequest } from './messages.ts';
 import type { OcrPage } from './ocr-page.ts';
 import { processPage } from './process-page.ts';
+import type { PageReader } from './read-image.ts';
 import { PageImageError } from './render/page-image.ts';
 import { checkRenderer } from './render/renderer-check.ts';
-import type { SecondReader } from './second-engine/second-reading.ts';
 
-/** All requests of a pool name the same engine. */
+/** All requests of a pool name the same build of Tesseract. */
 let engine: Engine | undefined;
-let second: SecondReader | undefined;
+let paddle: PageReader | undefined;
 
 async function read(request: OcrChildRequest): Promise<OcrPage> {
   engine ??= request.engine === 'native' ? openNative(request.hasSetpriv) : openTesseractJs();
   // Imported only here, since ONNX Runtime and the dictionaries would delay every other process.
   if (request.paddleModels)
-    second ??= (await import('./second-engine/second-reading.ts')).paddleReader(request.paddleModels);
-  const page = await processPage(request, engine, second).catch(async (error: unknown) => {
+    paddle ??= (await import('./paddle/read-grey.ts')).paddleReader(request.paddleModels, engine);
+  const page = await processPage(request, engine, request.paddleModels && paddle).catch(async (error: unknown) => {
     if (error instanceof PageImageError && error.code === 'malformed') await checkRenderer(request.limits);
     throw error;
   });

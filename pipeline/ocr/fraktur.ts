@@ -8,7 +8,7 @@ import { meanConfidence, type OcrPage, type OcrWord } from './ocr-page.ts';
 import { fraktur as t } from './thresholds.ts';
 
 /** Letters that the Fraktur model cannot produce. */
-const foreign = /[æøåéèáàó]/iu;
+export const foreignLetter = /[æøåéèáàó]/iu;
 /** Languages that were printed in Fraktur. */
 export const frakturLanguages: ReadonlySet<string> = new Set(
   settingsByCode.flatMap(({ ocr }) => (ocr.fraktur ? [ocr.model] : [])),
@@ -23,7 +23,9 @@ export function mayBeFraktur(page: OcrPage): boolean {
 /** Whether the Fraktur model is the more confident one, on the words that it can spell. */
 export function isFraktur(roman: OcrPage, fraktur: OcrPage): boolean {
   const pairs = roman.words.flatMap((word) => {
-    const other = foreign.test(word.text) ? undefined : fraktur.words.find((candidate) => overlaps(word, candidate));
+    const other = foreignLetter.test(word.text)
+      ? undefined
+      : fraktur.words.find((candidate) => overlaps(word, candidate));
     return other ? [{ word, other }] : [];
   });
   const gain = meanConfidence(pairs.map(({ other }) => other)) - meanConfidence(pairs.map(({ word }) => word));
@@ -53,13 +55,13 @@ export function withFraktur(roman: OcrPage, fraktur: OcrPage): OcrPage {
 function betterOf(word: OcrWord, roman: OcrWord | undefined): OcrWord {
   // Different widths mean that the two readings split the words differently.
   if (!roman || Math.abs(roman.box[2] - word.box[2]) > word.box[3]) return word;
-  const isForeign = foreign.test(roman.text);
+  const isForeign = foreignLetter.test(roman.text);
   if (roman.confidence > word.confidence + t.preference || (isForeign && roman.text.length !== word.text.length))
     return { ...word, text: roman.text, confidence: roman.confidence };
   if (!isForeign) return word;
   return {
     ...word,
-    text: Array.from(roman.text, (letter, i) => (foreign.test(letter) ? letter : word.text[i])).join(''),
+    text: Array.from(roman.text, (letter, i) => (foreignLetter.test(letter) ? letter : word.text[i])).join(''),
   };
 }
 

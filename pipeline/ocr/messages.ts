@@ -9,6 +9,6 @@ export interface OcrChildRequest extends OcrRequest {
   readonly engine: OcrEngine;
   /** Whether `setpriv` works on this machine. */
   readonly hasSetpriv: boolean;
-  /** Set if the paddle engine is to read the page as well. */
+  /** Set if the paddle engine is to read the page. */
   readonly paddleModels?: ModelPaths;
 }

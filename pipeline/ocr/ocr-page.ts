@@ -18,6 +18,9 @@ export type OcrWord = z.infer<typeof ocrWord>;
 export const pageErrorCode = z.enum(['limit', 'malformed', 'reader_timeout', 'reader_memory', 'reader_crash']);
 export type PageErrorCode = z.infer<typeof pageErrorCode>;
 
+/** The most boxes of unread ink on one page. */
+export const maxUnread = 5_000;
+
 const indices = z.array(z.int().nonnegative());
 
 /** Points on the page once it is rotated upright by `turn` and deskewed by `skew`, origin top left. */
@@ -32,7 +35,11 @@ export const ocrPage = z.strictObject({
   styles: z.array(textStyle),
   words: z.array(ocrWord).max(20_000).describe('line by line, each from left to right'),
   rules: z.array(rule).max(20_000),
-  unreadInk: z.array(boxSchema).max(5_000).optional().describe('lines of print in which no words were read'),
+  unreadInk: z.array(boxSchema).max(maxUnread).optional().describe('lines of print in which no words were read'),
+  unreadWords: z.array(boxSchema).max(maxUnread).optional().describe('shorter ink that is unread or has no place'),
+  engine: z.enum(['tesseract', 'paddle']).optional().describe('omitted before OCR stage 8'),
+  runtime: z.enum(['native', 'WebAssembly']).optional().describe('the build of ONNX Runtime on which paddle ran'),
+  needsTesseract: z.array(ocrLanguage).optional().describe('paddle leaves Fraktur and handwriting to these models'),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
   handwritten: z.boolean().optional().describe('omitted if OCR is confident of the page'),
   inspection: z

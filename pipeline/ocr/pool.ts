@@ -10,6 +10,7 @@ import { type OcrLimits, ocrLimits, readLimits } from '../limits.ts';
 import { describeSandbox } from '../processes/sandbox/sandbox.ts';
 import { openSandboxPool } from '../processes/sandbox/sandbox-pool.ts';
 import type { SandboxCall } from '../processes/sandbox/supervisor.ts';
+import { noTelemetry } from './engine/paddle/runtime.ts';
 import type { OcrChildRequest } from './messages.ts';
 import { failedPage, type OcrPage, ocrPage, pageErrorCode } from './ocr-page.ts';
 import type { OcrRequest } from './request.ts';
@@ -28,7 +29,7 @@ export interface OcrPool {
 export interface OcrPoolOptions {
   /** Pages processed at the same time. */
   readonly size: number;
-  /** Defaults to `tesseract.js`. */
+  /** `native` replaces tesseract.js. Whether PP-OCR reads a page is up to each request. */
   readonly engine?: OcrEngine | undefined;
   /** Limits that differ from `ocrLimits`. */
   readonly limits?: Partial<OcrLimits>;
@@ -37,8 +38,8 @@ export interface OcrPoolOptions {
 }
 
 /**
- * Rendering (`@napi-rs/canvas`) is a native addon. It gets only numbers and pixels, and its process has no network, but
- * Node's permission model does not cover it. tesseract.js needs a thread, and the native engine a child process.
+ * Rendering and ONNX Runtime are native addons. They get only numbers and pixels, and their process has no network, but
+ * Node's permission model does not cover them. tesseract.js needs a thread, and the native engine a child process.
  */
 const permissions: Readonly<Record<OcrEngine, readonly string[]>> = {
   'tesseract.js': ['--allow-addons', '--allow-worker'],
@@ -54,19 +55,29 @@ const speedOptions: readonly string[] = [
   '--wasm-lazy-validation',
 ];
 
-/** The time stays below `worker.documentSeconds`, which rises with `ocr.pageSeconds`. */
+/** For the WebAssembly runtime, and for Tesseract beside the models. The time stays below `worker.documentSeconds`, which rises with `ocr.pageSeconds`. */
 const paddleFactors = { seconds: 3, memory: 2 } as const;
 
 /** After so many pages at once, the processes end: the layout of a volume needs their memory. */
 const volumePages = 100;
 
 /** Opens the pool. Processes start on first use, because most documents have a text layer. */
-export async function openOcrPool({
-  size,
-  engine = 'tesseract.js',
-  limits,
-  program,
-}: OcrPoolOptions): Promise<OcrPool> {
+export async function openOcrPool(options: OcrPoolOptions): Promise<OcrPool> {
+  const tesseract = await openEnginePool(options.engine === 'native' ? 'native' : 'tesseract.js', options);
+  let paddle: Promise<OcrPool> | undefined;
+  return {
+    async recognise(request, signal) {
+      if (request.paddle) paddle ??= openEnginePool('paddle', options);
+      // Those processes can run Tesseract too, so no others need to start beside them.
+      return ((await paddle) ?? tesseract).recognise(request, signal);
+    },
+    async close() {
+      await Promise.all([tesseract.close(), (await paddle)?.close()]);
+    },
+  };
+}
+
+async function openEnginePool(engine: OcrEngine, { size, limits, program }: OcrPoolOptions): Promise<OcrPool> {
   const ocr = limitsFor(engine, { ...ocrLimits, ...limits });
   const pool = await openSandboxPool({
     size,
@@ -88,7 +99,7 @@ export async function openOcrPool({
       ...onPinnedRuntime(speedOptions),
     ],
     // Makes glibc return freed pixel buffers to the system, which lowers the peak by about 90 MB on large pages.
-    environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20) },
+    environment: { MALLOC_MMAP_THRESHOLD_: String(2 ** 20), ...noTelemetry },
   });
   const hasSetpriv = (await describeSandbox()).endsWithParent;
   // An inspection takes a tenth of the time of OCR but most of its memory, so it gets half of the processes.
@@ -99,7 +110,7 @@ export async function openOcrPool({
     async recognise(request, signal) {
       const queue = request.inspection ? inspections : readings;
       isVolume = queue.size >= volumePages || (isVolume && queue.pending > 0);
-      const models = engine === 'paddle' && { paddleModels: requirePaddleModels() };
+      const models = request.paddle && { paddleModels: requirePaddleModels() };
       const input = { ...request, path: path.resolve(request.path), limits: ocr, engine, hasSetpriv, ...models };
       try {
         return await queue.add(() => pool.call(() => ocrCall(input, () => isVolume && queue.size === 0), signal));
@@ -113,7 +124,6 @@ export async function openOcrPool({
   };
 }
 
-/** With `paddle`, two engines read a page, and both stay in memory. */
 function limitsFor(engine: OcrEngine, limits: OcrLimits): OcrLimits {
   if (engine !== 'paddle') return limits;
   return {

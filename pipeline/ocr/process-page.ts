@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { inspectionFactor, type OcrLimits } from '../limits.ts';
 import { withCache } from './engine/cached.ts';
 import type { Engine } from './engine/engine.ts';
+import { loadRuntime } from './engine/paddle/runtime.ts';
 import { isBlankSheet } from './inspect/blank-sheet.ts';
 import { erasedWords, markedWords } from './inspect/erased-words.ts';
 import { hasUnreadScript } from './inspect/handwriting.ts';
@@ -11,22 +12,34 @@ import { inspecting } from './inspect/thresholds.ts';
 import type { OcrChildRequest } from './messages.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
-import { rulesInImage } from './preprocess/ruling-lines.ts';
-import { readImage } from './read-image.ts';
+import { turned } from './preprocess/grey-image.ts';
+import { isUnder } from './preprocess/markers.ts';
+import { rulesWithPale } from './preprocess/ruling-lines.ts';
+import { cleaned, levelling, type PageReader, readImage, tesseractReader } from './read-image.ts';
 import { readWords } from './read-words.ts';
 import { type PageImage, PageImageError, pageImage } from './render/page-image.ts';
 import { type DrawablePdf, openDrawableFile } from './render/pdf-drawing.ts';
-import { erased, resolutionOf } from './render/placed-image.ts';
-import type { SecondReader } from './second-engine/second-reading.ts';
+import { erased, type PlacedImage, pixelsOfBox, resolutionOf, turnedWithPage } from './render/placed-image.ts';
 import { rendering } from './thresholds.ts';
 
 const pdfCache = openPdfCache();
 
 /** Processes one page at a time. Rejects with a `PageImageError` when the page itself is the problem. */
 export async function processPage(
-  { path, page, images, languages, limits: given, words, erase = [], inspection, sureLetters }: OcrChildRequest,
+  {
+    path,
+    page,
+    images,
+    languages,
+    limits: given,
+    words,
+    erase = [],
+    inspection,
+    sureLetters,
+    earlier,
+  }: OcrChildRequest,
   engine: Engine,
-  withSecondReading?: SecondReader,
+  paddle?: PageReader,
 ): Promise<OcrPage> {
   const limits = inspection ? { ...given, imageMegapixels: inspectionFactor * given.imageMegapixels } : given;
   const resolution = inspection ? inspecting.resolution : undefined;
@@ -36,6 +49,10 @@ export async function processPage(
     return { ...failedPage(page, [...languages], null), handwritten: hasUnreadScript(placed.image, sureLetters) };
   if (words)
     return { ...failedPage(page, [...languages], null), ...(await readWords(placed, words, engine, languages)) };
+  if (earlier) {
+    const found = { erasedWords: [], markedWords: wordsUnderMarkers(placed, earlier), textPictures: [] };
+    return { ...failedPage(page, [], drawn.damaged ? 'malformed' : null), inspection: found };
+  }
   if (inspection) {
     // With an image missing, every word would seem erased.
     if (drawn.damaged) return failedPage(page, [], 'malformed');
@@ -46,9 +63,15 @@ export async function processPage(
     };
     return { ...failedPage(page, [], null), inspection: found };
   }
+  const reader = paddle ?? tesseractReader(engine);
   // With a page's own words erased, a picture that recurs in the same place leaves the same image.
-  const first = await readImage(placed, erase.length > 0 ? withCache(engine) : engine, languages);
-  const reading = (await withSecondReading?.(first, languages)) ?? first;
+  const reading = await readImage(
+    placed,
+    erase.length > 0 ? { ...reader, engine: withCache(reader.engine) } : reader,
+    languages,
+  );
+  if (reading.needsTesseract)
+    return { ...failedPage(page, [...languages], null), needsTesseract: [...reading.needsTesseract] };
   const text = wordsInPoints(reading);
   return {
     page,
@@ -58,11 +81,23 @@ export async function processPage(
     turn: reading.turn,
     skew: reading.skew,
     resolution: Math.round(resolutionOf(drawn.placed)),
+    ...(paddle ? { engine: 'paddle', runtime: (await loadRuntime()).name } : { engine: 'tesseract' }),
     ...text,
     ...(text.words.length === 0 ? { blank: isBlankSheet(placed) } : {}),
     ...(reading.handwritten !== undefined && { handwritten: reading.handwritten }),
-    rules: rulesInImage(reading.ink, reading.placed),
+    rules: rulesWithPale(reading.ink, reading.flat, reading.placed),
   };
+}
+
+function wordsUnderMarkers(
+  placed: PlacedImage,
+  { turn, skew, boxes }: NonNullable<OcrChildRequest['earlier']>,
+): number[] {
+  const clean = cleaned(placed);
+  if (clean.dark === null) return [];
+  const upright = turnedWithPage(clean, turn);
+  const dark = levelling(upright, skew)(turned(clean.dark, turn));
+  return boxes.flatMap((box, index) => (isUnder(dark, pixelsOfBox(upright, box)) ? index : []));
 }
 
 async function loadPageImage(

@@ -1,4 +1,4 @@
-// Reads an upright, deskewed page: a clean one as a whole, and a worn typescript line by line.
+// Reads an upright, deskewed page with Tesseract: a clean one as a whole, and a worn typescript line by line.
 
 import type { HocrLine, HocrWord, PixelBounds } from './engine/hocr.ts';
 import { isHandwriting } from './inspect/handwriting.ts';
@@ -14,13 +14,14 @@ import { withoutFootnoteMarks } from './postprocess/superscripts.ts';
 import { sureLetters } from './postprocess/voting.ts';
 import { tightenBounds } from './postprocess/word-bounds.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
-import type { Warp } from './preprocess/dewarp.ts';
+import { dewarped, type Warp } from './preprocess/dewarp.ts';
 import { cropped, type GreyImage } from './preprocess/grey-image.ts';
 import { type Ink, inkOf } from './preprocess/ink.ts';
 import { hasInvertedText } from './preprocess/inverted-text.ts';
 import { erased, type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
 import { confidenceOf, type Reading } from './preprocess/orientation.ts';
 import { type Restored, restored } from './preprocess/restore.ts';
+import { withoutUnderlines } from './preprocess/underlines.ts';
 import { blurred } from './preprocess/uneven-ink.ts';
 import { restoring as t } from './restore-thresholds.ts';
 import { leaders as leaderThresholds } from './thresholds.ts';
@@ -33,15 +34,26 @@ export interface ReadLeader extends Leader {
 export interface LevelReading {
   /** The image that was read, without its leaders. */
   readonly image: GreyImage;
+  /** The same with all its greys, in which pale ink is looked for. */
+  readonly flat: GreyImage;
   readonly ink: Ink;
-  /** The lines of ink, whether or not they were read. */
-  readonly inkLines: readonly TextLine[];
   readonly lines: readonly HocrLine[];
   readonly leaders: readonly ReadLeader[];
   /** Set if curved lines were straightened. Word boxes must then be moved back to where the page shows them. */
   readonly warp?: Warp | null;
   /** Set if OCR was unsure of the page. */
   readonly handwritten?: boolean;
+  /** Set by an engine that needs no languages, and detects them in what it has read. */
+  readonly languages?: Reading['languages'];
+  /** Set by an engine whose `lines` lack those that would show the page to be upside down. */
+  readonly isUnsure?: boolean;
+  /** Set by an engine that cannot read the script of the page: the models that should. */
+  readonly needsTesseract?: Reading['languages'];
+}
+
+interface ReadingByLine extends LevelReading {
+  /** The lines of ink, whether or not they were read. */
+  readonly inkLines: readonly TextLine[];
 }
 
 /** An image with its dark pixels and their connected pieces. */
@@ -52,11 +64,23 @@ interface Binarised {
 }
 
 export async function readLevel(image: GreyImage, reading: Reading): Promise<LevelReading> {
+  const page = binarised(image);
+  const plain = withoutUnderlines(image, page.ink, page.blobs, reading.resolution);
+  if (plain === image) return readPlain(page, reading);
+  const read = await readPlain(binarised(plain), reading);
+  // Underlines mark headings, so they are still listed among the page's rules.
+  return { ...read, ink: read.warp ? inkOf(dewarped(image, read.warp)) : page.ink };
+}
+
+export function binarised(image: GreyImage): Binarised {
   const ink = inkOf(image);
-  const page = { image, ink, blobs: blobsOf(ink) };
+  return { image, ink, blobs: blobsOf(ink) };
+}
+
+async function readPlain(page: Binarised, reading: Reading): Promise<LevelReading> {
   const worn = isHandwriting(page.blobs, reading.resolution, 0)
     ? null
-    : restored(image, page.blobs, reading.resolution);
+    : restored(page.image, page.blobs, reading.resolution);
   const byLine = worn && (await readWorn(worn, page, reading));
   if (byLine && isMostlyRead(byLine)) return byLine;
   const whole = await readWhole(page, reading);
@@ -64,24 +88,30 @@ export async function readLevel(image: GreyImage, reading: Reading): Promise<Lev
   return byLine && !whole.handwritten && sureIn(byLine) > sureIn(whole) ? byLine : whole;
 }
 
-function isMostlyRead({ inkLines, lines }: LevelReading): boolean {
+function isMostlyRead({ inkLines, lines }: ReadingByLine): boolean {
   return unreadLines(inkLines, lines).length < t.unreadShare * inkLines.filter(isPrint).length;
 }
 
 /** Tesseract's layout analysis scrambles worn type. */
-async function readWorn({ flat, sharp, warp }: Restored, original: Binarised, reading: Reading): Promise<LevelReading> {
+async function readWorn(
+  { flat, sharp, warp }: Restored,
+  original: Binarised,
+  reading: Reading,
+): Promise<ReadingByLine> {
   const { resolution } = reading;
   // Blurring joins the pieces of a broken letter.
   const ink = inkOf(blurred(sharp, 1));
   const blobs = blobsOf(ink);
   const { image, leaders, others } = await readLeaders({ image: sharp, ink, blobs }, reading);
-  const found = pageLinesOf(flat, ink, others, resolution);
-  const read = lineReader({ first: image, second: withoutLeaders(flat, leaders) }, found, reading);
+  const found = pageLinesOf(others, resolution);
+  const second = withoutLeaders(flat, leaders);
+  const read = lineReader({ first: image, second }, found, reading);
   const typed = await readLines(null, found, read);
-  const titles = await readTitles({ ...original, image: flat }, [...typed, ...found.showThrough], reading);
+  const titles = await readTitles({ ...original, image: flat }, typed, reading);
   const lines = withoutStrayMarks(tightenBounds([...titles, ...typed], ink));
   return {
     image,
+    flat: second,
     ink,
     inkLines: found.own,
     lines: withBullets(lines, blobs, resolution),
@@ -122,17 +152,17 @@ async function readWhole(page: Binarised, reading: Reading): Promise<LevelReadin
   const first = tightenBounds(await engine.read(image, resolution, languages, { invertedText }), ink);
   const confidence = confidenceOf(first);
   const handwritten = isHandwriting(blobs, resolution, confidence);
-  const found = pageLinesOf(image, ink, others, resolution);
+  const found = pageLinesOf(others, resolution);
   const isHopeless = handwritten || (first.length >= t.hopeless.lines && confidence < t.hopeless.confidence);
   const read = lineReader({ first: image, second: image }, found, reading);
   const all = isHopeless ? first : tightenBounds(await readLines(first, found, read), ink);
   const unmarked = await withoutFootnoteMarks(all, blobs, (part) => readAlone(page.image, part, reading));
   const lines = withBullets(confidence < t.poor ? withoutStrayMarks(unmarked) : unmarked, blobs, resolution);
-  return { image, ink, inkLines: found.own, lines, leaders, ...(confidence < t.doubtful && { handwritten }) };
+  return { image, flat: image, ink, lines, leaders, ...(confidence < t.doubtful && { handwritten }) };
 }
 
 /** Reads the number after each row of dots. Returns the image and the blobs without both. */
-async function readLeaders(
+export async function readLeaders(
   { image, blobs }: Binarised,
   reading: Reading,
 ): Promise<{ image: GreyImage; leaders: ReadLeader[]; others: Blob[] }> {
@@ -150,7 +180,7 @@ function touches({ left, top, right, bottom }: Blob, [from, above, to, below]: P
 }
 
 /** A small part of an image, read as one line. */
-async function readAlone(
+export async function readAlone(
   image: GreyImage,
   part: PixelBounds,
   { engine, resolution, languages }: Reading,

@@ -1,4 +1,4 @@
-// Stores what the second OCR engine has read, so that a record can be made again on a machine without its models.
+// Stores what `reread` has read, so that a record can be made again on a machine without the OCR models.
 import { hash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { rereadings } from '../../extractors/annotators/corrections/log.ts';

@@ -121,19 +121,65 @@ export const markers = {
   edgeStrip: 3,
   /** What shows through a punch hole is no text. */
   punchHole: { side: 0.4, oblong: 1.4 },
-  /** A light area that is this large and not oblong may be a letter of a watermark. */
-  watermark: { side: 0.4, oblong: 2.5 },
+  /** A light area that is this large, and neither oblong nor solid, may be a letter of a watermark. */
+  watermark: { side: 0.4, oblong: 2.5, fill: 0.85 },
   /** So many light shapes of this size, which leave a part of their bounds dark, make a dark area a banner with light text. */
   lightLetters: 2,
   lightLetter: { short: 0.03, long: 0.055, max: 0.4, fill: 0.7 },
   /** A black bar has at least these sides, unlike the stem of a large letter, and fills this share of its bounds. */
   bar: { short: 0.12, long: 0.35, fill: 0.7 },
-  /** Share of the way from the grey of its letters to that of a marker, from which a pixel becomes white. */
-  lifting: { plain: 0.75, grainy: 0.55 },
+  /** Share of the way from the grey of its letters to that of a grainy marker, from which a pixel becomes white. */
+  lifting: 0.55,
+  /** Under an even marker, a pixel with this share of its ground's grey is paper. */
+  noise: 0.96,
   /** Letters are taken to have at most this share of the marker's grey, so that its streaks do not become black. */
   palestText: 0.4,
   /** Dense letters darken their ground, but not below this share of the marker's grey. */
   denseLetters: 0.75,
   /** Share of a word's box: with so much of it under a dark marker, the word is withheld. */
   wordShare: 0.15,
+} as const;
+
+/** Light letters on a dark page. Greys are 0..255. */
+export const negatives = {
+  /** Share of each side that is ignored: film has a clear border. */
+  border: 0.12,
+  sampleStep: 37,
+  /** The lightest that the ground may be, and by how much letters are lighter. */
+  ground: 115,
+  contrast: 50,
+  /** Ink that is so much darker than the ground shows that the ground is dim paper or a marker. */
+  darker: 25,
+  /** Share of the page that one line of letters takes. */
+  minShare: 0.001,
+  /** Inches: half the width of the thickest stroke. At most `wideShare` of what is light is wider. */
+  stroke: 0.015,
+  wideShare: 0.25,
+} as const;
+
+/** A strip of the facing page. Lengths are in inches. */
+export const facingStrips = {
+  narrowest: 0.15,
+  /** Share of the image's width. */
+  widest: 0.25,
+  /** It has `minLetters` letters, and at least `cutLines` of them are within `edge` of the image's edge. */
+  minLetters: 12,
+  cutLines: 3,
+  edge: 0.04,
+  /** The shadow of the fold: its lightest grey of 255, its share of the image's height, and its least width. */
+  shadow: 200,
+  foldLength: 0.7,
+  foldWidth: 0.025,
+} as const;
+
+/** Lines that touch the letters above them. Lengths are in inches. */
+export const underlines = {
+  /** Of the shape that they form with the letters: at least a typed word of three. */
+  length: 0.27,
+  height: { min: 0.06, max: 0.25 },
+  /** The longest horizontal stroke of a letter. */
+  run: 0.2,
+  thickness: 0.025,
+  /** Share of the shape's width that the line runs along. */
+  share: 0.95,
 } as const;

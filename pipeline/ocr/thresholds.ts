@@ -97,6 +97,8 @@ export const rulingLines = {
   upright: { run: 14, length: 16, thickness: 2 },
   /** Beyond this an upright stroke is no letter, whatever it meets. */
   surelyUpright: 40,
+  /** Lines up to this grey of 255 count if they have this length, and so many of them are upright. */
+  pale: { grey: 225, length: 100, upright: 3 },
   /** Ends of rules meet within this. */
   joint: 3,
   /** A page with more is a map or a photograph. */
@@ -200,24 +202,19 @@ export const invertedText = {
   minLetters: 3,
 } as const;
 
-/** Grey areas behind text. Greys are 0..255, lengths in inches. */
-export const shading = {
+/** Grey letters behind text. Greys are 0..255, lengths in inches. */
+export const watermarks = {
   /** dpi and pixels: the filter spans 3 to 6 points, more than a stroke of text and less than one of a watermark. */
   resolution: 120,
   radius: 2,
   /** Lighter areas are paper, and darker ones carry white text. */
   lightest: 235,
   darkest: 100,
-  /** Lighter shading does not survive binarisation anyway. */
-  harmless: 205,
-  /** A highlighter stroke is as high as a line. Smaller areas are dense letters. */
+  /** Smaller areas are dense letters. */
   smallest: 0.12,
   /** At least `flatShare` of an area is within `grain` of its median, unlike blurred bold text or a photograph. */
   grain: 25,
   flatShare: 0.4,
-  /** An area has text on it if `textShare` of it is darker than `textGrey` times its median. */
-  textShare: 0.02,
-  textGrey: 0.7,
   /** A watermark has this many letters of this height, which fill less of their bounds than table cells do. */
   letters: 3,
   letterHeight: 0.4,

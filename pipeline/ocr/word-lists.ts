@@ -1,6 +1,6 @@
 // Loads the word list of a language from Tesseract's language data, which holds it as a directed acyclic word graph.
 import type { WordList } from '../../extractors/spelling/dictionary.ts';
-import { ocrLanguageOf } from '../config/ocr-languages.ts';
+import { type OcrLanguage, ocrLanguageOf } from '../config/ocr-languages.ts';
 import { installedLanguages, languageData } from './engine/language-data.ts';
 
 /** Places in the table of contents of a `.traineddata` file (`TessdataType` in Tesseract's tessdatamanager.h). */
@@ -12,18 +12,38 @@ const header = { characters: 2, edges: 6, length: 10 } as const;
 /** An edge has 64 bits: from the lowest, its character, these flags, and the first edge of the node that it leads to. */
 const flags = { lastOfNode: 1, endsWord: 4, bits: 3 } as const;
 
-const loaded = new Map<string, WordList | null>();
-
-/** `code` has two letters. Null if the language's data is not installed. A list is loaded once, at its first use. */
-export function wordListOf(code: string): WordList | null {
-  if (!loaded.has(code)) {
-    const language = ocrLanguageOf(code);
-    loaded.set(code, language && installedLanguages().includes(language) ? parsed(languageData(language)) : null);
-  }
-  return loaded.get(code) ?? null;
+interface LanguageWords extends WordList {
+  /** Whether Tesseract's model of the language can read a character. */
+  hasCharacter(character: string): boolean;
 }
 
-function parsed(data: Buffer): WordList {
+const loaded = new Map<OcrLanguage, LanguageWords | null>();
+
+/** `code` has two letters. Null if the language's data is not installed. */
+export function wordListOf(code: string): WordList | null {
+  const language = ocrLanguageOf(code);
+  return language === null ? null : listOf(language);
+}
+
+/** Whether one of the languages has the word, whatever its case and the punctuation around it. */
+export function isListed(text: string, languages: readonly OcrLanguage[]): boolean {
+  const word = text.replace(/^[^\p{L}\p{N}]{1,8}|[^\p{L}\p{N}]{1,8}$/gu, '').toLowerCase();
+  const forms = [word, word.charAt(0).toUpperCase() + word.slice(1)];
+  return languages.some((language) => forms.some((form) => listOf(language)?.has(form)));
+}
+
+export function hasLetter(letter: string, languages: readonly OcrLanguage[]): boolean {
+  return languages.some((language) => listOf(language)?.hasCharacter(letter));
+}
+
+/** A list is loaded once, at its first use. */
+function listOf(language: OcrLanguage): LanguageWords | null {
+  if (!loaded.has(language))
+    loaded.set(language, installedLanguages().includes(language) ? parsed(languageData(language)) : null);
+  return loaded.get(language) ?? null;
+}
+
+function parsed(data: Buffer): LanguageWords {
   const offsetOf = (component: number): number => Number(data.readBigInt64LE(4 + 8 * component));
   const graph = data.subarray(offsetOf(components.wordGraph));
   const count = graph.readInt32LE(header.characters);
@@ -44,6 +64,7 @@ function parsed(data: Buffer): WordList {
     return null;
   };
   return {
+    hasCharacter: (character) => ids.has(character),
     has(word) {
       let edge: number | null = null;
       for (const character of word) {

@@ -1,7 +1,9 @@
 // Consumes jobs from the queues and runs them in the local worker pool.
-import { type Job, UnrecoverableError, WaitingError, type Worker } from 'bullmq';
+import { DelayedError, type Job, UnrecoverableError, WaitingError, type Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import type { Build } from '../config/build.ts';
+import type { Configuration } from '../config/configuration.ts';
+import { type AutoEngine, availableEngine } from '../config/ocr-models/engine-choice.ts';
 import { type Fault, isTransient } from '../faults.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { RunLog } from '../store/records/run-log.ts';
@@ -34,6 +36,7 @@ export interface ConsumerOptions {
   /** From `queuePlaceOf`. */
   readonly place: string;
   readonly build: Build;
+  readonly configuration: Configuration;
   /** The queues that are served here. */
   readonly stages: readonly QueueName[];
   readonly pool: WorkerPool;
@@ -129,7 +132,8 @@ async function processJob(
   context: ConsumerContext,
 ): Promise<JobResult> {
   const data = jobData.parse(job.data);
-  const task = taskOf(queue, data, context.stages.includes('extract') && context.stages.includes('emit'));
+  const mayFinish = context.stages.includes('extract') && context.stages.includes('emit');
+  const task = { ...taskOf(queue, data, mayFinish), ocrEngine: await engineFor(queue, job, token, context) };
   const signals = [context.closing, ...(lost === undefined ? [] : [lost])];
   const result = await settleCrash(task, await context.pool.run(task, AbortSignal.any(signals)), job, context);
   if (result.status === 'stopped') return requeue(job, token, result, context);
@@ -143,6 +147,24 @@ async function processJob(
   const { id, batch } = data;
   const pages = result.summary?.pages ?? null;
   return { id, batch, status: result.status, pages, passages: [...result.passages] };
+}
+
+/** A worker that joins an import without the models that it began with leaves the scans to the others. */
+async function engineFor(
+  queue: QueueName,
+  job: Job<JobData, JobResult>,
+  token: string | undefined,
+  { queues, configuration, onEvent }: ConsumerContext,
+): Promise<AutoEngine | undefined> {
+  if (queue !== 'ocr') return queue === 'read' ? job.data.ocrEngine : queues.engines.of(job.data);
+  const own = availableEngine(configuration);
+  const engine = await queues.engines.decide(job.data, own);
+  if (engine !== 'paddle' || own === 'paddle') return engine;
+  const message =
+    'The scans of an import wait for a worker with the OCR models. Run `minutebook download-ocr-models` here.';
+  onEvent({ kind: 'trouble', message });
+  await job.moveToDelayed(Date.now() + queueLimits.heartbeatMilliseconds, token);
+  throw new DelayedError();
 }
 
 /** If the worker process died, the job is retried once before a failure is stored. */

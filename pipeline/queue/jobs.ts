@@ -31,6 +31,8 @@ export const jobData = z.strictObject({
   /** The run whose log knows the document: its batch. */
   batch: z.string().nullable(),
   attemptsBefore: z.int().nonnegative(),
+  /** Set if the import has chosen this engine instead of `auto`. Other choices have queues of their own. */
+  ocrEngine: z.literal('tesseract.js').optional(),
   /** Pages to recognise, only in the queue `ocr`. */
   pages: z.array(z.int().positive()).optional(),
   /** Stages passed so far, for the run log. */

@@ -8,6 +8,7 @@ import { takeBacklog } from '../store/records/backlog.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { ignoreReadOnly } from '../system-errors.ts';
 import { doneEvent } from '../workers/batch.ts';
+import { type ModelsOffer, withOneEngine } from '../workers/engine-offer.ts';
 import { openWorkerPool } from '../workers/pool.ts';
 import type { Result } from '../workers/result.ts';
 import { openScheduler, type RetryPolicy } from '../workers/scheduler.ts';
@@ -51,16 +52,20 @@ export async function openLocalQueue(options: LocalQueueOptions): Promise<JobQue
   const pool = openWorkerPool({ size: jobs, settings, signal: interruption.signal });
   const scheduler = openScheduler({ pool, store, build, retry, signal: closing.signal });
   const pending = new Map<string, Promise<void>>();
-  const run = async (document: QueuedDocument): Promise<void> => {
+  const run = async (document: QueuedDocument, offer?: ModelsOffer): Promise<void> => {
     const original = { path: '', name: document.name, sha256: document.id, size: document.size, stored: true } as const;
-    const result = await scheduler.run({ original, attemptsBefore: 0, deliver: false });
+    const result = await withOneEngine(
+      scheduler.run,
+      configuration,
+      offer,
+    )({ original, attemptsBefore: 0, deliver: false });
     pending.delete(document.id);
     if (result.status !== 'stopped') report(document, result, options);
     // A worker could not be started. The document was accepted, so it goes back into the queue.
     else if (!closing.signal.aborted) setTimeout(add, queueLimits.probeMilliseconds, document).unref();
   };
-  const add = (document: QueuedDocument): void => {
-    if (!pending.has(document.id)) pending.set(document.id, run(document));
+  const add = (document: QueuedDocument, offer?: ModelsOffer): void => {
+    if (!pending.has(document.id)) pending.set(document.id, run(document, offer));
   };
   try {
     for await (const due of takeBacklog(store, build.version)) add({ ...due, batch: null, priority: 'bulk' });

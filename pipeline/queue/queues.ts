@@ -1,5 +1,6 @@
 // The four queues of a store and version: documents in, ranges of pages out and back, how much is waiting.
 import { FlowProducer, Queue } from 'bullmq';
+import { type BatchEngines, openBatchEngines } from './batch-engines.ts';
 import { type Heartbeat, openHeartbeat } from './heartbeat.ts';
 import { type JobData, jobIdOf, pagesJobIdOf, prefixOf, type QueueName, queueNames, stageOptionsOf } from './jobs.ts';
 import { queueLimits } from './limits.ts';
@@ -26,6 +27,7 @@ export interface Queues {
   /** Workers that serve a queue just now. */
   workers(): Promise<number>;
   readonly heartbeat: Heartbeat;
+  readonly engines: BatchEngines;
   /** Rejects if the server refuses writes, as a replica or a full server does. */
   checkWritable(): Promise<void>;
   /** True for the first who asks within `milliseconds`. */
@@ -103,6 +105,7 @@ export function openQueues({ redis, place, version, patient }: QueuesOptions): Q
     },
     workers: heartbeat.count,
     heartbeat,
+    engines: openBatchEngines(connection, prefix),
     checkWritable: () => checkWritable(connection),
     async takeTurn(name, milliseconds) {
       return (

@@ -2,6 +2,7 @@
 import os from 'node:os';
 import type { Configuration } from '../config/configuration.ts';
 import { buildWith } from '../config/current-build.ts';
+import { availableEngine } from '../config/ocr-models/engine-choice.ts';
 import { faultOf } from '../faults.ts';
 import { openStore } from '../store/objects/address.ts';
 import { openRunLog } from '../store/records/run-log.ts';
@@ -46,8 +47,12 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   const ocrProcesses = Math.max(1, Math.floor(os.availableParallelism() / jobs));
   const settings = { store: options.store, configuration, ocrProcesses };
   const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
-  const consumer = openConsumer({ redis, store, place, build, stages, pool, queues, log, onEvent });
-  const heartbeat = periodically(queueLimits.heartbeatMilliseconds, onEvent, queues.heartbeat.send);
+  const consumer = openConsumer({ redis, store, place, build, configuration, stages, pool, queues, log, onEvent });
+  const heartbeat = periodically(queueLimits.heartbeatMilliseconds, onEvent, async () => {
+    if (stages.includes('ocr') && availableEngine(configuration) !== 'paddle')
+      await queues.engines.withoutModels.send();
+    await queues.heartbeat.send();
+  });
   const sweeping = periodically(queueLimits.sweepLookMilliseconds, onEvent, async () => {
     if (!(await queues.takeTurn('sweep', queueLimits.sweepMilliseconds))) return;
     onEvent({ kind: 'swept', swept: await sweep(store, build, queues) });
@@ -57,7 +62,11 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
     async close() {
       sweeping.close();
       heartbeat.close();
-      await Promise.all([queues.heartbeat.stop(), consumer.close(queueLimits.graceMilliseconds)]);
+      await Promise.all([
+        queues.heartbeat.stop(),
+        queues.engines.withoutModels.stop(),
+        consumer.close(queueLimits.graceMilliseconds),
+      ]);
       await pool.close();
       log.write({ event: 'ended', interrupted: false, seconds: (performance.now() - started) / 1000 });
       // An unavailable store must not block the shutdown.

@@ -1,14 +1,15 @@
-// Reads pages of stored files again with the second OCR engine, and saves each file's readings as one correction.
+// Reads pages of stored files again, and saves each file's readings as one correction.
 import PQueue from 'p-queue';
 import { isSameInk } from '../../extractors/annotations/scan-places.ts';
 import { rereadings } from '../../extractors/annotators/corrections/log.ts';
 import { scanCorrectionVersion } from '../../schemas/edits/correction.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { AutoEngine } from '../config/ocr-models/engine-choice.ts';
 import { requirePaddleModels } from '../config/ocr-models/installed.ts';
 import { optionsOfVersion } from '../edits/stored-options.ts';
 import { MinutebookError } from '../errors.ts';
-import { readWithSecondEngine } from '../meeting-pages.ts';
+import { readAgain } from '../meeting-pages.ts';
 import type { OcrPage } from '../ocr/ocr-page.ts';
 import { type OcrPool, openOcrPool } from '../ocr/pool.ts';
 import { storeRereading } from '../ocr/rereadings.ts';
@@ -23,6 +24,8 @@ import type { FilePages } from './poor-pages.ts';
 
 export interface RereadOptions {
   readonly author: string;
+  /** Defaults to `paddle`. */
+  readonly engine?: AutoEngine;
   /** Pages that are read at the same time. */
   readonly jobs: number;
   readonly signal: AbortSignal;
@@ -44,8 +47,8 @@ export async function rereadFiles(
   files: readonly FilePages[],
   options: RereadOptions,
 ): Promise<RereadFile[]> {
-  requirePaddleModels();
-  const { jobs, signal, onPage } = options;
+  const { jobs, signal, onPage, engine = 'paddle' } = options;
+  if (engine === 'paddle') requirePaddleModels();
   // One pool for each set of limits with which files were imported.
   const pools = new Map<string, Promise<OcrPool>>();
   const rereadOne = async (file: FilePages): Promise<RereadFile[]> => {
@@ -57,14 +60,14 @@ export async function rereadFiles(
       checkPages(records, file.pages);
       const configuration = await optionsOfVersion(archive.store, state.record?.version);
       const limits = configuration.ocrLimits ?? {};
-      const pool = pools.get(JSON.stringify(limits)) ?? openOcrPool({ size: jobs, engine: 'paddle', limits });
+      const pool = pools.get(JSON.stringify(limits)) ?? openOcrPool({ size: jobs, limits });
       pools.set(JSON.stringify(limits), pool);
       const recognise: OcrPool['recognise'] = async (request) => {
         const found = await (await pool).recognise(request, signal);
         if (waiting.delete(request.page)) onPage();
         return found;
       };
-      const found = await readWithSecondEngine(archive.store, state, file.pages, recognise, configuration);
+      const found = await readAgain(archive.store, state, file.pages, recognise, configuration, engine);
       return [await save(archive, file, found, records, options.author)];
     } catch (error) {
       if (signal.aborted) return [];
@@ -130,7 +133,7 @@ async function save(
   return { id, name, pages, problem: unread.length > 0 ? `These pages keep their text: ${unread.join(', ')}.` : null };
 }
 
-/** Words that wait for a decision keep waiting, even if the second engine does not notice the marker. */
+/** Words that wait for a decision keep waiting, even if the new reading does not notice the marker. */
 function withMarkers(page: OcrPage, marked: readonly Evidence[]): OcrPage {
   const boxes = marked.flatMap((each) => (each.page === page.page ? [each.box] : []));
   const words = page.words.map((word) =>

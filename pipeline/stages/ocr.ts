@@ -6,20 +6,20 @@ import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/j
 import { isMostlySound } from '../../extractors/judgement/page-judgement.ts';
 import { scanLayer } from '../../extractors/judgement/scan-layer.ts';
 import { withoutTypedCopies } from '../../extractors/judgement/typed-copies.ts';
-import { withSpellingChecked } from '../../extractors/spelling/spelling.ts';
+import { type SpellingRules, withSpellingChecked } from '../../extractors/spelling/spelling.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
-import type { OcrLanguage } from '../config/ocr-languages.ts';
+import { ocrStages } from '../config/ocr-version.ts';
 import { labelOf } from '../config/stage-versions.ts';
+import { readingFor, storeReading } from '../edits/kept-scans.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
 import { cachedOrNew, isCacheable, withScriptChecked } from '../ocr/cache.ts';
-import { withFraktur } from '../ocr/fraktur.ts';
-import { languagesOf } from '../ocr/language-choice.ts';
-import { failedPage, type OcrPage, type PageErrorCode } from '../ocr/ocr-page.ts';
+import type { OcrPage, PageErrorCode } from '../ocr/ocr-page.ts';
 import { betterOf, pagesWithPoorLayer } from '../ocr/poor-layers.ts';
 import { hasMovedLayer } from '../ocr/postprocess/layer-places.ts';
 import { mergedPage } from '../ocr/postprocess/merged-page.ts';
+import { readPages, type Scan, type ScanReading } from '../ocr/read-pages.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import { rereadPagesOf } from '../ocr/rereadings.ts';
 import { wordListOf } from '../ocr/word-lists.ts';
@@ -31,10 +31,15 @@ export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
   ...labelOf('recognise'),
   async run({ original, content }, context) {
     const reread = await rereadPagesOf(original.sha256, content.document, context);
-    const numbers = pagesNeedingOcr(content, context.configuration).filter((page) => !reread.has(page));
-    const { judged, found } = await processPages(original, content, numbers, context);
-    const document = merged(judged, found, context, reread);
+    const needed = pagesNeedingOcr(content, context.configuration);
+    const reading = needed.length > 0 ? await readingFor(original.sha256, context) : null;
+    const numbers = needed.filter((page) => !reread.has(page));
+    const { judged, found } = reading
+      ? await processPages(original, content, numbers, reading, context)
+      : { judged: content, found: [] };
+    const document = merged(judged, found, reading, context, reread);
     if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
+    if (reading) await storeReading(original.sha256, reading, context);
     return { original, content: document };
   },
 };
@@ -102,7 +107,7 @@ export async function ocrAndCache(
   pageNumbers: readonly number[],
   context: Context,
 ): Promise<void> {
-  await processPages(original, judged, pageNumbers, context);
+  await processPages(original, judged, pageNumbers, await readingFor(original.sha256, context), context);
 }
 
 /** The page as `--ocr force` reads it. */
@@ -112,8 +117,10 @@ export async function forcedPage(
   own: Context,
 ): Promise<PageModel | undefined> {
   const context: Context = { ...own, configuration: { ...own.configuration, ocr: 'force' } };
-  const { judged, found } = await processPages(original, content, [number], context);
-  return merged(judged, found, context).pages.find((page) => page.number === number);
+  const reading = await readingFor(original.sha256, context);
+  const { judged, found } = await processPages(original, content, [number], reading, context);
+  await storeReading(original.sha256, reading, context);
+  return merged(judged, found, reading, context).pages.find((page) => page.number === number);
 }
 
 /** Inspects those of the pages that need it, then runs OCR on those that need that. */
@@ -121,6 +128,7 @@ export async function processPages(
   original: Original,
   before: JudgedDocument,
   numbers: readonly number[],
+  reading: ScanReading,
   context: Context,
 ): Promise<{ judged: JudgedDocument; found: readonly OcrPage[] }> {
   if (numbers.length === 0) return { judged: before, found: [] };
@@ -138,14 +146,15 @@ export async function processPages(
     document: { ...before.document, pages: pages.map(({ page }) => page) },
     judgements: pages.map(({ judgement }) => judgement),
   };
-  const retried = configuration.ocr === 'auto' ? pagesWithPoorLayer(judged, wanted) : [];
+  const retried =
+    configuration.ocr === 'auto' && reading.stage >= ocrStages.withMarkers ? pagesWithPoorLayer(judged, wanted) : [];
   const toRead = [...pagesToRead(judged, configuration).filter((page) => wanted.has(page)), ...retried];
   const scans = new Map(
     pages.flatMap(({ page, judgement }) =>
       isMostlySound(judgement) || judgement.reason === 'text-picture' ? [] : [[page.number, page]],
     ),
   );
-  const found = (await ocrPages(original, before, inspections, toRead, context)).map((one) => {
+  const found = (await ocrPages(original, before, inspections, toRead, reading, context)).map((one) => {
     const page = scans.get(one.page);
     return page
       ? withScriptChecked(one, { ...requestFor(page, original), languages: one.languages }, original, context)
@@ -197,32 +206,25 @@ async function ocrPages(
   judged: JudgedDocument,
   inspections: ReadonlyMap<number, Inspection>,
   numbers: readonly number[],
+  reading: ScanReading,
   context: Context,
 ): Promise<readonly OcrPage[]> {
   if (numbers.length === 0) return [];
   const byNumber = new Map(judged.document.pages.map((page) => [page.number, page]));
   const tooLarge = pagesTooLarge(judged, context.configuration);
-  // Language detection may already have read a page, and `extract` has no store to cache it in.
-  const results = new Map<string, Promise<OcrPage>>();
-  const readPage = async (page: number, languages: readonly OcrLanguage[]): Promise<OcrPage> => {
-    const model = byNumber.get(page);
-    if (model === undefined || tooLarge.has(page)) return failedPage(page, [...languages], 'limit');
-    const key = `${page} ${languages.join('+')}`;
-    const request = { ...requestFor(model, original, inspections.get(page)?.known), languages };
-    const result = results.get(key) ?? cachedOrNew(request, original, context);
-    results.set(key, result);
-    return result;
-  };
   const certain = pagesToRead(judged, context.configuration);
   const withPictures = [...inspections].filter(([, { pictures }]) => pictures.length > 0).map(([page]) => page);
-  const languages = await languagesOf(judged, certain.length > 0 ? certain : withPictures, context, readPage);
-  const readAll = (models: readonly OcrLanguage[]): Promise<OcrPage[]> =>
-    Promise.all(numbers.map((page) => readPage(page, models)));
-  const roman = languages.filter((language) => language !== 'frk');
-  if (roman.length === 0 || roman.length === languages.length) return readAll(languages);
-  // One model after the other, since an engine is slow to switch.
-  const [first, second] = [await readAll(roman), await readAll(['frk'])];
-  return first.map((page, i) => withFraktur(page, second[i] ?? page));
+  const scan: Scan = {
+    original,
+    judged,
+    reading,
+    sample: certain.length > 0 ? certain : withPictures,
+    requestFor(page) {
+      const model = byNumber.get(page);
+      return model && !tooLarge.has(page) ? requestFor(model, original, inspections.get(page)?.known) : null;
+    },
+  };
+  return readPages(scan, numbers, context);
 }
 
 /** Pages with an image whose declared size exceeds the pixel limit. */
@@ -243,7 +245,8 @@ function exceeds({ images }: PageModel, maxPixels: number): boolean {
 function merged(
   { document, judgements }: JudgedDocument,
   found: readonly OcrPage[],
-  { configuration: { ocr, ocrEngine }, isInspected }: Context,
+  reading: ScanReading | null,
+  { configuration: { ocr }, isInspected }: Context,
   reread: ReadonlyMap<number, OcrPage> = new Map(),
 ): ReadDocument {
   const byPage = new Map(found.map((page) => [page.page, page]));
@@ -263,7 +266,8 @@ function merged(
   const noted = document.pages.map((before, i): PageModel => {
     const again = reread.get(before.number);
     const page = again ? mergedPage(before, judged.get(before.number) ?? null, again, true) : (pages[i] ?? before);
-    const isSecond = again !== undefined || (ocrEngine === 'paddle' && byPage.has(page.number));
+    const source = again ?? byPage.get(page.number);
+    const isSecond = again ? again.engine !== 'tesseract' : source && reading?.engine === 'paddle';
     return {
       ...page,
       ...(isSecond && { secondEngine: true }),
@@ -271,5 +275,11 @@ function merged(
     };
   });
   const read = withoutTypedCopies(noted.map(withEstimatedBoxes));
-  return { info: document.info, pages: withSpellingChecked(read, wordListOf) };
+  // Kept pages are corrected as they were when they were checked.
+  const spellingOf = ({ number }: PageModel): SpellingRules => {
+    if ((reread.get(number) ?? byPage.get(number))?.engine) return 'words';
+    const stage = reread.has(number) ? ocrStages.withMarkers : (reading?.stage ?? ocrStages.current);
+    return stage === ocrStages.first ? 'none' : stage === ocrStages.withMarkers ? 'words and names' : 'words';
+  };
+  return { info: document.info, pages: withSpellingChecked(read, wordListOf, spellingOf) };
 }

@@ -6,8 +6,8 @@ import type { CalibrationTable } from '../../extractors/confidence/confidence.ts
 import type { DocumentInput } from '../../schemas/edits/input.ts';
 import type { ReadDocument } from '../../schemas/pages.ts';
 import type { StageLabel } from '../config/build.ts';
+import type { ReadingContext } from '../edits/kept-scans.ts';
 import type { PlannedMeeting } from '../edits/plan.ts';
-import type { OcrContext } from '../ocr/context.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Original } from '../store/originals/original.ts';
 import type { Network } from '../tagger/network.ts';
@@ -19,7 +19,7 @@ export interface Carried<Content> {
 }
 
 /** Choices for one document that are not part of the configuration. */
-export interface DocumentOptions {
+export interface DocumentOptions extends Pick<ReadingContext, 'ocrEngine'> {
   /** The inputs of a run without a store. */
   readonly inputs?: readonly DocumentInput[] | undefined;
   /** Whether a run without a store splits volumes. The configuration hash stays that of an import. */
@@ -33,7 +33,7 @@ export interface DocumentOptions {
 }
 
 /** The only I/O that a stage may use. */
-export interface Context extends DocumentOptions, OcrContext {
+export interface Context extends DocumentOptions, ReadingContext {
   /** Set for the stages that run once per meeting. */
   readonly meeting?: PlannedMeeting;
   /** Set if `read` gives pages that have passed the OCR stage before. */

@@ -1,5 +1,6 @@
 // Processes one document and turns every outcome, including errors, into a result.
 
+import { EngineNeeded } from '../config/ocr-models/engine-choice.ts';
 import { MinutebookError } from '../errors.ts';
 import { type Fault, faultOf, isTransient } from '../faults.ts';
 import type { Emitted } from '../stages/emit.ts';
@@ -78,12 +79,22 @@ export async function runTask(
   try {
     const fetching = task.original.stored === true ? await openFetching(task.original, context) : null;
     const original = fetching?.original ?? task.original;
-    const { inputs, split = context.split, changedOnly, only } = task;
+    const { inputs, split = context.split, changedOnly, only, ocrEngine } = task;
     const emitEarly = !task.deliver && !task.warmUp;
-    const stageContext = { ...(fetching?.context ?? context), note, inputs, split, changedOnly, only, emitEarly };
+    const stageContext = {
+      ...(fetching?.context ?? context),
+      note,
+      inputs,
+      split,
+      changedOnly,
+      only,
+      emitEarly,
+      ocrEngine,
+    };
     return passed(await run(original, stageContext, timer.enter).finally(() => fetching?.release()));
   } catch (error) {
     if (context.signal.aborted) return passed({ status: 'stopped' });
+    if (error instanceof EngineNeeded) return passed({ status: 'stopped', needsEngine: true });
     // The stack of a bug goes to the run log, not into the failure.
     if (!(error instanceof MinutebookError)) notes.push(error instanceof Error ? `${error.stack}` : String(error));
     return passed(await settleFault(task, faultOf(error, timer.stage()), context));

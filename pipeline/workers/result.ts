@@ -60,6 +60,8 @@ export interface Result {
   readonly ocrPages?: readonly number[];
   /** How many pages the OCR engine has read, if any. */
   readonly ocrPageCount?: number;
+  /** With `stopped`: the document needs OCR, and its task said to ask for the engine. */
+  readonly needsEngine?: true;
   /** Only for `warmUp`. */
   readonly suggestions?: SuggestionList;
 }

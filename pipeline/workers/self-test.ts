@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { OcrEngine } from '../config/configuration.ts';
 import type { OcrLanguage } from '../config/ocr-languages.ts';
 import { openReaderPool } from '../formats/pdf-reader/pool.ts';
+import type { OcrPage } from '../ocr/ocr-page.ts';
 import { openOcrPool } from '../ocr/pool.ts';
 import { testLines, testPdf } from '../ocr/render/test-page.ts';
 import { storeFault } from '../system-errors.ts';
@@ -21,16 +22,26 @@ export function testExtraction(): Promise<void> {
   });
 }
 
-/** Returns what went wrong, or null. */
-export function testOcr(engine: OcrEngine, language: OcrLanguage): Promise<string | null> {
+/** `problem` is what went wrong, or null. */
+export function testOcr(
+  engine: OcrEngine,
+  language: OcrLanguage,
+): Promise<{ problem: string | null } & Pick<OcrPage, 'runtime'>> {
   return withTestFile(async (file) => {
     const pool = await openOcrPool({ size: 1, engine });
-    const request = { path: file, page: 1, images: 0, languages: [language] };
-    const { failed, words } = await pool.recognise(request).finally(pool.close);
-    if (failed !== null) return `a test page could not be rendered and read (${failed})`;
+    const request = {
+      path: file,
+      page: 1,
+      images: 0,
+      languages: [language],
+      ...(engine === 'paddle' && { paddle: true as const }),
+    };
+    const { failed, words, runtime } = await pool.recognise(request).finally(pool.close);
+    if (failed !== null) return { problem: `a test page could not be rendered and read (${failed})` };
     const expected = testLines.flatMap((line) => line.split(' '));
     const correct = expected.filter((word) => words.some(({ text }) => text === word));
-    return correct.length >= minCorrect * expected.length ? null : 'the text of a test page was not recognised';
+    const isRead = correct.length >= minCorrect * expected.length;
+    return { problem: isRead ? null : 'the text of a test page was not recognised', runtime };
   });
 }
 

@@ -118,7 +118,7 @@ async function openWorker({
       const pages = new Set<number>();
       const recognise: Context['recognise'] = (request, stop) => {
         onOcr();
-        if (!request.inspection && !request.words) pages.add(request.page);
+        if (!request.inspection && !request.words && !request.earlier) pages.add(request.page);
         // A long scan is not a stuck document.
         return ocr.recognise(request, stop).finally(heartbeat);
       };

@@ -135,9 +135,7 @@ const change = z.discriminatedUnion('op', [
       op: z.literal('reread'),
       pages: z.array(z.strictObject({ page: z.int().positive(), content: z.string().regex(/^[0-9a-f]{64}$/) })),
     })
-    .describe(
-      'replaces the text of scanned pages with stored readings of the second OCR engine, named by their hashes',
-    ),
+    .describe('replaces the text of scanned pages with stored OCR readings, named by their hashes'),
   mask,
   z
     .strictObject({ op: z.literal('keep-masks'), masks: lineChange.shape.masks })
@@ -239,7 +237,7 @@ const correctionEntry = z.strictObject({
       quote: z.string().optional(),
       line: z.literal(true).optional().describe('a `set` of the text of a line'),
       picture: z.literal(true).optional().describe('a `set` that reads the page from its image'),
-      reread: z.array(z.int().positive()).optional().describe('a `set` of these pages, read by the second OCR engine'),
+      reread: z.array(z.int().positive()).optional().describe('a `set` of these pages, read again by OCR'),
       everywhere: z.boolean().optional().describe('of a mask'),
       archive: z.string().optional().describe('the id of an archive mask'),
       unplaced: z.literal(true).optional().describe('a mask that withholds the meeting until it is undone'),

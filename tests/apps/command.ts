@@ -7,6 +7,7 @@ import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import PDFDocument from 'pdfkit';
+import { noModels } from '../pipeline/ocr/paddle/test-models.ts';
 import { hostsFolder } from '../warm/hosts.ts';
 import { isRunningCommand, runInOwnProcess, workingFolder } from '../warm/own-process.ts';
 
@@ -33,7 +34,7 @@ function withOneJob(args: readonly string[]): readonly string[] {
 /** A function that starts this command line with further arguments; `more` is added to its environment. */
 export function starter(...[file = '', ...before]: readonly string[]) {
   return (args: readonly string[], cwd = workingFolder(), more: Variables = {}): Running => {
-    const env = { PATH: process.env.PATH, NO_COLOR: '1', ...more };
+    const env = { PATH: process.env.PATH, NO_COLOR: '1', MINUTEBOOK_OCR_MODELS: noModels, ...more };
     return spawn(file, [...before, ...withOneJob(args)], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   };
 }
@@ -53,7 +54,7 @@ const inheritedVariables = /^(?:PATH|LANG|NODE_COMPILE_CACHE|MINUTEBOOK_TEST_(?:
 /** The whole environment of a command with shared workers. */
 export function warmEnvironment(more: Variables = {}): Variables {
   const inherited = Object.entries(process.env).filter(([name]) => inheritedVariables.test(name));
-  return { ...Object.fromEntries(inherited), NO_COLOR: '1', ...more };
+  return { ...Object.fromEntries(inherited), NO_COLOR: '1', MINUTEBOOK_OCR_MODELS: noModels, ...more };
 }
 
 /** Starts `minutebook ...args`, with shared workers if the test project has them. */

@@ -21,7 +21,7 @@ const core: Level = {
     'exports/pdf/{columns,masked-ink,public}',
     'exports/site/{leaks,reimport,safety,site}',
     'exports/{answers,hidden-text,public-cases,selection}',
-    'pipeline/ocr/{pictures-of-text,typed-copies,typescripts}',
+    'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
     'pipeline/{corrections/*,pdf/reading,public-masks,volumes/removal}',
@@ -58,10 +58,15 @@ const core: Level = {
 export const lanes: Readonly<Record<string, Level>> = {
   ocr: {
     needs: ['ocr-models', 'tesseract'],
-    tests: ['pipeline/ocr/paddle/*', 'pipeline/{geometry,glyphs,ocr}/*', 'apps/broken-renderer', 'evaluation/letters'],
+    tests: [
+      'pipeline/ocr/{ink,paddle}/*',
+      'pipeline/{geometry,glyphs,ocr}/*',
+      'apps/broken-renderer',
+      'evaluation/letters',
+    ],
     sources: [
       'pipeline/{config/ocr-models,ocr,pdf,processes}/**',
-      'pipeline/stages/ocr.ts',
+      'pipeline/{edits/kept-scans,stages/ocr,workers/engine-offer}.ts',
       'extractors/{judgement,layout,spelling}/**',
       'evaluation/letters/**',
     ],
@@ -106,7 +111,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     ],
   },
   cluster: {
-    needs: ['minio', 'openssl', 'redis', 'seaweedfs', 'valkey'],
+    needs: ['minio', 'ocr-models', 'openssl', 'redis', 'seaweedfs', 'valkey'],
     tests: ['pipeline/queue/*', 'apps/{cluster,import,server/*}', 'pipeline/{sandbox/*,worker-pool}'],
     sources: [
       'pipeline/{config,intake,processes,queue,stages,store,workers}/**',
@@ -126,7 +131,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     sources: ['{apps/cli/commands/export,catalogue,exports,pipeline/public,schemas}/**'],
   },
   package: {
-    needs: ['chromium', 'wine'],
+    needs: ['chromium', 'ocr-models', 'wine'],
     tests: ['windows/*', 'package/*', 'apps/{damaged-model,tagger-options}', '{bench,levels}/*'],
     sources: [
       '{apps/library,bench/compare,bin,extractors/explain,scripts}/**',

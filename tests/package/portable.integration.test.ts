@@ -10,6 +10,7 @@ import yauzl from 'yauzl';
 import { packageRoot } from '../../pipeline/config/installation.ts';
 import { portableFiles, writeZip } from '../../scripts/portable.ts';
 import { launchBrowser, openTab } from '../apps/review/browser.ts';
+import { testModels } from '../pipeline/ocr/paddle/test-models.ts';
 import { placeFiles } from './place-files.ts';
 
 const home = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook Åse '));
@@ -82,6 +83,16 @@ it('has the manual and the licences, and paths that leave room within the 260 ch
   expect(folders.length).toBeGreaterThan(250);
   expect(folders.filter((folder) => !hasLicence(folder))).toEqual([]);
   expect(names.filter((name) => name.length > 150)).toEqual([]);
+});
+
+it('runs the OCR models natively, with the library of its own platform alone', async () => {
+  const libraries = names
+    .filter((name) => name.includes('onnxruntime-node/bin/'))
+    .map((name) => name.split('/').at(-3));
+  expect(libraries).toEqual(['linux', 'linux']);
+  fs.cpSync(testModels(), at('.cache/minutebook/ocr-models'), { recursive: true });
+  expect(await outputOf(start('minutebook', 'doctor', '--store', at('unused')))).toMatch(/native\s+ONNX/);
+  fs.rmSync(at('.cache/minutebook/ocr-models'), { recursive: true });
 });
 
 it('opens the app, shows an uploaded PDF, and starts only once', async () => {

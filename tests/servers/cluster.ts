@@ -11,6 +11,7 @@ import { type Intake, openIntake } from '../../pipeline/intake/intake.ts';
 import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { openS3Store } from '../../pipeline/store/objects/s3/s3.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { noModels, testModels } from '../pipeline/ocr/paddle/test-models.ts';
 import type { RedisServer } from './redis.ts';
 import type { S3Server } from './s3.ts';
 
@@ -27,6 +28,8 @@ export interface Cluster {
   work(...args: readonly string[]): Promise<Worker>;
   /** The same, held to one core of this machine: it takes the machine for one of a single core. */
   workOn(core: number, ...args: readonly string[]): Promise<Worker>;
+  /** The same, on a machine with the OCR models. */
+  workWithModels(): Promise<Worker>;
   /** Runs any command on the store to its end, and gives what it prints as JSON. */
   run(...args: readonly string[]): Promise<unknown>;
   /** Ends what still runs. */
@@ -57,10 +60,10 @@ export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: 
   const configuration: Configuration = { ocr, limits: {} };
   const intake = await openIntake({ store, queue: redis.url, configuration, command: 'test' });
   const env = { PATH: process.env.PATH, NO_COLOR: '1', ...redis.environment, ...s3?.environment };
-  const begin = (args: readonly string[], before: readonly string[] = []): ChildProcess => {
+  const begin = (args: readonly string[], before: readonly string[] = [], models = noModels): ChildProcess => {
     const [program = '', ...rest] = [...before, process.execPath, main, ...args];
     return spawn(program, [...rest, '--store', address, '--ocr', ocr, '--json'], {
-      env,
+      env: { ...env, MINUTEBOOK_OCR_MODELS: models },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
   };
@@ -77,6 +80,7 @@ export async function openCluster(redis: RedisServer, s3: S3Server | null, ocr: 
     store,
     intake,
     work: (...args) => atWork(begin(['work', ...args])),
+    workWithModels: () => atWork(begin(['work'], [], testModels())),
     workOn: (core, ...args) => atWork(begin(['work', ...args], ['taskset', '-c', String(core)])),
     async run(...args) {
       const child = begin(args);

@@ -36,7 +36,8 @@ describe('a folder store written by 0.1.0', () => {
       }
     }
     expect(hashesBelow(cli.store)).toMatchObject(hashesBelow(frozen, (file) => file !== 'catalogue.sqlite'));
-    const cached = (store: string) => Object.keys(hashesBelow(path.join(store, 'ocr')));
+    const cached = (store: string) =>
+      Object.keys(hashesBelow(path.join(store, 'ocr'), (file) => !file.includes('readings')));
     const { ocrVersion } = describeBuild(stageLabels, defaultConfiguration);
     // The other document with OCR has a text layer, which is read now that OCR is not forced.
     const repeated = [path.join(ids.scan, `${ocrVersion}-eng`, '1.json.gz')];

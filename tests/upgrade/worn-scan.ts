@@ -25,7 +25,7 @@ function contrastOf(file: string, words: string): number {
 
 /** Changes the words that OCR has cached, as another version of it might read them. */
 export function changeCachedOcr(folder: string, change: (word: OcrWord, page: number) => OcrWord[]): void {
-  for (const cached of fs.globSync(path.join(folder, 'ocr/*/*/*.json.gz'))) {
+  for (const cached of fs.globSync(path.join(folder, 'ocr/*/*-*/*.json.gz'))) {
     const page = ocrPage.parse(JSON.parse(gunzipSync(fs.readFileSync(cached)).toString()));
     const words = page.words.flatMap((word) => change(word, page.page));
     fs.rmSync(cached);

@@ -12,7 +12,9 @@ it('keeps masks, closures and corrections through `retry`', async () => {
   const before = await readWorn(folder);
   expect(isCleared(before.record)).toBe(true);
   await upgrade('0.11.0-worn', () => json('retry', '--jobs', '1'));
-  expect((await readWorn(folder)).ref.version).not.toBe(before.ref.version);
+  const after = await readWorn(folder);
+  expect(after.ref.version).not.toBe(before.ref.version);
+  expect(isCleared(after.record)).toBe(true);
   await expectEditsHold(folder);
   await expectInkCovered(folder);
 });

@@ -8,7 +8,7 @@ import type { OcrEngine } from '../../../pipeline/config/configuration.ts';
 import { describeMachine, freeSpace } from '../../../pipeline/config/machine.ts';
 import { nativeVersion } from '../../../pipeline/config/native-ocr-version.ts';
 import { ocrLanguage } from '../../../pipeline/config/ocr-languages.ts';
-import { modelsFolder, requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
+import { hasPaddleModels, modelsFolder, requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
 import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.ts';
@@ -46,14 +46,14 @@ export function addDoctor(program: Command): void {
     )
     .addOption(storeOption())
     .addOption(ocrEngineOption())
-    .action(async (options: { store: string; ocrEngine: OcrEngine }, self: Command) => {
+    .action(async (options: { store: string; ocrEngine: OcrEngine | 'auto' }, self: Command) => {
       const findings = [
         ...ofMachine(),
         ...(await ofSandbox()),
         await findingOf('tagger', checkTagger),
         await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
-        await ofPaddle(options.ocrEngine === 'paddle'),
+        await ofPaddle(options.ocrEngine === 'paddle' || (options.ocrEngine === 'auto' && hasPaddleModels())),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -136,14 +136,14 @@ async function checkTagger(): Promise<string> {
   return 'the model matches its checksums and runs on a test PDF';
 }
 
-async function ofOcr(wanted: OcrEngine): Promise<Finding> {
+async function ofOcr(wanted: OcrEngine | 'auto'): Promise<Finding> {
   const languages = ofOcrLanguages();
   const [language] = installedLanguages();
   if (language === undefined) return languages;
   // A missing native engine has a finding of its own.
   const engine = wanted === 'native' && ofNativeOcr(true).verdict === 'good' ? wanted : 'tesseract.js';
   const tested = await findingOf(languages.subject, async () => {
-    const problem = await testOcr(engine, language);
+    const { problem } = await testOcr(engine, language);
     if (problem === null) return languages.says;
     const advice =
       'Install minutebook again with its optional dependencies, and check that the temporary folder is writable.';
@@ -178,15 +178,19 @@ function ofNativeOcr(required: boolean): Finding {
   }
 }
 
-/** The paddle engine is optional too. It is tested only when it is asked for, since that takes some seconds. */
+/** The paddle engine is optional too. */
 async function ofPaddle(required: boolean): Promise<Finding> {
   const finding = await findingOf('paddle OCR', async () => {
     requirePaddleModels();
-    const problem = required ? await testOcr('paddle', installedLanguages()[0] ?? 'eng') : null;
+    const { problem, runtime } = await testOcr('paddle', 'eng');
+    const build =
+      runtime === 'native'
+        ? 'the native ONNX Runtime'
+        : 'WebAssembly, which is slower; see "OCR models" in docs/installation.md';
     if (problem === null)
-      return `the models in ${modelsFolder()} match their checksums${required ? ' and read a test page' : ''}`;
+      return `the models in ${modelsFolder()} match their checksums and read a test page, with ${build}`;
     throw new MinutebookError('reader_crash', `The paddle engine does not work: ${problem}.`, {
-      advice: 'Check that the machine has 2 GB of free memory, or use the default engine.',
+      advice: 'Check that the machine has 2 GB of free memory, or use --ocr-engine tesseract.js.',
     });
   });
   if (required || finding.verdict === 'good') return finding;

@@ -27,7 +27,7 @@ export function correctionText(entry: CorrectionEntry): string {
         op,
         undone,
         line ? 'line' : picture ? 'text from the picture' : (role ?? secondary),
-        reread && `text from the second OCR engine (p. ${reread.join(', ')})`,
+        reread && `text that was read again (p. ${reread.join(', ')})`,
         code,
         quoted(quote),
         everywhere && 'everywhere',

@@ -73,17 +73,12 @@ export function poorPagesText({
   const pages = (count: number): string => (count === 1 ? 'page' : 'pages');
   const fresh = poorPages - stillPoorPages;
   return [
-    row(
-      'poorly read',
-      fresh,
-      pc.yellow,
-      `${pages(fresh)} with poor text; \`minutebook reread\` tries the second OCR engine`,
-    ),
+    row('poorly read', fresh, pc.yellow, `${pages(fresh)} with poor text; \`minutebook reread\` tries the OCR models`),
     row(
       'still poor',
       stillPoorPages,
       pc.yellow,
-      `${pages(stillPoorPages)} after the second OCR engine; use \`minutebook assist --model NAME --transcribe unreadable\``,
+      `${pages(stillPoorPages)} even with the OCR models; use \`minutebook assist --model NAME --transcribe unreadable\``,
     ),
   ]
     .filter((line) => line !== '')

@@ -28,7 +28,7 @@ const model = z.strictObject({
 const processing = model.extend({
   ocr: z.enum(['auto', 'never', 'force']).optional(),
   ocrLanguages: z.array(ocrLanguage).min(1).max(4).optional(),
-  ocrEngine: z.enum(['tesseract.js', 'native', 'paddle']).optional(),
+  ocrEngine: z.enum(['auto', 'tesseract.js', 'native', 'paddle']).optional(),
   limits: z.record(z.string(), z.unknown()).optional(),
   profiles: z.array(z.unknown()).default([]),
   forceProfile: z.boolean().optional(),

@@ -20,6 +20,7 @@ import { messages } from './messages.ts';
 import { ModelNotice } from './model/notice.tsx';
 import { ModelRunButton } from './model/run-dialog.tsx';
 import { ArchivePoorPages } from './poor-pages/notice.tsx';
+import { ModelsOffer } from './upload/models-offer.tsx';
 import { UploadButton } from './upload/upload-button.tsx';
 import { UploadList } from './upload/upload-list.tsx';
 
@@ -47,6 +48,7 @@ export function ArchivePage(): ReactNode {
         </div>
         {canUpload && <UploadButton />}
       </div>
+      <ModelsOffer />
       <UploadList />
       {canReview && <ModelNotice hasFiles={hasFiles} onOpen={() => setShowsModel(true)} />}
       {canReview && !!query.data?.documents && query.data.waiting === 0 && (

@@ -1,4 +1,4 @@
-// Shows whether the second OCR engine has its models, with a button that downloads them.
+// Shows whether the OCR models are installed, with a button that downloads them.
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { OcrModels } from '../../server/routes/ocr-models.ts';
@@ -10,15 +10,18 @@ import { QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 
 const [url, queryKey] = ['/v1/ocr-models', ['ocr-models']];
-const pollMilliseconds = 500;
+const pollMilliseconds = { download: 500, offer: 1500 };
 const megabytes = (bytes: number): number => Math.round(bytes / 1e6);
 
-/** Needs the scope `review`. */
-export function useOcrModels(): UseQueryResult<OcrModels> {
+/** Needs the scope `review`. While files are being read, one of them may turn out to be a scan. */
+export function useOcrModels(isImporting = false): UseQueryResult<OcrModels> {
   return useQuery({
     queryKey,
     queryFn: ({ signal }) => api<OcrModels>(url, { signal }),
-    refetchInterval: ({ state }) => state.data?.status === 'downloading' && pollMilliseconds,
+    refetchInterval: ({ state: { data } }) => {
+      if (data?.status === 'downloading') return pollMilliseconds.download;
+      return data?.status === 'missing' && (isImporting || data.scansAreWaiting === true) && pollMilliseconds.offer;
+    },
   });
 }
 

@@ -11,15 +11,21 @@ const ocrModels = z.strictObject({
   bytes: z.int().describe('downloaded so far'),
   totalBytes: z.int(),
   problem: z.string().nullable().describe('why the last download failed, and what to do'),
+  scansAreWaiting: z
+    .literal(true)
+    .optional()
+    .describe('scans from the app wait for the models to be downloaded or declined'),
 });
 export type OcrModels = z.infer<typeof ocrModels>;
 
-export function addOcrModels(app: App, { closing }: ServerContext): void {
+export function addOcrModels(app: App, { closing, modelsOffer }: ServerContext): void {
   const download = { isRunning: false, bytes: 0, problem: null as string | null };
   const current = (): OcrModels => {
     const status = download.isRunning ? 'downloading' : hasPaddleModels() ? 'installed' : 'missing';
     const problem = status === 'missing' ? download.problem : null;
-    return { status, bytes: download.bytes, totalBytes: downloadBytes, problem };
+    if (status === 'installed') modelsOffer?.end();
+    const waiting = modelsOffer?.isWaiting() && { scansAreWaiting: true as const };
+    return { status, bytes: download.bytes, totalBytes: downloadBytes, problem, ...waiting };
   };
   const run = async (): Promise<void> => {
     Object.assign(download, { isRunning: true, bytes: 0, problem: null });
@@ -28,6 +34,7 @@ export function addOcrModels(app: App, { closing }: ServerContext): void {
     };
     try {
       await downloadModels({ folder: modelsFolder(), signal: closing, onProgress });
+      modelsOffer?.end();
     } catch (error) {
       download.problem = error instanceof MinutebookError ? `${error.message} ${error.advice}` : String(error);
     }
@@ -56,6 +63,19 @@ export function addOcrModels(app: App, { closing }: ServerContext): void {
     async (_request, reply) => {
       if (current().status === 'missing') void run();
       return reply.code(202).send(current());
+    },
+  );
+  app.delete(
+    `${url}/offer`,
+    {
+      schema: {
+        summary: 'Read the waiting scans without those models',
+        response: { 200: ocrModels, ...errorResponses },
+      },
+    },
+    async () => {
+      modelsOffer?.end();
+      return current();
     },
   );
 }

@@ -1,4 +1,4 @@
-// Routes that count the poorly read pages, and read them again with the second OCR engine in the background.
+// Routes that count the poorly read pages, and read them again with the OCR models in the background.
 import * as z from 'zod';
 import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -11,7 +11,7 @@ import { errorResponses } from '../responses.ts';
 
 const poorPages = z.strictObject({
   poorPages: z.int(),
-  stillPoorPages: z.int().describe('those of them that the second OCR engine has read already'),
+  stillPoorPages: z.int().describe('those of them that the OCR models have read already'),
 });
 export type PoorPages = z.infer<typeof poorPages>;
 
@@ -65,7 +65,7 @@ export function addPoorPages(app: App, context: ServerContext): void {
     {
       config,
       schema: {
-        summary: 'Start to read poor pages again with the second OCR engine',
+        summary: 'Start to read poor pages again with the OCR models',
         description: 'Needs the OCR models. Corrections, masks and closures keep their effect.',
         body: rereadRequest,
         response: { 202: rereading, ...errorResponses },

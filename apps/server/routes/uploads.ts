@@ -79,7 +79,10 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
     const document = file.result === 'taken' ? file.id : null;
     request.log.info({ document, name: oneLine(file.name), batch, result: file.result }, 'upload');
   };
-  const upload = new UploadBatch(batch, { ...context, listing, onFile });
+  // Only the app has a session, so programs are never kept waiting.
+  const offerModels =
+    request.hasSession && request.accessKey?.scopes.has('admin') ? context.modelsOffer?.ask : undefined;
+  const upload = new UploadBatch(batch, { ...context, offerModels, listing, onFile });
   const ignored = await readParts(request, upload, context.limits)
     .catch((error: unknown) => abort(upload, error))
     .finally(() => upload.close());

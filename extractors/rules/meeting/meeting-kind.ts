@@ -3,6 +3,7 @@ import type { ApprovalStatus, Meeting } from '../../../schemas/record.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { watermarkStatus } from '../../languages/watermark-status.ts';
 import { linesIn } from '../../layout/evidence.ts';
+import { watermarkThresholds } from '../../layout/geometry/thresholds.ts';
 import type { Line } from '../../layout/model.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { type HeadZone, headZoneOf, type ZoneLine } from '../../parse/meeting/head-zone.ts';
@@ -143,7 +144,10 @@ export function approvalStatusOf(segmented: Segmented): ApprovalStatus {
 function stampedStatus({ layout, items }: Segmented): ApprovalStatus | undefined {
   const lastPage = (items[0] && linesIn(layout, items[0].heading)[0]?.page) ?? 1;
   return layout.furniture
-    .filter(({ kind, line }) => kind === 'watermark' && line.page <= lastPage)
+    .filter(
+      ({ kind, line }) =>
+        kind === 'watermark' && line.page <= lastPage && line.words.length <= watermarkThresholds.maxWords,
+    )
     .flatMap(({ line }) => watermarkStatus(line.text) ?? [])[0];
 }
 

@@ -21,7 +21,7 @@ interface KnownFile {
 }
 
 interface Layout {
-  /** Part of cache keys and of the configuration hash. */
+  /** Part of the configuration hash. */
   readonly version: string;
   /** The detection model, the recognition model, and its characters if they have a file of their own. */
   readonly files: readonly [KnownFile, KnownFile, ...KnownFile[]];
@@ -45,6 +45,8 @@ const rapidOcr: Layout = {
     { path: 'PP-OCRv6_rec_small.onnx', sha256: '6f327246b50388f3c176ae304bd95767ea6dc0c9ae92153ef8cbe210b3c14884' },
   ],
 };
+
+export const paddleVersions: readonly string[] = [published.version, rapidOcr.version];
 
 /** Where the models are looked for, and downloaded to. */
 export function modelsFolder(): string {

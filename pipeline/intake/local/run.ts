@@ -12,6 +12,7 @@ import type { Store } from '../../store/objects/store.ts';
 import { openRunLog, type RunLog } from '../../store/records/run-log.ts';
 import { checkModelFiles } from '../../tagger/model-files.ts';
 import { runBatch, type Stop } from '../../workers/batch.ts';
+import { type ModelsOffer, withOneEngine } from '../../workers/engine-offer.ts';
 import type { Entry, Outcome } from '../../workers/outcome.ts';
 import { openOverlappingPool } from '../../workers/overlapping-pool.ts';
 import { openWorkerPool } from '../../workers/pool.ts';
@@ -33,6 +34,8 @@ export interface RunOptions {
   readonly prepared?: string | undefined;
   /** Only without a store: deliver the explanation of each meeting. */
   readonly explain?: boolean | undefined;
+  /** Called before the first scan is read, if the OCR models are missing. */
+  readonly offerModels?: ModelsOffer | undefined;
   readonly jobs: number;
   readonly signal: AbortSignal;
   /** How many entries there will be. */
@@ -79,7 +82,8 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     }),
   };
   const openPool = mayOverlap(session, size) ? openOverlappingPool : openWorkerPool;
-  const pool = openPool({ size, settings, signal: session.signal });
+  const workers = openPool({ size, settings, signal: session.signal });
+  const pool = { ...workers, run: withOneEngine(workers.run, session.configuration, session.offerModels) };
   const outcomes: Outcome[] = [];
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1000;

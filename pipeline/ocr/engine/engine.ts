@@ -1,7 +1,7 @@
 // The interface of an OCR engine, and the parameters that every engine gives to Tesseract.
 import type { OcrLanguage } from '../../config/ocr-languages.ts';
 import type { GreyImage } from '../preprocess/grey-image.ts';
-import type { HocrLine, PixelBounds } from './hocr.ts';
+import type { HocrLine } from './hocr.ts';
 
 export interface Engine {
   /** Reads one image at a time; the result does not depend on earlier images. `resolution` is in dpi. */
@@ -19,8 +19,6 @@ export interface ReadOptions {
   readonly layout?: keyof typeof segmentationModes;
   /** True if the image has light text on a dark background. Low-confidence lines are then also read inverted. */
   readonly invertedText?: boolean;
-  /** Lines that have been read already. An engine may leave them out to save time. */
-  readonly skip?: readonly PixelBounds[];
 }
 
 /** Tesseract's page segmentation modes: full layout analysis, or a single line. */

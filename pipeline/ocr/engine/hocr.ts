@@ -8,6 +8,13 @@ export interface HocrWord {
   readonly bounds: PixelBounds;
   /** 0..1 */
   readonly confidence: number;
+  /** From PP-OCR: the word with another form of one letter, such as å for a. */
+  readonly variants?: readonly Variant[];
+}
+
+export interface Variant {
+  readonly text: string;
+  readonly probability: number;
 }
 
 export interface HocrLine {
@@ -17,8 +24,16 @@ export interface HocrLine {
   readonly words: readonly HocrWord[];
 }
 
+export const textOf = (words: readonly HocrWord[]): string => words.map(({ text }) => text).join(' ');
+
+/** Whether the centre of one word is in the box of another. */
+export function liesIn({ bounds: [left, top, right, bottom] }: HocrWord, { bounds }: HocrWord): boolean {
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  return bounds[0] < x && x < bounds[2] && bounds[1] < y && y < bounds[3];
+}
+
 /** Around one or more words. */
-export function boundsOf(words: readonly HocrWord[]): PixelBounds {
+export function boundsOf(words: readonly Pick<HocrWord, 'bounds'>[]): PixelBounds {
   const edge = (side: 0 | 1 | 2 | 3): number[] => words.map(({ bounds }) => bounds[side]);
   return [Math.min(...edge(0)), Math.min(...edge(1)), Math.max(...edge(2)), Math.max(...edge(3))];
 }

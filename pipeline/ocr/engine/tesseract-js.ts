@@ -1,4 +1,4 @@
-// The default OCR engine: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
+// The OCR engine that needs no download: tesseract.js in a worker thread, offline. docs/architecture.md explains which core it loads.
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';

@@ -57,7 +57,7 @@ function isDot({ left, top, right, bottom, ink }: Blob, xHeight: number): boolea
   );
 }
 
-function isHeavyStop(blob: Blob, { baseline, xHeight }: Level): boolean {
+export function isHeavyStop(blob: Blob, { baseline, xHeight }: Level): boolean {
   return (
     isDot(blob, xHeight) &&
     blob.bottom >= baseline - t.footing.above * xHeight &&

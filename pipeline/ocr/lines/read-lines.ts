@@ -3,7 +3,7 @@
 //    1.  Election of a chair       Tesseract takes a column of numbers for noise
 //   ╶──╴ Bo Lund was elected.
 
-import type { HocrLine, HocrWord } from '../engine/hocr.ts';
+import { type HocrLine, type HocrWord, textOf } from '../engine/hocr.ts';
 import { meanConfidence } from '../ocr-page.ts';
 import { sureLetters, voted } from '../postprocess/voting.ts';
 import { confidenceOf } from '../preprocess/orientation.ts';
@@ -36,7 +36,7 @@ export async function readLines(
 ): Promise<HocrLine[]> {
   const page = { whole: known ?? [], isOnlyReading: known === null, xHeight: inkLines.xHeight };
   const isPoor = known !== null && confidenceOf(known) < restoring.poor;
-  const replaced = new Set(strayWords(page.whole, inkLines, isPoor));
+  const replaced = new Set(isPoor ? strayWords(page.whole, inkLines.own) : []);
   const added: HocrLine[] = [];
   const tasks = inkLines.own
     .flatMap((line) => tasksOf(line, wordsNear(line, page.whole), isPoor ? t.sureOnPoorPage : t.sureLine))
@@ -63,19 +63,11 @@ export async function readLines(
   );
 }
 
-/** The words that show through from another sheet, and on a poor page the unsure ones that are in no line of ink. */
-function strayWords(
-  whole: readonly HocrLine[],
-  { own, showThrough }: Omit<PageLines, 'aspect'>,
-  isPoor: boolean,
-): HocrWord[] {
-  if (showThrough.length === 0 && !isPoor) return [];
-  const wordsOn = (line: TextLine): HocrWord[] => wordsNear(line, whole).filter((word) => liesOn(line, word));
-  const ownWords = new Set(own.flatMap(wordsOn));
+/** The unsure words that are in no line of ink. */
+function strayWords(whole: readonly HocrLine[], own: readonly TextLine[]): HocrWord[] {
   const inked = new Set(own.filter(({ letters }) => letters.length > 1).flatMap((line) => wordsNear(line, whole)));
   const isSpeck = (word: HocrWord): boolean => !inked.has(word) && word.confidence < t.minMark && !mark.test(word.text);
-  const specks = isPoor ? whole.flatMap(({ words }) => words).filter(isSpeck) : [];
-  return [...showThrough.flatMap(wordsOn).filter((word) => !ownWords.has(word)), ...specks];
+  return whole.flatMap(({ words }) => words).filter(isSpeck);
 }
 
 /** The words of a new reading that are kept: none, if the ink seems to be no text. */
@@ -142,7 +134,8 @@ async function bestReading({ line, known }: Task, read: LineReader): Promise<rea
 
 const mark = /^\(?(?:§\s?)?(?:\d{1,3}(?:[.-]\d{1,2}){0,2}(?:[.-]?[a-h])?|[a-h]|[ivx]{1,4})(?:\s?§)?[.):]{0,2}$/iu;
 
-function isMark(words: readonly HocrWord[]): boolean {
+/** Whether the words are the number or letter of an item. */
+export function isMark(words: readonly HocrWord[]): boolean {
   return mark.test(textOf(words)) && words.every(({ confidence }) => confidence >= t.minMark);
 }
 
@@ -153,8 +146,4 @@ function isText(words: readonly HocrWord[], { letters }: TextLine, isOnlyReading
     return isOnlyReading && /\d|\p{L}{2}|^[xX]$|^\p{Lu}\./u.test(text) && confidence >= t.minWord;
   if (isOnlyReading) return confidence >= t.minTypedLine;
   return confidence >= (letters.length >= t.lineLetters ? t.minLine : t.minWord);
-}
-
-function textOf(words: readonly HocrWord[]): string {
-  return words.map(({ text }) => text).join(' ');
 }

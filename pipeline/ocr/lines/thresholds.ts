@@ -44,6 +44,8 @@ export const punctuation = {
   heavy: 0.45,
   surelyNoLetter: 0.65,
   solid: 0.65,
+  /** The probability from which PP-OCR has not taken one for a letter. */
+  sureLetter: 0.95,
   /** The diameter at which they are drawn again. */
   drawn: 0.27,
   /** The dots that make the tail of a comma: to the right and down, in radii of its head. */
@@ -77,31 +79,10 @@ export const pageLines = {
   lineLetters: 8,
   standingShare: 0.6,
   footing: 0.2,
-  /** Share of the way from the usual ink to white, from which a line is pale enough to be on another sheet. */
-  pale: 0.55,
-  /** It is on another sheet if so many dark letters are within this share of its height. */
-  collidingLetters: 6,
-  collisionReach: 0.25,
-  /** Inches: the height of a blob in which letters of two or three lines touch. It lies within `gap` of a line. */
-  touching: { height: 0.6, gap: 2 },
+  /** Inches: the height of a blob in which letters of two or three lines touch. It is within `gap` of a line of `letters`. */
+  touching: { height: 0.6, gap: 2, letters: 6 },
   /** The most that a capital measures, in heights of the usual letters of its line. */
   capital: 1.7,
-  /** Inches: the size of a blob of underlined letters, and the longest horizontal stroke of a letter. */
-  underlined: { minLength: 1, height: { min: 0.06, max: 0.25 }, run: 0.2 },
-} as const;
-
-/** Text so faint that it is treated as paper. */
-export const faintText = {
-  /** Of 255: what is lighter is paper. */
-  paper: 232,
-  /** Share of a piece that may be ink: letters of ordinary text have grey edges, faint ones have no ink. */
-  darkShare: 0.15,
-  /** A page with more pieces is grained paper or a photograph. */
-  maxBlobs: 6_000,
-  /** Letters of a line: fewer are stains. */
-  lineLetters: 6,
-  /** Lines of one page that are read so: a page with more shows its back. */
-  maxLines: 24,
 } as const;
 
 /** The image of one line. Lengths are in heights of its lowercase letters. */

@@ -2,8 +2,7 @@
 import type { Box, TextStyle } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import type { HocrLine, HocrWord, PixelBounds } from '../engine/hocr.ts';
-import { unreadLines } from '../lines/coverage.ts';
-import type { OcrWord } from '../ocr-page.ts';
+import { maxUnread, type OcrWord } from '../ocr-page.ts';
 import { curvedBounds } from '../preprocess/dewarp.ts';
 import { isUnder } from '../preprocess/markers.ts';
 import type { PageReading } from '../read-image.ts';
@@ -18,14 +17,16 @@ export interface PageWords {
   readonly words: OcrWord[];
   readonly styles: TextStyle[];
   readonly unreadInk?: Box[];
+  readonly unreadWords?: Box[];
 }
 
 export function wordsInPoints(reading: PageReading): PageWords {
-  const { lines, inkLines, leaders, placed, watermark, warp, doubtful, handwritten } = reading;
+  const { lines, leaders, placed, watermark, warp, doubtful, unreadLines, unreadWords } = reading;
   const onPage = (bounds: PixelBounds): Box => boxOfPixels(placed, ...(warp ? curvedBounds(bounds, warp) : bounds));
-  const sure = confidentWords(lines);
-  const print = lines.map((line) => withoutSpecks(line, sure)).filter(({ words }) => words.length > 0);
-  const whole = withLeaders(print.map(fixConfusables), leaders);
+  const whole = withLeaders(
+    lines.map((line) => fixConfusables(line, lines)),
+    leaders,
+  );
   const sizes = sizesOf(whole);
   const bold = boldWords(whole, sizes, placed.image);
   const styles: TextStyle[] = [];
@@ -60,8 +61,12 @@ export function wordsInPoints(reading: PageReading): PageWords {
     };
     words.push({ text, box, baseline: rounded(box[1] + box[3]), style, confidence });
   }
-  const unreadInk = handwritten ? [] : unreadLines(inkLines, whole).map(({ bounds }) => onPage(bounds));
-  return { words, styles, ...(unreadInk.length > 0 && { unreadInk }) };
+  return {
+    words,
+    styles,
+    ...(unreadLines.length > 0 && { unreadInk: unreadLines.slice(0, maxUnread).map(onPage) }),
+    ...(unreadWords.length > 0 && { unreadWords: unreadWords.slice(0, maxUnread).map(onPage) }),
+  };
 }
 
 /** Half points: what scanning leaves of a size is not finer. */
@@ -72,29 +77,6 @@ function inPoints(pixels: number, { scaleY }: PlacedImage): number {
 function placeOf(style: TextStyle, styles: TextStyle[]): number {
   const known = styles.findIndex(({ size, bold }) => size === style.size && bold === style.bold);
   return known >= 0 ? known : styles.push(style) - 1;
-}
-
-/** Words of the page of which OCR is confident. */
-function confidentWords(lines: readonly HocrLine[]): ReadonlySet<string> {
-  const words = lines.flatMap((line) => line.words);
-  const long = words.filter(({ text, confidence }) => confidence >= noise.sure && text.length >= noise.longWord);
-  return new Set(long.map(({ text }) => text.toLowerCase()));
-}
-
-/**
- * Drops low-confidence words, which come from noise, borders and illustrations. A logo lowers the confidence of the
- * word beside it, so a word that was read confidently elsewhere on the page stays.
- */
-function withoutSpecks(line: HocrLine, confident: ReadonlySet<string>): HocrLine {
-  const letters = line.words.reduce((sum, { text }) => sum + text.length, 0);
-  const sure = line.words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
-  const isClear = sure >= noise.line * letters;
-  const words = line.words.filter((word) => confident.has(word.text.toLowerCase()) || !isSpeck(word, isClear));
-  return { ...line, words };
-}
-
-function isSpeck({ text, confidence }: HocrWord, lineIsClear: boolean): boolean {
-  return /[\p{L}\p{N}]/u.test(text) ? !lineIsClear && confidence < noise.word : confidence < noise.symbols;
 }
 
 /** Rows of dots, and the numbers they lead to, are words of the line they stand on. */

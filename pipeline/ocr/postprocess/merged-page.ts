@@ -41,6 +41,7 @@ export function mergedPage(
     ...(found.languages.includes('frk') ? { fraktur: true } : {}),
     ...(found.handwritten && visible.length <= added.length ? { handwritten: true } : {}),
     ...(found.unreadInk && visible.length <= added.length ? { unreadInk: found.unreadInk } : {}),
+    ...(found.unreadWords && visible.length <= added.length ? { unreadWords: found.unreadWords } : {}),
     styles: [...layer.styles, ...found.styles],
     words,
     rules: [...layer.rules, ...found.rules.filter((rule) => !layer.rules.some((drawn) => isSameRule(drawn, rule)))],

@@ -37,3 +37,29 @@ function trimmed(word: HocrWord): HocrWord {
   const text = word.text.replace(/^[-–—]{3,40}|[-–—]{3,40}$|^[~_|¬]{1,3}|[~_|¬]{1,3}$/gu, '');
   return text === '' ? word : { ...word, text };
 }
+
+/** For every page: drops the words that come from noise, borders and illustrations. */
+export function withoutSpecks(lines: readonly HocrLine[]): HocrLine[] {
+  const confident = confidentWords(lines);
+  return lines.map((line) => withoutUnsureWords(line, confident)).filter(({ words }) => words.length > 0);
+}
+
+/** Words of the page of which OCR is confident. */
+function confidentWords(lines: readonly HocrLine[]): ReadonlySet<string> {
+  const words = lines.flatMap((line) => line.words);
+  const long = words.filter(({ text, confidence }) => confidence >= noise.sure && text.length >= noise.longWord);
+  return new Set(long.map(({ text }) => text.toLowerCase()));
+}
+
+/** A logo lowers the confidence of the word beside it, so a word that was read confidently elsewhere stays. */
+function withoutUnsureWords(line: HocrLine, confident: ReadonlySet<string>): HocrLine {
+  const letters = line.words.reduce((sum, { text }) => sum + text.length, 0);
+  const sure = line.words.reduce((sum, { text, confidence }) => sum + text.length * confidence, 0);
+  const isClear = sure >= noise.line * letters;
+  const words = line.words.filter((word) => confident.has(word.text.toLowerCase()) || !isSpeck(word, isClear));
+  return { ...line, words };
+}
+
+function isSpeck({ text, confidence }: HocrWord, lineIsClear: boolean): boolean {
+  return /[\p{L}\p{N}]/u.test(text) ? !lineIsClear && confidence < noise.word : confidence < noise.symbols;
+}

@@ -4,7 +4,7 @@ import { type Blob, blobsOf, boundsAround } from '../preprocess/blobs.ts';
 import { cropped, deskewed, type GreyImage } from '../preprocess/grey-image.ts';
 import { inkOf } from '../preprocess/ink.ts';
 import type { Reading } from '../preprocess/orientation.ts';
-import { shading as t } from '../thresholds.ts';
+import { watermarks as t } from '../thresholds.ts';
 
 /** Pixels of white that Tesseract needs around a line. */
 const margin = 20;

@@ -15,7 +15,22 @@ export function rowOf({ width, pixels }: Ink, y: number): Uint8Array {
 
 /** Separates dark from light where the two groups differ most (Otsu 1979). */
 export function inkOf(image: GreyImage): Ink {
-  return upTo(otsu(countsOf(image.pixels), image.pixels.length), image);
+  return upTo(thresholdOf(image), image);
+}
+
+/** The lightest grey of the ink. */
+export function thresholdOf({ pixels }: GreyImage): number {
+  return otsu(countsOf(pixels), pixels.length);
+}
+
+/** A copy without the horizontal runs of more than `longest` pixels. */
+export function withoutRules(ink: Ink, longest: number): Ink {
+  const pixels = ink.pixels.slice();
+  for (let start = pixels.indexOf(1), end = 0; start !== -1; start = pixels.indexOf(1, end)) {
+    for (end = start; pixels[end] === 1; ) end += 1;
+    if (end - start > longest) pixels.fill(0, start, end);
+  }
+  return { ...ink, pixels };
 }
 
 /** Of four pixels in one word: the lower bits of each, and a bit that stands for 1 in each. */
@@ -45,7 +60,7 @@ export function upTo(threshold: number, { width, height, pixels }: GreyImage): I
 /**
  * How often each grey is there. Four counts in turn: most neighbours are alike, and one count would wait for itself.
  */
-function countsOf(pixels: Uint8Array): Uint32Array {
+export function countsOf(pixels: Uint8Array): Uint32Array {
   const counts = new Uint32Array(4 * 256);
   const words = wordsOf(pixels);
   const whole = pixels.length & ~3;
@@ -57,9 +72,8 @@ function countsOf(pixels: Uint8Array): Uint32Array {
     count(counts, 768 + (greys >>> 24));
   }
   for (let at = whole; at < pixels.length; at += 1) count(counts, pixels[at] ?? white);
-  return Uint32Array.from({ length: 256 }, (_, grey) =>
-    [0, 256, 512, 768].reduce((sum, start) => sum + (counts[start + grey] ?? 0), 0),
-  );
+  for (let at = 256; at < counts.length; at += 1) counts[at & 255] = (counts[at & 255] ?? 0) + (counts[at] ?? 0);
+  return counts.subarray(0, 256);
 }
 
 function count(counts: Uint32Array, at: number): void {

@@ -2,14 +2,18 @@
 import { markers as t } from '../restore-thresholds.ts';
 import { blobsOf } from './blobs.ts';
 import { graininess, withoutGrain } from './grain.ts';
-import { type GreyImage, white } from './grey-image.ts';
-import { darkest } from './morphology.ts';
+import { cropped, type GreyImage, white } from './grey-image.ts';
+import { darkest, lightest } from './morphology.ts';
 import { firstPixelOf, type Overview, quantileOf, type ShadedArea, sidesOf } from './shaded-areas.ts';
 
 export interface Unmarked {
   readonly image: GreyImage;
   /** Black where text was read through a marker that may be a redaction; null if there is no such place. */
   readonly doubtful: GreyImage | null;
+  /** The page with its markers, except that the text under black ones is removed. */
+  readonly redacted: GreyImage;
+  /** Like `doubtful`, and also the dark areas in which no text was noticed, and the erased ones. */
+  readonly dark: GreyImage | null;
 }
 
 export interface Marker extends ShadedArea {
@@ -27,11 +31,15 @@ export function treated(markers: readonly Marker[], page: GreyImage, overview: O
     smooth: markers.some(({ grainy }) => grainy) ? withoutGrain(page, overview.resolution * overview.step) : page,
     widened: darkest(overview.ground, t.radius),
     result: page.pixels.slice(),
+    redacted: page.pixels.slice(),
+    dark: new Uint8Array(page.pixels.length).fill(white),
     doubtful: new Uint8Array(page.pixels.length).fill(white),
   };
   for (const marker of markers) treat(marker, treatment);
   return {
     image: { ...page, pixels: treatment.result },
+    redacted: { ...page, pixels: treatment.redacted },
+    dark: treatment.dark.includes(0) ? { ...page, pixels: treatment.dark } : null,
     doubtful: treatment.doubtful.includes(0) ? { ...page, pixels: treatment.doubtful } : null,
   };
 }
@@ -44,11 +52,13 @@ interface Treatment {
   /** The ground, with each area widened over its own edge. */
   readonly widened: GreyImage;
   readonly result: Uint8Array;
+  readonly redacted: Uint8Array;
+  readonly dark: Uint8Array;
   readonly doubtful: Uint8Array;
 }
 
 function treat(marker: Marker, treatment: Treatment): void {
-  const { overview, page, result, doubtful } = treatment;
+  const { overview, page, result, redacted, doubtful, dark } = treatment;
   const { paper, grey, grainy } = marker;
   const cells = withEdge(marker, overview.image);
   const isBanner = !grainy && hasLightLetters(marker, cells, treatment);
@@ -62,15 +72,20 @@ function treat(marker: Marker, treatment: Treatment): void {
     const isBeside = grainy && overview.grain?.[cell] !== graininess.grain && own > (grey + paper) / 2;
     const ground = grainy ? Math.max(grey, own) : (treatment.widened.pixels[cell] ?? white);
     const isLegible = hasText && ground >= black;
+    const isDark = !isBeside && !isBanner && (grainy ? grey : Math.min(grey, own)) < t.dark * paper;
+    // The dots of grain hide letters from every engine.
+    const isChanged = grainy || isBanner || grey < t.black * paper || own < black;
     eachPixel(cell, overview, page, (at) => {
       if (isBeside) result[at] = lift(at, paper);
       else if (isErased) result[at] = paper;
       else if (isLegible) {
         result[at] = lift(at, ground);
-        if ((grainy ? grey : Math.min(grey, own)) < t.dark * paper) doubtful[at] = 0;
+        if (isDark) doubtful[at] = 0;
       } else if (own < t.dark * paper && (page.pixels[at] ?? white) < (own + paper) / 2)
         // Nothing darker than the area stays visible in it.
         result[at] = 0;
+      if (isChanged) redacted[at] = result[at] ?? 0;
+      if (isDark) dark[at] = 0;
     });
   }
 }
@@ -114,15 +129,31 @@ function isBlackBar(marker: Marker, resolution: number): boolean {
 
 /** Returns the grey that a pixel of the page would have on paper, given the grey of its ground. */
 function lifting(marker: Marker, { overview, page, smooth }: Treatment): (at: number, ground: number) => number {
-  const { pixels } = marker.grainy ? smooth : page;
+  if (!marker.grainy) return dividing(marker, page, overview);
+  const { pixels } = smooth;
   const samples = Uint8Array.from(marker.pixels, (cell) => pixels[firstPixelOf(cell, overview, page)] ?? white);
   const ink = Math.min(quantileOf(samples, t.textQuantile) / marker.grey, t.palestText);
-  const range = (1 - ink) * t.lifting[marker.grainy ? 'grainy' : 'plain'];
+  const range = (1 - ink) * t.lifting;
   return (at, ground) => marker.paper * Math.max(0, Math.min(1, ((pixels[at] ?? white) / ground - ink) / range));
 }
 
+/** A marker darkens paper and ink alike. Its ground is measured for each pixel, or pale letters would be lost with it. */
+function dividing(marker: Marker, page: GreyImage, { step }: Overview): (at: number) => number {
+  const radius = Math.ceil((t.radius + 0.5) * step);
+  const margin = 2 * radius + step;
+  const [left, top] = [Math.max(0, marker.left * step - margin), marker.top * step - margin];
+  const part = cropped(page, [left, top, marker.right * step + margin, marker.bottom * step + margin], 0);
+  let ground: Uint8Array | undefined;
+  return (at) => {
+    ground ??= darkest(lightest(part, radius), radius).pixels;
+    const own = ground[(Math.floor(at / page.width) - top) * part.width + (at % page.width) - left] ?? white;
+    const grey = (page.pixels[at] ?? white) / Math.max(1, own);
+    return marker.paper * Math.min(1, grey / t.noise);
+  };
+}
+
 /** The pixels of an area, and those beside it, which its edge may cross. */
-function withEdge({ pixels }: ShadedArea, { width, height }: GreyImage): Set<number> {
+export function withEdge({ pixels }: ShadedArea, { width, height }: GreyImage): Set<number> {
   const cells = new Set(pixels);
   for (const way of [1, -1, width, -width])
     for (const at of pixels) if (at + way >= 0 && at + way < width * height) cells.add(at + way);
@@ -130,7 +161,7 @@ function withEdge({ pixels }: ShadedArea, { width, height }: GreyImage): Set<num
 }
 
 /** Visits the pixels of the page that one pixel of the overview stands for. */
-function eachPixel(cell: number, overview: Overview, page: GreyImage, visit: (at: number) => void): void {
+export function eachPixel(cell: number, overview: Overview, page: GreyImage, visit: (at: number) => void): void {
   const start = firstPixelOf(cell, overview, page);
   for (let y = 0; y < overview.step; y += 1)
     for (let x = 0; x < overview.step; x += 1) visit(start + y * page.width + x);

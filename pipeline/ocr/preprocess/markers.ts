@@ -8,6 +8,7 @@
 
 import type { PixelBounds } from '../engine/hocr.ts';
 import { markers as t } from '../restore-thresholds.ts';
+import { withDarkPatchesHidden } from './dark-patches.ts';
 import { graininess } from './grain.ts';
 import { cropped, type GreyImage, white } from './grey-image.ts';
 import { type Marker, treated, type Unmarked } from './marker-removal.ts';
@@ -27,8 +28,8 @@ export function withoutMarkers(page: GreyImage, resolution: number): Unmarked {
   const markers = shadedAreasOf(overview)
     .flatMap((area) => markerOf(area, page, overview) ?? [])
     .filter((marker) => needsTreatment(marker, overview));
-  if (markers.length === 0) return { image: page, doubtful: null };
-  return treated(markers, page, overview);
+  const plain = { image: page, redacted: page, doubtful: null, dark: null };
+  return withDarkPatchesHidden(markers.length === 0 ? plain : treated(markers, page, overview), overview, markers);
 }
 
 /** Whether a word lies under one of the `doubtful` markers. */
@@ -83,6 +84,9 @@ function needsTreatment(marker: Marker, overview: Overview): boolean {
   if (isAtEdge && pixels.length > t.surroundings * width * height) return false;
   if (grey < t.dark * paper) return true;
   const [short, long] = sidesOf(marker);
-  const mayBeWatermark = short >= t.watermark.side * overview.resolution && long < t.watermark.oblong * short;
+  const mayBeWatermark =
+    short >= t.watermark.side * overview.resolution &&
+    long < t.watermark.oblong * short &&
+    pixels.length < t.watermark.fill * short * long;
   return hasText && (grainy || (!mayBeWatermark && grey < t.harmless * paper));
 }

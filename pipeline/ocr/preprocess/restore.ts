@@ -25,11 +25,10 @@ export interface Restored {
  * `resolution` is in dpi.
  */
 export function restored(image: GreyImage, blobs: readonly Blob[], resolution: number): Restored | null {
-  const candidates = lettersAmong(blobs, resolution);
-  const lines = textLinesOf(candidates).filter((line) => line.letters.length >= t.lineLetters);
+  const lines = linesOfText(blobs, resolution);
+  if (lines.length === 0) return null;
   const letters = lines.flatMap((line) => line.letters);
-  if (letters.length < t.minLetters || inkIn(letters) < t.lineShare * inkIn(candidates)) return null;
-  const warp = mayBeCurved(lines) ? warpOf(image, letters, resolution) : null;
+  const warp = curveOf(image, resolution, lines);
   const straight = warp ? dewarped(image, warp) : image;
   const reach = t.dashReach * resolution;
   const dashes = dashRowsOf(warp ? blobsOf(inkOf(straight)) : blobs, resolution).filter(([from, y, to]) =>
@@ -41,6 +40,24 @@ export function restored(image: GreyImage, blobs: readonly Blob[], resolution: n
   if (!warp && !isWorn && dashes.length === 0 && !hasHeavyStops()) return null;
   const flat = erased(straight, dashes);
   return { flat, sharp: withEvenInk(flat, median, resolution), warp };
+}
+
+/** Null if the lines of the page are straight. */
+export function curveOf(
+  image: GreyImage,
+  resolution: number,
+  lines: readonly TextLine[] = linesOfText(blobsOf(inkOf(image)), resolution),
+): Warp | null {
+  const letters = lines.flatMap((line) => line.letters);
+  return mayBeCurved(lines) ? warpOf(image, letters, resolution) : null;
+}
+
+/** Empty if the page is mostly something else. */
+function linesOfText(blobs: readonly Blob[], resolution: number): TextLine[] {
+  const candidates = lettersAmong(blobs, resolution);
+  const lines = textLinesOf(candidates).filter((line) => line.letters.length >= t.lineLetters);
+  const letters = lines.flatMap((line) => line.letters);
+  return letters.length < t.minLetters || inkIn(letters) < t.lineShare * inkIn(candidates) ? [] : lines;
 }
 
 function inkIn(blobs: readonly Blob[]): number {

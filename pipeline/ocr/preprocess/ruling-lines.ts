@@ -3,7 +3,8 @@ import type { Rule } from '../../../schemas/pages.ts';
 import { rounded } from '../../pdf/matrix.ts';
 import { type PlacedImage, pointOf } from '../render/placed-image.ts';
 import { rulingLines as t } from '../thresholds.ts';
-import type { Ink } from './ink.ts';
+import type { GreyImage } from './grey-image.ts';
+import { type Ink, upTo } from './ink.ts';
 
 /** A stretch of ink along one axis, in pixels: `from` to `to`, and across it `near` to `far`; ends exclusive. */
 interface Bar {
@@ -11,6 +12,20 @@ interface Bar {
   to: number;
   near: number;
   far: number;
+}
+
+/** The grey borders of a table are too pale for `ink`. `grey` is the same page. */
+export function rulesWithPale(ink: Ink, grey: GreyImage, placed: PlacedImage): Rule[] {
+  const dark = rulesInImage(ink, placed);
+  const pale = rulesInImage(upTo(t.pale.grey, grey), placed).filter(
+    ({ x1, y1, x2, y2 }) => x2 - x1 + y2 - y1 >= t.pale.length,
+  );
+  const isWithin = (part: Rule, whole: Rule): boolean =>
+    Math.max(whole.x1 - part.x1, whole.y1 - part.y1, part.x2 - whole.x2, part.y2 - whole.y2) <= t.joint;
+  const added = pale.filter((rule) => !dark.some((other) => isWithin(rule, other)));
+  // Ruled paper has only level lines and a margin.
+  if (added.filter(({ x1, x2 }) => x1 === x2).length < t.pale.upright) return dark;
+  return [...dark.filter((rule) => !added.some((other) => isWithin(rule, other))), ...added].slice(0, t.max);
 }
 
 /** Given the ink of a placed image, its rules in points: level ones first, then upright ones. */

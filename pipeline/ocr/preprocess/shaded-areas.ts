@@ -2,6 +2,7 @@
 import { markers as t } from '../restore-thresholds.ts';
 import { graininess, grainOf } from './grain.ts';
 import { type GreyImage, white } from './grey-image.ts';
+import { countsOf } from './ink.ts';
 import { darkest, lightest } from './morphology.ts';
 import { halved } from './resize.ts';
 import { blurred } from './uneven-ink.ts';
@@ -54,7 +55,7 @@ function closed(image: GreyImage): GreyImage {
 
 export function shadedAreasOf(overview: Overview): ShadedArea[] {
   const { ground, resolution } = overview;
-  const shaded = shadedPixels(overview);
+  const shaded = shadedPixels(overview, t.shaded);
   const unvisited = shaded.slice();
   const areas: ShadedArea[] = [];
   for (let at = unvisited.indexOf(1); at !== -1; at = unvisited.indexOf(1, at)) {
@@ -69,8 +70,8 @@ export function shadedAreasOf(overview: Overview): ShadedArea[] {
   return areas;
 }
 
-/** 1 where the ground is darker than the lightest paper nearby. */
-function shadedPixels({ ground, paper: lightestPaper, resolution }: Overview): Uint8Array {
+/** 1 where the ground is darker than this share of the lightest paper nearby. */
+export function shadedPixels({ ground, paper: lightestPaper, resolution }: Overview, share: number): Uint8Array {
   const { width, height, pixels } = ground;
   const coarse = halved(halved(halved(ground)));
   const nearby = lightest(coarse, Math.ceil((t.paperReach * resolution) / 8)).pixels;
@@ -81,7 +82,7 @@ function shadedPixels({ ground, paper: lightestPaper, resolution }: Overview): U
     const row = Math.min(y >> 3, coarse.height - 1) * coarse.width;
     for (let x = 0, at = y * width; x < width; x += 1, at += 1) {
       const paper = Math.max(least, nearby[row + Math.min(x >> 3, coarse.width - 1)] ?? 0);
-      if ((pixels[at] ?? white) < t.shaded * paper) shaded[at] = 1;
+      if ((pixels[at] ?? white) < share * paper) shaded[at] = 1;
     }
   }
   return shaded;
@@ -130,7 +131,10 @@ function paperAround(pixels: readonly number[], shaded: Uint8Array, ground: Grey
 }
 
 export function quantileOf(greys: Uint8Array, share: number): number {
-  return greys.toSorted()[Math.floor(share * greys.length)] ?? white;
+  const counts = countsOf(greys);
+  let grey = 0;
+  for (let seen = counts[0] ?? 0; grey < white && seen <= share * greys.length; seen += counts[grey] ?? 0) grey += 1;
+  return grey;
 }
 
 export function sidesOf({

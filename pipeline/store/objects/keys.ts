@@ -20,12 +20,14 @@ export const keys = {
   /** An ALTO, PAGE or hOCR file as it was imported. */
   transcriptionFile: (id: string, sha256: string) => `sources/${id}/transcription.${sha256}.xml`,
   transcribedPage: (id: string, hash: string) => `sources/${id}/transcription.${hash}.json.gz`,
-  /** What the second OCR engine read on a page. Unlike a cached page, it cannot be made again without the models. */
+  /** What `reread` has read on a page. Unlike a cached page, it cannot be made again without the models. */
   rereadPage: (id: string, hash: string) => `sources/${id}/transcription.${hash}.ocr.json.gz`,
   /** Empty. Maps the hash of a scan to the id of its PDF, followed by the version of the decoders. */
   scan: (sha256: string, id: string) => `scans/${sha256}/${id}`,
   pages: (id: string, readVersion: string) => `pages/${id}/${readVersion}.json.gz`,
   ocr: (id: string, ocrVersion: string, page: number) => `ocr/${id}/${ocrVersion}/${page}.json.gz`,
+  /** Says which of those pages the records of a version are made from. */
+  scanReading: (id: string, version: string) => `ocr/${id}/readings/${version}.json.gz`,
   record: (id: string, version: string) => `records/${id}/${version}.json`,
   text: (id: string, version: string) => `text/${id}/${version}.txt`,
   failure: (id: string, version: string, attemptsBefore = 0) =>

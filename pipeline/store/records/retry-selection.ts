@@ -7,7 +7,7 @@ import type { Store } from '../objects/store.ts';
 import { documentDescriber, type StoredDocument } from './backlog.ts';
 import { listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';
 import { readLogs } from './status.ts';
-import { baseVersion, hasSameOptions, isOutdated } from './versions.ts';
+import { baseVersion, isOutdated, optionsOf } from './versions.ts';
 
 export interface RetrySelection {
   readonly documents: readonly StoredDocument[];
@@ -19,13 +19,15 @@ export interface RetryFilter {
   readonly code?: ErrorCode | undefined;
   /** Also select partly read documents whose record has another version. */
   readonly partlyRead?: boolean;
+  /** Digests of other options that count as the same. */
+  readonly alike?: readonly string[];
 }
 
 /** Failures of any version (of one code, if given). Without a code, also unfinished, outdated and incomplete documents. */
 export async function selectForRetry(
   store: Store,
   version: string,
-  { code, partlyRead }: RetryFilter = {},
+  { code, partlyRead, alike = [] }: RetryFilter = {},
 ): Promise<RetrySelection> {
   const logs = partlyRead || code === undefined ? await readLogs(store) : null;
   const isIncomplete = async (record: RecordRef | null): Promise<boolean> => {
@@ -51,7 +53,8 @@ export async function selectForRetry(
     if (!partial && code !== undefined && (await readFailure(store, failure))?.code !== code) continue;
     if (partial || record === null || failure !== null) documents.push(await describe(document));
     else if (pending === null && !isOutdated(record.version, version)) continue;
-    else if (hasSameOptions(pending ?? record.version, version)) documents.push(await describe(document));
+    else if ([optionsOf(version), ...alike].includes(optionsOf(pending ?? record.version)))
+      documents.push(await describe(document));
     else otherOptions += 1;
   }
   // The meetings of a volume are one file to process.

@@ -25,7 +25,7 @@ async function poorStore(): Promise<string> {
   return folder;
 }
 
-it('offers the second engine for poor pages, and lets a reviewer release words under a marker', async () => {
+it('offers the OCR models for poor pages, and lets a reviewer release words under a marker', async () => {
   const [folder, models] = [await poorStore(), testModels()];
   const { record } = await readWorn(folder);
   vi.stubEnv('MINUTEBOOK_OCR_MODELS', newFolder());
@@ -34,7 +34,7 @@ it('offers the second engine for poor pages, and lets a reviewer release words u
   await using browser = await launchBrowser();
   await using tab = await openTab(browser, server.url);
   const { page } = tab;
-  await page.getByText('poorly read. The second OCR engine').waitFor();
+  await page.getByText('poorly read. The OCR models').waitFor();
   await page.getByRole('button', { name: /Download the OCR models/ }).waitFor();
   expect(await axeFindings(page, 'poor-without-models')).toEqual([]);
 
@@ -45,7 +45,7 @@ it('offers the second engine for poor pages, and lets a reviewer release words u
   await progress.waitFor();
   expect(await axeFindings(page, 'poor-reading')).toEqual([]);
   await progress.waitFor({ state: 'detached' });
-  await page.getByText('poorly read. The second OCR engine').waitFor({ state: 'detached' });
+  await page.getByText('poorly read. The OCR models').waitFor({ state: 'detached' });
   const after = await readWorn(folder);
   expect(after.text).toContain('lamps');
   expect(markedPlaces(after.record)).toHaveLength(1);

@@ -1,10 +1,12 @@
-// The settings page in Chromium: downloading the OCR models.
+// Downloading the OCR models in Chromium: on the settings page, and when the first scan is added.
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { faultyMinutes } from '../../pipeline/ocr/ink/faulty-minutes.ts';
 import { startHub } from '../../pipeline/ocr/paddle/mock-hub.ts';
 import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
 import { scratchFolder } from '../../scratch.ts';
+import { readWorn } from '../../upgrade/worn-scan.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('downloads the OCR models only when asked, and shows the progress, a failure and installed models', async () => {
@@ -36,4 +38,28 @@ it('downloads the OCR models only when asked, and shows the progress, a failure 
   await page.reload();
   await page.getByText('The OCR models are installed.').waitFor();
   expect(await button.count()).toBe(0);
+});
+
+it.each(['declined', 'installed'])('lets an added scan wait until the models are %s', async (answer) => {
+  const folder = await fs.mkdtemp(path.join(scratchFolder(), 'offer-'));
+  const hub = await startHub((_, response) => response.end());
+  vi.stubEnv('MINUTEBOOK_OCR_MODELS', path.join(folder, 'models'));
+  const server = await startReview(path.join(folder, 'store'));
+  onTestFinished(() => server.close());
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  const scan = { name: 'scan.pdf', mimeType: 'application/pdf', buffer: Buffer.from(faultyMinutes('none')) };
+  await page.locator('input[type=file]').first().setInputFiles(scan);
+  await page.getByText('Your scans are waiting').waitFor();
+  await page.getByRole('button', { name: 'Download the OCR models (31 MB)' }).waitFor();
+  expect(await axeFindings(page, 'models-offer')).toEqual([]);
+  expect(await fs.readdir(path.join(folder, 'store'))).not.toContain('ocr');
+
+  if (answer === 'declined') await page.getByRole('button', { name: 'Read without the models' }).press('Enter');
+  else await fs.cp(testModels(), path.join(folder, 'models'), { recursive: true });
+  await page.getByRole('link', { name: 'scan.pdf' }).first().waitFor();
+  const { record } = await readWorn(path.join(folder, 'store'));
+  expect(record.extraction.coverage.secondEnginePages).toEqual(answer === 'installed' ? [1] : undefined);
+  expect(hub.requests).toEqual([]);
 });

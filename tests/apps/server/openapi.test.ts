@@ -84,6 +84,7 @@ describe('the OpenAPI document', () => {
       '/v1/model/runs/{id}/{action}',
       '/v1/model/setup',
       '/v1/ocr-models',
+      '/v1/ocr-models/offer',
       '/v1/other-versions',
       '/v1/overview',
       '/v1/people',

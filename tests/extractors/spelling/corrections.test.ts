@@ -84,6 +84,15 @@ describe('on a worn page', () => {
     expect(readAfter([...clogged(minutes.en), ...names], read)).toEqual([read.replace('Vorrick', 'Verrick')]);
   });
 
+  it.each([
+    ['Hansen', 'Hanson'],
+    ['Verrick', 'Vorrick'],
+  ])('%s does not replace the name %s of another person, even at the start of a sentence', (common, other) => {
+    const lines = [`Tom ${common} and Ann ${other} attended.`, `${common} moved that it be paid.`, `${common} agreed.`];
+    const last = `${other} moved that it be sold.`;
+    expect(readAfter(clogged(minutes.en), ...lines, last)).toEqual([...lines, last]);
+  });
+
   it('a corrected word keeps its box and its reading, and is less sure', () => {
     const pages = scans([...clogged(minutes.en), 'prosident']);
     const read = pages[0]?.words.at(-1);

@@ -33,3 +33,16 @@ it('shows where ink stays unread, in a warning that can be dismissed', async () 
   expect(original.issues[at]).toMatchObject({ severity: 'warning', evidence: [{ page: 1, box }] });
   expect((await correct({ op: 'dismiss', issue: `/issues/${at}` })).issues[at]?.dismissed).toBe(true);
 });
+
+it('warns about a decision with unread ink beside it, and not about one with ink further off', async () => {
+  const { items } = (await openMeeting({ scan: readAs({}, {}) })).original;
+  const item = items.findIndex(({ decisions }) => decisions.length > 0);
+  const [x = 0, y = 0, width = 0, height = 0] = items[item]?.decisions[0]?.evidence[0]?.box ?? [];
+  const warnedAt = async (gap: number) => {
+    const unreadWords: Box[] = [[x + width + gap, y + height / 3, 20, height / 3]];
+    const { issues } = (await openMeeting({ scan: readAs({}, { unreadWords }) })).original;
+    return issues.filter(({ code }) => code === 'TEXT_LOST').map(({ path }) => path);
+  };
+  expect(await warnedAt(6)).toContain(`/items/${item}/decisions/0`);
+  expect(await warnedAt(300)).toEqual([]);
+});

@@ -4,7 +4,7 @@ import { afterAll, expect, it } from 'vitest';
 import { openTesseractJs } from '../../../pipeline/ocr/engine/tesseract-js.ts';
 import { wordsInPoints } from '../../../pipeline/ocr/postprocess/line-words.ts';
 import { greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { readImage } from '../../../pipeline/ocr/read-image.ts';
+import { readImage, tesseractReader } from '../../../pipeline/ocr/read-image.ts';
 import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
 import { emptyInfo, emptyPageModel } from '../../empty-record.ts';
 
@@ -56,7 +56,7 @@ async function scanned(draw: (context: SKRSContext2D) => void) {
   );
   const reading = await readImage(
     { image, scaleX: scale, scaleY: scale, left: 0, top: 0, pageWidth: width, pageHeight: height },
-    engine,
+    tesseractReader(engine),
     ['eng'],
   );
   const page = { ...emptyPageModel(1), width, height, ...wordsInPoints(reading) };

@@ -69,7 +69,7 @@ describe('the native engine', () => {
     standIn(`PATH='${process.env.PATH}' exec tesseract "$@"`);
     await importWith(native);
     const count = (pattern: string) => fs.globSync(pattern, { cwd: inFolder('store') }).length;
-    expect(['ocr/*/*', 'records/*/*.json', 'pages/*/*'].map(count)).toEqual([3, 3, 1]);
+    expect(['ocr/*/*-eng', 'records/*/*.json', 'pages/*/*'].map(count)).toEqual([3, 3, 1]);
     expect(started()).not.toEqual([]);
   });
 

@@ -1,12 +1,12 @@
 // The lines of ink on a page: pale ones, underlined ones, and those of another sheet.
 import { describe, expect, it } from 'vitest';
 import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { lineReader } from '../../../pipeline/ocr/lines/line-reader.ts';
+import { accountForInk } from '../../../pipeline/ocr/ink/accounting.ts';
 import { pageLinesOf } from '../../../pipeline/ocr/lines/page-lines.ts';
-import { readLines } from '../../../pipeline/ocr/lines/read-lines.ts';
 import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
 import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
+import { withoutUnderlines } from '../../../pipeline/ocr/preprocess/underlines.ts';
 
 const resolution = 200;
 
@@ -27,25 +27,21 @@ const black = { y: 100, grey: 20, letters: 20 };
 
 function linesOf(image: GreyImage) {
   const ink = inkOf(image);
-  return pageLinesOf(image, ink, blobsOf(ink), resolution);
+  return pageLinesOf(blobsOf(inkOf(withoutUnderlines(image, ink, blobsOf(ink), resolution))), resolution);
 }
 
 /** What is read besides the black line, and the darkest grey of each image that the engine is given. */
-async function found(image: GreyImage, confidence = 0.95) {
+async function found(image: GreyImage, confidence = 0.95, others: HocrLine[] = []) {
   const darkest: number[] = [];
   const read = async ({ width, height, pixels }: GreyImage): Promise<HocrLine[]> => {
     darkest.push(pixels.reduce((min, grey) => Math.min(min, grey)));
-    const bounds = [12, 12, width - 12, height - 12] as const;
+    const bounds = [0, 0, width, height] as const;
     return [{ bounds, baseline: [height, height], words: [{ text: 'Registered', bounds, confidence }] }];
   };
   const bounds = [100, 100, 460, 118] as const;
   const known: HocrLine = { bounds, baseline: [118, 118], words: [{ text: 'Minutes', bounds, confidence: 0.95 }] };
   const reading = { engine: { read, close: async () => {} }, resolution, languages: [] };
-  const lines = await readLines(
-    [known],
-    linesOf(image),
-    lineReader({ first: image, second: image }, linesOf(image), reading),
-  );
+  const { lines } = await accountForInk(image, [known, ...others], reading);
   return { darkest, lines: lines.slice(1) };
 }
 
@@ -62,7 +58,7 @@ it('begins a large heading with its capital, which is too tall for a letter of t
 describe('a line of pale print', () => {
   it('is read by itself, with its ink made dark', async () => {
     const { darkest, lines } = await found(page([black, { y: 300, grey: 190, letters: 12 }]));
-    expect(lines).toMatchObject([{ bounds: [100, 300, 310, 318], words: [{ text: 'Registered' }] }]);
+    expect(lines).toMatchObject([{ baseline: [318, 318], words: [{ text: 'Registered' }] }]);
     expect(darkest).toEqual([expect.toSatisfy((grey: number) => grey < 30)]);
   });
 
@@ -76,9 +72,12 @@ describe('a line of pale print', () => {
   it('is none when its words are doubtful, as those from the back of the sheet are', async () =>
     expect((await found(page([black, { y: 300, grey: 190, letters: 12 }]), 0.5)).lines).toEqual([]));
 
-  it('is on another sheet, like all pale lines, if one of them runs into a dark line', () => {
-    const { own, showThrough } = linesOf(page([black, ...[80, 300].map((y) => ({ y, grey: 190, letters: 12 }))]));
-    expect([own, showThrough].map((lines) => lines.map(({ bounds }) => bounds[1]))).toEqual([[100], [80, 300]]);
+  it('is on another sheet, like all pale lines, if one of them runs into a dark line', async () => {
+    const image = page([black, ...[80, 300].map((y) => ({ y, grey: 190, letters: 12 }))]);
+    expect(await found(image)).toEqual({ darkest: [], lines: [] });
+    const bounds = [100, 300, 310, 318] as const;
+    const read: HocrLine = { bounds, baseline: [318, 318], words: [{ text: 'Registered', bounds, confidence: 0.95 }] };
+    expect((await found(image, 0.95, [read])).lines).toEqual([]);
   });
 });
 

@@ -39,7 +39,7 @@ function reader(text: string, confidence = 0.95) {
 }
 
 const readInk = (known: readonly HocrLine[] | null, blobs: readonly Blob[], read: LineReader) =>
-  readLines(known, { own: textLinesOf(blobs), showThrough: [], xHeight: 20 }, read);
+  readLines(known, { own: textLinesOf(blobs), xHeight: 20 }, read);
 
 const heading = line('Election of a chair', [200, 280, 430, 300]);
 const textOf = (lines: readonly HocrLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
@@ -82,11 +82,6 @@ describe('a line that was read with the whole page', () => {
       textOf(await readInk([garbled], ink, reader(text, confidence).read));
     expect(await textAfter('Election of a chair', 0.9)).toEqual(['Election of a chair']);
     expect(await textAfter('Eieetion ot o cnair', 0.3)).toEqual(['Elcctlon ol a chalr']);
-  });
-
-  it('is dropped if it shows through from another sheet', async () => {
-    const lines = { own: [], showThrough: textLinesOf(ink), xHeight: 20 };
-    expect(await readLines([heading], lines, reader('').read)).toEqual([]);
   });
 
   it('counts as unread without words, unlike a signature', () => {

@@ -1,7 +1,7 @@
 // Which pages are recognised, in which language, how often, and where they are kept.
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { describeBuild } from '../../../pipeline/config/build.ts';
+import { describeBuild, formerOcrVersions } from '../../../pipeline/config/build.ts';
 import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
 import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
@@ -210,7 +210,8 @@ describe('the version of recognised pages', () => {
 
   it('is fixed under the default engine, since a new one repeats the OCR of every archive', () => {
     const build = describeBuild(pipeline.stages, defaultConfiguration);
-    expect(build.ocrVersion).toBe('a828b4cd');
+    expect(build.ocrVersion).toBe('3ba2f534');
+    expect([6, 7].flatMap((stage) => formerOcrVersions(stage, defaultConfiguration))).toEqual(['d389841e', 'a828b4cd']);
     expect(build.configHash.slice(0, 8)).toBe('fcc76698');
     expect(describeBuild(pipeline.stages, { ...defaultConfiguration, ocrEngine: 'tesseract.js' })).toEqual(build);
   });

@@ -1,6 +1,7 @@
-// `minutebook reread`: reads the poor pages of a store again with the second OCR engine.
-import { type Command, InvalidArgumentError } from 'commander';
+// `minutebook reread`: reads the poor pages of a store again with the OCR models.
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
+import type { AutoEngine } from '../../../../pipeline/config/ocr-models/engine-choice.ts';
 import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
 import { localAuthor } from '../../../../pipeline/review/corrections/local.ts';
 import { findCorrections } from '../../../../pipeline/review/corrections/state.ts';
@@ -19,21 +20,31 @@ import { poorPagesText, row } from '../../views/report-view.ts';
 
 interface RereadOptions {
   readonly store: string;
-  readonly pages?: readonly number[];
+  readonly pages?: readonly number[] | 'all';
+  readonly ocrEngine: AutoEngine;
   readonly author?: string;
 }
 
 export function addReread(program: Command): void {
   const command = program
     .command('reread')
-    .summary('read poor pages again with the second OCR engine')
+    .summary('read poor pages again with the OCR models')
     .description(
-      'Reads the poor pages of scans again with the second OCR engine, and updates their records. Corrections, masks and closures keep their effect. ' +
+      'Reads the poor pages of scans again with the OCR models, and updates their records. Corrections, masks and closures keep their effect. ' +
         'The new text is kept in the store, so later commands do not need the models, which `minutebook download-ocr-models` fetches.',
     )
     .argument('[id...]', 'the documents (default: all)')
     .addOption(storeOption())
-    .option('--pages <list>', 'read these pages of one document, such as 2,5, whether or not they are poor', pagesFrom)
+    .option(
+      '--pages <list>',
+      'read these pages of one document, such as 2,5, whether or not they are poor; all reads every scanned page of the given documents',
+      pagesFrom,
+    )
+    .addOption(
+      new Option('--ocr-engine <name>', 'the engine that reads them')
+        .choices(['paddle', 'tesseract.js'])
+        .default('paddle'),
+    )
     .option('--author <name>', 'name to save the change under (default: your user name)')
     .action(reread);
   addExamples(command, [
@@ -42,10 +53,11 @@ export function addReread(program: Command): void {
   ]);
 }
 
-function pagesFrom(list: string): number[] {
+function pagesFrom(list: string): number[] | 'all' {
+  if (list === 'all') return list;
   const pages = list.split(',').map(Number);
   if (pages.every((page) => Number.isInteger(page) && page > 0)) return [...new Set(pages)].sort((a, b) => a - b);
-  throw new InvalidArgumentError('It must be page numbers, separated by commas.');
+  throw new InvalidArgumentError('It must be page numbers, separated by commas, or all.');
 }
 
 async function reread(prefixes: string[], options: RereadOptions, command: Command): Promise<void> {
@@ -55,7 +67,13 @@ async function reread(prefixes: string[], options: RereadOptions, command: Comma
   const { signal, exitCode } = listenForInterruption('Stopping. Run the same command again to resume.');
   const counting = startCounting(files.flatMap(({ pages }) => pages).length, settings, signal, undefined, 'page');
   const rebuilder = openRebuilder({ store, address: store.place, jobs: settings.jobs });
-  const run = { author: localAuthor(options.author), jobs: settings.jobs, signal, onPage: counting.add };
+  const run = {
+    author: localAuthor(options.author),
+    engine: options.ocrEngine,
+    jobs: settings.jobs,
+    signal,
+    onPage: counting.add,
+  };
   let done: RereadFile[] = [];
   try {
     if (files.length > 0) done = await rereadFiles({ store, rebuilder }, files, run);
@@ -73,19 +91,34 @@ async function reread(prefixes: string[], options: RereadOptions, command: Comma
   process.exitCode = exitCode() ?? (failed.length > 0 ? errorTable.partial.exitCode : 0);
 }
 
-async function chosenPages(store: Store, prefixes: readonly string[], pages?: readonly number[]): Promise<FilePages[]> {
+async function chosenPages(
+  store: Store,
+  prefixes: readonly string[],
+  pages: RereadOptions['pages'],
+): Promise<FilePages[]> {
   const records = await Array.fromAsync(prefixes, async (prefix) => (await findCorrections(store, prefix)).record);
   if (!pages) {
     const files = await poorFiles(store, records.length > 0 ? records.map(({ id }) => id) : undefined);
     return files.filter((file) => file.pages.length > 0);
   }
-  if (records.length !== 1) throw new MinutebookError('bad_args', 'With --pages, give the id of one document.');
+  if (pages === 'all' && records.length > 0)
+    return Array.from(
+      Map.groupBy(records, ({ file }) => file.sha256),
+      ([id, meetings]) => {
+        const scanned = meetings
+          .flatMap(({ extraction }) => extraction.pages)
+          .filter((page) => page.textSource === 'ocr' && page.ocrConfidence !== null && !page.transcription);
+        return { id, name: meetings[0]?.file.name ?? '', pages: [...new Set(scanned.map(({ number }) => number))] };
+      },
+    );
+  if (pages === 'all' || records.length !== 1)
+    throw new MinutebookError('bad_args', 'With --pages, give the id of one document.');
   return records.map(({ file }) => ({ id: file.sha256, name: file.name, pages }));
 }
 
 function summaryText(done: readonly RereadFile[], wanted: readonly FilePages[]): string {
   if (wanted.length === 0)
-    return 'No poor page is waiting for the second OCR engine. After an upgrade, run `minutebook retry` first.';
+    return 'No poor page is waiting for the OCR models. After an upgrade, run `minutebook retry` first.';
   const changed = done.filter(({ pages }) => pages.length > 0);
   const count = changed.flatMap(({ pages }) => pages).length;
   const remark = `${count === 1 ? 'page' : 'pages'} of ${counted(changed.length, 'file')}; clear those again that were cleared for publication`;

@@ -1,6 +1,7 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { optionsWithPaddle } from '../../../../pipeline/config/build.ts';
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
 import { eachStored } from '../../../../pipeline/intake/local/entries.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
@@ -56,6 +57,7 @@ async function retry(options: RetryOptions, command: Command): Promise<void> {
   const { documents, otherOptions } = await selectForRetry(store, buildWith(configuration).version, {
     code,
     partlyRead,
+    alike: optionsWithPaddle(configuration),
   });
   if (otherOptions > 0 && !settings.quiet)
     notice(

@@ -5,11 +5,11 @@ import { defineMessages } from '../../frame/language.tsx';
 export const poorPageMessages = defineMessages({
   en: {
     poor: (count: number) =>
-      `${counted(count, 'page is', 'pages are')} poorly read. The second OCR engine often reads worn type better.`,
+      `${counted(count, 'page is', 'pages are')} poorly read. The OCR models often read worn type better.`,
     keeps: 'Your corrections and masks are kept, but you must approve the document for publication again.',
-    needsModels: 'It needs a download first.',
+    needsModels: 'They need a download first.',
     stillPoor: (count: number) =>
-      `${counted(count, 'page is', 'pages are')} still poorly read after the second OCR engine. A language model can transcribe such pages.`,
+      `${counted(count, 'page is', 'pages are')} still poorly read with the OCR models. A language model can transcribe such pages.`,
     reread: 'Read them again',
     useModel: 'Use a language model',
     reading: 'Reading poor pages again',
@@ -18,11 +18,11 @@ export const poorPageMessages = defineMessages({
   },
   da: {
     poor: (count) =>
-      `${counted(count, 'side', 'sider')} er dårligt læst. Den anden OCR-motor læser ofte slidt skrift bedre.`,
+      `${counted(count, 'side', 'sider')} er dårligt læst. OCR-modellerne læser ofte slidt skrift bedre.`,
     keeps: 'Dine rettelser og maskeringer bevares, men et frigivet dokument skal frigives igen.',
-    needsModels: 'Den skal først hentes.',
+    needsModels: 'De skal først hentes.',
     stillPoor: (count) =>
-      `${counted(count, 'side', 'sider')} er stadig dårligt læst efter den anden OCR-motor. En sprogmodel kan transskribere sådanne sider.`,
+      `${counted(count, 'side', 'sider')} er stadig dårligt læst med OCR-modellerne. En sprogmodel kan transskribere sådanne sider.`,
     reread: 'Læs dem igen',
     useModel: 'Brug en sprogmodel',
     reading: 'Læser dårlige sider igen',

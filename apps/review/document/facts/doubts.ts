@@ -44,7 +44,12 @@ const pageCodes: readonly IssueCode[] = ['OCR_LOW_CONFIDENCE', 'PAGE_WITHOUT_TEX
 /** What the facts of one doubt share: a warning, a list, or their wording and reading. Null if it stands alone. */
 function recurrenceOf(fact: Fact): unknown[] | null {
   const { kind, issue, dispute, item, text, values = {} } = fact;
-  if (issue && pageCodes.includes(issue.code)) return [issue.code];
+  if (
+    issue &&
+    pageCodes.includes(issue.code) &&
+    !(issue.code === 'TEXT_LOST' && /^\/(?:items|meeting)\//.test(issue.path))
+  )
+    return [issue.code];
   if (dispute || isPassage(fact) || ['document', 'meeting'].includes(rankOf(fact))) return null;
   if (issue) return [issue.code, fact.names];
   if (kind === 'attachment') return [item?.id];

@@ -8,10 +8,16 @@ export interface Alphabet {
 
 const allowed = /^[!-~àáâãäåæçèéêëìíîïñòóôõöøùúûüýÿœšžß§°ªº½¼¾«»¿¡£€–—‘’‚“”„•]$/iu;
 
-/** Full-width forms, and signs that look like Latin punctuation. */
+/** Full-width forms, and signs that look like Latin ones. */
 function latinFormOf(character: string): string {
   if (/^[！-～]$/u.test(character)) return character.normalize('NFKC');
-  return { '。': '.', '、': ',', '−': '-', '●': '•', ſ: 's' }[character] ?? character;
+  return { '。': '.', '、': ',', '−': '-', '●': '•', ſ: 's', φ: 'ø', '∅': 'ø', Φ: 'Ø', β: 'ß' }[character] ?? character;
+}
+
+/** The lowercase letters without an accent for which a letter can be taken. */
+export function plainLetters(letter: string): string {
+  const lower = letter.toLowerCase();
+  return { æ: 'aem', œ: 'aeo', ø: 'oeg0', ß: 'b' }[lower] ?? lower.normalize('NFD').charAt(0);
 }
 
 /** The model has a class for the blank before its characters, and one for the space after them. */

@@ -19,9 +19,9 @@ const unclipRatio = 1.4;
 /** The model takes only images whose sides are multiples of this. */
 const stride = 32;
 /** The page is shrunk until a typical letter is so many pixels high, since the time grows with the area. */
-const letterPixels = 8;
+const letterPixels = 6.5;
 /** Bounds for that, in dpi. */
-const resolutions = { min: 70, max: 150 } as const;
+const resolutions = { min: 55, max: 150 } as const;
 /** Bounds the memory, which is about 300 bytes a pixel. */
 const maxPixels = 1_500_000;
 /** A thinner mark is a speck or a rule. */
@@ -62,7 +62,8 @@ function detectionScale(image: GreyImage, resolution: number): number {
 
 /** The indices of the pixels of each connected mark that is likely enough to be text. */
 function componentsOf(probabilities: Float32Array, width: number): number[][] {
-  const open = Uint8Array.from(probabilities, (probability) => Number(probability > minPixelProbability));
+  const open = new Uint8Array(probabilities.length);
+  for (let at = 0; at < open.length; at += 1) if ((probabilities[at] ?? 0) > minPixelProbability) open[at] = 1;
   const components: number[][] = [];
   for (let start = open.indexOf(1); start !== -1; start = open.indexOf(1, start)) {
     const pixels = [start];

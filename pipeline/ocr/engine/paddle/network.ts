@@ -1,6 +1,6 @@
-// Runs an ONNX model on a greyscale image. ONNX Runtime's WebAssembly build gives the same result on every CPU.
-import { env, InferenceSession, Tensor } from 'onnxruntime-web';
+// Runs an ONNX model on a greyscale image.
 import { type GreyImage, white } from '../../preprocess/grey-image.ts';
+import { loadRuntime } from './runtime.ts';
 
 /** Of the blue, green and red channel, for pixels from 0 to 1. */
 export type Normalisation = readonly { readonly mean: number; readonly deviation: number }[];
@@ -11,14 +11,19 @@ export interface Network {
 }
 
 export async function openNetwork(model: Uint8Array): Promise<Network> {
-  // Pages already run in parallel.
-  env.wasm.numThreads = 1;
-  env.logLevel = 'error';
-  // Every image has another size, so memory that is planned or kept for one would not fit the next.
-  const session = await InferenceSession.create(model, { enableCpuMemArena: false, enableMemPattern: false });
+  const { name, InferenceSession, Tensor } = await loadRuntime();
+  const session = await InferenceSession.create(model, {
+    // Pages already run in parallel.
+    intraOpNumThreads: 1,
+    // Without the arena, native code asks the system for the memory of each layer.
+    enableCpuMemArena: name === 'native',
+    // Every image has another size, so a plan for one would not fit the next.
+    enableMemPattern: false,
+  });
   return {
     async run(image, channels) {
-      const [output] = Object.values(await session.run({ x: tensorOf(image, channels) }));
+      const x = new Tensor(valuesOf(image, channels), [1, channels.length, image.height, image.width]);
+      const [output] = Object.values(await session.run({ x }));
       if (output?.data instanceof Float32Array) return output.data;
       throw new Error('The OCR model returned no probabilities.');
     },
@@ -26,10 +31,12 @@ export async function openNetwork(model: Uint8Array): Promise<Network> {
   };
 }
 
-function tensorOf({ width, height, pixels }: GreyImage, channels: Normalisation): Tensor {
+function valuesOf({ pixels }: GreyImage, channels: Normalisation): Float32Array {
   const values = new Float32Array(channels.length * pixels.length);
-  for (const [channel, { mean, deviation }] of channels.entries())
-    for (let at = 0; at < pixels.length; at += 1)
-      values[channel * pixels.length + at] = ((pixels[at] ?? white) / white - mean) / deviation;
-  return new Tensor(values, [1, channels.length, height, width]);
+  for (const [channel, { mean, deviation }] of channels.entries()) {
+    const byGrey = new Float32Array(white + 1).map((_, grey) => (grey / white - mean) / deviation);
+    const plane = values.subarray(channel * pixels.length);
+    for (let at = 0; at < pixels.length; at += 1) plane[at] = byGrey[pixels[at] ?? white] ?? 0;
+  }
+  return values;
 }

@@ -1,4 +1,4 @@
-// The paddle OCR engine: PP-OCRv6 in WebAssembly. It reads all languages alike. The models load with the first image.
+// The paddle OCR engine: PP-OCRv6. It reads all languages alike. The models load with the first image.
 import fs from 'node:fs';
 import type { ModelPaths } from '../../../config/ocr-models/installed.ts';
 import type { Engine } from '../engine.ts';
@@ -6,8 +6,9 @@ import type { HocrLine } from '../hocr.ts';
 import { type Alphabet, alphabetOf, charactersInModel, charactersInYaml } from './alphabet.ts';
 import { detectLines } from './detection.ts';
 import { type Network, openNetwork } from './network.ts';
+import { pruned } from './pruning.ts';
 import { readCharacters } from './recognition.ts';
-import { isWithin, stripOf } from './strip.ts';
+import { stripOf, withDarkLetters } from './strip.ts';
 import { lineOf } from './words.ts';
 
 interface Models {
@@ -24,9 +25,13 @@ export function openPaddle(paths: ModelPaths): Engine {
       const whole = { left: 0, right: image.width, middle: image.height / 2, slope: 0, height: image.height };
       const regions = options?.layout === 'line' ? [whole] : await detectLines(image, resolution, models.detection);
       const lines: HocrLine[] = [];
-      for (const region of regions.filter((each) => !isWithin(each, options?.skip ?? []))) {
+      for (const region of regions) {
         const strip = stripOf(image, region);
-        const line = lineOf(await readCharacters(strip, models.recognition, models.alphabet), strip, region);
+        const line = lineOf(
+          await readCharacters(strip, models.recognition, models.alphabet),
+          withDarkLetters(strip),
+          region,
+        );
         if (line !== null) lines.push(line);
       }
       return lines;
@@ -42,9 +47,10 @@ export function openPaddle(paths: ModelPaths): Engine {
 async function loadModels({ detection, recognition, characters }: ModelPaths): Promise<Models> {
   const model = fs.readFileSync(recognition);
   const list = characters === null ? charactersInModel(model) : charactersInYaml(fs.readFileSync(characters, 'utf8'));
+  const latin = pruned({ model, alphabet: alphabetOf(list) });
   return {
     detection: await openNetwork(fs.readFileSync(detection)),
-    recognition: await openNetwork(model),
-    alphabet: alphabetOf(list),
+    recognition: await openNetwork(latin.model),
+    alphabet: latin.alphabet,
   };
 }

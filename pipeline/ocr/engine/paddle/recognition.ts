@@ -1,7 +1,8 @@
 // Reads the characters of one line with the recognition model, and decodes its CTC output.
 import type { GreyImage } from '../../preprocess/grey-image.ts';
 import { grown, scaled } from '../../preprocess/resize.ts';
-import type { Alphabet } from './alphabet.ts';
+import type { Variant } from '../hocr.ts';
+import { type Alphabet, plainLetters } from './alphabet.ts';
 import type { Network, Normalisation } from './network.ts';
 
 export interface ReadCharacter {
@@ -11,6 +12,8 @@ export interface ReadCharacter {
   readonly probability: number;
   /** The highest probability of a space between the previous character and this one. */
   readonly spaceBefore: number;
+  /** Other forms of the letter, such as å for a. */
+  readonly variants: readonly Variant[];
 }
 
 const channels: Normalisation = Array.from({ length: 3 }, () => ({ mean: 0.5, deviation: 0.5 }));
@@ -19,11 +22,34 @@ const inputHeight = 48;
 const stepWidth = 8;
 /** Lines are narrowed by this factor. That saves time, and wide typewritten letters are read better. */
 const compression = 0.75;
+/** With more `characters` a step, narrow ones get lost. Such a line is read again if one is below `probability`. */
+const crowded = { characters: 0.62, probability: 0.85, stretch: 1.1 } as const;
+/** Less likely characters are ignored. */
+const minProbability = 0.001;
 /** Some 400 letters. It bounds time and memory; a longer line is compressed. */
 const maxInputWidth = 4_800;
 
 export async function readCharacters(strip: GreyImage, network: Network, alphabet: Alphabet): Promise<ReadCharacter[]> {
-  const steps = Math.ceil((compression * strip.width * inputHeight) / strip.height / stepWidth);
+  const stepsAt = (factor: number): number =>
+    Math.ceil((factor * strip.width * inputHeight) / strip.height / stepWidth);
+  const first = await readInSteps(strip, stepsAt(compression), network, alphabet);
+  const count = first.length + first.filter(({ spaceBefore }) => spaceBefore === 1).length;
+  const isUnsure = first.some(
+    ({ text, probability }) => probability < crowded.probability && /[\p{L}\p{N}]/u.test(text),
+  );
+  if (!isUnsure || count < crowded.characters * stepsAt(compression)) return first;
+  const second = await readInSteps(strip, stepsAt(crowded.stretch), network, alphabet);
+  const weightOf = (characters: readonly ReadCharacter[]): number =>
+    characters.reduce((sum, { probability }) => sum + probability, 0);
+  return weightOf(second) > weightOf(first) ? second : first;
+}
+
+async function readInSteps(
+  strip: GreyImage,
+  steps: number,
+  network: Network,
+  alphabet: Alphabet,
+): Promise<ReadCharacter[]> {
   const width = Math.min(maxInputWidth, Math.max(2, steps) * stepWidth);
   // Interpolation alone would skip pixels of large print.
   const source = strip.height > 2 * inputHeight ? scaled(strip, inputHeight / strip.height) : strip;
@@ -39,12 +65,13 @@ function decoded(probabilities: Float32Array, alphabet: Alphabet, columnsPerStep
   let [previous, spaceBefore] = ['', 0];
   for (let step = 0; step * alphabet.classCount < probabilities.length; step += 1) {
     const row = probabilities.subarray(step * alphabet.classCount, (step + 1) * alphabet.classCount);
-    const { text, probability } = likeliest(row, alphabet);
+    const [{ text, probability } = { text: '', probability: 0 }, ...others] = likeliest(row, alphabet);
     const repeated = text === previous && text.trim() !== '' ? characters.pop() : undefined;
     spaceBefore = Math.max(spaceBefore, text === ' ' ? 1 : (row.at(-1) ?? 0));
     if (repeated) characters.push({ ...repeated, probability: Math.max(repeated.probability, probability) });
     else if (text.trim() !== '') {
-      characters.push({ text, x: (step + 0.5) * columnsPerStep, probability, spaceBefore });
+      const variants = others.filter((other) => isVariant(other.text, text));
+      characters.push({ text, x: (step + 0.5) * columnsPerStep, probability, spaceBefore, variants });
       spaceBefore = 0;
     }
     previous = text;
@@ -52,11 +79,16 @@ function decoded(probabilities: Float32Array, alphabet: Alphabet, columnsPerStep
   return characters;
 }
 
-function likeliest(row: Float32Array, { classes }: Alphabet): { text: string; probability: number } {
-  let best = { text: '', probability: -1 };
+function likeliest(row: Float32Array, { classes }: Alphabet): Variant[] {
+  const found: Variant[] = [];
   for (const [text, indices] of classes) {
-    const probability = indices.reduce((sum, index) => sum + (row[index] ?? 0), 0);
-    if (probability > best.probability) best = { text, probability: Math.min(1, probability) };
+    let probability = 0;
+    for (const index of indices) probability += row[index] ?? 0;
+    if (probability >= minProbability) found.push({ text, probability: Math.min(1, probability) });
   }
-  return best;
+  return found.sort((one, other) => other.probability - one.probability);
+}
+
+function isVariant(one: string, other: string): boolean {
+  return /[^ -~]/.test(one + other) && [...plainLetters(one)].some((letter) => plainLetters(other).includes(letter));
 }

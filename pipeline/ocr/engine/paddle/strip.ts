@@ -1,6 +1,6 @@
 // Cuts a line of text, which may slope a little, out of a page.
-import { type GreyImage, white } from '../../preprocess/grey-image.ts';
-import type { PixelBounds } from '../hocr.ts';
+import { type GreyImage, white, withGreys } from '../../preprocess/grey-image.ts';
+import { quantileOf } from '../../preprocess/shaded-areas.ts';
 
 /** In pixels of the page. */
 export interface LineRegion {
@@ -30,10 +30,18 @@ export function stripOf(page: GreyImage, region: LineRegion): GreyImage {
   return { width, height, pixels };
 }
 
-/** Whether the boxes cover the line, except for its margins. Both together are narrower than its height. */
-export function isWithin({ left, right, middle, height }: LineRegion, boxes: readonly PixelBounds[]): boolean {
-  const covered = boxes
-    .filter(([, top, , bottom]) => top < middle && middle < bottom)
-    .reduce((sum, [from, , to]) => sum + Math.max(0, Math.min(right, to) - Math.max(left, from)), 0);
-  return covered > 0 && right - left - covered < height;
+/** Of 255: the ground of a banner is darker. */
+const bannerGrey = 110;
+
+/** Turns the light letters of a banner into dark ones. Both edges of its strip have the ground. */
+export function withDarkLetters(strip: GreyImage): GreyImage {
+  const edge = strip.width * Math.ceil(strip.height / 8);
+  const ground = Math.max(
+    ...[strip.pixels, strip.pixels.subarray(0, edge), strip.pixels.subarray(-edge)].map((part) =>
+      quantileOf(part, 0.3),
+    ),
+  );
+  const middle = strip.pixels.subarray(2 * edge, -2 * edge);
+  const isBanner = ground < bannerGrey && quantileOf(middle, 0.88) > ground + bannerGrey;
+  return isBanner ? withGreys(strip, (grey) => white - grey) : strip;
 }

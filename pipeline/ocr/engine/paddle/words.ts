@@ -1,8 +1,10 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
+import { quantile } from '../../lines/text-lines.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
-import type { GreyImage } from '../../preprocess/grey-image.ts';
-import { type Ink, inkOf } from '../../preprocess/ink.ts';
+import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
+import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
 import { boundsOf, type HocrLine, type HocrWord, type PixelBounds } from '../hocr.ts';
+import { withHeavyStops } from './heavy-stops.ts';
 import type { ReadCharacter } from './recognition.ts';
 import { type LineRegion, topOfColumn } from './strip.ts';
 
@@ -22,17 +24,38 @@ const spaces = [
 const neighbourDistance = 0.2;
 /** In letter widths: how far ink may be from the position of a word's first or last character. */
 const reach = 1.3;
+/**
+ * The model adds spaces to widely spaced type. That has at least `letters` letters, whose gaps take this `share` of
+ * their width. A space is wider than those gaps by `space` letter widths.
+ */
+const wideType = { letters: 6, share: { min: 0.25, max: 0.65 }, space: 0.5 } as const;
+/** In letter widths: characters that are this far apart have a space between them, even if a mark fills the gap. */
+const spaceStep = 1.7;
+/** Later stages expect Tesseract's scale, on which a clean word has this confidence. */
+const fullConfidence = 0.96;
+/** Of the strip's height: the columns beside a character that count for its threshold, and the rows that do not. */
+const thresholdArea = { beside: 0.2, edge: 0.22 } as const;
+/** Of the strip's height: a longer stroke is an underline. */
+const longestStroke = 1.5;
 const longestWord = 100;
 
 /** Null if there are no characters. */
 export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, region: LineRegion): HocrLine | null {
-  const ink = ownInk(strip);
-  const pitch = pitchOf(characters, strip.height);
+  const ink = ownInk(strip, characters);
+  const blobs = blobsOf(ink);
+  const row = baselineRow(ink, blobs);
+  const { pitch, leastSpace } = spacingOf(characters, ink);
   const groups: { characters: ReadCharacter[]; start: number; end: number }[] = [];
-  for (const character of withoutFillers(characters)) {
+  for (const character of withHeavyStops(withoutFillers(characters), blobs, row)) {
     const group = groups.at(-1);
     const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
-    const isSpace = spaces.some(([width, min]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= min);
+    const step = (character.x - (group?.characters.at(-1)?.x ?? 0)) / pitch;
+    const least = step < spaceStep ? leastSpace : 0;
+    const isSpace =
+      (step > 1 || character.spaceBefore >= spaces[0][1]) &&
+      spaces.some(
+        ([width, min]) => gap.end - gap.start >= Math.max(least, width * pitch) && character.spaceBefore >= min,
+      );
     const end = Math.min(strip.width, Math.ceil(character.x + reach * pitch));
     if (group && !isSpace) {
       group.characters.push(character);
@@ -47,20 +70,35 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
     ({ characters: own, start, end }): HocrWord => ({
       text: textOf(own),
       bounds: onPage(inkBounds(ink, start, Math.max(start + 1, end)), region),
-      confidence: Math.round(100 * Math.min(...own.map(({ probability }) => probability))) / 100,
+      confidence: confidenceOf(own),
+      variants: own.flatMap((character, at) =>
+        character.variants.map(({ text, probability }) => ({
+          text: textOf(own.with(at, { ...character, text })),
+          probability,
+        })),
+      ),
     }),
   );
   if (words.length === 0) return null;
   const bounds = boundsOf(words);
-  const row = baselineRow(ink);
   const baselineAt = (x: number): number => topOfColumn(region, x - region.left) + row;
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
 }
 
-/** A bullet right after a letter or digit is a heavy full stop. */
+/** That of its least likely letter or digit. Doubt between two kinds of dash or quotation mark does no harm. */
+function confidenceOf(characters: readonly ReadCharacter[]): number {
+  const letters = characters.filter(({ text }) => /[\p{L}\p{N}]/u.test(text));
+  const lowest = Math.min(...(letters.length > 0 ? letters : characters).map(({ probability }) => probability));
+  return Math.round(100 * fullConfidence * lowest) / 100;
+}
+
+/** A bullet right after a letter or digit is a heavy full stop. The model lacks „ and reads it as commas. */
 function textOf(characters: readonly ReadCharacter[]): string {
   const text = characters.map((character) => character.text).join('');
-  return text.replace(/(?<=[\p{L}\p{N})])•/gu, '.').slice(0, longestWord);
+  return text
+    .replace(/(?<=[\p{L}\p{N})])•/gu, '.')
+    .replace(/^,[,"]?(?=\p{L})/u, '„')
+    .slice(0, longestWord);
 }
 
 /** A row of dashes or dots leads from one word to the next, and counts as a space. */
@@ -75,15 +113,53 @@ function withoutFillers(characters: readonly ReadCharacter[]): ReadCharacter[] {
   });
 }
 
-/** The ink of the line, without what reaches in from the lines above and below. */
-function ownInk(strip: GreyImage): Ink {
-  const ink = inkOf(strip);
+/** Each character has its own threshold, because a word may be pale or lie under highlighter. */
+function inkByCharacter(strip: GreyImage, characters: readonly ReadCharacter[]): Ink {
+  const { width, height } = strip;
+  const pixels = new Uint8Array(width * height);
+  const edges = [0, ...characters.slice(1).map(({ x }, at) => Math.round((x + (characters[at]?.x ?? x)) / 2)), width];
+  const [around, edge] = [Math.round(thresholdArea.beside * height), Math.round(thresholdArea.edge * height)];
+  for (const [at, right] of edges.slice(1).entries()) {
+    const left = edges[at] ?? 0;
+    const from = Math.max(0, left - around);
+    const threshold = thresholdOf(cropped(strip, [from, edge, Math.min(width, right + around), height - edge], 0));
+    for (let y = 0; y < height; y += 1)
+      for (let x = y * width + left; x < y * width + right; x += 1)
+        pixels[x] = Number((strip.pixels[x] ?? white) <= threshold);
+  }
+  return { width, height, pixels };
+}
+
+/** The ink of the line, without an underline and what reaches in from the lines above and below. */
+function ownInk(strip: GreyImage, characters: readonly ReadCharacter[]): Ink {
+  const ink = withoutRules(inkByCharacter(strip, characters), longestStroke * strip.height);
   const isForeign = ({ top, bottom }: Blob): boolean =>
     (top === 0 && bottom < (0.5 - neighbourDistance) * ink.height) ||
     (bottom === ink.height && top > (0.5 + neighbourDistance) * ink.height);
   for (const { left, top, right, bottom } of blobsOf(ink).filter(isForeign))
     for (let y = top; y < bottom; y += 1) ink.pixels.fill(0, y * ink.width + left, y * ink.width + right);
   return ink;
+}
+
+/** In pixels: the width of a letter, and the narrowest gap that can be a space. */
+function spacingOf(characters: readonly ReadCharacter[], ink: Ink): { pitch: number; leastSpace: number } {
+  const pairs = characters.flatMap(({ x, text }, at) => {
+    const before = characters[at - 1];
+    return before && /\p{L}{2}/u.test(before.text + text) ? { step: x - before.x, ...widestGap(ink, before.x, x) } : [];
+  });
+  const pitch = quantile(
+    pairs.map(({ step }) => step),
+    0.5,
+  );
+  const gap = quantile(
+    pairs.map(({ start, end }) => end - start),
+    0.5,
+  );
+  const isWide =
+    pairs.length >= wideType.letters && gap >= wideType.share.min * pitch && gap <= wideType.share.max * pitch;
+  return isWide
+    ? { pitch, leastSpace: gap + wideType.space * pitch }
+    : { pitch: pitchOf(characters, ink.height), leastSpace: 0 };
 }
 
 /** The usual distance from one character to the next. */
@@ -124,8 +200,8 @@ function inkBounds({ width, height, pixels }: Ink, start: number, end: number): 
 }
 
 /** Most letters stand on it. */
-function baselineRow(ink: Ink): number {
-  const bottoms = blobsOf(ink)
+function baselineRow(ink: Ink, blobs: readonly Blob[]): number {
+  const bottoms = blobs
     .filter(({ top, bottom }) => top < ink.height / 2 && bottom > ink.height / 2)
     .map(({ bottom }) => bottom)
     .sort((one, other) => one - other);

@@ -1,20 +1,21 @@
 // The paddle engine with its real models, on invented pages.
 import fs from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { chanceOf } from '../../../../fixtures/chance.ts';
 import { requirePaddleModels } from '../../../../pipeline/config/ocr-models/installed.ts';
 import type { Engine } from '../../../../pipeline/ocr/engine/engine.ts';
 import type { HocrLine } from '../../../../pipeline/ocr/engine/hocr.ts';
 import { openPaddle } from '../../../../pipeline/ocr/engine/paddle/paddle.ts';
 import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
-import { deskewed, type GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { deskewed, type GreyImage, turned } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
 import { erased } from '../../../../pipeline/ocr/preprocess/leaders.ts';
 import { end, startCold } from '../../../apps/command.ts';
 import { scratchFolder } from '../../../scratch.ts';
-import { worn } from '../old-pages.ts';
-import { withImage } from '../pictured.ts';
-import { marked, sheet, typescripts, typewritten } from '../typescripts.ts';
+import { cursive, worn } from '../old-pages.ts';
+import { rendered } from '../pictured.ts';
+import { sheet, typescripts, typewritten } from '../typescripts.ts';
+import { scanOf } from './scan-file.ts';
 import { testModels } from './test-models.ts';
 
 let engine: Engine;
@@ -28,16 +29,6 @@ afterAll(async () => {
 });
 
 const textOf = (lines: readonly HocrLine[]) => lines.map(({ words }) => words.map(({ text }) => text).join(' '));
-
-function scanOf(image: GreyImage): string {
-  const file = path.join(fs.mkdtempSync(path.join(scratchFolder(), 'scan-')), 'scan.pdf');
-  const size = `${sheet.width} 0 0 ${sheet.height}`;
-  fs.writeFileSync(
-    file,
-    withImage(`q ${size} 0 0 cm /Im Do Q`, image, `/CropBox [0 0 ${sheet.width} ${sheet.height}]`),
-  );
-  return file;
-}
 
 describe.each(['dan', 'deu'] as const)('a typescript in %s', (language) => {
   const text = typescripts[language];
@@ -54,17 +45,6 @@ describe.each(['dan', 'deu'] as const)('a typescript in %s', (language) => {
       expect.soft(bounds[3] - bounds[1], word).toBeLessThan(38);
     }
   });
-
-  it('is read in the sandbox, but not where it is blacked out', async () => {
-    const pool = await openOcrPool({ size: 1, engine: 'paddle' });
-    onTestFinished(() => pool.close());
-    const typed = worn(await typewritten(text, { heavyStops: true, ticks: [3] }));
-    const name = text[4].lastIndexOf(' ') + 1;
-    const page = marked(typed, { grey: 25, rows: [4, 4], columns: [name, text[4].length] });
-    const { words, failed } = await pool.recognise({ path: scanOf(page), page: 1, images: 1, languages: [language] });
-    expect(failed).toBeNull();
-    expect(words.map((word) => word.text).join(' ')).toBe(text.join(' ').replace(text[4], text[4].slice(0, name - 1)));
-  });
 });
 
 it('reads no foreign characters into specks', async () => {
@@ -79,10 +59,42 @@ it('reads no foreign characters into specks', async () => {
   expect(text).not.toMatch(/[\u3000-\uffff]/);
 });
 
-it('leaves out the lines that are to be skipped, and takes a row of dashes for a space', async () => {
+it('takes a row of dashes for a space', async () => {
   const page = await typewritten(['Bestyrelsen', 'Formand--------Holm']);
-  const lines = await engine.read(page, sheet.dpi, ['dan'], { skip: [[110, 72, 332, 105]] });
-  expect(textOf(lines)).toEqual(['Formand Holm']);
+  const lines = await engine.read(page, sheet.dpi, ['dan']);
+  expect(textOf(lines)).toEqual(['Bestyrelsen', 'Formand Holm']);
+});
+
+describe('a page in the sandbox', async () => {
+  const pool = await openOcrPool({ size: 1 });
+  afterAll(() => pool.close());
+  const read = async (image: GreyImage) => {
+    const page = await pool.recognise({ path: scanOf(image), page: 1, images: 1, languages: [], paddle: true });
+    return { ...page, text: page.words.map(({ text }) => text).join(' ') };
+  };
+
+  it.each([90, 180, 270] as const)('is turned upright from %i degrees', async (turn) => {
+    const page = await read(turned(await typewritten(typescripts.dan), turn));
+    expect(page).toMatchObject({ turn: 360 - turn, text: typescripts.dan.join(' ') });
+  });
+
+  it('keeps the Danish letters of names, without being told the language', async () => {
+    const lines = [
+      'Det blev vedtaget at rense Sørå ved Rævehøj.',
+      'Ændringen er sendt til Åse Næsgård i Ølsted.',
+      'Der var ikke flere sager på mødet.',
+    ];
+    expect((await read(worn(await typewritten(lines)))).text).toBe(lines.join(' '));
+  });
+
+  it('keeps a low opening quotation mark', async () => {
+    const lines = typescripts.deu.with(5, 'Das Fest im Saal \x84Zur Eiche\x93 wird verlegt.' as never);
+    expect((await read(await typewritten(lines))).text).toMatch(/Saal „Zur Eiche["“”]/);
+  });
+
+  it('is left to Tesseract if it is handwritten', async () => {
+    expect(await read(await rendered(cursive()))).toMatchObject({ needsTesseract: [expect.any(String)], text: '' });
+  });
 });
 
 describe('the command line', () => {
@@ -105,6 +117,6 @@ describe('the command line', () => {
   it('has doctor read a test page with the models', async () => {
     const { code, stdout } = await run(testModels(), 'doctor');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/good +paddle OCR .* read a test page/);
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(/good +paddle OCR .* read a test page, with the native/);
   });
 });

@@ -3,7 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { toolFolder } from '../../../servers/program.ts';
 
-const folder = process.env.MINUTEBOOK_OCR_MODELS ?? path.join(toolFolder, 'ocr-models');
+const folder = process.env.MINUTEBOOK_TEST_MODELS || path.join(toolFolder, 'ocr-models');
+
+/** A folder that does not exist. */
+export const noModels = path.join(toolFolder, 'no-ocr-models');
 
 export function testModels(): string {
   if (fs.existsSync(folder)) return folder;

@@ -1,19 +1,19 @@
-// Removes grey areas behind text, such as highlighter and watermarks, which binarisation would turn into black blots.
-import { shading as t } from '../thresholds.ts';
+// Removes a grey watermark from behind the text, which binarisation would turn into black blots.
+import { watermarks as t } from '../thresholds.ts';
 import { type Blob, blobsOf } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
 import { upTo } from './ink.ts';
 import { darkest, lightest } from './morphology.ts';
 import { halved } from './resize.ts';
 
-export interface Unshaded {
+export interface Separated {
   readonly image: GreyImage;
   /** The large grey shapes alone, black on white and reduced; null if there are too few for a word. */
   readonly watermark: GreyImage | null;
 }
 
 /** The image must have a white background. `resolution` is in dpi. */
-export function removeShading(image: GreyImage, resolution: number): Unshaded {
+export function withoutWatermark(image: GreyImage, resolution: number): Separated {
   let [small, step] = [image, 1];
   while (resolution / step > t.resolution) [small, step] = [halved(small), 2 * step];
   const inch = resolution / step;
@@ -27,13 +27,10 @@ export function removeShading(image: GreyImage, resolution: number): Unshaded {
   const letters = shapes.filter(({ blob }) => isLargeLetter(blob, inch));
   const isWatermark =
     letters.length >= t.letters && letters.some(({ blob }) => blob.bottom > t.titleZone * small.height);
-  const removed = shapes.filter(
-    (shape) => (isWatermark && letters.includes(shape)) || (shape.text >= t.textShare && shape.grey < t.harmless),
-  );
-  if (removed.length === 0) return { image, watermark: null };
+  if (!isWatermark) return { image, watermark: null };
   const result = { ...image, pixels: image.pixels.slice() };
   const widened = darkest(ground, t.radius);
-  for (const { blob, grey } of removed) {
+  for (const { blob, grey } of letters) {
     const [left, top] = [Math.max(0, blob.left - 1), Math.max(0, blob.top - 1)];
     const [right, bottom] = [Math.min(small.width, blob.right + 1), Math.min(small.height, blob.bottom + 1)];
     eachPixel({ left: left * step, top: top * step, right: right * step, bottom: bottom * step }, image, (at, x, y) => {
@@ -46,12 +43,10 @@ export function removeShading(image: GreyImage, resolution: number): Unshaded {
   }
   return {
     image: result,
-    watermark: isWatermark
-      ? silhouette(
-          letters.map(({ blob }) => blob),
-          ground,
-        )
-      : null,
+    watermark: silhouette(
+      letters.map(({ blob }) => blob),
+      ground,
+    ),
   };
 }
 
@@ -59,8 +54,8 @@ function isLargeLetter({ left, top, right, bottom, ink }: Blob, inch: number): b
   return bottom - top >= t.letterHeight * inch && ink < t.letterFill * (right - left) * (bottom - top);
 }
 
-/** The median grey of a shape, and the shares of it that have this grey and that are darker text. */
-function toneOf(blob: Blob, image: GreyImage, ground: GreyImage): { grey: number; flat: number; text: number } {
+/** The median grey of a shape, and the share of it that has this grey. */
+function toneOf(blob: Blob, image: GreyImage, ground: GreyImage): { grey: number; flat: number } {
   const inside: number[] = [];
   eachPixel(blob, ground, (at) => {
     if ((ground.pixels[at] ?? white) <= t.lightest) inside.push(at);
@@ -71,7 +66,6 @@ function toneOf(blob: Blob, image: GreyImage, ground: GreyImage): { grey: number
   return {
     grey,
     flat: share((value) => Math.abs(value - grey) <= t.grain),
-    text: share((value) => value < t.textGrey * grey),
   };
 }
 

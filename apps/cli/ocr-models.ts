@@ -1,0 +1,59 @@
+// Downloads the OCR models in a terminal, and offers that when an import meets its first scan.
+import { createInterface } from 'node:readline/promises';
+import { Presets, SingleBar } from 'cli-progress';
+import { downloadBytes, downloadModels } from '../../pipeline/config/ocr-models/download.ts';
+import { offerMilliseconds } from '../../pipeline/config/ocr-models/engine-choice.ts';
+import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Settings } from './settings.ts';
+import { notice, printable } from './terminal.ts';
+
+export const megabytes = (bytes: number): number => Math.round(bytes / 1e6);
+
+/** Scripts are never asked. */
+export function canAsk({ quiet, json }: Settings): boolean {
+  return (
+    !quiet && !json && !process.env.CI && [process.stdin, process.stdout, process.stderr].every(({ isTTY }) => isTTY)
+  );
+}
+
+/** If the download fails, the import goes on without the models. */
+export async function offerModels(settings: Settings, signal: AbortSignal): Promise<void> {
+  notice('These minutes include scans. minutebook reads scans much better with its OCR models.');
+  notice('They are downloaded once from Hugging Face. Your documents are not sent anywhere.');
+  try {
+    if (await agrees(signal)) return await downloadWithProgress(modelsFolder(), settings, signal);
+  } catch (error) {
+    if (error instanceof MinutebookError) notice(printable(`${error.message} ${error.advice}`));
+    else if (!signal.aborted) throw error;
+  }
+  if (!signal.aborted) notice('Reading without the models. `minutebook download-ocr-models` gets them later.');
+}
+
+async function agrees(interruption: AbortSignal): Promise<boolean> {
+  // Without readline's line editing, Ctrl-C still reaches the import.
+  using terminal = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
+  const ended = new AbortController();
+  terminal.once('close', () => ended.abort());
+  using _timer = setTimeout(() => ended.abort(), offerMilliseconds);
+  const signal = AbortSignal.any([interruption, ended.signal]);
+  // Enter alone is no answer, since it may have been pressed before the question.
+  for (;;) {
+    const answer = await terminal
+      .question(`Download them now (${megabytes(downloadBytes)} MB)? [y/n] `, { signal })
+      .catch(() => 'no');
+    if (answer.trim() !== '') return /^(?:y|yes|j|ja)$/i.test(answer.trim());
+  }
+}
+
+/** The progress is a bar on a terminal, and a line every few seconds elsewhere. */
+export async function downloadWithProgress(folder: string, { quiet }: Settings, signal: AbortSignal): Promise<void> {
+  const options = { format: ' {bar} {value} of {total} MB', stream: process.stderr, barsize: 24, noTTYOutput: true };
+  const bar = quiet ? null : new SingleBar(options, Presets.shades_classic);
+  bar?.start(megabytes(downloadBytes), 0);
+  try {
+    await downloadModels({ folder, signal, onProgress: (bytes) => bar?.update(megabytes(bytes)) });
+  } finally {
+    bar?.stop();
+  }
+}

@@ -1,0 +1,33 @@
+// Makes the scans that the app uploads wait until its user has downloaded or declined the OCR models.
+import { offerMilliseconds } from '../../pipeline/config/ocr-models/engine-choice.ts';
+import { hasPaddleModels } from '../../pipeline/config/ocr-models/installed.ts';
+import type { ModelsOffer } from '../../pipeline/workers/engine-offer.ts';
+
+export interface PendingOffer {
+  readonly ask: ModelsOffer;
+  isWaiting(): boolean;
+  /** Lets the scans go on. The server does not ask again. */
+  end(): void;
+}
+
+export function openModelsOffer(closing: AbortSignal): PendingOffer {
+  const answer = Promise.withResolvers<void>();
+  let state: 'unasked' | 'waiting' | 'ended' = 'unasked';
+  const end = (): void => {
+    state = 'ended';
+    answer.resolve();
+  };
+  closing.addEventListener('abort', end);
+  return {
+    async ask() {
+      if (hasPaddleModels()) end();
+      if (state === 'unasked') {
+        state = 'waiting';
+        setTimeout(end, offerMilliseconds).unref();
+      }
+      await answer.promise;
+    },
+    isWaiting: () => state === 'waiting',
+    end,
+  };
+}

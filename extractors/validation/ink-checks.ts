@@ -1,0 +1,52 @@
+// Warns about the decisions, votes and dates that have unread ink in or beside them. It may be a "not" or a digit.
+import type { Issue } from '../../schemas/codes.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
+import type { Box } from '../../schemas/pages.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
+import { issueOf } from '../assemble/issues.ts';
+import { isCorrected } from '../assemble/typed-values.ts';
+import { exactFields, isSupplied } from '../confidence/ocr.ts';
+import type { Layout } from '../layout/model.ts';
+import { isReadByOcr } from './scan-checks.ts';
+
+/** Points between a fact and ink beside it: a few spaces along its line, and for a whole line, the gap to the next. */
+const reach = { across: 24, word: 1, line: 12 } as const;
+
+/** Facts that a person supplied or corrected get no warning. Messages never quote: the item may be closed. */
+export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[] {
+  const pages = new Map(layout.pdfPages.filter(isReadByOcr).map((page) => [page.number, page]));
+  const hasUnreadInk = ({ page, box }: Evidence): boolean => {
+    const { unreadWords = [], unreadInk = [] } = pages.get(page) ?? {};
+    return (
+      unreadWords.some((ink) => isNear(ink, box, reach.word)) || unreadInk.some((ink) => isNear(ink, box, reach.line))
+    );
+  };
+  const check = (path: string, what: string, evidence: Evidence[]): Issue[] => {
+    if (!evidence.some(hasUnreadInk) || isCorrected({ evidence })) return [];
+    const message = `OCR could not read or place some ink in or beside this ${what}. Check it against the page.`;
+    return [issueOf('TEXT_LOST', 'warning', path, message, evidence)];
+  };
+  const { meeting, items } = record;
+  return [
+    ...exactFields
+      .filter((field) => !isSupplied(record, field) && !meeting.typed?.includes(field))
+      .flatMap((field) =>
+        check(`/meeting/${field}`, field.endsWith('Time') ? 'time' : 'date', meeting.evidence[field] ?? []),
+      ),
+    ...items.flatMap(({ decisions, votes }, i) => [
+      ...decisions.flatMap(({ evidence, amounts }, k) =>
+        check(`/items/${i}/decisions/${k}`, 'decision', [
+          ...evidence,
+          ...amounts.flatMap((amount) => amount.evidence ?? []),
+        ]),
+      ),
+      ...votes.flatMap(({ evidence }, k) => check(`/items/${i}/votes/${k}`, 'vote', evidence)),
+    ]),
+  ];
+}
+
+function isNear([x, y, width, height]: Box, [left, top, wide, high]: Box, down: number): boolean {
+  return (
+    Math.max(x - left - wide, left - x - width) < reach.across && Math.max(y - top - high, top - y - height) < down
+  );
+}

@@ -1,0 +1,56 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
+import type { GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { worn } from '../old-pages.ts';
+import { marked, type Stroke, typescripts, typewritten } from '../typescripts.ts';
+import { scanOf } from './scan-file.ts';
+import { testModels } from './test-models.ts';
+
+const pool = await openOcrPool({ size: 1 });
+beforeAll(() => void vi.stubEnv('MINUTEBOOK_OCR_MODELS', testModels()));
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await pool.close();
+});
+
+async function read(image: GreyImage, language: 'dan' | 'deu' = 'dan') {
+  const { words, failed } = await pool.recognise({
+    path: scanOf(image),
+    page: 1,
+    images: 1,
+    languages: [language],
+    paddle: true,
+  });
+  expect(failed).toBeNull();
+  const textOf = (some: typeof words) => some.map(({ text }) => text).join(' ');
+  return { text: textOf(words), withheld: textOf(words.filter(({ underMarker }) => underMarker)) };
+}
+
+it.each(['dan', 'deu'] as const)('reads a worn typescript in %s, but not where it is blacked out', async (language) => {
+  const text = typescripts[language];
+  const typed = worn(await typewritten(text, { heavyStops: true, ticks: [3] }));
+  const name = text[4].lastIndexOf(' ') + 1;
+  const page = marked(typed, { grey: 25, rows: [4, 4], columns: [name, text[4].length] });
+  expect((await read(page, language)).text).toBe(text.join(' ').replace(text[4], text[4].slice(0, name - 1)));
+});
+
+const overDate = { rows: [1, 1], columns: [20, 34] } as const;
+
+it.each<[string, Stroke, RegExp]>([
+  ['a date', { ...overDate, grey: 65 }, /17|marts|977/],
+  ['two digits', { rows: [1, 1], columns: [20.2, 21.8], grey: 65 }, /17/],
+  ['a block', { rows: [2, 5], columns: [0, 38], grey: 70 }, /formand|gaard|Thyg|Regnskab/],
+])('does not read %s under a black marker, although the scan shows it', async (_, stroke, hidden) => {
+  const { text } = await read(marked(await typewritten(typescripts.dan), stroke));
+  expect(text).toContain('torsdag');
+  expect(text).not.toMatch(hidden);
+});
+
+it.each([
+  ['highlighter', { grey: 160 }, ''],
+  ['a dark marker', { grey: 95 }, '17. marts 1977'],
+  ['a photocopied dark marker', { grey: 125, grainy: true }, '17. marts 1977'],
+])('reads a date through %s, and withholds it if the marker is dark', async (_, stroke, withheld) => {
+  const page = marked(await typewritten(typescripts.dan), { ...overDate, ...stroke });
+  expect(await read(page)).toEqual({ text: typescripts.dan.join(' '), withheld });
+});

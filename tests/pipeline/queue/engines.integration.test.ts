@@ -1,0 +1,42 @@
+// One import has one OCR engine, also if only some workers have the models.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { scratchFolder } from '../../scratch.ts';
+import { localPdf, openCluster, until } from '../../servers/cluster.ts';
+import { startRedis } from '../../servers/redis.ts';
+import { type Fault, faultyMinutes } from '../ocr/ink/faulty-minutes.ts';
+import { meetingsIn } from '../volumes/samples.ts';
+
+it('keeps the engine with which an import began, and begins with the one that all workers have', async () => {
+  const redis = await startRedis({ durable: true });
+  const { intake, store, work, workWithModels, close } = await openCluster(redis, null, 'auto');
+  onTestFinished(async () => {
+    await close();
+    await redis.kill();
+  });
+  const read = async (fault: Fault, batch: string) => {
+    const file = path.join(scratchFolder(), `${fault}.pdf`);
+    fs.writeFileSync(file, faultyMinutes(fault));
+    const { id } = await intake.accept(localPdf(file, `${fault}.pdf`), { priority: 'bulk', batch });
+    await until(async () => (await intake.status(id))?.status === 'read');
+    const record = (await meetingsIn(store)).find((each) => each.id === id);
+    return record?.extraction.coverage.secondEnginePages ? 'paddle' : 'tesseract.js';
+  };
+  const [first, second] = [await intake.openBatch(), await intake.openBatch()];
+  const withModels = await workWithModels();
+  expect(await read('none', first)).toBe('paddle');
+  withModels.signal('SIGTERM');
+  await withModels.ended();
+
+  const without = await work();
+  const waiting = read('logo', first);
+  await until(() => without.said().includes('download-ocr-models'));
+  await workWithModels();
+  expect(await waiting).toBe('paddle');
+
+  // Only the worker with the models can take these jobs now, while the other still counts as alive.
+  without.signal('SIGKILL');
+  await without.ended();
+  expect(await read('stamp', second)).toBe('tesseract.js');
+});
