@@ -6,8 +6,7 @@ import { unreadLines } from './lines/coverage.ts';
 import { lineReader } from './lines/line-reader.ts';
 import { isPrint, pageLinesOf } from './lines/page-lines.ts';
 import { readLines } from './lines/read-lines.ts';
-import { hasLargeLetters, type TextLine } from './lines/text-lines.ts';
-import { meanConfidence } from './ocr-page.ts';
+import type { TextLine } from './lines/text-lines.ts';
 import { withBullets } from './postprocess/bullets.ts';
 import { withoutStrayMarks } from './postprocess/stray-marks.ts';
 import { withoutFootnoteMarks } from './postprocess/superscripts.ts';
@@ -16,9 +15,9 @@ import { tightenBounds } from './postprocess/word-bounds.ts';
 import { type Blob, blobsOf } from './preprocess/blobs.ts';
 import { dewarped, type Warp } from './preprocess/dewarp.ts';
 import { cropped, type GreyImage } from './preprocess/grey-image.ts';
-import { type Ink, inkOf } from './preprocess/ink.ts';
+import { type Ink, inkOf, thresholdOf, upTo } from './preprocess/ink.ts';
 import { hasInvertedText } from './preprocess/inverted-text.ts';
-import { erased, type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
+import { type Leader, leadersOf, withoutLeaders } from './preprocess/leaders.ts';
 import { confidenceOf, type Reading } from './preprocess/orientation.ts';
 import { type Restored, restored } from './preprocess/restore.ts';
 import { withoutUnderlines } from './preprocess/underlines.ts';
@@ -81,7 +80,7 @@ async function readPlain(page: Binarised, reading: Reading): Promise<LevelReadin
   const worn = isHandwriting(page.blobs, reading.resolution, 0)
     ? null
     : restored(page.image, page.blobs, reading.resolution);
-  const byLine = worn && (await readWorn(worn, page, reading));
+  const byLine = worn && (await readWorn(worn, reading));
   if (byLine && isMostlyRead(byLine)) return byLine;
   const whole = await readWhole(page, reading);
   const sureIn = ({ lines }: LevelReading): number => sureLetters(lines.flatMap(({ words }) => words));
@@ -93,22 +92,19 @@ function isMostlyRead({ inkLines, lines }: ReadingByLine): boolean {
 }
 
 /** Tesseract's layout analysis scrambles worn type. */
-async function readWorn(
-  { flat, sharp, warp }: Restored,
-  original: Binarised,
-  reading: Reading,
-): Promise<ReadingByLine> {
+async function readWorn({ flat, sharp, warp }: Restored, reading: Reading): Promise<ReadingByLine> {
   const { resolution } = reading;
   // Blurring joins the pieces of a broken letter.
-  const ink = inkOf(blurred(sharp, 1));
-  const blobs = blobsOf(ink);
+  const soft = binarised(blurred(sharp, 1));
+  const { ink } = soft;
+  // It also joins letters with their underline.
+  const plain = withoutUnderlines(soft.image, ink, soft.blobs, resolution);
+  const blobs = plain === soft.image ? soft.blobs : blobsOf(upTo(thresholdOf(soft.image), plain));
   const { image, leaders, others } = await readLeaders({ image: sharp, ink, blobs }, reading);
   const found = pageLinesOf(others, resolution);
   const second = withoutLeaders(flat, leaders);
   const read = lineReader({ first: image, second }, found, reading);
-  const typed = await readLines(null, found, read);
-  const titles = await readTitles({ ...original, image: flat }, typed, reading);
-  const lines = withoutStrayMarks(tightenBounds([...titles, ...typed], ink));
+  const lines = withoutStrayMarks(tightenBounds(await readLines(null, found, read), ink));
   return {
     image,
     flat: second,
@@ -119,28 +115,6 @@ async function readWorn(
     warp,
     handwritten: false,
   };
-}
-
-/** Light and large letters form no chain, so they are looked for in the rest of the page. */
-async function readTitles(
-  { image, ink, blobs }: Binarised,
-  done: readonly Pick<HocrLine, 'bounds'>[],
-  { engine, resolution, languages }: Reading,
-): Promise<HocrLine[]> {
-  const edge = t.title.edge * resolution;
-  const inner = blobs.filter(
-    ({ left, top, right, bottom }) => Math.min(left, top, image.width - right, image.height - bottom) > edge,
-  );
-  const invertedText = hasInvertedText(ink, inner, resolution);
-  if (!invertedText && !hasLargeLetters(inner, resolution)) return [];
-  const rest = erased(
-    image,
-    done.map(({ bounds }) => bounds),
-  );
-  const lines = await engine.read(rest, resolution, languages, { invertedText });
-  return lines.filter(
-    ({ words }) => meanConfidence(words) >= t.title.confidence && sureLetters(words) >= t.title.letters,
-  );
 }
 
 /** Reads the whole page at once, and then each line that this leaves unsure or unread. */

@@ -8,8 +8,6 @@ export const restoring = {
   poor: 0.9,
   /** With so many lines below this confidence it is upside down or in another script, and its lines are not read again. */
   hopeless: { lines: 3, confidence: 0.4 },
-  /** What a title in large or light letters must have on a restored page, and its distance from the edge. */
-  title: { confidence: 0.8, letters: 3, edge: 0.2 },
   /** If a larger share of its lines stays unread, a restored page is also read as a whole. */
   unreadShare: 0.3,
   /** At least `minLetters` letters, with `lineShare` of the ink of all, are in lines of `lineLetters`. In a picture few are. */
@@ -179,7 +177,8 @@ export const underlines = {
   height: { min: 0.06, max: 0.25 },
   /** The longest horizontal stroke of a letter. */
   run: 0.2,
-  thickness: 0.025,
-  /** Share of the shape's width that the line runs along. */
-  share: 0.95,
+  thickness: 0.04,
+  /** Share of the shape's width that the line runs along. The feet of a short word in blurred type can join too. */
+  share: { short: 0.95, long: 0.6 },
+  long: 1,
 } as const;

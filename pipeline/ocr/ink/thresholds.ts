@@ -10,8 +10,8 @@ export const leftover = {
   tallBox: { excess: 0.5, neighbours: 5 },
   /** A straight stroke of this length is a rule or an underline. */
   rule: 6,
-  /** From the lowercase letters of small print to the capitals of a stamp. */
-  letter: { min: 0.42, max: 2.6 },
+  /** From the lowercase letters of small print to the capitals of a letterhead. */
+  letter: { min: 0.42, max: 4 },
   /** Share of its bounds that a letter fills. Frames and ticks fill less. */
   fill: 0.16,
   /** A stroke that is taller and thinner than this is a part of a table. */

@@ -36,7 +36,7 @@ export async function readLines(
 ): Promise<HocrLine[]> {
   const page = { whole: known ?? [], isOnlyReading: known === null, xHeight: inkLines.xHeight };
   const isPoor = known !== null && confidenceOf(known) < restoring.poor;
-  const replaced = new Set(isPoor ? strayWords(page.whole, inkLines.own) : []);
+  const replaced = new Set<HocrWord>();
   const added: HocrLine[] = [];
   const tasks = inkLines.own
     .flatMap((line) => tasksOf(line, wordsNear(line, page.whole), isPoor ? t.sureOnPoorPage : t.sureLine))
@@ -61,13 +61,6 @@ export async function readLines(
     kept.filter(({ words }) => words.length > 0),
     added,
   );
-}
-
-/** The unsure words that are in no line of ink. */
-function strayWords(whole: readonly HocrLine[], own: readonly TextLine[]): HocrWord[] {
-  const inked = new Set(own.filter(({ letters }) => letters.length > 1).flatMap((line) => wordsNear(line, whole)));
-  const isSpeck = (word: HocrWord): boolean => !inked.has(word) && word.confidence < t.minMark && !mark.test(word.text);
-  return whole.flatMap(({ words }) => words).filter(isSpeck);
 }
 
 /** The words of a new reading that are kept: none, if the ink seems to be no text. */

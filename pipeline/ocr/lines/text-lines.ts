@@ -34,15 +34,6 @@ export function lettersAmong(blobs: readonly Blob[], resolution: number): Blob[]
   );
 }
 
-/** Whether some blobs that are too tall for `lettersAmong` form a word, as in a letterhead. */
-export function hasLargeLetters(blobs: readonly Blob[], resolution: number): boolean {
-  const large = blobs.filter(({ left, top, right, bottom }) => {
-    const [wide, high] = [right - left, bottom - top];
-    return high > t.letter.max * resolution && high <= t.large.max * resolution && wide <= t.large.oblong * high;
-  });
-  return textLinesOf(large).some(({ letters }) => letters.length >= t.large.letters);
-}
-
 /** From top to bottom. A letter without neighbours is a line of its own. */
 export function textLinesOf(letters: readonly Blob[]): TextLine[] {
   if (letters.length > t.maxLetters) return [];

@@ -4,8 +4,6 @@
 export const chaining = {
   /** Height in inches: from lowercase letters of 6 points to capitals of 18. */
   letter: { min: 0.04, max: 0.22 },
-  /** A title has `letters` letters of up to `max` inches, which are at most `oblong` times as wide as high. */
-  large: { letters: 4, max: 0.8, oblong: 1.3 },
   /** Inches: letters that touch form blobs as wide as a word, but ruled lines are longer. */
   widestBlob: 1,
   /** A letter within this gap joins a line if it shares this much of its height. */

@@ -36,5 +36,6 @@ function underlineOf({ left, top, right, bottom }: Blob, ink: Ink, resolution: n
       (y) => y * ink.width + left + x,
     );
   }).filter((column) => column !== null);
-  return columns.length >= t.share * (right - left) ? columns.flat() : [];
+  const share = right - left < t.long * resolution ? t.share.short : t.share.long;
+  return columns.length >= share * (right - left) ? columns.flat() : [];
 }
