@@ -10,19 +10,26 @@ import type { Layout } from '../layout/model.ts';
 import { isReadByOcr } from './scan-checks.ts';
 
 /** Points between a fact and ink beside it: a few spaces along its line, and for a whole line, the gap to the next. */
-const reach = { across: 24, word: 1, line: 12 } as const;
+const reach = {
+  across: 24,
+  word: 1,
+  line: 12,
+  /** After a date, the ink may be the missing time. */
+  time: 100,
+} as const;
 
 /** Facts that a person supplied or corrected get no warning. Messages never quote: the item may be closed. */
 export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[] {
   const pages = new Map(layout.pdfPages.filter(isReadByOcr).map((page) => [page.number, page]));
-  const hasUnreadInk = ({ page, box }: Evidence): boolean => {
+  const hasUnreadInk = ({ page, box }: Evidence, across: number): boolean => {
     const { unreadWords = [], unreadInk = [] } = pages.get(page) ?? {};
     return (
-      unreadWords.some((ink) => isNear(ink, box, reach.word)) || unreadInk.some((ink) => isNear(ink, box, reach.line))
+      unreadWords.some((ink) => isNear(ink, box, across, reach.word)) ||
+      unreadInk.some((ink) => isNear(ink, box, across, reach.line))
     );
   };
-  const check = (path: string, what: string, evidence: Evidence[]): Issue[] => {
-    if (!evidence.some(hasUnreadInk) || isCorrected({ evidence })) return [];
+  const check = (path: string, what: string, evidence: Evidence[], across: number = reach.across): Issue[] => {
+    if (!evidence.some((each) => hasUnreadInk(each, across)) || isCorrected({ evidence })) return [];
     const message = `OCR could not read or place some ink in or beside this ${what}. Check it against the page.`;
     return [issueOf('TEXT_LOST', 'warning', path, message, evidence)];
   };
@@ -31,7 +38,12 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
     ...exactFields
       .filter((field) => !isSupplied(record, field) && !meeting.typed?.includes(field))
       .flatMap((field) =>
-        check(`/meeting/${field}`, field.endsWith('Time') ? 'time' : 'date', meeting.evidence[field] ?? []),
+        check(
+          `/meeting/${field}`,
+          field.endsWith('Time') ? 'time' : 'date',
+          meeting.evidence[field] ?? [],
+          field === 'date' && !meeting.startTime ? reach.time : reach.across,
+        ),
       ),
     ...items.flatMap(({ decisions, votes }, i) => [
       ...decisions.flatMap(({ evidence, amounts }, k) =>
@@ -45,8 +57,6 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
   ];
 }
 
-function isNear([x, y, width, height]: Box, [left, top, wide, high]: Box, down: number): boolean {
-  return (
-    Math.max(x - left - wide, left - x - width) < reach.across && Math.max(y - top - high, top - y - height) < down
-  );
+function isNear([x, y, width, height]: Box, [left, top, wide, high]: Box, across: number, down: number): boolean {
+  return Math.max(x - left - wide, left - x - width) < across && Math.max(y - top - high, top - y - height) < down;
 }

@@ -24,7 +24,7 @@ function correctedText(words: readonly HocrWord[], { text }: HocrWord, at: numbe
   if (text === 'O' && /[\p{Ll}\d][,;:]?$/u.test(before) && /^\p{Ll}/u.test(after)) return '0';
   if (text === 'O' && before.endsWith(':') && hasCount(words)) return '0';
   if (text === 'l.' && at === 0 && /^\p{Lu}/u.test(after) && !hasLetterList) return '1.';
-  if (/^[Kk][1I]\.$/u.test(text) && /^\d{1,2}[.:]\d\d|^\d{1,2}$/u.test(after)) return `${text[0]}l.`;
+  if (/^[Kk][1I]\.$/u.test(text) && /^\d/u.test(after)) return `${text[0]}l.`;
   if (text === '$' && at === 1 && /^\d{1,4}$/u.test(before) && /^\p{Lu}/u.test(after)) return '§';
   if (/\p{L}‘$/u.test(text) && !words.some((word) => /^[‚,]\p{L}/u.test(word.text))) return text.slice(0, -1);
   if (/^[^\p{L}]{0,20}l[l\d]{0,3}\d|^[$£€][\d.,]{0,20}l|^\d{3}l[.,]?$|^[123]l(?:[.,]|th|st)/u.test(text))

@@ -17,6 +17,7 @@ it.each([
   ['April 1l, l949 at 12:l5', 'April 11, 1949 at 12:15'],
   ['$4l5 on the l0th', '$415 on the 10th'],
   ['l. Opening K1. 15.00', '1. Opening Kl. 15.00'],
+  ['k1. 7½ aften', 'kl. 7½ aften'],
   ['39 $ Talouskatsaus', '39 § Talouskatsaus'],
 ])('%s is %s', (text, expected) => expect(corrected(text)).toBe(expected));
 
