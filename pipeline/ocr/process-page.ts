@@ -13,6 +13,7 @@ import type { OcrChildRequest } from './messages.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
 import { turned } from './preprocess/grey-image.ts';
+import { markedIn } from './preprocess/marker-removal.ts';
 import { isUnder } from './preprocess/markers.ts';
 import { rulesWithPale } from './preprocess/ruling-lines.ts';
 import { cleaned, levelling, type PageReader, readImage, tesseractReader } from './read-image.ts';
@@ -96,7 +97,7 @@ function wordsUnderMarkers(
   const clean = cleaned(placed);
   if (clean.dark === null) return [];
   const upright = turnedWithPage(clean, turn);
-  const dark = levelling(upright, skew)(turned(clean.dark, turn));
+  const dark = levelling(upright, skew)(turned(markedIn(clean.dark, 'scan'), turn));
   return boxes.flatMap((box, index) => (isUnder(dark, pixelsOfBox(upright, box)) ? index : []));
 }
 

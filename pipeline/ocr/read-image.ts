@@ -11,7 +11,7 @@ import { dewarped } from './preprocess/dewarp.ts';
 import { facingStripsOf, readStrip } from './preprocess/facing-strip.ts';
 import { deskewed, type GreyImage, type QuarterTurn, turned } from './preprocess/grey-image.ts';
 import { erased } from './preprocess/leaders.ts';
-import type { Unmarked } from './preprocess/marker-removal.ts';
+import { markedIn, type Unmarked } from './preprocess/marker-removal.ts';
 import { isUnder, withoutMarkers } from './preprocess/markers.ts';
 import { positive } from './preprocess/negative.ts';
 import { detectRotation, isSideways, mayBeUpsideDown, type Reading, slopesOf } from './preprocess/orientation.ts';
@@ -118,7 +118,7 @@ async function readTurned(
   const grey = reader.readsGrey && !watermark ? levelled(erased(turned(page.redacted, turn), strips)) : clean;
   const { image, ...read } = await reader.read({ clean, grey }, reading);
   const facing = await Array.fromAsync(strips, (strip) => readStrip(levelled(upright.image), strip, reading));
-  const doubtful = page.dark && levelled(turned(page.dark, turn));
+  const doubtful = page.dark && levelled(turned(markedIn(page.dark, reader.readsGrey ? 'redacted' : 'image'), turn));
   return {
     ...read,
     placed: { ...upright, image },

@@ -3,7 +3,7 @@
 import { markers as t } from '../restore-thresholds.ts';
 import { blobsOf } from './blobs.ts';
 import { type GreyImage, white } from './grey-image.ts';
-import { eachPixel, type Marker, type Unmarked, withEdge } from './marker-removal.ts';
+import { eachPixel, legibleIn, type Marker, type Unmarked, withEdge } from './marker-removal.ts';
 import { darkest, lightest } from './morphology.ts';
 import { type Overview, shadedPixels } from './shaded-areas.ts';
 
@@ -23,7 +23,7 @@ export function withDarkPatchesHidden(unmarked: Unmarked, overview: Overview, kn
     : { ...image, pixels: new Uint8Array(image.pixels.length).fill(white) };
   for (let cell = cells.indexOf(1); cell !== -1; cell = cells.indexOf(1, cell + 1))
     eachPixel(cell, overview, image, (at) => {
-      dark.pixels[at] = 0;
+      dark.pixels[at] = black[cell] && inner[cell] ? legibleIn.scan : legibleIn.image;
       if (black[cell]) redacted.pixels[at] = 0;
       if (black[cell] && inner[cell]) image.pixels[at] = 0;
     });

@@ -2,7 +2,7 @@
 import { markers as t } from '../restore-thresholds.ts';
 import { blobsOf } from './blobs.ts';
 import { graininess, withoutGrain } from './grain.ts';
-import { cropped, type GreyImage, white } from './grey-image.ts';
+import { cropped, type GreyImage, white, withGreys } from './grey-image.ts';
 import { darkest, lightest } from './morphology.ts';
 import { firstPixelOf, type Overview, quantileOf, type ShadedArea, sidesOf } from './shaded-areas.ts';
 
@@ -12,8 +12,16 @@ export interface Unmarked {
   readonly doubtful: GreyImage | null;
   /** The page with its markers, except that the text under black ones is removed. */
   readonly redacted: GreyImage;
-  /** Like `doubtful`, and also the dark areas in which no text was noticed, and the erased ones. */
+  /** For each dark area, where text under it can still be read, as a grey of `legibleIn`. White elsewhere. */
   readonly dark: GreyImage | null;
+}
+
+/** What is legible in one of these images is also legible in the later ones. */
+export const legibleIn = { image: 0, redacted: 1, scan: 2 } as const;
+
+/** Black where a word that was read from that image may be meant to be hidden. */
+export function markedIn(dark: GreyImage, image: keyof typeof legibleIn): GreyImage {
+  return withGreys(dark, (grey) => (grey <= legibleIn[image] ? 0 : white));
 }
 
 export interface Marker extends ShadedArea {
@@ -39,7 +47,7 @@ export function treated(markers: readonly Marker[], page: GreyImage, overview: O
   return {
     image: { ...page, pixels: treatment.result },
     redacted: { ...page, pixels: treatment.redacted },
-    dark: treatment.dark.includes(0) ? { ...page, pixels: treatment.dark } : null,
+    dark: { ...page, pixels: treatment.dark },
     doubtful: treatment.doubtful.includes(0) ? { ...page, pixels: treatment.doubtful } : null,
   };
 }
@@ -75,6 +83,7 @@ function treat(marker: Marker, treatment: Treatment): void {
     const isDark = !isBeside && !isBanner && (grainy ? grey : Math.min(grey, own)) < t.dark * paper;
     // The dots of grain hide letters from every engine.
     const isChanged = grainy || isBanner || grey < t.black * paper || own < black;
+    const legibility = isLegible ? legibleIn.image : isChanged ? legibleIn.scan : legibleIn.redacted;
     eachPixel(cell, overview, page, (at) => {
       if (isBeside) result[at] = lift(at, paper);
       else if (isErased) result[at] = paper;
@@ -85,7 +94,7 @@ function treat(marker: Marker, treatment: Treatment): void {
         // Nothing darker than the area stays visible in it.
         result[at] = 0;
       if (isChanged) redacted[at] = result[at] ?? 0;
-      if (isDark) dark[at] = 0;
+      if (isDark) dark[at] = Math.min(dark[at] ?? white, legibility);
     });
   }
 }
