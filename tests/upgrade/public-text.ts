@@ -31,7 +31,7 @@ const listWords = (texts: readonly string[]): string[] => texts.join(' ').toLowe
 const wordsIn = (texts: readonly string[]): Set<string> => new Set(listWords(texts));
 const textsOf = (meetings: readonly Meeting[]): string[] => meetings.map(({ text }) => text);
 
-const stringsIn = (value: unknown): string[] =>
+export const stringsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 
 /** The printed words that the public gets, in the record or as text outside its items. */

@@ -7,16 +7,14 @@ import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
 import { readText } from '../../pipeline/store/records/repository.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';
+import { stringsIn } from './public-text.ts';
 
 async function scansIn(folder: string) {
   const store = await openFolderStore(folder, { create: false });
   const entries = await Array.fromAsync(await meetingsIn(store), async ({ ref, ...record }) => {
     const whole = Buffer.from(await readText(store, record, ref.version)).toString();
     const view = publicView(record, whole);
-    const text = [
-      publicTextOutsideItems(record, view, whole, []),
-      ...(view.record?.items ?? []).flatMap(({ title, text }) => [title, text]),
-    ].join('\n');
+    const text = [publicTextOutsideItems(record, view, whole, []), ...stringsIn(view.record?.items)].join('\n');
     const { review, extraction } = record;
     return [
       record.file.name,
@@ -49,9 +47,10 @@ it('keeps the public text of approved scans from both engines until `reread`, an
 it('masks the scan that paddle has read, also before `retry`', async () => {
   const { store, json } = cliFor(copyFrozen('0.12.0-scans'));
   const before = (await scansIn(store))['worn.pdf'];
+  expect(before?.text).toMatch(/Hestor █+ was.*Boozeley/s);
   await json('corrections', 'mask', '7c638af5', 'Boozeley');
   expect((await scansIn(store))['worn.pdf']).toEqual({
     ...before,
-    text: before?.text?.replace('Boozeley', '█'.repeat(8)),
+    text: before?.text.replaceAll('Boozeley', '█'.repeat(8)),
   });
 });
