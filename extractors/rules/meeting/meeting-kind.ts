@@ -146,7 +146,9 @@ function stampedStatus({ layout, items }: Segmented): ApprovalStatus | undefined
   return layout.furniture
     .filter(
       ({ kind, line }) =>
-        kind === 'watermark' && line.page <= lastPage && line.words.length <= watermarkThresholds.maxWords,
+        kind === 'watermark' &&
+        line.page <= lastPage &&
+        new Set(line.words.map(({ text }) => text)).size <= watermarkThresholds.maxWords,
     )
     .flatMap(({ line }) => watermarkStatus(line.text) ?? [])[0];
 }
