@@ -11,7 +11,7 @@ subjects:
       (ubetalt*|manglende|udestående) (husleje*|leje*|betaling*|kontingent*|boligafgift*|fællesudgift*), inkasso*,
       udpant*, fogedret*, rykker* for, afdragsordning*, gældssanering*, bagud med, ikke betalt, eftergivelse*, henstand,
       gæld til, i gæld, '*sgæld', skattegæld, personlig* konkurs, erklæret konkurs, rki, lønindeholdelse,
-      tvangsauktion*, insolvent, kan ikke betale, har ikke råd, økonomiske (problemer|vanskeligheder),
+      tvangsauktion*, tvangssalg*, udlæg i, insolvent, kan ikke betale, har ikke råd, økonomiske (problemer|vanskeligheder),
       (udsat|udsættes) af (lejemålet|lejligheden)]
   - health: [sygemeld*, sygeorlov*, '*sygdom', syg, sygt, indlagt, indlæggelse*, diagnose*, dement, demens, kræft,
       depression, stress, psykisk*, sindssyg*, aandssvag*, åndssvag*, tuberkul*, sanatori*, '*misbrug', drikfældig*,
@@ -60,7 +60,7 @@ policy: ['*politik', '*politikken', '*strategi*', '*kampagne*', '*indsats*', for
 streets: [vej, gade, allé, alle, boulevard, plads, torv, vænge, stræde]
 streetEndings: [vej, vejen, gade, allé, vænge, vænget, stræde, bakke, bakken, parken, haven, toften, marken, lunden,
   engen, stien, torvet]
-dwellings: ['(lejlighed|lejemål|bolig|andel|have|hus) [nr.|nr] #', '(i|fra) (nr.|nr|nummer) #']
+dwellings: ['(lejlighed*|lejemål|bolig|andel|have|hus|parcel*|grund) [nr.|nr] #', '(i|fra) (nr.|nr|nummer) #']
 beforePlaces: [i, ved]
 placeWords: ['*vej', '*gade', '*skole', '*skolen', '*center', '*centret', '*hjem', '*hjemmet', kommune, kirke, aps, a/s]
 beforeThings: [dette, disse, hver, hvert, enhver, ethvert, intet, samtlige, saadan*, sådan*, hvilken, hvilket, hvilke,

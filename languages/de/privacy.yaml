@@ -8,7 +8,7 @@ subjects:
   - arrears: ['*rückstand*', '*rückstände*', schuldet, '*mietschulden', zahlungsverzug*, mahnverfahren*, mahnbescheid*,
       inkasso*, '*pfändung*', zwangsvollstreckung*, ratenzahlung*, stundung*, nicht (gezahlt|bezahlt), schulden,
       verschuldet, überschuldet, privatinsolvenz*, zahlungsunfähig*, zwangsversteigerung*, gerichtsvollzieher*,
-      (im|in) verzug, finanzielle* (schwierigkeiten|notlage)]
+      zwangshypothek*, (im|in) verzug, finanzielle* (schwierigkeiten|notlage)]
   - health: [krankgeschrieben, erkrank*, '*krankheit', krank, diagnose*, demenz, krebs, depression, psychisch*,
       alkoholsucht, drogensucht, attest*, schwerbehinder*, schwanger*, arbeitsunfähig*,
       (leidet|litt|leide) (an|unter|seit), '*erkrankung', '*krank', asthma*, '*allergie', allergisch, diabet*, epilep*,
@@ -47,7 +47,7 @@ policy: ['*politik', '*strategie*', '*kampagne*', '*konzept*', '*prävention*', 
   '*satzung*', vortrag*, spende*, (menschen|personen|kinder|bürger|patienten) mit, anzahl, zahl der]
 streets: [straße, strasse, str., weg, allee, platz, gasse, ring, damm]
 streetEndings: [straße, strasse, str., weg, allee, platz, gasse, ring, damm, ufer, steig, pfad]
-dwellings: ['(wohnung|parzelle|haus|garten) [nr.|nr] #']
+dwellings: ['(wohnung[en]|wohneinheit[en]|parzelle[n]|haus|garten) [nr.|nr] #']
 beforePlaces: [in, im, am, beim, zum, zur]
 placeWords: ['*straße', '*schule', '*zentrum', '*heim', '*amt', '*verein', gmbh]
 beforeThings: [dieses, jenes, jede, jeder, jedes, jedem, jeden, solch*, welche, welches, sämtliche*, sämmtliche*,

@@ -7,8 +7,9 @@ copies: [copy, copies, version*, (circulated|published|public|posted) minutes,
   publication, circulation, distribution]
 subjects:
   - arrears: [arrears, owes, owing, unpaid (rent|dues|fee*|charge*|invoice*), overdue (rent|account*|payment*),
-      behind (with|on) … (rent|dues|payments), debt collect*, bailiff*, bankrupt*, evict*, payment plan, lien,
-      delinquent, in debt, debts, owed (rent|money), insolvent, foreclos*, repossess*, (has|had) not paid,
+      behind (with|on) … (rent|dues|payments), debt collect*, bailiff*, bankrupt*, evict*, payment plan, lien, liens,
+      delinquen*, past due, (forced|sheriff*|sheriff's|tax) sale, forc* (a|the) sale, (in|to) collections, owe,
+      in debt, debts, owed (rent|money), insolvent, foreclos*, repossess*, (has|had) not paid,
       (cannot|unable to) pay, financial difficult*, defaulted on]
   - health: [sick leave, off sick, signed off, illness, ill, ill health, diagnos*, in hospital, hospitalis*,
       hospitaliz*, surgery on, cancer, dementia, depression, stress, medical (leave|condition|certificate|grounds),
@@ -54,7 +55,7 @@ policy: [policy, policies, strateg*, campaign*, awareness, prevention, statistic
   complaint* about (the|a|an), by-law*, bylaw*, accounts]
 streets: [street, st, road, rd, lane, ln, avenue, ave, drive, close, way, court, place, crescent, terrace, gardens,
   grove, row, hill, square, boulevard, blvd, walk, mews, green, circle, trail, cottages]
-dwellings: ['(flat|apartment|apt.|unit|plot|lot) [no.] #', '(at|of|in) (no.|number) #']
+dwellings: ['(flat[s]|apartment[s]|apt.|apt|unit[s]|plot[s]|lot[s]) [no.|nos.|number] #', '(at|of|in) (no.|number) #']
 beforePlaces: [the, a, an, at, in, near]
 placeWords: [road, street, avenue, close, drive, way, crescent, park, farm, house, cottage*, bridge, school, church,
   centre, center, hospital, surgery, act, plan, fund, trust, ltd, limited, inc, llc, homes, water, services, highways,

@@ -6,7 +6,7 @@ copies: [copia*, versión, versiones, ejemplar*, acta (que|enviada|publicada|pú
 subjects:
   - arrears: [moros*, impag*, adeuda*, deuda* de, cuotas (pendientes|atrasadas), atrasos, embargo de, monitorio,
       apremio*, deudas, deudor, deudora, endeudad*, no ha pagado, debe … (euros|cuotas|recibos|alquiler|mensualidades),
-      insolven*, dificultades económicas]
+      insolven*, subasta judicial, venta forzosa, dificultades económicas]
   - health: [baja (médica|por enfermedad|laboral), enfermedad, enferm*, hospitaliz*, diagnóstic*, cáncer, depresión,
       demencia, incapacidad, discapacidad, embarazada, padec*, sufre (de|un|una), asma, asmátic*, alergia*, alérgic*,
       diabet*, diabétic*, epilep*, esclerosis, párkinson, alzhéimer, autis*, vih, sida, leucemia, tumor, quimio*,
@@ -35,6 +35,6 @@ speech: [inform*, explic*, expone, expuso, indic*, present*, propone, propuso, p
 policy: [política*, estrategia*, campaña*, prevención, sensibilización, estadística*, asociación, programa*, ordenanza*,
   reglamento*, lucha contra, contra el, charla*, (personas|niños|vecinos|pacientes|mayores) (con|que), número de]
 streets: [calle, c/, avenida, avda., av., plaza, paseo, camino, carretera, ronda, travesía, urbanización]
-dwellings: ['(piso|vivienda|apartamento|puerta|parcela) [nº|n.º|número] #']
+dwellings: ['(piso[s]|vivienda[s]|apartamento[s]|puerta|parcela[s]) [nº|n.º|número] #']
 beforePlaces: [en]
 placeWords: [calle, avenida, colegio, centro, hospital, residencia, fundación]

@@ -5,7 +5,8 @@ copies: ['*versio*', '*kappaleesta', '*kappaleeseen', (julkise*|jaettava*|lähet
   verkossa, verkkoon, ilmoitustaulu*]
 subjects:
   - arrears: ['*rästi*', velkaa, maksamatt*, perintä*, perinnä*, ulosot*, maksusuunnitelma*, '*velka', '*velkaa',
-      '*velat', velkajärjestely*, maksuhäiriö*, ei ole maksanut, maksuvaikeu*, ylivelkaantu*]
+      '*velat', velkajärjestely*, maksuhäiriö*, ei ole maksanut, maksuvaikeu*, ylivelkaantu*,
+      pakkohuutokaup*, ulosmit*]
   - health: [sairausloma*, sairaus, sairauden, sairastu*, sairaala*, diagnoo*, syöpä*, masennu*, muistisaira*,
       päihdeongelm*, lääkärintodistu*, työkyvyt*, raskaana, sairasta*, sairas, '*sairaus', '*sairautta', '*sairauden',
       kärsii, astma*, '*allergia*', allergi*, diabet*, epilep*, ms-tau*, parkinson*, alzheimer*, dementi*, autis*,

@@ -7,7 +7,8 @@ copies: [version*, copie*, exemplaire*,
 subjects:
   - arrears: [impayé*, arriéré*, dette* de, retard* de (paiement|loyer*), recouvrement*, huissier*, surendett*,
       échéancier*, non-valeur, endetté*, ses dettes, redevable, n'a pas (payé|réglé), faillite personnelle,
-      saisie sur salaire, difficultés financières, doit … (loyer*|euros)]
+      saisie (sur salaire|immobilière), vente forcée, hypothèque légale,
+      difficultés financières, doit … (loyer*|euros)]
   - health: [arrêt* (maladie|de travail), 'congé* [de] [longue] maladie', maladie, malade, hospitalis*, diagnostiqu*,
       cancer, dépression, invalidité, inaptitude, certificat médical, enceinte,
       (souffre|souffrait|souffrant) (de|des|du|d'*), (atteint|atteinte) (de|du|d'*), asthm*, allergi*, diabèt*,
@@ -43,6 +44,6 @@ policy: [politique, stratégie*, campagne*, prévention, sensibilisation, dépis
   aide financière (du|de la|de l'*), les familles]
 streets: [rue, avenue, av., boulevard, bd, chemin, impasse, allée, place, route, quai, cours, square, lotissement,
   résidence]
-dwellings: ['(appartement|logement|lot) [n°|no] #']
+dwellings: ['(appartement[s]|logement[s]|lot[s]) [n°|no] #']
 beforePlaces: [au, aux, du, en, dans]
 placeWords: [rue, avenue, école, centre, saint, sainte, sarl, sas]

@@ -6,7 +6,8 @@ copies: ['*versie', '*exemplaar', (openbare|publieke|verzonden|interne) (verslag
 subjects:
   - arrears: ['*huurachterstand*', '*betalingsachterstand*', achterstand, achterstallig*, schulden, incasso*,
       deurwaarder*, betalingsregeling*, wanbetal*, niet betaald, schuld (van|aan|bij), schuldsanering*, failliet,
-      loonbeslag*, onder bewind, kan … niet betalen, financiële problemen]
+      loonbeslag*, beslag gelegd, executieverkoop, gedwongen verkoop,
+      onder bewind, kan … niet betalen, financiële problemen]
   - health: [ziek, ziekgemeld, '*ziekte', ziekteverlof, opgenomen in het ziekenhuis, diagnose*, dementie, kanker,
       depressie, burn-out, psychisch*, verslaving*, arbeidsongeschikt*, zwanger*, (lijdt|leed|lijden) aan,
       '*aandoening', astma*, '*allergie', allergisch, diabet*, epilep*, '*sclerose', parkinson*, alzheimer*, dement,
@@ -39,6 +40,6 @@ policy: ['*beleid*', '*strategie*', '*campagne*', '*preventie*', statistiek*, '*
   (mensen|inwoners|personen|kinderen|jongeren|ouderen|patiënten) (met|die), aantal]
 streets: [straat, weg, laan, plein]
 streetEndings: [straat, weg, laan, plein, gracht, kade, dijk, singel, dreef, hof, pad, steeg]
-dwellings: ['(appartement|woning|huisnummer|tuin) [nr.|nr] #', '(op|van) (nr.|nr|nummer) #']
+dwellings: ['(appartement[en]|woning[en]|kavel[s]|huisnummer|tuin) [nr.|nr] #', '(op|van) (nr.|nr|nummer) #']
 beforePlaces: [in, te, het]
 placeWords: ['*straat', '*laan', '*school', '*centrum', stichting, gemeente, bv]

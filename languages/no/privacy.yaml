@@ -7,7 +7,7 @@ subjects:
   - arrears: ['*restanse*', skylder, (ubetalt*|manglende|utestående) (husleie*|leie*|betaling*|felleskostnad*),
       inkasso*, utleggsforretning*, tvangssalg*, nedbetalingsavtale*, ikke betalt, gjeld til, gjeldsordning*, '*sgjeld',
       skattegjeld, personlig konkurs, betalingsanmerkning*, namsmann*, ligger etter med, kan ikke betale,
-      økonomiske problemer, misligholdt]
+      økonomiske problemer, misligholdt, legalpant*]
   - health: [sykmeld*, sykemeld*, sjukmeld*, '*sykdom', syk, sjuk, innlagt, diagnose*, dement, kreft, depresjon,
       psykisk*, sinnssyk*, '*misbruk', legeerklæring*, ufør*, gravid*, (lider|led) av, '*lidelse', '*sykdommen',
       '*sjukdom', astma*, '*allergi', allergisk, diabet*, epilep*, '*sklerose', parkinson*, alzheimer*, demens, autis*,
@@ -42,7 +42,7 @@ policy: ['*politikk*', '*strategi*', '*kampanje*', '*tiltak', forebygg*, statist
   regler (for|om), '# restanser']
 streets: [vei, veg, gate, allé, plass, terrasse]
 streetEndings: [vei, veien, veg, vegen, gate, gata, gaten, bakken, stien, lia, åsen, svingen, tunet, jordet]
-dwellings: ['(leilighet|seksjon|andel|bolig|hus) [nr.|nr] #', '(i|fra) (nr.|nr|nummer) #']
+dwellings: ['(leilighet*|seksjon*|tomt|andel|bolig|hus) [nr.|nr] #', '(i|fra) (nr.|nr|nummer) #']
 beforePlaces: [i, ved]
 placeWords: ['*veien', '*gata', '*skole', '*senter', '*hjem', kommune, kirke]
 beforeThings: [dette, disse, hver, hvert, enhver, ethvert, intet, samtlige, saadan*, sådan*, hvilken, hvilket, hvilke,

@@ -5,7 +5,7 @@ copies: [cópia*, versão, versões, exemplar*, ata (que|enviada|publicada|públ
   divulgação, afixação]
 subjects:
   - arrears: [dívida* de, em dívida, devedor*, inadimpl*, (quotas|rendas|cotas) em atraso, em atraso, penhora*,
-      cobrança (coerciva|judicial), plano de pagamento*, dívidas, endividad*, não pagou,
+      cobrança (coerciva|judicial), plano de pagamento*, dívidas, endividad*, não pagou, venda judicial,
       deve … (euros|reais|rendas|quotas|aluguel|meses), insolven*, dificuldades (financeiras|económicas|econômicas)]
   - health: [baixa médica, licença médica, doença, doente, internad*, internamento, diagnóstic*, cancro, câncer,
       depressão, demência, incapacidade, atestado médico, grávida, (sofre|sofria|padece) de, (portador|portadora) de,
@@ -37,6 +37,6 @@ policy: [política*, estratégia*, campanha*, prevenção, sensibilização, con
   programa*, regulamento*, projeto de lei, combate, liga, palestra*,
   (pessoas|crianças|munícipes|doentes|pacientes|idosos) (com|que), número de, (obras|recursos) em atraso, governo]
 streets: [rua, r., avenida, av., praça, largo, travessa, estrada, alameda, beco, rodovia]
-dwellings: ['(apartamento|apto.|fração|fracção|lote|casa) [nº|n.º|número] #']
+dwellings: ['(apartamento[s]|apto.|fração|fracção|lote[s]|casa) [nº|n.º|número] #']
 beforePlaces: [em, no, na]
 placeWords: [rua, avenida, bairro, escola, centro, hospital, lar, fundação, ltda, lda]

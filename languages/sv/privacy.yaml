@@ -7,7 +7,7 @@ subjects:
   - arrears: ['*hyresskuld*', '*avgiftsskuld*', skyldig, (obetald*|utebliven|uteblivna) (hyr*|avgift*|betalning*),
       inkasso*, kronofogd*, avbetalningsplan*, betalningsanmärkning*, inte betalat, ligger efter med, skuld till,
       skulder, skuldsanering*, personlig konkurs, utmätning*, betalningsföreläggande*, kan inte betala,
-      ekonomiska problem]
+      ekonomiska problem, tvångsförsälj*, exekutiv (auktion|försäljning)]
   - health: [sjukskriv*, '*sjukdom', sjuk, inlagd, diagnos*, dement, cancer, depression, psykisk*, sinnessjuk*,
       '*missbruk', läkarintyg*, gravid*, (lider|led) av, '*sjukdomen', '*sjuk', insjukna*, astma*, '*allergi',
       allergisk, diabet*, epilep*, '*skleros', parkinson*, alzheimer*, demens, autis*, adhd, ptsd, hiv, aids, reumati*,
@@ -40,6 +40,6 @@ policy: ['*policy*', '*politik*', '*strategi*', '*kampanj*', förebygg*, statist
   regler (för|om)]
 streets: [väg, gata, allé, torg, gränd, backe]
 streetEndings: [väg, vägen, gata, gatan, gränd, stigen, backen, torget, allén, liden]
-dwellings: ['(lägenhet|lgh|lgh.|hus) [nr.|nr] #', '(i|från) (nr.|nr|nummer) #']
+dwellings: ['(lägenhet*|tomt|lgh|lgh.|hus) [nr.|nr] #', '(i|från) (nr.|nr|nummer) #']
 beforePlaces: [i, vid]
 placeWords: ['*vägen', '*gatan', '*skolan', '*centrum', '*hemmet', kommun, kyrka, ab]

@@ -49,9 +49,7 @@ export function homeAddressesIn(text: string, sentence: Span, people: readonly S
   const streets = patternsOf(lexicon).flatMap((pattern) =>
     Array.from(printed.matchAll(pattern), ({ 0: { length }, index }) => at(index, index + length)),
   );
-  const homes = findPhrases(privacyMatchers(lexicon).dwellings, fold(printed)).map(({ start, end }) =>
-    at(start, end, false),
-  );
+  const homes = dwellingsIn(printed, lexicon).map(({ start, end }) => at(start, end, false));
   const others = people.flatMap((person): Address[] => {
     const [whole, street] = afterPerson.exec(text.slice(person.end, sentence.end)) ?? [];
     if (whole === undefined || street === undefined) return [];
@@ -61,4 +59,20 @@ export function homeAddressesIn(text: string, sentence: Span, people: readonly S
     return words.some((each) => lexicon.calendar.months.has(each) || lexicon.currencies.has(each)) ? [] : [address];
   });
   return disjoint([...streets, ...homes, ...others]).sort(byStart);
+}
+
+/** "Lot #12", "Unit B-12", "flat 4B", "lots 4, 7 and 9". The word lists know only plain numbers. */
+function dwellingsIn(printed: string, lexicon: Lexicon): Span[] {
+  const plain = fold(
+    printed
+      .replaceAll('#', ' ')
+      .replaceAll(/(?<![\p{L}\d])(?:\p{Lu}-?\d{1,4}|\d{1,4}-?\p{L})(?![\p{L}\d])/gu, ({ length }) =>
+        '1'.repeat(length),
+      ),
+  );
+  return findPhrases(privacyMatchers(lexicon).dwellings, plain).map(({ start, end }) => {
+    const [further = ''] =
+      /^(?:(?:,|,? (?:&|\p{L}{1,3})) {1,2}\d{1,4}(?![\d%]|[.,/]\d)){1,30}/u.exec(plain.slice(end)) ?? [];
+    return { start, end: end + further.length };
+  });
 }

@@ -82,9 +82,48 @@ export function exposedPeople(record: MinutesRecord, text: string, pointed: read
         if (touches(pointed, who)) add(who, null);
       }
     }
+    for (const { address, cue, sentence } of homesInDebt(statements, text, matchers)) {
+      const { addresses, matters } = entryOf({ ...address, person: residentOf(address) });
+      if (
+        touches(
+          matters.map((matter) => matter.sentence),
+          sentence,
+        )
+      )
+        continue;
+      addresses.push(address);
+      matters.push({ start: address.start, end: address.end, cue, sentence, item });
+    }
   }
   const first = ({ matters }: ExposedPerson): Span => hull(matters);
   return [...people.values()].filter(({ matters }) => matters.length > 0).sort((a, b) => byStart(first(a), first(b)));
+}
+
+/**
+ * The neighbours know who lives at a number, so it needs no name. The debt may stand in the title, in a sentence nearby,
+ * or above a list.
+ *
+ *   Delinquent accounts:
+ *   Lot 12    $1,450
+ */
+function homesInDebt(
+  statements: readonly Statement[],
+  text: string,
+  matchers: ReturnType<typeof privacyMatchers>,
+): { address: Address; cue: Cue; sentence: Span }[] {
+  if (statements.every(({ addresses }) => addresses.length === 0)) return [];
+  const debts = statements.flatMap((statement) =>
+    phrasesIn(text, statement, matchers.subjects).flatMap((cue) =>
+      cue.meaning === personalSubject.enum.arrears ? { cue, isTitle: statement.isTitle } : [],
+    ),
+  );
+  let above: Cue | undefined;
+  return statements.flatMap((statement) => {
+    const homes = statement.addresses.filter(({ hasStreet }) => !hasStreet);
+    const cue = debts.find((debt) => debt.isTitle || distance(debt.cue, statement) <= maxDistance)?.cue ?? above;
+    above = homes.length > 0 ? cue : undefined;
+    return cue ? homes.map((address) => ({ address, cue, sentence: hull([statement]) })) : [];
+  });
 }
 
 /** Returns a function that gives the person who is named just before an address anywhere, or else its first place. */

@@ -65,6 +65,21 @@ it.each<[Code, string, string]>([
   expect(await found(code, text)).toEqual([expected]);
 });
 
+it.each<[Code, string, string[]]>([
+  ['en', 'Liens were filed on lots 4, 7 and 19.', ['lots 4, 7 and 19']],
+  ['en', 'Lot #12 is $1,450 past due.', ['Lot #12']],
+  ['en', 'The attorney will begin the forced sale of Unit B-12.', ['Unit B-12']],
+  ['en', 'A letter went to flat 4B in May. The arrears are now £900.', ['flat 4B']],
+  ['en', 'Delinquent accounts: Lot 12 $1,450. Lot 31 $220.', ['Lot 12', 'Lot 31']],
+  ['da', 'Der er to restancer. Parcel 14 har fået brev.', ['Parcel 14']],
+  ['de', 'Für Wohnung 3a ist die Zwangsversteigerung beantragt.', ['Wohnung 3a']],
+  ['fr', 'La vente forcée des lots 8 et 9 est engagée.', ['lots 8 et 9']],
+  ['en', 'The fence of Lot #12 was approved.', []],
+  ['en', 'Arrears fell to £900 in 12 months.', []],
+])('knows a debtor by the number of a home in %s: %s', async (code, text, homes) => {
+  expect((await found(code, text)).map((person) => person.split(' | ')[1])).toEqual(homes);
+});
+
 it('follows a name into another item', async () => {
   expect(await found('da', 'Viggo Quist, Kirkebakken 14, ønsker en låge.', 'Quists søn er autist.')).toEqual([
     'Viggo Quist | Kirkebakken 14 | health | autist.',
