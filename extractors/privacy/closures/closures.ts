@@ -31,6 +31,15 @@ export function withClosures<Record extends Scanned>(
   };
 }
 
+/** By item id: the offset after which its text is that of the open meeting again. */
+export function sessionEnds(
+  record: Scanned,
+  { segmented: { layout }, closings }: Pick<MinutesFacts, 'segmented' | 'closings'>,
+): ReadonlyMap<string, number> {
+  const { found, ends } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
+  return found.some(({ scope }) => scope === 'document') ? new Map() : ends;
+}
+
 /** The closures of a stored record. Records from 0.1.0 list none, so theirs are detected now. */
 export function closuresOf(record: MinutesRecord, text: string | null): Closure[] {
   return (
@@ -63,7 +72,7 @@ function stampsOf(layout: Layout): Stamp[] {
   return [...own, ...outside.map((stamp) => ({ ...stamp, span: { start: 0, end: 0 }, isNote: false }))];
 }
 
-function scan(printed: Source): { found: Finding[]; open: ReadonlySet<string> } {
+function scan(printed: Source): { found: Finding[]; open: ReadonlySet<string>; ends: ReadonlyMap<string, number> } {
   const { source, legends } = withoutLegends(printed);
   const findings = new Findings();
   scanHeader(source, findings);
@@ -82,5 +91,5 @@ function scan(printed: Source): { found: Finding[]; open: ReadonlySet<string> } 
       const items = new Set(finding.scope === 'document' ? source.record.items.map(({ id }) => id) : finding.items);
       return { ...finding, items: [...items], suspectedItems: [...new Set(finding.suspectedItems).difference(items)] };
     });
-  return { found, open: findings.open };
+  return { found, open: findings.open, ends: findings.sessionEnds };
 }

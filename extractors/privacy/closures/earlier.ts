@@ -11,7 +11,7 @@ import { itemAt } from '../../assemble/placement.ts';
 import { attachmentValues } from '../../parse/attachments/values.ts';
 import { nameOf } from '../../parse/people/entries.ts';
 import type { Span } from '../../text/span.ts';
-import { withClosures } from './closures.ts';
+import { sessionEnds, withClosures } from './closures.ts';
 import { withInheritedClosures } from './inherited.ts';
 import { withheldItems } from './withheld.ts';
 
@@ -39,7 +39,11 @@ export function accessIn(input: Annotated): EarlierAccess {
     ...notes,
     segmented,
   });
-  const spans = new Map(segmented.items.map((item) => [item.id, itemSpan(item)]));
+  // The rules may have missed the first heading after a closed session. If the tagger finds it, that item is public.
+  const ends = notes.earlier || closures.length === 0 ? null : sessionEnds(scanned, { segmented, closings });
+  const spans = new Map(
+    segmented.items.map((item) => [item.id, { ...itemSpan(item), end: ends?.get(item.id) ?? itemSpan(item).end }]),
+  );
   const spansOf = (ids: Iterable<string>): Span[] => [...ids].flatMap((id) => spans.get(id) ?? []);
   return {
     closures: closures.map(({ items: closed, suspectedItems, ...closure }) => ({

@@ -22,6 +22,8 @@ export class Findings {
   readonly all: Finding[] = [];
   /** Ids of the items under the heading of an open part. */
   readonly open = new Set<string>();
+  /** By item id: where a closed session ends in it, if nothing after that speaks of closed business. */
+  readonly sessionEnds = new Map<string, number>();
   /** The closure that applies at the current position. */
   active: Finding | null = null;
   /** The note in the header about a private meeting that was held beforehand. */

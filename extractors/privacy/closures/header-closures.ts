@@ -91,7 +91,7 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
     const isPlaced = tagged !== null && (tagged.kind !== 'item-marker' || referencedItems(sentence, record).length > 0);
     const listed = signalOf(sentence, record.language, 'meta');
     const signal = listed ?? (isPlaced ? tagged : null);
-    if (findings.active?.scope === 'session' && resumptionIn(sentence) !== null) {
+    if (findings.active?.scope === 'session' && resumptionIn(sentence, source.record.language) !== null) {
       if (!isDefeated(text.slice(span.end, line.end).split(/(?<=\.) /u), record.language)) findings.reopen();
       continue;
     }

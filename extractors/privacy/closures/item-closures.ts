@@ -15,7 +15,7 @@ import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
-import { approvesClosedMinutes, isAttendanceRemark, isDefeated, resumptionIn } from './session-end.ts';
+import { approvesClosedMinutes, isAttendanceRemark, isDefeated, isDenial, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
@@ -80,7 +80,7 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     const closes = signal !== null && !isOpening(signal);
     mayBeClosed ||= closes;
     const isDocument = findings.active?.scope === 'document' || signal?.kind === 'whole-document';
-    const at = mayBeClosed && !isDocument ? resumptionIn(text) : null;
+    const at = mayBeClosed && !isDocument ? resumptionIn(text, language) : null;
     if (at === null && signal?.kind !== 'reopening') return signal;
     if (isDefeated(texts.slice(index + 1, index + 1 + resultSentences), language)) return closes ? signal : null;
     return at === null || signal?.kind === 'reopening' ? signal : { kind: 'reopening', bare: !closes, at };
@@ -128,7 +128,12 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     const { signal, text } = sentence;
     const isAfterSession = previous?.kind === 'reopening' && signal?.kind === 'mention' && !signal.withdraws;
     if (!signal || (isAfterSession && isAttendanceRemark(text, signal.at, language))) continue;
-    if (!reopens || sentence !== first) applySentence(scan, sentence, signal);
+    // "No action taken in closed session" looks like the heading of a part, but begins none.
+    const isRemark = isAfterSession && isDenial(text, signal.at, language);
+    if (isRemark) findings.add('item', sentence.span, [], [entry.item.id]);
+    else if (!reopens || sentence !== first) applySentence(scan, sentence, signal);
+    if (signal.kind === 'reopening' || isRemark) findings.sessionEnds.set(entry.item.id, sentence.span.end);
+    else findings.sessionEnds.delete(entry.item.id);
     previous = signal;
   }
 }

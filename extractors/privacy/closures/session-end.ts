@@ -2,6 +2,8 @@
 //
 //   That we resume to an open public meeting. Carried.
 //   The board moved out of closed session at 8:40 pm.
+
+import { detailWords } from '../../assemble/details/words.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
@@ -26,12 +28,20 @@ const failures = perLexicon(({ language: { votes, decisions } }) =>
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
 /** The offset of the statement, or null if there is none, or the sentence closes the meeting again. */
-export function resumptionIn(sentence: string): number | null {
+export function resumptionIn(sentence: string, language: string): number | null {
   const folded = fold(sentence);
   const matches = findPhrases(accessPhrases('resumptions'), folded);
   const has = (list: 'hypothetical' | 'expected' | 'later' | 'mentions' | 'negatives', text: string): boolean =>
     hasPhrase(accessPhrases(list), text);
-  if (matches.length === 0 || has('hypothetical', folded) || has('expected', folded)) return null;
+  if (matches.length === 0) return null;
+  // "… returned to open session at 8:40, and will not act": a later clause does not undo what has its time.
+  const [clause = ''] = folded.split(/[,;] /u, 1);
+  const hasHappened =
+    matches.some(({ end }) => clockTime.test(clause.slice(end))) &&
+    !hasPhrase(detailWords(lexiconFor(language)).motions, folded) &&
+    !hasPhrase(failures(lexiconFor(language)), folded);
+  const stated = hasHappened ? clause : folded;
+  if (has('hypothetical', stated) || has('expected', stated)) return null;
   const closings = findPhrases(accessPhrases('closing'), folded);
   const match = matches.find(({ end }) => closings.every((closing) => closing.end <= end));
   if (!match) return null;
@@ -54,6 +64,13 @@ export function isDefeated(following: readonly string[], language: string): bool
 /** "Ann Lee left the meeting during the closed session.", where `at` is the offset of its last words. */
 export function isAttendanceRemark(sentence: string, at: number, language: string): boolean {
   return sentence.length - at <= maxRemarkLength && hasPhrase(movements(lexiconFor(language)), fold(sentence));
+}
+
+/** It begins with "No", unlike "Non-public items" and "Not for publication", whose phrase at `at` has the negation. */
+export function isDenial(sentence: string, at: number, language: string): boolean {
+  const [first] = /^\p{L}{2,12}(?= [\p{L} ]{1,80}\.?$)/u.exec(fold(sentence)) ?? [];
+  if (first === undefined || at <= first.length || hasPhrase(accessPhrases('hypothetical'), first)) return false;
+  return hasPhrase(accessPhrases('negatives'), first) || lexiconFor(language).language.general.none.includes(first);
 }
 
 /** The approval of closed minutes discloses nothing, unless the sentence goes on to say what they contain. */

@@ -42,6 +42,8 @@ describe('a closed session', () => {
     'The clerk was asked to leave the closed session.',
     'The executive session was closed to the public.',
     'The non-public meeting was resumed.',
+    'Motion to return to open session at 8:40 pm, but it was not seconded.',
+    'The board returned to open session.|Further business for the closed session',
     'The matter was referred to the public meeting.',
     'The board resumed the open meeting and went into closed session again.',
   ])('goes on after "%s"', async (text) => {
@@ -56,6 +58,21 @@ describe('a closed session', () => {
     expect(await published('en', script('A. Quill, B. Ode', remarks[0]))).toBe('123');
     expect(await published('en', script('A. Quill, B. Ode', remarks[1]))).toBe('13');
     expect(await published('en', script('Dismissal of Zebra'))).toBe('13');
+  });
+
+  it.each([
+    'Motion by Quill, seconded by Ode, to come out of executive session at 8:40 pm.|!3. Correspondence',
+    'The board returned to open session at 8:40 pm, and did not take any action.|!3. Correspondence',
+    'The board returned to open session. No action was taken in executive session.|!3. Correspondence',
+    'The board returned to open session. No action taken in executive session|!3. Correspondence',
+    'The board returned to open session.|No action taken in executive session|!3. Correspondence',
+    'The board returned to open session at 8:40 pm.|!Correspondence',
+    'The board went back into regular session at 8:40 pm.|!3. Correspondence',
+    'Executive session ended at 8:40 pm.|!3. Correspondence',
+  ])('leaves the next item public after "%s"', async (text) => {
+    const script = `1|${wording.en[2]}|2|Zebra.|${text}|A letter about the heron was read.|4`;
+    const view = JSON.stringify(publicView((await extractPages(documentOf(page('en', script)))).record));
+    expect([/heron/u.test(view), /zebra/iu.test(view)]).toEqual([true, false]);
   });
 
   it('does not open a confidential document', async () => {
