@@ -20,3 +20,6 @@ export const settledByUser = 'settled by a user';
 
 /** For `outcome IN …`. */
 export const sqlList = (outcomes: readonly Outcome[]): string => `('${outcomes.join("', '")}')`;
+
+/** The `next_reason` of an item that a user has linked to a later one. */
+export const linkedByUser = 'linked by a user';

@@ -1,7 +1,7 @@
 // Links the pending items and the readings of a scope to their next treatment.
 import type { DatabaseSync } from 'node:sqlite';
 import { memoised } from '../memoised.ts';
-import { pending, settledByUser, sqlList } from '../outcomes.ts';
+import { linkedByUser, pending, settledByUser, sqlList } from '../outcomes.ts';
 import type { ItemLink } from './cases.ts';
 import { itemOf } from './edits/items.ts';
 import type { LinkEdit } from './edits/repository.ts';
@@ -64,7 +64,7 @@ export function writeTreatments(
 function editedLinks(items: readonly Treatment[], edits: readonly ItemEdit[]): ItemLink[] {
   return edits.flatMap((ids) => {
     const [from, to] = items.filter(({ id }) => ids.includes(id));
-    return from && to ? { from: from.id, to: to.id, reason: 'linked by a user', joinsCases: true } : [];
+    return from && to ? { from: from.id, to: to.id, reason: linkedByUser, joinsCases: true } : [];
   });
 }
 

@@ -71,8 +71,12 @@ export const danish: SiteText = {
   mattersOfBody: 'Alle sager',
   caseNumber: 'Sagsnr.',
   followMatter: 'Følg sagen',
-  matterLead:
-    'De offentliggjorte møder, hvor sagen er behandlet, med det ældste først. Møderne er kædet sammen automatisk.',
+  matterLead: 'De offentliggjorte møder, hvor sagen er behandlet, med det ældste først.',
+  linkedBy: {
+    program: 'Møderne er kædet sammen automatisk.',
+    user: 'Møderne er kædet sammen af en person.',
+    both: 'Nogle af møderne er kædet sammen af en person, de øvrige automatisk.',
+  },
   people: 'Personer',
   personLead:
     'Fremmøde og stemmeafgivning ifølge de offentliggjorte referater. Navnene er sammenkædet automatisk, så der kan være fejl.',

@@ -69,7 +69,12 @@ export const english = {
   mattersOfBody: 'All matters',
   caseNumber: 'Case no.',
   followMatter: 'Follow the matter',
-  matterLead: 'The published meetings that dealt with this matter, oldest first. They were linked automatically.',
+  matterLead: 'The published meetings that dealt with this matter, oldest first.',
+  linkedBy: {
+    program: 'They were linked automatically.',
+    user: 'They were linked by a person.',
+    both: 'Some were linked by a person, and the others automatically.',
+  },
   people: 'People',
   personLead:
     'Attendance and named votes in the published minutes. Names were matched automatically, so errors are possible.',

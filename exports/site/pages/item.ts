@@ -39,7 +39,7 @@ export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, 
       return !isInBox && operativeText(site, meeting, points, own.length > 1 && outcomeBadges(site, [outcome]));
     });
     return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
-${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
+${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
   };
   const sections = sectionsOf(item)
     .filter((section) => !isShownElsewhere(section, item))
@@ -48,7 +48,7 @@ ${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${
       const passages = passagesOf(section, decisions, item.votes);
       const [first] = passages;
       if (section.role === 'decision' && passages.length === 1 && first && title) return box(first, title);
-      const plain = ({ lines }: Passage): Html => html`<div class="text" ${lang}>${paragraphs(lines)}</div>`;
+      const plain = ({ lines }: Passage): Html => html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`;
       return [title, passages.map((passage) => (passage.decisions.length > 0 ? box(passage) : plain(passage)))];
     });
   const otherDecisions = [...decisions].map((decision) => box({ lines: [decision.text], decisions: [decision] }));

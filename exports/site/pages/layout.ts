@@ -3,6 +3,7 @@ import type { Outcome } from '../../../schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
+import { withPlainBullets } from './bullets.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import type { Site } from './site.ts';
 
@@ -120,12 +121,12 @@ export function outcomeBadges({ text }: Site, outcomes: readonly Outcome[]): Htm
 export function operativeText({ text }: Site, meeting: Meeting, points: readonly string[], badge: Part = null): Part {
   if (points.length === 0) return null;
   return html`<div class="operative"><p class="label"><strong>${text.operative}</strong> ${badge}</p>
-<div class="text" ${langOf(meeting)}>${paragraphs(points)}</div></div>`;
+<div class="text" ${langOf(meeting)}>${paragraphs(points, meeting)}</div></div>`;
 }
 
 /** One paragraph for each line. Bullets hang. */
-export function paragraphs(lines: readonly string[]): Html[] {
-  return lines
+export function paragraphs(lines: readonly string[], { language }: Pick<Meeting, 'language'>): Html[] {
+  return withPlainBullets(lines, language)
     .filter((line) => line.trim() !== '')
     .map((line) => {
       const [, bullet, rest] = /^([•◦▪●·–-]|\(?(?:\d{1,2}|[a-z])[.)])\s(.+)$/su.exec(line) ?? [];

@@ -1,5 +1,6 @@
 // The page of each matter: its items across meetings and bodies.
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { linkedByUser } from '../../../catalogue/outcomes.ts';
 import type { Outcome } from '../../../schemas/record.ts';
 import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
@@ -32,7 +33,8 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
   const { db, byId } = site.archive;
   const byBody = new Map([...site.bodies.keys()].map((body): [Body, Matter[]] => [body, []]));
   const cases = db.prepare(
-    `SELECT c.id, c.number, c.title, group_concat(i.id ORDER BY m.date NULLS LAST, m.start_time, m.id, i.position) AS items
+    `SELECT c.id, c.number, c.title, group_concat(i.id ORDER BY m.date NULLS LAST, m.start_time, m.id, i.position) AS items,
+        count(*) FILTER (WHERE i.next_reason = '${linkedByUser}') AS by_user
       FROM cases c JOIN items i ON i.case_id = c.id JOIN meetings m ON m.id = i.meeting GROUP BY c.id ORDER BY c.id`,
   );
   const render = matterRenderer(site);
@@ -56,26 +58,33 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
     };
     for (const body of new Set(meetings.filter(isOfMeeting).map(({ body }) => body))) byBody.get(body)?.push(matter);
     const inputs = steps.map(({ item, meeting }) => [item, meeting.digest, meeting.body]);
-    await site.folder.update(keyOf('matter', site.key, path, inputs), () => [render(matter, steps)]);
+    const linkedBy = row.by_user === 0 ? 'program' : Number(row.by_user) < steps.length - 1 ? 'both' : 'user';
+    await site.folder.update(keyOf('matter', site.key, path, inputs, linkedBy), () => [
+      render(matter, steps, linkedBy),
+    ]);
   }
   return byBody;
 }
 
 function matterRenderer(
   site: Site,
-): (matter: Matter, steps: readonly { item: string; meeting: Meeting }[]) => SiteFile {
+): (
+  matter: Matter,
+  steps: readonly { item: string; meeting: Meeting }[],
+  linkedBy: keyof Site['text']['linkedBy'],
+) => SiteFile {
   const { text, archive } = site;
   const decisionsOf = archive.db.prepare(
     'SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position',
   );
-  return ({ path, title, number, meeting: latest }, steps) => {
+  return ({ path, title, number, meeting: latest }, steps, linkedBy) => {
     const entries = steps.map(({ item: id, meeting }) => {
       const item = site.itemsOf(meeting.id).find((one) => one.id === id);
       const decisions = decisionsOf.all(id).map(
         (
           row,
         ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
-<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item?.title ?? '') && paragraphs(String(row.text).split('\n'))}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
+<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item?.title ?? '') && paragraphs(String(row.text).split('\n'), meeting)}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
       );
       return html`<li><h2>${site.date(meeting.date)} · ${bodyLabel(site, meeting)}${kindLabel(site, meeting)}</h2>
 <p><a href="../${item?.link}" ${langOf(meeting)}>${joined([item?.number, item?.title], ' ')}</a></p>${decisions}</li>\n`;
@@ -89,7 +98,7 @@ function matterRenderer(
     return page(
       site,
       { path, title, heading, parents: isOfMeeting(latest) ? parents : [] },
-      html`<p class="lead">${text.matterLead}</p><ol class="timeline">${entries}</ol>`,
+      html`<p class="lead">${text.matterLead} ${text.linkedBy[linkedBy]}</p><ol class="timeline">${entries}</ol>`,
     );
   };
 }

@@ -119,7 +119,7 @@ ${notes(site, meeting, content, links)}</header>`;
     html`<div class="minutes">
 ${contents.length > 0 && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
 <div class="business">${attendanceSection(site, meeting, record, links)}${items}
-${entries.length === 0 && html`<p class="withheld">${text.noItems}</p><div class="text" ${lang}>${paragraphs(content.text)}</div>`}
+${entries.length === 0 && html`<p class="withheld">${text.noItems}</p><div class="text" ${lang}>${paragraphs(content.text, meeting)}</div>`}
 ${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments)}</section>`}
 </div></div>`,
   );
