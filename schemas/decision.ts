@@ -41,6 +41,9 @@ export type Amount = z.infer<typeof amount>;
 /** The confidence from which the kind of an amount is known. */
 export const sureKind = 0.7;
 
+/** The `rule` in the evidence of an amount whose kind a language model has given. */
+export const modelAmountRule = 'model-amount';
+
 /** True if it may or may not be expenditure. */
 export function isDoubtful({ confidence = 1 }: Amount): boolean {
   return confidence < sureKind;

@@ -17,14 +17,15 @@ export function readingsIn(folded: string, language: string): Cue<number>[] {
   return cuesIn(matcherOf(language), folded, { start: 0, end: folded.length });
 }
 
-/** The highest reading that the title or an adopted decision names, or else that of any decision or of the parent. */
+/** The reading that the title names. Otherwise the highest of the adopted decisions, of any decision, or that of the parent. */
 export function readingOf({ title, decisions, parent }: Item, items: readonly Item[], language: string): number | null {
   // After the reading that is held, a motion often schedules the next.
   const readingIn = (text = ''): number => readingsIn(fold(text), language)[0]?.meaning ?? 0;
   const ofDecisions = (chosen: Item['decisions']): number[] =>
     chosen.map(({ text, operative = [] }) => readingIn([text, ...operative.map((point) => point.text)].join('. ')));
   return (
-    Math.max(readingIn(title), ...ofDecisions(decisions.filter(({ outcome }) => adopted.includes(outcome)))) ||
+    readingIn(title) ||
+    Math.max(0, ...ofDecisions(decisions.filter(({ outcome }) => adopted.includes(outcome)))) ||
     Math.max(0, ...ofDecisions(decisions)) ||
     (decisions.length > 0 && parent !== null && readingIn(items.find(({ id }) => id === parent)?.title)) ||
     null

@@ -11,7 +11,6 @@ import { laterMeetings, suspectedMeetings } from '../meetings/boundaries.ts';
 import { titleOverlap } from '../outline/document/agenda-entries.ts';
 import { fold } from '../text/folding.ts';
 import { unparsedAttendeeIssues } from './attendance-checks.ts';
-import { outcomeIssues } from './outcome-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
 
 /** Checks the facts as a whole; `read` is false where there was no text to find facts in. */
@@ -23,7 +22,6 @@ export function senseIssues(facts: MinutesFacts, read: boolean): Issue[] {
     ...numberIssues(facts.items),
     ...contentsIssues(facts),
     ...decisionIssues(facts),
-    ...outcomeIssues(facts.items, facts.segmented.lexicon),
     ...attachmentIssues(facts.items),
   ];
 }

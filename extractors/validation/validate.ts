@@ -12,8 +12,8 @@ import { withInheritedClosures } from '../privacy/closures/inherited.ts';
 import { withPublicSignatures } from '../privacy/closures/signatures.ts';
 import { personalNumberIssues } from '../privacy/personal-numbers/personal-numbers.ts';
 import { withPublicationStatus } from '../privacy/publication/status.ts';
-import { contradictionIssues } from './contradictions.ts';
 import { coverageOf } from './coverage.ts';
+import { crossCheckIssues } from './cross-checks/cross-checks.ts';
 import { withDismissals } from './dismissals.ts';
 import { disputesOf } from './disputes/disputes.ts';
 import { evidenceIssues } from './evidence-checks.ts';
@@ -21,7 +21,6 @@ import { withEstimates } from './grade.ts';
 import { unreadFactIssues } from './ink-checks.ts';
 import { unsureValueIssues } from './ocr-checks.ts';
 import { pageIssues } from './page-checks.ts';
-import { peopleIssues } from './people-checks.ts';
 import type { Build, Minutes, Original } from './record-build.ts';
 import { withReview } from './review.ts';
 import { senseIssues } from './sense-checks.ts';
@@ -46,7 +45,7 @@ export function validate(
     ...wordIssues(layout),
     ...evidenceIssues(facts),
     ...senseIssues(facts, coverage.characters > 0 && isLegible),
-    ...peopleIssues(facts.items, facts.attendance),
+    ...crossCheckIssues(facts),
     ...personalNumberIssues(facts.segmented),
     ...unexplainedIssues(facts, unexplained),
     ...coverageIssues(facts, coverage),
@@ -72,11 +71,7 @@ export function validate(
     issues,
   };
   if (facts.corrections?.status !== 'reviewed')
-    record.issues.push(
-      ...contradictionIssues(facts, issues),
-      ...unsureValueIssues(record, layout),
-      ...unreadFactIssues(record, layout),
-    );
+    record.issues.push(...unsureValueIssues(record, layout), ...unreadFactIssues(record, layout));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
   const estimated = withEstimates(
     withDismissals(closed, facts.corrections?.dismissals),

@@ -17,11 +17,11 @@ const versions = {
   'lay out': '23',
   split: '9',
   segment: '22',
-  extract: '25',
-  tag: `23 ${checksums['network.onnx']}`,
+  extract: '26',
+  tag: `24 ${checksums['network.onnx']}`,
   annotate: '20',
-  assemble: '18',
-  validate: '16',
+  assemble: '19',
+  validate: '17',
   emit: '4',
 };
 

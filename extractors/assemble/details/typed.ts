@@ -4,7 +4,7 @@ import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
 import { findQuote, tokenize, withPunctuation } from '../../annotations/quotes.ts';
 import { firstOffset, itemSpan } from '../../annotations/spans.ts';
-import { type Money, moneyIn } from '../../parse/amounts/amounts.ts';
+import { figuresIn, type Money, moneyIn } from '../../parse/amounts/amounts.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { undecided } from './amounts/states.ts';
@@ -71,9 +71,12 @@ function sumsWithout(sums: readonly Money[], others: readonly Money[]): Money[] 
 
 function printedAmount(value: number, place: Place): { verbatim: string; evidence: Evidence[] } {
   const { layout, lexicon } = place.segmented;
-  const { start, end } = itemSpan(place.segment);
-  const spans = moneyIn(layout.text.slice(start, end), lexicon).filter((money) => money.value === value);
-  const span = nearest(spans, start, place);
+  const [span] = [moneyIn, figuresIn].flatMap((find) =>
+    [itemSpan(place.segment), ...place.passages].flatMap((part) => {
+      const equal = find(layout.text.slice(part.start, part.end), lexicon).filter((money) => money.value === value);
+      return nearest(equal, part.start, place) ?? [];
+    }),
+  );
   return { verbatim: span ? sliceOf(layout.text, span) : String(value), evidence: cite(place, span, rule) };
 }
 

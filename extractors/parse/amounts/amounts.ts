@@ -53,6 +53,14 @@ export function moneyIn(text: string, lexicon: Lexicon): Money[] {
   return sums.flatMap((sum) => moneyOf(sum, source));
 }
 
+/** All numbers of a text, read as sums without a currency. */
+export function figuresIn(text: string, lexicon: Lexicon): Money[] {
+  return printedNumbers(text).flatMap(({ digits, start, end }) => {
+    const value = parseSum(digits, moneyWords(lexicon).decimal, false);
+    return value ? { value, currency: null, verbatim: digits, start, end } : [];
+  });
+}
+
 function withSignBefore(printed: PrintedNumber, source: Source): Signed | null {
   const { text, folded, words } = source;
   const match = words.signBefore.exec(folded.slice(Math.max(0, printed.start - reach), printed.start));

@@ -29,7 +29,7 @@ export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpa
  * are not a list.
  */
 export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 'both', lexicon: Lexicon): NameSpan[] {
-  const parts = withoutUnparsed(text, listParts(text, span, lexicon));
+  const parts = withoutUnparsed(text, listParts(text, side === 'right' ? withoutSpeaker(text, span) : span, lexicon));
   const isText = (part: ListPart) => part.kind === 'other';
   const first = parts.findIndex(isText);
   if (side === 'both' && first >= 0) return [];
@@ -38,6 +38,12 @@ export function peopleBeside(text: string, span: Span, side: 'left' | 'right' | 
   const edge = parts[last];
   const atEdge = edge && edge.kind === 'other' ? personAtEnd(text, edge.span, lexicon) : null;
   return [...(atEdge ? [atEdge] : []), ...peopleOf(parts.slice(last + 1))];
+}
+
+/** "~MAYOR HOLM:~ Councillor Ek is absent": words before a colon are a speaker or a label, and not the subject. */
+function withoutSpeaker(text: string, span: Span): Span {
+  const [label = ''] = /^[^:,()\n]{2,60}: (?=\p{Lu}[^:]{1,200}$)/u.exec(text.slice(span.start, span.end)) ?? [];
+  return { start: span.start + label.length, end: span.end };
 }
 
 /** Given a sentence, returns the people it ends with: "The board proposes Bo Ek and Anna Holm". */

@@ -7,6 +7,7 @@ import { attributes } from '../../tagger/labels.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';
+import { listOutweighsSentence } from './agreement.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
@@ -54,6 +55,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   absenceLabelHolds,
   enclosedAbsenceIsNotOwn,
   sentenceGivesAbsence,
+  listOutweighsSentence,
   absenceIsNoPresence,
   rowNamesReplaced,
   chairHasGrounds,

@@ -8,11 +8,9 @@ import { isParty } from '../../assemble/details/parties.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { hasBothSides, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { countAt } from '../../parse/votes/vote-text.ts';
 import { countVote, reconciled } from '../../parse/votes/votes.ts';
 import { accepted } from '../../tagger/decode/choice.ts';
-import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { wholeNumberOf } from '../../text/whole-numbers.ts';
 import { itemAround } from '../decisions/context.ts';
@@ -112,15 +110,6 @@ export function tallyAddsUp(vote: Vote, context: VoteContext, votes: readonly Vo
   return counts === printed ? vote : { ...vote, settled: { counts } };
 }
 
-/** "Ayes (2): Ek, Holm, Lund" has no reading. Fewer names than votes may only mean that some were not printed. */
-export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
-  const { countable, counts } = read(vote, context);
-  const named = Map.groupBy(countable, ({ option }) => option);
-  const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
-  const left = { ...counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
-  return exceeded.length > 0 ? withheld(vote, { counts: left }, 'More voters are named than counted.') : vote;
-}
-
 /** "The motion was lost.", "Postponed by 7 votes to 2.": the network gives only a result that words and counts leave open. */
 export function wordsStateResult(vote: Vote, context: VoteContext): Vote {
   const { facts, counts } = read(vote, context);
@@ -167,17 +156,4 @@ export function resultHasGrounds(vote: Vote, context: VoteContext): Vote {
 function mayBeLostTally(words: string): boolean {
   const [, first, second] = figures.exec(words) ?? [];
   return first !== undefined && (wholeNumberOf(first) ?? 0) <= (wholeNumberOf(second) ?? 0);
-}
-
-/** "For: 3. Against: 8." failed, and so did what most of those present voted against. "Carried 3-8" has no result. */
-export function resultAgreesWithCounts(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
-  const { counts, facts } = read(vote, context);
-  const { yes, no } = counts;
-  if (no === null || facts.sided || (yes ?? 0) >= no) return vote;
-  const said = firstPhrase(voteMatchers(context.rules.segmented.lexicon).results, wordsOf(vote, context))?.meaning;
-  if (said === 'pass' && yes !== null)
-    return withheld(vote, { result: null }, `The motion is said to be carried with ${yes} for and ${no} against.`);
-  const { listed } = sizeOfBody(vote, votes, context);
-  const isOutvoted = yes !== null || (facts.result === null && no <= listed && 2 * no > listed);
-  return isOutvoted && vote.result !== 'fail' ? { ...vote, result: 'fail' } : vote;
 }

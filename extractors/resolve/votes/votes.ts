@@ -10,13 +10,12 @@ import type { Verdict } from '../../tagger/verdicts.ts';
 import type { Span } from '../../text/span.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { type DecisionContext, isAboutAnother, itemAround } from '../decisions/context.ts';
+import { countedNamesAreComplete, namesConfirmFigures, namesFitCounts, resultAgreesWithCounts } from './agreement.ts';
 import { isCounted, type Vote, type VoteContext } from './context.ts';
 import {
   brokenNameIsOneVoter,
-  namesFitCounts,
   networkAssignsCounts,
   partiesAreNoHeads,
-  resultAgreesWithCounts,
   resultHasGrounds,
   tallyAddsUp,
   wordsStateResult,
@@ -58,7 +57,8 @@ export const voteConstraints: VoteConstraints = {
   namedVotersAreBallots,
   ...onEach({ wordIsNoVoter, brokenNameIsOneVoter, networkAssignsCounts, partiesAreNoHeads, tallyAddsUp }),
   ...onEach({ wordsStateResult, resultHasGrounds, castingVoteBreaksTie }),
-  ...onEach({ oppositionIsNoPass, restIsOtherSide, namesFitCounts, resultAgreesWithCounts }),
+  ...onEach({ oppositionIsNoPass, restIsOtherSide }),
+  ...onEach({ namesConfirmFigures, countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts }),
   ...onEach({ opponentsAreNoDefeat, countsFitBody }),
 };
 

@@ -148,7 +148,7 @@ function stampedStatus({ layout, items }: Segmented): ApprovalStatus | undefined
       ({ kind, line }) =>
         kind === 'watermark' &&
         line.page <= lastPage &&
-        new Set(line.words.map(({ text }) => text)).size <= watermarkThresholds.maxWords,
+        new Set(line.text.split(/\s+/u)).size <= watermarkThresholds.maxWords,
     )
     .flatMap(({ line }) => watermarkStatus(line.text) ?? [])[0];
 }

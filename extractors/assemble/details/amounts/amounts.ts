@@ -1,4 +1,5 @@
 // Gives the sums of an item to its decisions: each has those that it prints, and those around it that it may spend.
+import { modelAmountRule } from '../../../../schemas/decision.ts';
 import type { Amount } from '../../../../schemas/record.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotations/spans.ts';
@@ -73,7 +74,7 @@ function amountOf(sum: Sum, place: Place): Amount {
     currency: sum.currency ?? (hasSign ? localCurrency(place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
     ...recordFields(sum),
-    evidence: cite(place, sum, 'amount'),
+    evidence: cite(place, sum, sum.isGiven ? modelAmountRule : 'amount'),
   };
 }
 

@@ -9,7 +9,7 @@ import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
 import { ownTextUpTo, type Reading } from './owners.ts';
 import { doubted, isCounted, type Sum } from './states.ts';
-import { wordingIn } from './wording.ts';
+import { rulesOutPayment, wordingIn } from './wording.ts';
 
 /** Characters above a bid in which the sale is described. */
 const saleReach = 1500;
@@ -22,7 +22,19 @@ function doubting(test: (sum: Sum, reading: Reading) => boolean): (sums: readonl
 }
 
 /** "£12 per hour", "to discontinue the grant of £600", "to transfer £900" */
-export const wordsRuleOut = doubting(({ wording }) => wording === 'doubtful' || wording === 'transfer');
+export const wordsRuleOut = doubting((sum, reading) => {
+  if (sum.wording === 'doubtful' || sum.wording === 'transfer') return true;
+  const own = ownTextUpTo(sum.clause.start, reading).find(({ end }) => end === sum.line.start);
+  if (!own || sum.head !== undefined) return false;
+  // The layout may have cut the decision's sentence at the end of a short line.
+  const { segmented } = reading.place;
+  const lead =
+    segmented.layout.text
+      .slice(own.start, own.end)
+      .split(/[.;:]\s|\t|\d[.,]\d/u)
+      .at(-1) ?? '';
+  return rulesOutPayment({ start: own.end - lead.length, end: own.end }, segmented);
+});
 
 /** "to raise the chair's stipend to £900 and the members' to £600" sets rates, and pays nothing yet. */
 export const newRateIsNoPayment = doubting(({ sentence, clause, list, head }, reading) => {

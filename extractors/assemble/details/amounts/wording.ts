@@ -113,7 +113,7 @@ function wordingOf(sum: Span, clause: Span, sentence: Span, segmented: Segmented
     sum,
   );
   if (isAgainst(wording)) return wording;
-  const isUnpaid = cuesIn(words.unpaid, folded, clause).length > 0;
+  const isUnpaid = rulesOutPayment(clause, segmented);
   const { except, negations } = resultMatchers(lexicon);
   // "not buy", unlike "not to exceed"
   const isDenied = cuesIn(negations, folded, before).some(({ end }) => cues.some(({ start }) => start === end + 1));
@@ -135,6 +135,10 @@ function wordingOf(sum: Span, clause: Span, sentence: Span, segmented: Segmented
     cuesIn(words.refusing, folded, clause).some((refusal) => !isOfAnother(refusal)) ||
     (clause.start > sentence.start && cuesIn(words.breakdown, folded, before).length > 0);
   return isQualified ? 'mixed' : wording;
+}
+
+export function rulesOutPayment(span: Span, { folded, lexicon }: Segmented): boolean {
+  return cuesIn(matchers(lexicon).unpaid, folded, span).length > 0;
 }
 
 /** The words before a sum govern it, or else the first after it. Later words mostly give its purpose or source. */

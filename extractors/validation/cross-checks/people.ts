@@ -1,9 +1,9 @@
 // Votes and attendance → issues: tallies against ballots, voters against those present.
-import type { Issue } from '../../schemas/codes.ts';
-import { repeatedBallots } from '../../schemas/contradictory-votes.ts';
-import type { Attendance, Item, Vote } from '../../schemas/record.ts';
-import { issueOf } from '../assemble/issues.ts';
-import { describeUnmatched, unmatchedVoters } from './unmatched-voters.ts';
+import type { Issue } from '../../../schemas/codes.ts';
+import { repeatedBallots } from '../../../schemas/contradictory-votes.ts';
+import type { Attendance, Item, Vote } from '../../../schemas/record.ts';
+import { issueOf } from '../../assemble/issues.ts';
+import { describeUnmatched, unmatchedVoters } from '../unmatched-voters.ts';
 
 /** Checks every vote against itself and against the attendance. */
 export function peopleIssues(items: readonly Item[], attendance: readonly Attendance[]): Issue[] {

@@ -1,0 +1,24 @@
+// Finds who is said to preside: "The meeting was called to order by Mayor Holm."
+import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import type { Segmented } from '../../outline/model.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { cueMatcher, findCues } from './cues.ts';
+import { peopleBeside } from './name-ends.ts';
+
+const cuesOf = perLexicon(({ language }) =>
+  cueMatcher(
+    language.attendance.tasks.filter(([role]) => role === 'chair'),
+    '{name}',
+  ),
+);
+
+/** The names in the header and the opening items. Later ones may be those of other meetings. */
+export function presidingIn({ layout, folded, lexicon, items }: Segmented): string[] {
+  const opening = { start: 0, end: items[t.openingItems]?.heading.start ?? layout.bodyEnd };
+  return sentencesIn(layout.text, opening, lexicon)
+    .flatMap((sentence) => findCues(cuesOf(lexicon), folded, sentence))
+    .flatMap(
+      ({ people, side }) => peopleBeside(layout.text, people, side, lexicon).at(side === 'right' ? -1 : 0)?.name ?? [],
+    );
+}

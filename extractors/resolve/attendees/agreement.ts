@@ -1,0 +1,55 @@
+// Checks what sentences say about absences against the list of attendance.
+//
+//   Present: Ann Holm, Bo Ek, Ida Lund
+//   4. Newsletter      Bo apologises, as he has fallen behind with it.       <- he stays present
+import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
+import { regionAt } from '../../annotations/regions.ts';
+import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
+import type { Mention } from '../../parse/people/mentions.ts';
+import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import { overlaps } from '../../text/span.ts';
+import type { Reading } from '../constraints.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** From this many names, a sentence such as "Present were …" is a list. */
+const minEnumerated = 3;
+
+const isAway = ({ status }: Pick<Attendee, 'status'>): boolean => status === 'absent' || status === 'excused';
+const isSentence = ({ rule }: Mention): boolean => rule === 'attendance-sentence';
+
+/** A sentence right beside the list may state its exceptions, so only one further on gives way. */
+export function listOutweighsSentence(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  if (!readings.some(isAway)) return readings;
+  const { segmented, reading } = tagging.rules;
+  const find = attendeeFinder(readings, segmented);
+  const mentionsOf = Map.groupBy(reading.mentions, ({ person }) => find(person.name));
+  const lists = Map.groupBy(reading.mentions, ({ list }) => list);
+  const isListed = (mention: Mention): boolean =>
+    !isAway(mention) &&
+    mention.of !== 'roster' &&
+    (!isSentence(mention) || (lists.get(mention.list)?.length ?? 0) >= minEnumerated);
+  return readings.map((attendee) => {
+    const mentions = mentionsOf.get(attendee) ?? [];
+    const listed = mentions.find((each) => isListed(each) && regionAt(tagging, 'roster', each.person.nameSpan));
+    if (!isAway(attendee) || !listed) return attendee;
+    const absences = mentions.filter(isAway);
+    if (absences.length === 0 || !absences.every((each) => isInPassing(each, listed, tagging))) return attendee;
+    const message = `${nameOf(attendee, segmented)} is listed as present, but a later sentence may report an absence. The list was followed.`;
+    return { ...attendee, status: listed.status, contradiction: { code: 'ATTENDANCE_CONTRADICTION', message } };
+  });
+}
+
+/** A heading, or a paragraph that names no attendee, lies between the list and the sentence. */
+function isInPassing(absence: Mention, listed: Mention, tagging: Tagging): boolean {
+  const { segmented, reading } = tagging.rules;
+  const prose = segmented.layout.blocks.filter(
+    (block) => !reading.mentions.some(({ person }) => overlaps(block, person.span)),
+  );
+  return (
+    isSentence(absence) &&
+    [...accepted(tagging, 'heading'), ...prose].some(
+      ({ start }) => listed.person.span.end <= start && start < absence.person.span.start,
+    )
+  );
+}

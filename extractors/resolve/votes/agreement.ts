@@ -1,0 +1,106 @@
+// Checks the counts of a vote against its names and its result. What disagrees is left out, with the reason.
+import { countedOptions } from '../../annotations/annotation.ts';
+import { hull } from '../../annotations/spans.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { optionsOf } from '../../parse/votes/options.ts';
+import { reconciled } from '../../parse/votes/votes.ts';
+import { firstPhrase } from '../../text/phrases/matcher.ts';
+import { sentencesIn } from '../../text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { read, scopeOf, sizeOfBody, textOf, total, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
+
+/** "3-2", "3-2-0": no date, and no part of a longer number. */
+const looseFigures = /(?<![\p{L}\d#./-])(0|[1-9]\d?) ?- ?(0|[1-9]\d?)(?: ?- ?(\d))?(?![\p{L}\d]|[-/.:]\d)/gu;
+
+/** Characters before and after the voters that were read, in which the same roll call may go on. */
+const rollReach = 60;
+
+/** "Carried, the mayor breaking the tie 3-2, with Ek and Holm against": figures are the tally if the names confirm them. */
+export function namesConfirmFigures(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { printed, countable, counts: named } = read(vote, context);
+  if (printed.yes !== null || printed.no !== null || (named.yes ?? named.no) === null) return vote;
+  const { listed, tallied } = sizeOfBody(vote, votes, context);
+  const [counts, rival] = [...wordsOf(vote, context).matchAll(looseFigures)]
+    .map(([, yes, no, third]) => ({
+      ...named,
+      yes: Number(yes),
+      no: Number(no),
+      abstain: third === '0' ? 0 : named.abstain,
+    }))
+    // The chair may vote only to break a tie.
+    .filter((each) => total(each) <= (Math.max(listed, tallied) || Infinity) + 1)
+    .filter((each) => reconciled(each, countable, vote.result ?? null).status === 'consistent');
+  return counts && !rival ? { ...vote, settled: { ...vote.settled, counts } } : vote;
+}
+
+/** "Ek aye, Holm⏎aye, Lund aye": a count that is taken from the names is wrong if one of them was not read. */
+export function countedNamesAreComplete(vote: Vote, context: VoteContext): Vote {
+  const { printed, countable, counts } = read(vote, context);
+  if (printed.yes !== null || vote.settled?.counts || !countable.some(({ option }) => option === 'yes')) return vote;
+  const skipped = skippedVoter(vote, context);
+  if (skipped === undefined) return vote;
+  const left = { ...counts, yes: null, no: printed.no, abstain: printed.abstain };
+  return withheld(vote, { counts: left }, `The vote of ${skipped} could not be read, so the names were not counted.`);
+}
+
+/** Someone without a ballot who attends and is named among the voters, or who is named beside them with an answer. */
+function skippedVoter(vote: Vote, context: VoteContext): string | undefined {
+  const { segmented, context: people } = scopeOf(context);
+  const { layout, folded, lexicon } = segmented;
+  const names = read(vote, context).countable.map(({ name }) => name);
+  const voters = new Set(names.map((name) => people.personId(sliceOf(layout.text, name))));
+  const roll = hull(names);
+  const around = { start: Math.max(0, roll.start - rollReach), end: Math.min(layout.bodyEnd, roll.end + rollReach) };
+  // A roll call runs on over line breaks and tab stops, up to a full stop.
+  const joined = layout.text.slice(around.start, around.end).replaceAll(/\s/gu, ' ');
+  const stretches = sentencesIn(joined, { start: 0, end: joined.length }, lexicon)
+    .map(({ start, end }) => ({ start: around.start + start, end: around.start + end }))
+    .filter((sentence) => names.some((name) => overlaps(name, sentence)));
+  const hasAnswer = ({ end }: Span): boolean => {
+    const [, word = ''] = /^[\s,:(-]{1,4}(\p{L}{2,12})/u.exec(folded.slice(end, end + 17)) ?? [];
+    return countedOptions.some((option) => option === optionsOf(lexicon).meaning(word));
+  };
+  const isRollCall = 2 * names.filter(hasAnswer).length > names.length;
+  return stretches
+    .flatMap((stretch) => capitalisedWords(layout.text, stretch))
+    .filter((word) => !names.some((name) => overlaps(name, word)))
+    .filter((word) => {
+      const person = people.personId(sliceOf(layout.text, word));
+      if (person !== null && voters.has(person)) return false;
+      if (isRollCall) return hasAnswer(word) && (person !== null || overlaps(word, roll));
+      return person !== null && overlaps(word, roll) && textOf(vote).some((span) => overlaps(span, word));
+    })
+    .map((word) => sliceOf(layout.text, word))[0];
+}
+
+function capitalisedWords(text: string, span: Span): Span[] {
+  return Array.from(
+    text.slice(span.start, span.end).matchAll(/(?<!\p{L})\p{Lu}[\p{L}'’]{1,30}/gu),
+    ({ 0: { length }, index }) => ({
+      start: span.start + index,
+      end: span.start + index + length,
+    }),
+  );
+}
+
+/** "Ayes (2): Ek, Holm, Lund" has no reading. Fewer names than votes may only mean that some were not printed. */
+export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
+  const { countable, counts } = read(vote, context);
+  const named = Map.groupBy(countable, ({ option }) => option);
+  const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
+  const left = { ...counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
+  return exceeded.length > 0 ? withheld(vote, { counts: left }, 'More voters are named than counted.') : vote;
+}
+
+/** "For: 3. Against: 8." failed, and so did what most of those present voted against. "Carried 3-8" has no result. */
+export function resultAgreesWithCounts(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
+  const { counts, facts } = read(vote, context);
+  const { yes, no } = counts;
+  if (no === null || facts.sided || (yes ?? 0) >= no) return vote;
+  const said = firstPhrase(voteMatchers(context.rules.segmented.lexicon).results, wordsOf(vote, context))?.meaning;
+  if (said === 'pass' && yes !== null)
+    return withheld(vote, { result: null }, `The motion is said to be carried with ${yes} for and ${no} against.`);
+  const { listed } = sizeOfBody(vote, votes, context);
+  const isOutvoted = yes !== null || (facts.result === null && no <= listed && 2 * no > listed);
+  return isOutvoted && vote.result !== 'fail' ? { ...vote, result: 'fail' } : vote;
+}
