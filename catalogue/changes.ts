@@ -16,6 +16,7 @@ import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
 import { readPublicEdits } from './protection/typed-text.ts';
 import { readAhead } from './read-ahead.ts';
+import { outsideSumWriter } from './rows/outside-sums.ts';
 import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { passagesEntry } from './search/indexed-item.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
@@ -114,8 +115,9 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
+  const writeOutsideSums = outsideSumWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, ...found }) => {
+  return (inputs, { record, text, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
@@ -125,6 +127,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeSignature(record);
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
+      if (text) writeOutsideSums(record, text);
     }
     writeFilterText(rows);
     indexItems(index, rows);

@@ -9,6 +9,7 @@ import { signatureDefinitions } from './links/signature.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
+import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 import { catalogueVersion } from './version.ts';
@@ -101,6 +102,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...signatureDefinitions,
     ...dateDefinitions,
     presidingDefinition,
+    outsideSumsDefinition,
     filterTextTable,
   ])
     db.exec(statement);

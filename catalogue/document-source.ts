@@ -17,6 +17,8 @@ import type { PassageRow } from './tables/items.ts';
 export interface SourcedRows extends DocumentRows {
   /** The record or public view that the rows were made from. */
   readonly record?: MinutesRecord;
+  /** The canonical text. The public view has none. */
+  readonly text?: string | null;
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`. */
@@ -35,9 +37,10 @@ export async function rowsOf(
   if (loaded === null) return damagedRows(inputs, 'The record was deleted during the catalogue update.');
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
   const { version } = inputs.record;
+  const text = isPublic ? null : await textOf(store, loaded.record, version);
   const { record, passages } = isPublic
     ? await publicParts(publicStore, loaded.record, version, onlyCleared)
-    : allParts(loaded.record, await textOf(store, loaded.record, version));
+    : allParts(loaded.record, text);
   if (record === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
   // The hash of the full record would let a reader confirm guesses at masked text.
   const sha256 = isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256;
@@ -48,7 +51,7 @@ export async function rowsOf(
     review: loaded.record.review?.status ?? row.review,
     withheld: inputs.damage.length > 0 ? 1 : row.withheld,
   }));
-  return { ...rows, documents, passages, failures, record };
+  return { ...rows, documents, passages, failures, record, text };
 }
 
 /** A damaged text costs only the passages; `minutebook verify` reports it. */

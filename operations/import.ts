@@ -3,6 +3,7 @@
 
 import type { AssistReport } from '../assist/runs/report.ts';
 import type { Scope } from '../assist/runs/selection.ts';
+import type { Defaults } from '../catalogue/links/edits/organization-requests.ts';
 import type { MetadataOptions } from '../pipeline/edits/metadata/finding-aid.ts';
 import { openFindingAid } from '../pipeline/edits/metadata/open.ts';
 import type { Source } from '../pipeline/formats/source.ts';
@@ -20,7 +21,9 @@ interface ImportRequest extends Pick<RunPlan, 'configuration' | 'offer'> {
   /** The address of the store, which is created if it does not exist. */
   readonly address: string;
   readonly paths: readonly string[];
-  readonly options: ListingOptions & MetadataOptions;
+  readonly options: ListingOptions & MetadataOptions & Defaults;
+  /** The catalogue, if it is not the default one. */
+  readonly catalogue?: string | null | undefined;
   /** Lets a language model read the imported documents. */
   readonly readWithModel?: ((scope: Scope, store: Store, signal: AbortSignal) => Promise<AssistReport>) | undefined;
 }
@@ -29,6 +32,7 @@ interface ImportRequest extends Pick<RunPlan, 'configuration' | 'offer'> {
 export async function planImport(request: ImportRequest): Promise<RunPlan & { readonly sources: readonly Source[] }> {
   const { address, paths, options, configuration, offer, readWithModel } = request;
   const aid = await openFindingAid(options);
+  const defaults = await defaultsIn(options);
   checkModelFiles();
   const store = await openStore(address, { create: true });
   const { sources, skipped } = await listSources(paths, isS3Address(address) ? null : store.place, options);
@@ -48,9 +52,25 @@ export async function planImport(request: ImportRequest): Promise<RunPlan & { re
     returned,
     total: sources.length,
     entries: (intake) => eachNewContent(sources, intake, { aid, skipped, onReplacement, onReturn }),
+    saveDefaults:
+      defaults &&
+      (async (outcomes) => {
+        const { saveDefaults } = await import('./defaults.ts');
+        await saveDefaults(store, defaults, {
+          files: new Set(outcomes.map(({ id }) => id)),
+          catalogue: request.catalogue,
+        });
+      }),
     // Files that were imported before are included, so that repeating the import resumes the model's work.
     assist:
       readWithModel &&
       ((outcomes, signal) => readWithModel({ files: new Set(outcomes.map(({ id }) => id)) }, store, signal)),
   };
+}
+
+/** An import without these options does not load the catalogue's code. */
+async function defaultsIn(options: Defaults): Promise<Defaults | undefined> {
+  if ((options.organization ?? options.body ?? options.currency) === undefined) return undefined;
+  const { checkedDefaults } = await import('../catalogue/links/edits/organization-requests.ts');
+  return checkedDefaults(options);
 }

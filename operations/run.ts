@@ -28,6 +28,8 @@ export interface RunPlan extends Omit<RunOptions, keyof Controls> {
   readonly returned?: readonly ReturnedFile[];
   /** Runs the language model after the last document. */
   readonly assist?: ((outcomes: readonly Outcome[], signal: AbortSignal) => Promise<AssistReport>) | undefined;
+  /** Saves whose minutes these are. An interrupted run does so when it is repeated. */
+  readonly saveDefaults?: ((outcomes: readonly Outcome[]) => Promise<void>) | undefined;
 }
 
 export interface RunReport extends Report {
@@ -48,6 +50,7 @@ export interface CompletedRun extends RunResult {
 
 export async function completeRun(plan: RunPlan, controls: Controls): Promise<CompletedRun> {
   const result = await runDocuments({ ...plan, ...controls }).finally(controls.onProcessed);
+  if (result.stop === null && !controls.signal.aborted) await plan.saveDefaults?.(result.outcomes);
   const assist = result.stop === null ? await plan.assist?.(result.outcomes, controls.signal) : undefined;
   const outcomes =
     assist && plan.store !== null

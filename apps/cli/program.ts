@@ -43,6 +43,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     person: async () => (await import('./commands/catalogue/person.ts')).addPerson,
     bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
     people: async () => (await import('./commands/catalogue/people.ts')).addPeople,
+    spending: async () => (await import('./commands/catalogue/spending.ts')).addSpending,
     stats: async () => (await import('./commands/catalogue/stats.ts')).addStats,
     mcp: async () => (await import('./commands/catalogue/mcp.ts')).addMcp,
     catalogue: async () => (await import('./commands/catalogue/catalogue.ts')).addCatalogue,

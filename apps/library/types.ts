@@ -57,6 +57,12 @@ export interface ImportOptions extends ProcessingOptions {
   readonly transcriptions?: boolean;
   /** Documents processed at the same time. Default: one per core. */
   readonly jobs?: number;
+  /** Whose minutes these are. Like `body` and `currency`, it is also the default for later imports. */
+  readonly organization?: string;
+  /** The body of the minutes that name none clearly. */
+  readonly body?: string;
+  /** ISO 4217. The currency of the sums that show none. */
+  readonly currency?: string;
   /** Path of a CSV or XLSX sheet with a row per file. */
   readonly metadata?: string | URL;
   /** Reads metadata from paths, such as `{organization}/{body}/{date}.pdf`. */

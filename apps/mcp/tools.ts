@@ -94,7 +94,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     `Runs one read-only SQLite SELECT, with a time limit, for counts, totals and lists. See tables first. Prefer the
     views, which skip superseded drafts: body_years (what the archive covers), decisions_with_meeting,
     votes_with_ballots, voting_record, decision_amounts and expenditure_totals. Sum only amounts WHERE counted, by
-    currency, and say how many were left out as unknown. To cite a row, select its text or verbatim, its page, and review from
+    currency, and say how many were left out as unknown and how much is confirmed (confirmed_total). To cite a row, select its text or verbatim, its page, and review from
     documents (id = meeting), or pass its item to the item tool. NULL means unknown, never zero. Before you
     say that a meeting or item does not exist, see withheld and withheld_items in documents.`,
     { sql: z.string().trim().min(1).max(20_000) },

@@ -24,6 +24,7 @@ const spendingYear = z.object({
   total: z.number().describe('adopted expenditure'),
   decisions: z.int().describe('behind the total'),
   unknownTotal: z.number().describe('the sum of the amounts that are left out although they may be expenditure'),
+  confirmedTotal: z.number().describe('the part of `total` that a person or a model has confirmed'),
 });
 export type SpendingYear = z.infer<typeof spendingYear>;
 
@@ -37,6 +38,7 @@ export type Coverage = z.infer<typeof coverage>;
 export const spendingYears = z.object({
   years: z.array(spendingYear).describe('by body, currency and year'),
   coverage: z.array(coverage).describe('by body and year, including those without amounts'),
+  currencies: z.array(currency).describe('those with a sum that is counted or can be checked, the most frequent first'),
   unread: z.int().describe('documents that have not been read, or only in part'),
 });
 export type SpendingYears = z.infer<typeof spendingYears>;
@@ -44,7 +46,7 @@ export type SpendingYears = z.infer<typeof spendingYears>;
 export function listSpending(db: DatabaseSync): SpendingYears {
   const years = db.prepare(
     `SELECT body_id AS bodyId, body_name AS body, organization, year, currency, coalesce(total, 0) AS total, decisions,
-        unknown_total AS unknownTotal
+        unknown_total AS unknownTotal, confirmed_total AS confirmedTotal
       FROM expenditure_totals ORDER BY organization, body_name, body_id, currency NULLS LAST, year NULLS LAST`,
   );
   const meetings = db.prepare(
@@ -57,7 +59,20 @@ export function listSpending(db: DatabaseSync): SpendingYears {
       LEFT JOIN bodies b ON b.id = bodyId GROUP BY bodyId, year ORDER BY b.organization, body, bodyId, year NULLS LAST`,
   );
   const unread = db.prepare(`SELECT count(*) AS unread FROM documents WHERE status <> 'read'`).get();
-  return spendingYears.parse({ years: years.all(), coverage: meetings.all(), ...unread });
+  return spendingYears.parse({
+    years: years.all(),
+    coverage: meetings.all(),
+    currencies: currenciesInUse(db),
+    ...unread,
+  });
+}
+
+/** The currencies in which a sum is counted or can be checked, the most frequent first. */
+function currenciesInUse(db: DatabaseSync): (string | null)[] {
+  const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown
+      UNION ALL SELECT coalesce(o.currency, z.default_currency) FROM outside_sums o JOIN items i ON i.id = o.item
+        JOIN link_signatures z ON z.meeting = i.meeting) GROUP BY 1 ORDER BY count(*) DESC, 1`;
+  return rowsOf<{ currency: string | null }>(db, sql).map(({ currency }) => currency);
 }
 
 const status = z.enum(['counted', 'unknown', 'left-out']);
@@ -73,7 +88,7 @@ export const amountsQuery = z.strictObject({
   unit: z.enum(['amount', 'decision']).optional().describe('what `limit` counts; default: amount'),
 });
 
-const listedAmount = z.object({
+export const listedAmount = z.object({
   id: z.string(),
   bodyId: optionalText,
   document: z.string(),
@@ -91,6 +106,8 @@ const listedAmount = z.object({
   line: z.string().describe('its table row or the words around it, which usually name the payee'),
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
+  confirmedBy: optionalText.describe('`person` or `model`'),
+  doubt: optionalText.describe('why other sums make it unknown'),
   notPassed: z.boolean().describe('true if its decision was adopted, but no last reading is known to have passed it'),
   sameSum: z
     .object({ item: z.string(), date: optionalText })
@@ -106,7 +123,7 @@ export const amountPage = z.object({ amounts: z.array(listedAmount).describe('ol
 export type AmountPage = z.infer<typeof amountPage>;
 
 /** The amounts of decisions that were not adopted are in no list. */
-const listed = `SELECT x.*, a.id, a.position, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number,
+const listed = `SELECT x.*, a.id, a.position, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number, a.confirmed_by AS confirmedBy,
     a.text_start AS start, a.text_end AS "end", CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
     (SELECT round(total(value), 2) FROM amounts WHERE decision = a.decision AND counted AND currency IS a.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
@@ -122,14 +139,25 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
   const rows = rowsOf<AmountRow>(db, sql, body && currentBodyId(db, body), year, query.currency ?? null, query.status);
   const units = [...Map.groupBy(rows, (row) => row[unit]).values()];
   const end = cursor + limit;
-  const shown = withLines(db, units.slice(cursor, end).flat());
-  const sameSumOf = sameSumFinder(db, shown);
-  const amounts = shown.map((row) => ({
-    ...row,
-    notPassed: row.count_reason === 'not adopted' && row.outcome !== 'unknown',
-    sameSum: sameSumOf(row),
-  }));
-  return amountPage.parse({ amounts, next: units.length > end ? String(end) : null });
+  return { amounts: described(db, units.slice(cursor, end).flat()), next: units.length > end ? String(end) : null };
+}
+
+export function amountsWithIds(db: DatabaseSync, ids: readonly string[]): ListedAmount[] {
+  return described(
+    db,
+    rowsOf<AmountRow>(db, `${listed} AND a.id IN (SELECT value FROM json_each(?))`, JSON.stringify(ids)),
+  );
+}
+
+function described(db: DatabaseSync, rows: readonly AmountRow[]): ListedAmount[] {
+  const sameSumOf = sameSumFinder(db, rows);
+  return withLines(db, rows).map((row) =>
+    listedAmount.parse({
+      ...row,
+      notPassed: row.count_reason === 'not adopted' && row.outcome !== 'unknown',
+      sameSum: sameSumOf(row),
+    }),
+  );
 }
 
 /** A sum that is counted more often than this is a recurring bill. */
@@ -154,7 +182,7 @@ function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: Amou
 }
 
 const csvColumns =
-  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id';
+  'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt';
 
 /** The amounts of all lists, after a row of column names. */
 export function amountTable(db: DatabaseSync): (string | number | null)[][] {

@@ -46,6 +46,10 @@ export interface Grant {
   readonly decision: string;
   /** Value and currency. */
   readonly sum: string;
+  readonly value: number;
+  readonly currency: string | null;
+  /** A person has said that it is expenditure. */
+  readonly isConfirmed: boolean;
   /** Where it is printed. Two decisions may refer to one list. */
   readonly offset: number | null;
   /** The words that state it: the decision's own, or else its operative text. */

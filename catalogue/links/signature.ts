@@ -12,7 +12,8 @@ import { textOrNull } from './values.ts';
 export const signatureDefinitions: readonly string[] = [
   `CREATE TABLE link_signatures (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, language TEXT NOT NULL,
     members TEXT NOT NULL, supplied_organization INTEGER NOT NULL, supplied_body INTEGER NOT NULL, extract_key TEXT,
-    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL, scanned_pages TEXT NOT NULL) STRICT`,
+    scanned INTEGER NOT NULL, volume TEXT, body_prefixes TEXT NOT NULL, scanned_pages TEXT NOT NULL,
+    answer INTEGER, default_currency TEXT) STRICT`,
   `CREATE TABLE link_templates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE,
     wording BLOB NOT NULL, names BLOB NOT NULL) STRICT`,
 ];
@@ -23,6 +24,8 @@ export interface Signature {
   readonly language: string;
   readonly organization: string | null;
   readonly body: string | null;
+  /** 1 if a person has given the body, and 0 if there is none. */
+  readonly bodyConfidence: number;
   /** Which names came from metadata. */
   readonly supplied: { readonly organization: boolean; readonly body: boolean };
   /** Equal for single-item documents with the same header from the same software. */
@@ -50,7 +53,7 @@ const openingLength = 120;
 const maxWording = 400;
 
 export function signatureWriter(db: DatabaseSync): (record: MinutesRecord) => void {
-  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  const signature = db.prepare('INSERT INTO link_signatures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL)');
   const template = db.prepare('INSERT INTO link_templates VALUES (?, ?, ?)');
   return (record) => {
     const { id, language, meeting, attendance, items, supplied } = record;
@@ -111,7 +114,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
   });
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
-      s.supplied_body, s.extract_key, s.scanned, s.volume,
+      s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence,
       ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
   );
@@ -121,6 +124,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     language: String(row.language),
     organization: textOrNull(row.organization),
     body: textOrNull(row.body),
+    bodyConfidence: row.body === null ? 0 : row.supplied_body === 1 ? 1 : Number(row.body_confidence),
     supplied: { organization: row.supplied_organization === 1, body: row.supplied_body === 1 },
     extractKey: textOrNull(row.extract_key),
     isScan: row.scanned === 1,

@@ -4,9 +4,9 @@ import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { type LinkEdit, readEdits } from '../links/edits/repository.ts';
 
 /** These hold only codes and digests. Any other text counts as typed, so a new field is covered without being listed. */
-const untypedFields: ReadonlySet<string> = new Set(['subject', 'action', 'targets', 'others', 'key']);
+const untypedFields: ReadonlySet<string> = new Set(['subject', 'action', 'targets', 'others', 'key', 'currency']);
 /** Without one of these, an edit keeps its effect, and the printed name is used. */
-const nameFields: ReadonlySet<string> = new Set(['name', 'organization']);
+const nameFields: ReadonlySet<string> = new Set(['name', 'names', 'organization']);
 
 function textsIn(value: unknown): string[] {
   if (typeof value === 'string') return [value];

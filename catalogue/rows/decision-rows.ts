@@ -1,5 +1,7 @@
 // Builds the rows of an item's decisions and votes, and of their details.
-import type { Decision, Item, Vote } from '../../schemas/record.ts';
+import { isDoubtful, modelAmountRule } from '../../schemas/decision.ts';
+import { isConfirmedByPerson } from '../../schemas/edits/amount-kinds.ts';
+import type { Amount, Decision, Item, Vote } from '../../schemas/record.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
 import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
 import type { Ids } from './ids.ts';
@@ -44,7 +46,14 @@ export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
     ...placeOf(amount.evidence ?? decision.evidence),
     unknown: flag(isUnknownAmount(amount, decision)),
     confidence: amount.confidence ?? null,
+    confirmed_by: confirmerOf(amount, decision),
+    doubt: null,
   }));
+}
+
+function confirmerOf(amount: Amount, decision: Decision): 'person' | 'model' | null {
+  if (isConfirmedByPerson(amount, decision)) return 'person';
+  return !isDoubtful(amount) && amount.evidence?.some(({ rule }) => rule === modelAmountRule) ? 'model' : null;
 }
 
 export function dissentRows(decision: Decision, ids: Ids, language: string): DissentRow[] {

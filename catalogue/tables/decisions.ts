@@ -39,7 +39,7 @@ export const amounts = table({
     decision: owner('decisions', 'the decision'),
     position: column('integer', '1, 2, … as in the record'),
     value: column('real', 'in units of the currency'),
-    currency: optional('text', 'ISO 4217'),
+    currency: optional('text', 'ISO 4217: as printed, or else the currency that a user gave for the organization'),
     verbatim: column('text', 'as printed'),
     kind: optional(
       'text',
@@ -50,6 +50,8 @@ export const amounts = table({
     ...place,
     unknown: column('flag', '1 if it is not counted because its purpose or the outcome of its decision is unknown'),
     confidence: optional('real', 'that the kind is right, from 0 to 1; null in an outdated record'),
+    confirmed_by: optional('text', '`person` or `model` if one of them gave or confirmed its kind; otherwise null'),
+    doubt: optional('text', 'why it is unknown although it was read as expenditure, if other sums are the reason'),
   },
   indices: [],
 });

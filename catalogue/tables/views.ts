@@ -136,16 +136,18 @@ export const views: readonly View[] = [
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
-      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
+      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt
+      FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {
     name: 'expenditure_totals',
-    note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency. `decisions` counts the decisions behind the total, and `reviewed` counts those that are in reviewed documents. `unknown` counts the amounts that were left out because their purpose or outcome is unknown, and `unknown_total` is their sum. `total` is null if all the amounts were left out.',
+    note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency. `decisions` counts the decisions behind the total, and `reviewed` counts those that are in reviewed documents. `unknown` counts the amounts that were left out because their purpose or outcome is unknown, and `unknown_total` is their sum. `total` is null if all the amounts were left out. `confirmed_total` is the part of it that a person or a language model has confirmed.',
     sql: `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency,
       ${money('sum(x.value) FILTER (WHERE x.counted)')} AS total,
       count(DISTINCT x.decision) FILTER (WHERE x.counted) AS decisions,
       count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers,
-      ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total
+      ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total,
+      ${money('total(x.value) FILTER (WHERE x.counted AND x.confirmed_by NOT NULL)')} AS confirmed_total
       FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,
   },
   {

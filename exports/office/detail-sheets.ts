@@ -85,7 +85,8 @@ export const totalsSheet: DetailSheet = {
     { ...column('Covers', 'Omfatter', 60), labels: { da: { [totalsCover]: danishCover } } },
     column('Organisation', 'Organisation', 26),
     column('Sum of the unknown amounts', 'Sum af de ukendte beløb', 30),
+    column('Confirmed expenditure', 'Bekræftede udgifter', 26),
   ],
-  sql: `SELECT year, body_name, round(total, 2), currency, unknown, decisions, covers, organization, unknown_total
+  sql: `SELECT year, body_name, round(total, 2), currency, unknown, decisions, covers, organization, unknown_total, confirmed_total
     FROM expenditure_totals ORDER BY year NULLS LAST, organization, body_name, currency`,
 };

@@ -50,6 +50,9 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('set'), fact, values }),
   z.strictObject({ op: z.literal('accept'), fact }).describe('confirms a fact, or that a meeting field is empty'),
   z.strictObject({ op: z.literal('delete'), fact }),
+  z
+    .strictObject({ op: z.enum(['count', 'leave-out']), selection })
+    .describe('says whether the selected sum is spending'),
   z.strictObject({
     op: z.literal('decide'),
     dispute: z.string().max(100).describe('its id (q1)'),
@@ -102,7 +105,7 @@ export const correctionRequest = z.strictObject({
     .min(1)
     .max(1000)
     .describe(
-      'saved and undone together. Send undo, review, clear, line, read-picture and boundary edits alone, masks only with masks, and releases only with releases',
+      'saved and undone together. Send undo, review, clear, line, read-picture, count, leave-out and boundary edits alone, masks only with masks, and releases only with releases',
     ),
 });
 

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { currentPersonId } from '../../catalogue/current-ids.ts';
-import { spellingOf } from '../../catalogue/links/edits/bodies.ts';
+import { spellingOf } from '../../catalogue/links/edits/filing.ts';
 import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
 import { bodiesNamed } from '../../catalogue/search/filters.ts';
 import { search } from '../../catalogue/search/search.ts';

@@ -60,6 +60,16 @@ const editCommands: readonly (readonly [
   ],
   ['accept <id> <fact...>', 'confirm facts as they are', (facts) => facts.map((fact) => ({ op: 'accept', fact }))],
   [
+    'count <id> <quote>',
+    'count the quoted sum as spending, or confirm that it is',
+    ([quote], place) => ({ op: 'count', selection: { quote, ...place } }),
+  ],
+  [
+    'leave-out <id> <quote>',
+    'say that the quoted sum is no spending',
+    ([quote], place) => ({ op: 'leave-out', selection: { quote, ...place } }),
+  ],
+  [
     'decide <id> <model|tagger> <dispute...>',
     'decide disputes for the model or the offline reader',
     ([reading, ...disputes]) => disputes.map((dispute) => ({ op: 'decide', dispute, reading })),

@@ -27,6 +27,7 @@ export async function importPaths(
     address,
     paths,
     options,
+    catalogue: archive.catalogue,
     configuration,
     offer: await resolveOffer(options),
     readWithModel:

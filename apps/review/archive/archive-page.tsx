@@ -9,6 +9,7 @@ import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { MergeButton } from '../manage/merge-dialog.tsx';
+import { OrganizationQuestion } from '../organization/question.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
@@ -50,6 +51,7 @@ export function ArchivePage(): ReactNode {
       </div>
       <ModelsOffer />
       <UploadList />
+      {canReview && !!query.data?.documents && query.data.waiting === 0 && <OrganizationQuestion />}
       {canReview && <ModelNotice hasFiles={hasFiles} onOpen={() => setShowsModel(true)} />}
       {canReview && !!query.data?.documents && query.data.waiting === 0 && (
         <ArchivePoorPages documents={query.data.documents} onModel={() => setShowsModel(true)} />

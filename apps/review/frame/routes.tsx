@@ -11,6 +11,7 @@ import { PersonPage } from '../people/person-page.tsx';
 import { PublishPage } from '../publish/publish-page.tsx';
 import { SearchPage } from '../search/search-page.tsx';
 import { SettingsPage } from '../settings/settings-page.tsx';
+import { LargestPage } from '../spending/largest/largest-page.tsx';
 import { SpendingPage } from '../spending/spending-page.tsx';
 import { TeachPage } from '../teach/page.tsx';
 import { EmptyState } from '../ui/states.tsx';
@@ -28,6 +29,7 @@ export function Routes(): ReactNode {
       <Route path="/case" component={CasePage} />
       <Route path="/open-matters" component={OpenMattersPage} />
       <Route path="/spending" component={SpendingPage} />
+      <Route path="/spending/largest" component={LargestPage} />
       <Route path="/check-up" component={CheckUpPage} />
       <Route path="/teach" component={TeachPage} />
       <Route path="/publish" component={PublishPage} />

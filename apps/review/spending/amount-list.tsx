@@ -13,10 +13,11 @@ import { links, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
+import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
-import { amountsLink, CoverageNotice, Money } from './figures.tsx';
+import { AmountNote, amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
 import { saveKind } from './save-kind.ts';
@@ -27,6 +28,7 @@ interface AmountListProps extends SpendingYears {
 
 export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
   const t = useMessages(messages);
+  const format = useFormat();
   const parameters = { ...filters, unit: 'decision' };
   const query = useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
   const [saved, setSaved] = useState<CorrectionState | null>(null);
@@ -60,6 +62,14 @@ export function AmountList({ filters, years, coverage, unread }: AmountListProps
           </Link>
         ))}
       </nav>
+      <div className="row">
+        {row && row.total > 0 && (
+          <span>{t.confirmedShare(format.percent(shareOf(row.confirmedTotal, row.total)))}</span>
+        )}
+        <CheckLargestLink
+          filters={{ body: chosen.bodyId ?? 'none', year: chosen.year ?? 'none', currency: chosen.currency }}
+        />
+      </div>
       <LookAlikeNotice offer={offer} />
       <PagedList query={query} empty={<EmptyState title={t.noAmounts} />}>
         {(amounts) =>
@@ -94,18 +104,6 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const { document, title, text, outcome, currency, decisionTotal } = first;
   const isRepeated = ({ kind }: ListedAmount): boolean => status === 'left-out' && kind === 'expenditure';
   const overlaps = status !== 'counted' && mayOverlap(amounts);
-  const note = (amount: ListedAmount): ReactNode => {
-    const { notPassed, sameSum } = amount;
-    if (notPassed) return <small className="muted">{status === 'unknown' ? t.undecided : t.notPassed}</small>;
-    if (isRepeated(amount)) return <small className="muted">{t.repeated}</small>;
-    return (
-      sameSum && (
-        <p className="notice warning">
-          {t.maybeTwice} <Link href={links.item(sameSum.item)}>{t.sameSum(format.date(sameSum.date))}</Link>
-        </p>
-      )
-    );
-  };
   const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
     const labels = chosen.length > 1 ? t.all : t;
     const button = (label: string, kind: 'expenditure' | 'other'): ReactNode => (
@@ -113,16 +111,19 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
         {label}
       </Button>
     );
-    const canCount = status !== 'counted' && outcome !== 'unknown' && !chosen.some(isRepeated);
+    const canCount = status !== 'counted' && !chosen.some(isRepeated);
+    const isConfirmed = status === 'counted' && chosen.every(({ confirmedBy }) => confirmedBy);
     return (
       <tr key={chosen[0]?.id}>
         <th scope="row" className="numeric">
           <Money value={chosen.reduce((sum, { value }) => sum + value, 0)} currency={currency} />
         </th>
         <td>
-          {description} {chosen.length === 1 && chosen[0] && note(chosen[0])}
+          {description} {chosen.length === 1 && chosen[0] && <AmountNote amount={chosen[0]} status={status} />}{' '}
+          {isConfirmed && <Badge tone="success">{t.confirmed}</Badge>}
         </td>
         <td className="numeric nowrap">
+          {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'expenditure')}
           {canReview && canCount && button(labels.count, 'expenditure')}{' '}
           {canReview && status !== 'left-out' && button(labels.leaveOut, 'other')}
         </td>

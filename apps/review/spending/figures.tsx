@@ -1,9 +1,11 @@
 // Shows a sum of money, links it to the amounts behind it, and says how complete it is.
 import type { ReactNode } from 'react';
-import type { AmountStatus, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending.ts';
+import { Link } from 'wouter';
+import type { AmountStatus, ListedAmount, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { withQuery } from '../frame/links.ts';
+import { links, type Parameters, withQuery } from '../frame/links.ts';
+import { useCan } from '../frame/session.ts';
 import { messages } from './messages.ts';
 
 export function amountsLink(
@@ -24,7 +26,7 @@ export function Money({ value, currency }: { readonly value: number; readonly cu
   );
 }
 
-export function CoverageNotice({ coverage, unread }: Omit<SpendingYears, 'years'>): ReactNode {
+export function CoverageNotice({ coverage, unread }: Pick<SpendingYears, 'coverage' | 'unread'>): ReactNode {
   const t = useMessages(messages);
   const total = (key: 'read' | 'meetings'): number => coverage.reduce((sum, row) => sum + row[key], 0);
   const isPartial = total('read') < total('meetings');
@@ -32,5 +34,44 @@ export function CoverageNotice({ coverage, unread }: Omit<SpendingYears, 'years'
     <p className={isPartial || unread > 0 ? 'notice warning' : 'notice info'}>
       {t.read(total('read'), total('meetings'))} {isPartial && t.incomplete} {unread > 0 && t.unread(unread)}
     </p>
+  );
+}
+
+/** Rounded down, so that 100 % means all. */
+export const shareOf = (part: number, whole: number): number =>
+  whole > 0 ? Math.max(0, Math.min(1, Math.floor((100 * part) / whole + 1e-9) / 100)) : 0;
+
+export function CheckLargestLink({
+  filters,
+  label,
+}: {
+  readonly filters: Parameters;
+  readonly label?: string;
+}): ReactNode {
+  const t = useMessages(messages);
+  return (
+    useCan('review') && (
+      <Link className="button small primary" href={withQuery('/spending/largest', filters)}>
+        {label ?? t.checkLargest}
+      </Link>
+    )
+  );
+}
+
+/** Says why an amount is not counted, or that it may count twice. */
+export function AmountNote({ amount, status }: { readonly amount: ListedAmount; readonly status: string }): ReactNode {
+  const t = useMessages(messages);
+  const format = useFormat();
+  const { notPassed, sameSum, kind, doubt } = amount;
+  const doubts: Readonly<Record<string, string>> = t.doubts;
+  if (doubt) return <small className="muted">{doubts[doubt]}</small>;
+  if (notPassed) return <small className="muted">{status === 'unknown' ? t.undecided : t.notPassed}</small>;
+  if (status === 'left-out' && kind === 'expenditure') return <small className="muted">{t.repeated}</small>;
+  return (
+    sameSum && (
+      <p className="notice warning">
+        {t.maybeTwice} <Link href={links.item(sameSum.item)}>{t.sameSum(format.date(sameSum.date))}</Link>
+      </p>
+    )
   );
 }

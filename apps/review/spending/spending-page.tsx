@@ -12,7 +12,7 @@ import { useTitle } from '../frame/title.ts';
 import { BodyLabel } from '../ui/body-label.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { AmountList } from './amount-list.tsx';
-import { amountsLink, CoverageNotice, Money } from './figures.tsx';
+import { amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
 import { messages } from './messages.ts';
 
 export function SpendingPage(): ReactNode {
@@ -37,7 +37,7 @@ interface Years {
 function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
   const busiestFirst = years.toSorted((a, b) => b.decisions - a.decisions);
   return Array.from(Map.groupBy(busiestFirst, ({ bodyId, currency }) => `${bodyId} ${currency}`).values(), (own) => {
-    const nothing = { currency: own[0]?.currency ?? null, total: 0, decisions: 0, unknownTotal: 0 };
+    const nothing = { currency: own[0]?.currency ?? null, total: 0, decisions: 0, unknownTotal: 0, confirmedTotal: 0 };
     return coverage
       .filter(({ bodyId }) => bodyId === own[0]?.bodyId)
       .map((row) => ({ ...row, ...(own.find(({ year }) => year === row.year) ?? nothing) }));
@@ -46,27 +46,45 @@ function tablesOf({ years, coverage }: SpendingYears): Years['years'][] {
 
 function Bodies(spending: SpendingYears): ReactNode {
   const t = useMessages(messages);
-  const { years } = spending;
+  const { years, currencies } = spending;
+  const tables = tablesOf(spending);
   return (
     <>
       <div className="row spread">
         <h1>{t.spending}</h1>
-        <a className="button small" href={withQuery('/v1/spending.csv', useSpreadsheetLocale())} download>
-          {t.download}
-        </a>
+        <div className="row">
+          {currencies.map((currency) => (
+            <CheckLargestLink
+              key={currency}
+              filters={{ currency }}
+              label={currencies.length > 1 ? `${t.checkLargest} (${currency ?? t.noCurrency})` : t.checkLargest}
+            />
+          ))}
+          <a className="button small" href={withQuery('/v1/spending.csv', useSpreadsheetLocale())} download>
+            {t.download}
+          </a>
+        </div>
       </div>
       <p className="muted">{t.help}</p>
       <CoverageNotice {...spending} />
       {years.length === 0 && <EmptyState title={t.none} />}
-      {tablesOf(spending).map((own) => (
+      {tables.map((own) => (
         <section key={`${own[0]?.bodyId} ${own[0]?.currency}`} className="card stack">
-          <h2>
-            <BodyLabel
-              body={own[0]?.body ?? t.noBody}
-              organization={own[0]?.organization}
-              detail={own[0]?.currency ?? t.noCurrency}
-            />
-          </h2>
+          <div className="row spread">
+            <h2>
+              <BodyLabel
+                body={own[0]?.body ?? t.noBody}
+                organization={own[0]?.organization}
+                detail={own[0]?.currency ?? t.noCurrency}
+              />
+            </h2>
+            {tables.length > currencies.length && (
+              <CheckLargestLink
+                filters={{ body: own[0]?.bodyId ?? 'none', currency: own[0]?.currency }}
+                label={t.checkBody}
+              />
+            )}
+          </div>
           <Chart years={own} />
           <Table years={own} />
         </section>
@@ -124,11 +142,13 @@ function Table({ years }: Years): ReactNode {
       <thead>
         <tr>
           <th>{t.year}</th>
-          {[t.statuses.counted, t.decisions, t.statuses.unknown, t.withAmounts, t.readColumn].map((heading) => (
-            <th key={heading} className="numeric">
-              {heading}
-            </th>
-          ))}
+          {[t.statuses.counted, t.confirmed, t.decisions, t.statuses.unknown, t.withAmounts, t.readColumn].map(
+            (heading) => (
+              <th key={heading} className="numeric">
+                {heading}
+              </th>
+            ),
+          )}
         </tr>
       </thead>
       <tbody>
@@ -136,6 +156,7 @@ function Table({ years }: Years): ReactNode {
           <tr key={row.year}>
             <th scope="row">{row.year ?? t.noYear}</th>
             {figure(row, 'counted', row.total)}
+            <td className="numeric">{row.total > 0 ? format.percent(shareOf(row.confirmedTotal, row.total)) : '–'}</td>
             <td className="numeric">{format.number(row.decisions)}</td>
             {figure(row, 'unknown', row.unknownTotal)}
             <td className="numeric">{t.share(row.withAmounts, row.meetings)}</td>

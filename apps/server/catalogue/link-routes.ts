@@ -8,6 +8,7 @@ import { otherVersion, otherVersions } from '../../../catalogue/links/other-vers
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addOrganizationRoutes } from './organization-routes.ts';
 import { addQueryRoute } from './query-route.ts';
 
 /** Each one is looked up among all bodies or people, which blocks the server meanwhile. */
@@ -91,6 +92,7 @@ function addRosterRoutes(app: App, { store, catalogue }: ServerContext): void {
 export function addLinkRoutes(app: App, context: ServerContext): void {
   const { store, catalogue } = context;
   addRosterRoutes(app, context);
+  addOrganizationRoutes(app, context);
   const response = { 200: linkState, ...errorResponses };
   const stateOf = async (subject: 'body' | 'person'): Promise<LinkState> => ({
     latest: (await latestEdit(store, subject)) ?? null,

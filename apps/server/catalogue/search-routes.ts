@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { caseById, caseList, casesQuery, caseTimeline, findCases } from '../../../catalogue/browse/cases.ts';
 import { facetsOf, searchFacets } from '../../../catalogue/browse/facets.ts';
 import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
+import { largestQuery, largestSums, listLargest } from '../../../catalogue/browse/largest-sums.ts';
 import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
 import { listOpenMatters, openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
 import { typedText } from '../../../catalogue/browse/parameters.ts';
@@ -120,6 +121,14 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
     response: amountPage,
     hasPublicView: true,
     run: listAmounts,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/spending/largest',
+    summary: 'List the largest sums that nobody has confirmed',
+    query: largestQuery,
+    response: largestSums,
+    hasPublicView: false,
+    run: listLargest,
   });
   addDownload(app.withTypeProvider(), catalogue);
   addSpendingDownload(app.withTypeProvider(), catalogue);

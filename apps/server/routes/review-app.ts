@@ -17,6 +17,7 @@ const pages = [
   '/case',
   '/open-matters',
   '/spending',
+  '/spending/largest',
   '/check-up',
   '/publish',
   '/settings',

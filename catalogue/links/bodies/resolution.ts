@@ -21,10 +21,13 @@ export interface Body {
 }
 
 export interface Resolution {
+  readonly meetings: readonly Signature[];
   readonly bodies: readonly Body[];
   /** By meeting id, including meetings that have an organization but no body. */
   readonly scopes: ReadonlyMap<string, string>;
   readonly reasons: Reasons;
+  /** By meeting id: the edit that confirmed its organization, and the currency that it gave. */
+  readonly answers: ReadonlyMap<string, { readonly number: number; readonly currency: string | null }>;
 }
 
 /** Length of the document id prefix that distinguishes unnamed organizations. */
@@ -55,7 +58,7 @@ export function resolveBodies(meetings: readonly Signature[], editsOf: EditsOf):
       meetings: members.map((meeting) => printed.get(meeting.id) ?? meeting),
     }));
   });
-  return { bodies: withUniqueIds(bodies), scopes, reasons };
+  return { meetings, bodies: withUniqueIds(bodies), scopes, reasons, answers: new Map() };
 }
 
 /** Numbers the later ones of equal ids. No slug contains a dot. */

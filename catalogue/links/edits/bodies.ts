@@ -7,10 +7,9 @@ import type { EditsOf } from '../bodies/volumes.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
-import { digestOf, documentAnchor, type LinkEdit, type NameEdit, type Numbered, type Reference } from './repository.ts';
-
-export const spellingOf = ({ organization, body }: Pick<Signature, 'organization' | 'body'>): string =>
-  digestOf(`${body ?? ''} ${organization ?? ''}`);
+import { spellingOf } from './filing.ts';
+import { withOrganization } from './organizations.ts';
+import { documentAnchor, type LinkEdit, type NameEdit, type Numbered, type Reference } from './repository.ts';
 
 /** Spellings that a user has edited apart are not joined, because the edit of one would then apply to both. */
 export function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
@@ -21,9 +20,11 @@ export function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
 }
 
 export function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): Resolution {
-  let { bodies } = resolution;
+  let { bodies, scopes, answers } = resolution;
   const named: NameEdit[] = [];
   for (const edit of edits) {
+    if (edit.subject === 'organization')
+      ({ bodies, scopes, answers } = withOrganization({ ...resolution, bodies, scopes, answers }, edit, edits));
     if (edit.subject !== 'body') continue;
     const targets = edit.action === 'split' ? edit.targets.slice(0, 1) : edit.targets;
     if (edit.action !== 'split') bodies = withTargetsApart(bodies, edit, named, resolution.reasons);
@@ -33,7 +34,7 @@ export function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): 
     bodies = [...bodies.filter((body) => !found.includes(body)), ...edited];
     if (edit.name !== undefined || edit.organization !== undefined) named.push(edit);
   }
-  return { ...resolution, bodies };
+  return { ...resolution, bodies, scopes, answers };
 }
 
 /**

@@ -1,4 +1,4 @@
-// The append-only sequence of users' edits of bodies, people, offices and matters.
+// The append-only sequence of users' edits of organizations, bodies, people, offices and matters.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -70,16 +70,36 @@ const matterEdit = z.strictObject({
 });
 export type MatterEdit = z.infer<typeof matterEdit>;
 
+/** `confirm` says whose minutes these are, and `file` under which body a series belongs. */
+const organizationEdit = z.strictObject({
+  subject: z.literal('organization'),
+  action: z.enum(['confirm', 'file', 'undo']),
+  /** The meetings, then each body that gets one of `names`. */
+  targets: z.array(reference),
+  /** Documents that the user left out, and that would otherwise follow. */
+  others: digests.optional(),
+  organization: z.string().optional(),
+  /** The body of the series, or of the meetings that name none. */
+  name: z.string().optional(),
+  names: z.array(z.string()).optional(),
+  currency: z
+    .string()
+    .regex(/^[A-Z]{3}$/)
+    .optional(),
+});
+export type OrganizationEdit = z.infer<typeof organizationEdit>;
+
 /** Each edit has the oldest format that can hold it. A release that meets a newer format asks for an upgrade. */
-const formatOf = { body: 1, person: 1, roster: 2, matter: 2 } as const;
-const latestFormat = 2;
+const formatOf = { body: 1, person: 1, roster: 2, matter: 2, organization: 3 } as const;
+const latestFormat = 3;
 
 const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.person), ...nameEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.roster), ...rosterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
+  z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
 ]);
-export type NewEdit = NameEdit | RosterEdit | MatterEdit;
+export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit;
 export type Numbered<Edit> = Edit & { readonly number: number };
 export type LinkEdit = Numbered<NewEdit>;
 

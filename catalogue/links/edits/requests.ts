@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { documentsNamed, onlyMatch } from '../../lookup.ts';
 import { slug } from '../names.ts';
-import { spellingOf } from './bodies.ts';
+import { spellingOf } from './filing.ts';
 import { digestOf, documentAnchor, type NameEdit, type Reference } from './repository.ts';
 import { type Appearance, findSubject, inBody, listSubjects, type Subject } from './subjects.ts';
 

@@ -29,6 +29,7 @@ import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
 import { isMaskEdit, maskChange, releaseChange } from './publication.ts';
 import { selectedSpan, withoutPunctuation } from './selection.ts';
+import { sumEdit } from './sums.ts';
 
 const invalid = (message: string): MinutebookError => new MinutebookError('bad_args', message);
 
@@ -45,6 +46,9 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
     segmented ??= segment(prepareText(source.layout));
     return segmented;
   };
+  const [only] = edits;
+  if (edits.length === 1 && (only?.op === 'count' || only?.op === 'leave-out'))
+    return anchorEdits(source, [sumEdit(source, only, lazySegmented())], range);
   const selectedPeople: Span[] = [];
   const secondary = new Map(secondaryFacts(source.record).map((fact) => [fact.pointer, fact]));
   // Like the other meeting fields, these also have their name as an id.

@@ -1,11 +1,16 @@
 // `minutebook bodies`: lists, merges, splits and renames bodies.
 import type { Command } from 'commander';
+import { checkedDefaults, type Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
 import { type BodyCount, bodyCounts } from '../../../../catalogue/statistics.ts';
+import { saveDefaults } from '../../../../operations/defaults.ts';
+import { MinutebookError } from '../../../../pipeline/errors.ts';
+import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
+import { addDefaultOptions } from '../../intake/default-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { addEditing } from './editing.ts';
+import { addEditing, finish, withStore } from './editing.ts';
 
 export function addBodies(program: Command): void {
   const command = program
@@ -24,13 +29,26 @@ export function addBodies(program: Command): void {
       if (settingsOf(self).json) printJson({ bodies });
       else print(bodies.map(bodyText).join('\n') || 'No document names a body.');
     });
+  addDefaultOptions(withStore(command.command('confirm')))
+    .description("set the organisation, default body and currency of the store's main organisation")
+    .action(confirm);
   addEditing(command, 'body');
   addExamples(command, [
     ['bodies', 'lists the bodies'],
+    ['bodies confirm --organization "Elm Park Trust" --body Board --currency USD', 'says whose minutes these are'],
     ['bodies merge Byrådet Kommunalbestyrelsen', 'treats two names as one body'],
     ['bodies split Board 2019-05.pdf 9f2c41d0 --name "Audit Committee"', 'moves two documents to a new body'],
     ['bodies rename Board "Board of Trustees" --organization "Elm Park Trust"', 'sets both names'],
   ]);
+}
+
+async function confirm(options: CatalogueOptions & Defaults, self: Command): Promise<void> {
+  const defaults = checkedDefaults(options);
+  if (Object.values(defaults).every((value) => value === undefined))
+    throw new MinutebookError('bad_args', 'Give at least one of --organization, --body and --currency.');
+  const isSaved = await saveDefaults(await openStore(options.store, { create: false }), defaults, options);
+  const message = isSaved ? 'Saved. `minutebook bodies undo` reverts it.' : 'No meeting is changed by this.';
+  await finish({ subject: 'organization', action: 'confirm' }, message, self);
 }
 
 function bodyText({ id, name, organization, meetings, firstDate, lastDate }: BodyCount): string {

@@ -58,7 +58,7 @@ export function addEditing(parent: Command, subject: NameEdit['subject']): void 
     .description(`revert the latest edit of a ${subject}`)
     .action(async (options: Options, self: Command) => {
       const store = await openStore(options.store, { create: false });
-      const latest = subject === 'person' ? await latestEdit(store, 'person', 'roster') : undefined;
+      const latest = await latestEdit(store, subject, subject === 'person' ? 'roster' : 'organization');
       const last = await undoEdit(store, latest?.subject ?? subject);
       await finish({ subject, action: 'undo' }, `Reverted the ${editNames[last.action] ?? last.action}.`, self);
     });
@@ -69,6 +69,8 @@ const editNames: Readonly<Record<string, string>> = {
   'set-office': 'office',
   'end-office': 'end of the office',
   remove: 'removal',
+  confirm: 'organisation and its defaults',
+  file: 'body of the series',
 };
 
 function addRosterEditing(editing: (name: string, description: string) => Command): void {
@@ -95,7 +97,7 @@ function addRosterEditing(editing: (name: string, description: string) => Comman
   );
 }
 
-const withStore = (command: Command): Command => command.addOption(storeOption()).addOption(catalogueOption());
+export const withStore = (command: Command): Command => command.addOption(storeOption()).addOption(catalogueOption());
 
 async function show(subject: NameEdit['subject'], typed: string, self: Command): Promise<void> {
   const options = self.opts<Options>();

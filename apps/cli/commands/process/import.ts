@@ -2,12 +2,14 @@
 
 import type { Command } from 'commander';
 import { type ModelOptions, planOf, wantsModel } from '../../../../assist/endpoint/settings.ts';
+import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
 import { planImport } from '../../../../operations/import.ts';
 import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
+import { addDefaultOptions } from '../../intake/default-options.ts';
 import { reportOption } from '../../intake/file-report.ts';
 import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
 import { reportInheritance } from '../../masks/inheritance.ts';
@@ -18,7 +20,7 @@ import { runAndReport } from '../../reported-run.ts';
 import { settingsOf } from '../../settings.ts';
 import { withWildcards } from '../../wildcards.ts';
 
-interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions {
+interface ImportOptions extends ModelOptions, OcrOptions, ProfileOptions, MetadataOptions, JoinOptions, Defaults {
   readonly report?: string;
   readonly store: string;
   readonly strict?: true;
@@ -42,7 +44,7 @@ export function addImport(program: Command): void {
       withWildcards,
     )
     .addOption(storeOption());
-  addInputOptions(command)
+  addInputOptions(addDefaultOptions(command))
     .addOption(reportOption())
     .addOption(profileOption('add a profile to the store and use it where it matches'))
     .addOption(forceProfileOption())
@@ -59,6 +61,7 @@ export function addImport(program: Command): void {
       'import scans/ 2024.pdf --store /srv/minutes --jobs 8',
       'imports a folder and a file into another store, eight at a time',
     ],
+    ['import minutes/ --organization "Elm Park Trust" --body Board --currency USD', 'says whose minutes they are'],
     ['import minutes/ --profile council.json', 'adds a profile, and applies it also to files imported before'],
     [
       'import delivery.zip --metadata list.xlsx --report report.csv',

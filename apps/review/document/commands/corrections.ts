@@ -5,6 +5,7 @@ import { unwrapped } from '../../../../extractors/languages/names/wrapped-names.
 import type { Span } from '../../../../extractors/text/span.ts';
 import { hasExtension } from '../../../../pipeline/formats/file-kind.ts';
 import type { Edit, FactRole } from '../../../../schemas/edits/correction.ts';
+import type { MinutesRecord } from '../../../../schemas/record.ts';
 import { selectedFacts } from '../cursor.ts';
 import { formValues } from '../editing/fact-form.tsx';
 import { type Fact, factAt, factsOf, isPassage, meetingFields, passageOf, startOf } from '../facts/facts.ts';
@@ -79,12 +80,22 @@ function textCommands(workspace: Workspace): Commands {
     ...Object.fromEntries(roles.map((role) => [role, add({ op: 'add', role, selection }, role)])),
     operative: operativeCommand(workspace, selection, view.text.text.slice(selection.start, selection.end)),
     elected: electedCommand(workspace, selection, view.text),
+    spending: () =>
+      editor.save({ op: 'count', selection }, ({ record }) => cursor.follow(decisionWithSum(record, selection))),
     split: add({ op: 'split', selection }, 'heading'),
     newMeeting: setBoundary({ op: 'add-boundary', selection }),
     moveStart:
       adjacentMeeting(workspace, -1) !== null && setBoundary({ op: 'move-boundary', edge: 'start', selection }),
     moveEnd: adjacentMeeting(workspace, 1) !== null && setBoundary({ op: 'move-boundary', edge: 'end', selection }),
   };
+}
+
+function decisionWithSum(record: MinutesRecord, selection: Span): Fact | undefined {
+  const facts = factsOf(record);
+  const holder = record.items
+    .flatMap(({ decisions }) => decisions)
+    .find(({ amounts }) => amounts.some(({ evidence }) => evidence?.some((at) => overlaps(at, selection))));
+  return facts.find(({ evidence }) => evidence === holder?.evidence) ?? decisionsAround(facts, selection)[0];
 }
 
 /** Those of the item that the selection is in. */

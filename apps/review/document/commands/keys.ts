@@ -21,6 +21,7 @@ export const keyGroups = {
     attachment: ['B'],
     operative: ['Shift+D'],
     elected: ['Shift+P'],
+    spending: ['Shift+C'],
   },
   fields: {
     organization: ['1'],

@@ -7,8 +7,11 @@ import { findTimes } from '../../../../extractors/text/times.ts';
 import { type IndexedText, lineAt } from '../pages/selection.ts';
 import type { CommandName } from './keys.ts';
 
-/** The most words that a selection has if it is only a name, a date or a time, or only a heading. */
-const maxWords = { value: 6, heading: 15 };
+/** The most words that a selection has if it is only a sum, only a name, a date or a time, or only a heading. */
+const maxWords = { sum: 3, value: 6, heading: 15 };
+
+/** A figure with a currency, or with groups of thousands. */
+const sumOfMoney = /(?:\p{Sc}|kr\.?) ?\d|\d (?:mio\. )?(?:\p{Sc}|kr)|\d[.,]\d{3}(?!\d)|\d{3}[.,]\d\d(?![.\d]\d)/u;
 
 /** Likeliest first. `itemsStart` is the offset of the first item, if the meeting has one. */
 export function likelyActions(document: IndexedText, span: Span, itemsStart: number | undefined): CommandName[] {
@@ -17,6 +20,7 @@ export function likelyActions(document: IndexedText, span: Span, itemsStart: num
   const isShort = words.length <= maxWords.value;
   const isInHeader = span.start < (itemsStart ?? Infinity);
   const startsLine = lineAt(document, span.start)?.start === span.start;
+  if (!isInHeader && words.length <= maxWords.sum && sumOfMoney.test(text)) return ['spending', 'sentence', 'mask'];
   if (isShort && findAllDates(fold(text), document.lexicon).length > 0)
     return isInHeader ? ['date', 'startTime'] : ['date', 'newMeeting', 'mask'];
   if (isShort && findTimes(fold(text)).length > 0)

@@ -5,6 +5,7 @@ import { ApiError } from '../../frame/api.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { LookAlikeNotice } from '../../look-alikes/notice.tsx';
+import { SeriesOffer } from '../../organization/series-offer.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/states.tsx';
@@ -86,6 +87,7 @@ function Notices(): ReactNode {
     <>
       <LostMasks />
       <PrivacyNotices />
+      <SeriesOffer key={state.id} record={state.record} />
       <LookAlikeNotice offer={offer} />
       {unanchored > 0 && tab !== 'history' && (
         <div className="notice warning">

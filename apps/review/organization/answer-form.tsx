@@ -1,0 +1,157 @@
+// The proposed organization, bodies and currency, to confirm or correct in one step.
+import { type ReactNode, useState } from 'react';
+import type { Proposal } from '../../../catalogue/links/edits/proposals.ts';
+import type { ProposalList } from '../../server/catalogue/organization-routes.ts';
+import { useMessages } from '../frame/language.tsx';
+import { Failure } from '../manage/notices.tsx';
+import { Button } from '../ui/button.tsx';
+import { organizationMessages } from './messages.ts';
+import { useOrganizationEdit } from './requests.ts';
+
+interface FormProps {
+  readonly main: Proposal;
+  readonly list: ProposalList;
+  onSaved(): void;
+}
+
+/** Further groups of minutes that can be ticked. */
+const maxOthers = 50;
+
+export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormProps): ReactNode {
+  const t = useMessages(organizationMessages);
+  const { mutate, error, isPending } = useOrganizationEdit();
+  const others = proposals.filter((each) => each !== main).slice(0, maxOthers);
+  // Beside another organization, minutes without a name could be of either.
+  const isOnly = !main.confirmed && others.every(({ named }) => !named);
+  const [ticked, setTicked] = useState<readonly Proposal[]>(isOnly ? others : []);
+  const [organization, setOrganization] = useState(main.organization ?? '');
+  const [names, setNames] = useState<Readonly<Record<string, string>>>({});
+  const [typedBody, setBody] = useState<string | null>(null);
+  const [currency, setCurrency] = useState(main.currency ?? '');
+  const parts = [main, ...ticked];
+  const bodies = parts.flatMap((part) => part.bodies);
+  // The default follows its body when that is renamed.
+  const body = typedBody ?? names[bodies.find(({ name }) => name === main.body)?.id ?? ''] ?? main.body ?? '';
+  const unclear = {
+    meetings: parts.reduce((sum, part) => sum + part.unclear.meetings, 0),
+    examples: parts.flatMap((part) => part.unclear.examples).slice(0, 2),
+  };
+  const filesOf = ({ meetings, examples }: Proposal['unclear']): string => t.files(meetings, examples.join(', '));
+  const confirm = (): void =>
+    mutate(
+      {
+        action: 'confirm',
+        proposals: parts.map(({ id }) => id),
+        organization: organization.trim() || undefined,
+        bodies: bodies.map(({ id, name }) => ({ id, name: names[id]?.trim() || name })),
+        body: body.trim() || undefined,
+        currency: currency || undefined,
+      },
+      { onSuccess: onSaved },
+    );
+  return (
+    <form
+      className="stack"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isPending) confirm();
+      }}
+    >
+      <TextField label={t.organization} value={organization} onChange={setOrganization} />
+      {others.length > 0 && (
+        <fieldset>
+          <legend>{t.others}</legend>
+          {others.map((other) => (
+            <label key={other.id} className="check">
+              <input
+                type="checkbox"
+                checked={ticked.includes(other)}
+                onChange={({ target }) =>
+                  setTicked(others.filter((each) => (each === other ? target.checked : ticked.includes(each))))
+                }
+              />
+              <span>
+                {other.organization ?? t.unnamed} <small className="muted">{filesOf(other)}</small>
+              </span>
+            </label>
+          ))}
+        </fieldset>
+      )}
+      {bodies.length > 0 && (
+        <fieldset>
+          <legend>{t.bodies}</legend>
+          {bodies.map((each) => (
+            <TextField
+              key={each.id}
+              hint={filesOf(each)}
+              value={names[each.id] ?? each.name}
+              onChange={(name) => setNames({ ...names, [each.id]: name })}
+            />
+          ))}
+          {bodies.length > 1 && <small className="muted">{t.bodiesHelp}</small>}
+        </fieldset>
+      )}
+      <TextField
+        label={t.defaultBody}
+        hint={unclear.meetings > 0 ? filesOf(unclear) : t.defaultHelp}
+        value={body}
+        onChange={setBody}
+      />
+      <CurrencyField value={currency} onChange={setCurrency} />
+      <Failure error={error} />
+      <div className="row">
+        <Button type="submit" variant="primary" aria-disabled={isPending}>
+          {t.confirm}
+        </Button>
+        {latest && latest.action !== 'undo' && (
+          <Button
+            disabled={isPending}
+            onClick={() => mutate({ action: 'undo', number: latest.number }, { onSuccess: onSaved })}
+          >
+            {t.undoLatest[latest.action]}
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+interface FieldProps {
+  readonly value: string;
+  onChange(value: string): void;
+}
+
+function TextField({
+  label,
+  hint,
+  value,
+  onChange,
+}: FieldProps & { readonly label?: string; readonly hint?: string }): ReactNode {
+  return (
+    <label className="field">
+      {label}
+      <input value={value} maxLength={200} onChange={({ target }) => onChange(target.value)} />
+      {hint && <small className="muted">{hint}</small>}
+    </label>
+  );
+}
+
+function CurrencyField({ value, onChange }: FieldProps): ReactNode {
+  const t = useMessages(organizationMessages);
+  const names = new Intl.DisplayNames(useMessages({ en: 'en', da: 'da' }), { type: 'currency' });
+  const codes = [...new Set([...Intl.supportedValuesOf('currency'), value])].filter(Boolean);
+  return (
+    <label className="field">
+      {t.currency}
+      <select value={value} onChange={({ target }) => onChange(target.value)}>
+        <option value="">{t.noCurrency}</option>
+        {codes.map((code) => (
+          <option key={code} value={code}>
+            {code} – {names.of(code)}
+          </option>
+        ))}
+      </select>
+      <small className="muted">{t.currencyHelp}</small>
+    </label>
+  );
+}

@@ -1,0 +1,133 @@
+// Shows one sum at a time on its page, largest first, until nine tenths of the money are confirmed.
+import './largest.css';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
+import { useFilters } from '../../frame/filters.ts';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { links, withQuery } from '../../frame/links.ts';
+import { useTitle } from '../../frame/title.ts';
+import { Failure } from '../../manage/notices.tsx';
+import { Badge } from '../../ui/badge.tsx';
+import { Button } from '../../ui/button.tsx';
+import { QueryState } from '../../ui/states.tsx';
+import { AmountNote, Money } from '../figures.tsx';
+import { messages } from '../messages.ts';
+import { type Action, actionKeys, type Checking, useChecking } from './checking.ts';
+import { largestMessages } from './messages.ts';
+import { SumOnPage } from './sum-on-page.tsx';
+
+export function LargestPage(): ReactNode {
+  const t = { ...useMessages(messages), ...useMessages(largestMessages) };
+  const money = useMoney();
+  const checking = useChecking();
+  const { query, sum, can, run } = checking;
+  useTitle(t.checkLargest);
+  // A disabled button would lose the focus while an answer is saved.
+  const button = (action: Action): ReactNode => (
+    <Button
+      key={action}
+      variant={action === 'count' ? 'primary' : 'default'}
+      aria-disabled={!can(action)}
+      aria-keyshortcuts={actionKeys[action]}
+      onClick={() => run(action)}
+    >
+      {t[action]} <kbd>{actionKeys[action]}</kbd>
+    </Button>
+  );
+  return (
+    <QueryState query={query}>
+      {(figures) => (
+        <div className="largest-page">
+          {sum && <SumOnPage key={sum.document} sum={sum} />}
+          <div className="stack largest-panel">
+            <div>
+              <Link href="/spending">{t.back}</Link>
+              <h1>{t.checkLargest}</h1>
+              <progress
+                aria-label={t.progressLabel}
+                value={figures.confirmedTotal}
+                max={figures.confirmedTotal + figures.openTotal || 1}
+              />
+              <p>
+                {t.progress(money(figures.confirmedTotal), money(figures.total))}{' '}
+                {figures.remaining > 0 && t.remaining(figures.remaining)}
+              </p>
+            </div>
+            <div className="card stack" aria-live="polite" aria-atomic="true">
+              {sum ? <SumCard sum={sum} /> : <Result figures={figures} checking={checking} />}
+            </div>
+            <Failure error={checking.error} />
+            <div className="stack largest-actions">
+              {sum && (
+                <p>
+                  <strong>{t.question}</strong> <span className="muted">{t.hint}</span>
+                </p>
+              )}
+              <div className="row">
+                {(sum ? (['count', 'leaveOut', 'skip', 'undo'] as const) : (['undo'] as const)).map(button)}
+              </div>
+            </div>
+          </div>
+        </div>
+      )}
+    </QueryState>
+  );
+}
+
+function useMoney(): (value: number) => string {
+  const format = useFormat();
+  const { currency } = useFilters(['currency']).values;
+  return (value) => format.money(value, currency || null);
+}
+
+function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
+  const t = useMessages(largestMessages);
+  const { unknownOutcome } = useMessages(messages);
+  const format = useFormat();
+  const { amount, status, currency, itemTotal } = sum;
+  const place = { start: sum.start?.toString(), end: sum.end?.toString() };
+  return (
+    <>
+      <h2>
+        <Money value={sum.value} currency={currency} />
+      </h2>
+      <div>
+        <Badge tone={status === 'counted' ? 'info' : 'warning'}>{t.statuses[status]}</Badge>
+      </div>
+      <p className="muted">{[sum.body, format.date(sum.date)].filter(Boolean).join(' · ')}</p>
+      <h3>
+        {sum.number} {sum.title}
+      </h3>
+      <q>{sum.line}</q>
+      {amount && <AmountNote amount={amount} status={status} />}
+      {amount?.outcome === 'unknown' && <p className="notice warning">{unknownOutcome}</p>}
+      {status !== 'counted' && itemTotal !== 0 && (
+        <p className="notice warning">{t.itemTotal(format.money(itemTotal, currency))}</p>
+      )}
+      <a href={withQuery(links.document(sum.document), place)} target="_blank" rel="noreferrer">
+        {t.openMeeting}
+      </a>
+    </>
+  );
+}
+
+function Result({ figures, checking }: { readonly figures: LargestSums; readonly checking: Checking }): ReactNode {
+  const t = useMessages(largestMessages);
+  const money = useMoney();
+  const { sums, remaining, openTotal } = figures;
+  return (
+    <>
+      <h2>{sums.length === 0 ? t.allDone : remaining === 0 ? t.done : t.skipped(checking.skipped)}</h2>
+      <p>
+        {sums.length > 0 && t.rest(money(openTotal))} {t.missed}
+      </p>
+      {sums.length > 0 && (
+        <div>
+          <Button onClick={checking.goOn}>{t.goOn}</Button>
+        </div>
+      )}
+    </>
+  );
+}

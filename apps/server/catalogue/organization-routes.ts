@@ -1,0 +1,97 @@
+// Routes that propose whose minutes the archive holds, and save the answer.
+import * as z from 'zod';
+import { editForAnswer, editForSeries, seriesOf } from '../../../catalogue/links/edits/organization-requests.ts';
+import { listProposals, proposal } from '../../../catalogue/links/edits/proposals.ts';
+import { appendEdit, readEdits } from '../../../catalogue/links/edits/repository.ts';
+import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
+import type { App, ServerContext } from '../app.ts';
+import { errorResponses } from '../responses.ts';
+import { documentPath } from '../schemas.ts';
+import { addQueryRoute } from './query-route.ts';
+
+const config = { scope: 'review' } as const;
+const typed = z.string().min(1).max(1_000);
+
+const organizationRequest = z.discriminatedUnion('action', [
+  z.strictObject({
+    action: z.literal('confirm'),
+    proposals: z.array(typed).min(1).max(1_000).describe('the ids of those that are one organization'),
+    organization: typed.optional(),
+    bodies: z
+      .array(z.strictObject({ id: typed, name: typed }))
+      .max(1_000)
+      .optional()
+      .describe('those with one name become one'),
+    body: typed.optional().describe('of the meetings that name none'),
+    currency: typed.optional().describe('ISO 4217, of the sums that show none'),
+  }),
+  z
+    .strictObject({
+      action: z.literal('file'),
+      documents: z.array(documentPath.shape.id).min(1).max(10_000),
+      body: typed,
+    })
+    .describe('files a series of meetings under a body'),
+  z.strictObject({ action: z.literal('undo'), number: z.int().describe('of the latest edit') }),
+]);
+export type OrganizationRequest = z.infer<typeof organizationRequest>;
+
+const editState = z.strictObject({
+  latest: z
+    .object({ number: z.int(), action: z.enum(['confirm', 'file', 'undo']) })
+    .nullable()
+    .describe('the edit that an undo would revert'),
+});
+export type OrganizationEditState = z.infer<typeof editState>;
+
+const proposalList = editState.extend({ proposals: z.array(proposal).describe('largest first') });
+export type ProposalList = z.infer<typeof proposalList>;
+
+export function addOrganizationRoutes(app: App, { store, catalogue }: ServerContext): void {
+  const state = async (): Promise<OrganizationEditState> => ({
+    latest: (await latestEdit(store, 'organization')) ?? null,
+  });
+  app.get(
+    '/v1/organizations',
+    {
+      config,
+      schema: {
+        summary: 'Propose each organization with its bodies and currency',
+        response: { 200: proposalList, ...errorResponses },
+      },
+    },
+    async (_, reply) => {
+      const edits = await readEdits(store);
+      const proposals = await catalogue.read(false, (db) => listProposals(db, edits));
+      return reply
+        .code(200)
+        .send({ latest: edits.findLast((edit) => edit.subject === 'organization') ?? null, proposals });
+    },
+  );
+  const summary = 'Confirm an organization, file a series under a body, or undo that';
+  app.post(
+    '/v1/organizations',
+    { config, schema: { summary, body: organizationRequest, response: { 200: editState, ...errorResponses } } },
+    async ({ body }, reply) => {
+      if (body.action === 'undo') await undoEdit(store, 'organization', body.number);
+      else {
+        // The edit remembers how each meeting names its body, which the user may just have corrected.
+        await catalogue.caughtUp();
+        const edit = await catalogue.read(false, (db) =>
+          body.action === 'file' ? editForSeries(db, body.documents, body.body) : editForAnswer(db, body),
+        );
+        await appendEdit(store, edit);
+      }
+      catalogue.changed(null);
+      return reply.code(200).send(await state());
+    },
+  );
+  addQueryRoute(app, catalogue, {
+    url: '/v1/series',
+    summary: 'The other meetings that name their body as this one does, or not at all',
+    query: z.strictObject({ document: documentPath.shape.id }),
+    response: z.strictObject({ documents: z.array(z.string()) }),
+    hasPublicView: false,
+    run: (db, { document }) => ({ documents: seriesOf(db, document) }),
+  });
+}

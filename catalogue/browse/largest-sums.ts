@@ -1,0 +1,89 @@
+// Lists the sums that nobody has confirmed, largest first. A few of them usually make most of a total.
+import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
+import { rowsOf } from '../check-up/rows.ts';
+import { currentBodyId } from '../current-ids.ts';
+import { optionalText, pageSize, typedText } from './parameters.ts';
+import { amountsWithIds, listedAmount } from './spending.ts';
+
+/** The share of the money from which a total is confirmed well enough to quote. */
+const enoughShare = 0.9;
+
+export const largestQuery = z.strictObject({
+  body: typedText.optional().describe('id of a body, or `none` for the meetings without one; default: all'),
+  year: typedText.optional().describe('`none` for the meetings without a date; default: all'),
+  currency: typedText.optional().describe('omit it for the amounts without one'),
+  limit: pageSize(20),
+});
+
+const sumToCheck = listedAmount
+  .pick({
+    id: true,
+    document: true,
+    date: true,
+    number: true,
+    title: true,
+    value: true,
+    currency: true,
+    verbatim: true,
+  })
+  .extend({
+    ...listedAmount.pick({ line: true, page: true, start: true, end: true }).shape,
+    body: optionalText,
+    status: z
+      .enum(['counted', 'unknown', 'outside'])
+      .describe('`outside`: printed in a decided item, but in no decision'),
+    itemTotal: z.number().describe('the other money that is counted for its item'),
+    amount: listedAmount.nullable().describe('null if it is outside the decisions'),
+  });
+export type SumToCheck = z.infer<typeof sumToCheck>;
+
+export const largestSums = z.object({
+  total: z.number().describe('adopted expenditure'),
+  confirmedTotal: z.number().describe('the part of it that a person or a model has confirmed'),
+  openTotal: z.number().describe('all unconfirmed sums, whether they are counted, unknown or outside the decisions'),
+  remaining: z
+    .int()
+    .describe('the sums to confirm until `confirmedTotal` is nine tenths of it and `openTotal` together'),
+  sums: z.array(sumToCheck).describe('unconfirmed, largest first'),
+});
+export type LargestSums = z.infer<typeof largestSums>;
+
+type Row = Omit<SumToCheck, 'amount' | 'itemTotal'> & { readonly item: string; readonly isConfirmed: number };
+
+const allSums = `SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b.name AS body FROM (
+    SELECT a.id, x.item, a.value, a.currency, a.verbatim, '' AS line, a.page, a.text_start AS start, a.text_end AS "end",
+        iif(a.counted, 'counted', 'unknown') AS status, a.counted AND a.confirmed_by NOT NULL AS isConfirmed
+      FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown
+    UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, z.default_currency), o.verbatim,
+        replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0
+      FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting) s
+  JOIN items i ON i.id = s.item JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
+  WHERE (?1 IS NULL OR coalesce(m.body_id, 'none') = ?1) AND (?2 IS NULL OR coalesce(substr(m.date, 1, 4), 'none') = ?2)
+    AND s.currency IS ?3 ORDER BY abs(s.value) DESC, m.date, s.id`;
+
+const totalOf = (rows: readonly Pick<Row, 'value'>[]): number =>
+  Math.round(100 * rows.reduce((sum, { value }) => sum + value, 0)) / 100;
+
+export function listLargest(db: DatabaseSync, query: z.infer<typeof largestQuery>): LargestSums {
+  const { body = null, year = null, currency = null, limit } = query;
+  const rows = rowsOf<Row>(db, allSums, body && currentBodyId(db, body), year, currency);
+  const counted = rows.filter(({ status }) => status === 'counted');
+  const open = rows.filter(({ isConfirmed }) => !isConfirmed);
+  const sizes = open.map(({ value }) => ({ value: Math.abs(value) }));
+  const [confirmedTotal, openTotal] = [totalOf(rows.filter(({ isConfirmed }) => isConfirmed)), totalOf(sizes)];
+  let lacking = enoughShare * (confirmedTotal + openTotal) - confirmedTotal;
+  let remaining = 0;
+  while (lacking > 0 && remaining < sizes.length) lacking -= sizes[remaining++]?.value ?? 0;
+  const shown = open.slice(0, limit);
+  const amounts = amountsWithIds(
+    db,
+    shown.map(({ id }) => id),
+  );
+  const sums = shown.map((row) => {
+    const amount = amounts.find(({ id }) => id === row.id) ?? null;
+    const itemTotal = totalOf(counted.filter(({ id, item }) => item === row.item && id !== row.id));
+    return { ...row, line: amount?.line ?? row.line, itemTotal, amount };
+  });
+  return largestSums.parse({ total: totalOf(counted), confirmedTotal, openTotal, remaining, sums });
+}

@@ -1,0 +1,65 @@
+// Finds the sums that a decided item prints, but that no reader gave to its decision. They are offered for checking only.
+//
+//   6. Claims      General fund $212,400.16      Motion to approve. Carried.
+import type { DatabaseSync } from 'node:sqlite';
+import { lexiconFor } from '../../extractors/languages/languages.ts';
+import { type Money, moneyIn } from '../../extractors/parse/amounts/amounts.ts';
+import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { mostFrequent } from '../links/frequency.ts';
+import { adopted } from '../outcomes.ts';
+import { idsOf } from './ids.ts';
+
+/** Characters of its paragraph that are kept on either side of a sum. */
+const lineReach = 140;
+
+/** `text` is the canonical text. */
+export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text: string) => void {
+  const insert = db.prepare('INSERT INTO outside_sums VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
+  return (record, text) => {
+    const amounts = record.items.flatMap(({ decisions }) => decisions.flatMap((decision) => decision.amounts));
+    const usual =
+      mostFrequent(
+        amounts.flatMap(({ currency }) => currency ?? []),
+        '',
+      ) || null;
+    const known = new Set(amounts.map(({ value }) => value));
+    for (const item of record.items) {
+      if (!item.decisions.some(({ outcome }) => adopted.includes(outcome))) continue;
+      const sum = sumsIn(item, text, record.language).find(({ value }) => value > 0 && !known.has(value));
+      if (!sum || isSettled(sum, item)) continue;
+      const { value, currency, verbatim, page, start, end } = sum;
+      const before = text
+        .slice(Math.max(0, start - lineReach), start)
+        .split('\n')
+        .at(-1);
+      const line = `${before}${text.slice(start, end + lineReach).split('\n', 1)[0]}`;
+      insert.run(idsOf(record).of(item.id), value, currency ?? usual, verbatim, line, page, start, end);
+    }
+  };
+}
+
+/** Largest first. Only the largest is offered, and the next one after it has been counted. */
+function sumsIn({ evidence, sections }: Item, text: string, language: string): (Money & { page: number })[] {
+  return [...evidence, ...sections.flatMap((section) => (section.role === 'history' ? [] : section.evidence))]
+    .flatMap(({ page, start, end }) =>
+      moneyIn(text.slice(start, end), lexiconFor(language)).map((sum) => ({
+        ...sum,
+        page,
+        start: start + sum.start,
+        end: start + sum.end,
+      })),
+    )
+    .sort((one, other) => other.value - one.value);
+}
+
+/** Every decision states its own sum, or a person has left out a larger one, such as the total of a budget. */
+function isSettled(sum: Money, { decisions }: Item): boolean {
+  return (
+    decisions.every(({ text, operative = [], amounts }) =>
+      amounts.some(({ verbatim }) => [{ text }, ...operative].some((part) => part.text.includes(verbatim))),
+    ) ||
+    decisions.some(({ amounts }) =>
+      amounts.some(({ value, kind, confidence }) => value > sum.value && kind !== 'expenditure' && confidence === 1),
+    )
+  );
+}

@@ -1,0 +1,32 @@
+// Saves the organization, body and currency that a user gives for a delivery or for the whole archive.
+import { type Defaults, editForDelivery } from '../catalogue/links/edits/organization-requests.ts';
+import { appendEdit, readEdits } from '../catalogue/links/edits/repository.ts';
+import { readSnapshot } from '../catalogue/live/snapshot.ts';
+import { catalogueFileOrTemporary } from '../catalogue/location.ts';
+import { updateCatalogue } from '../catalogue/update.ts';
+import { MinutebookError } from '../pipeline/errors.ts';
+import type { Store } from '../pipeline/store/objects/store.ts';
+
+interface Place {
+  /** The ids of the delivered files. Default: all. */
+  readonly files?: ReadonlySet<string | null>;
+  /** The catalogue, if it is not the default one. */
+  readonly catalogue?: string | null | undefined;
+}
+
+/** False if there is no such meeting, or if the same was saved for these files before. */
+export async function saveDefaults(
+  store: Store,
+  defaults: Defaults,
+  { files, catalogue = null }: Place,
+): Promise<boolean> {
+  const file = catalogueFileOrTemporary(store, catalogue);
+  await updateCatalogue({ store, file });
+  const edits = await readEdits(store);
+  const found = await readSnapshot(file, false, (db) => editForDelivery(db, edits, defaults, files));
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  if (found.result === null) return false;
+  await appendEdit(store, found.result);
+  await updateCatalogue({ store, file });
+  return true;
+}
