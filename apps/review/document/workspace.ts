@@ -7,11 +7,12 @@ import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { FileMeetings } from '../../../schemas/text-layer.ts';
 import { useCan } from '../frame/session.ts';
 import { type OfferState, useOffer } from '../look-alikes/offer.ts';
+import { useSeries } from '../organization/requests.ts';
 import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
 import { type Doubts, doubtsOf, ranked } from './facts/doubts.ts';
 import { type Fact, factsOf } from './facts/facts.ts';
-import { withDisputes, withGaps } from './facts/gaps.ts';
+import { withDisputes, withGaps, withoutAnswered } from './facts/gaps.ts';
 import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
 import { useMaskSuggestions, useMeetings, useSuggestions } from './queries.ts';
@@ -72,13 +73,14 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const canReview = useCan('review');
   const suggestions = useSuggestions(state);
   const contacts = useMaskSuggestions(state);
+  const isConfirmed = useSeries(state.id)?.confirmed ?? false;
   const facts = useMemo(() => {
     const found = factsOf(state.record);
     const listed = canReview
       ? withGaps(found, state, suggestions ?? [])
       : withDisputes(found, state.record).filter(({ group, text }) => group !== 'meeting' || text !== '');
-    return withMasks(listed, state, contacts ?? []);
-  }, [state, suggestions, contacts, canReview]);
+    return withMasks(isConfirmed ? withoutAnswered(listed) : listed, state, contacts ?? []);
+  }, [state, suggestions, contacts, canReview, isConfirmed]);
   const doubts = useMemo(() => doubtsOf(facts), [facts]);
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');

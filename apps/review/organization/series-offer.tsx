@@ -1,26 +1,14 @@
-// After the body of one meeting is corrected, offers to file its whole series under that body.
-import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { MinutesRecord } from '../../../schemas/record.ts';
-import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
-import { withQuery } from '../frame/links.ts';
-import { useCan } from '../frame/session.ts';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { organizationMessages } from './messages.ts';
-import { useOrganizationEdit } from './requests.ts';
+import { useOrganizationEdit, useSeries } from './requests.ts';
 
 export function SeriesOffer({ record: { id, meeting } }: { readonly record: MinutesRecord }): ReactNode {
   const [before] = useState(meeting.body);
-  // It is loaded once, because the correction takes the meeting out of its series.
-  const { data } = useQuery({
-    queryKey: ['series', id],
-    queryFn: ({ signal }) => api<{ documents: string[] }>(withQuery('/v1/series', { document: id }), { signal }),
-    staleTime: Infinity,
-    gcTime: 0,
-    enabled: useCan('review'),
-  });
+  const data = useSeries(id);
   const { body } = meeting;
   return (
     <div className="look-alike-notices" aria-live="polite">

@@ -1,7 +1,7 @@
 // Routes that propose whose minutes the archive holds, and save the answer.
 import * as z from 'zod';
 import { editForAnswer, editForSeries, seriesOf } from '../../../catalogue/links/edits/organization-requests.ts';
-import { listProposals, proposal } from '../../../catalogue/links/edits/proposals.ts';
+import { isConfirmed, listProposals, proposal } from '../../../catalogue/links/edits/proposals.ts';
 import { appendEdit, readEdits } from '../../../catalogue/links/edits/repository.ts';
 import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -47,6 +47,12 @@ export type OrganizationEditState = z.infer<typeof editState>;
 const proposalList = editState.extend({ proposals: z.array(proposal).describe('largest first') });
 export type ProposalList = z.infer<typeof proposalList>;
 
+const series = z.strictObject({
+  documents: z.array(z.string()),
+  confirmed: z.boolean().describe('true if a user has confirmed its organization'),
+});
+export type Series = z.infer<typeof series>;
+
 export function addOrganizationRoutes(app: App, { store, catalogue }: ServerContext): void {
   const state = async (): Promise<OrganizationEditState> => ({
     latest: (await latestEdit(store, 'organization')) ?? null,
@@ -90,8 +96,8 @@ export function addOrganizationRoutes(app: App, { store, catalogue }: ServerCont
     url: '/v1/series',
     summary: 'The other meetings that name their body as this one does, or not at all',
     query: z.strictObject({ document: documentPath.shape.id }),
-    response: z.strictObject({ documents: z.array(z.string()) }),
+    response: series,
     hasPublicView: false,
-    run: (db, { document }) => ({ documents: seriesOf(db, document) }),
+    run: (db, { document }) => ({ documents: seriesOf(db, document), confirmed: isConfirmed(db, document) }),
   });
 }

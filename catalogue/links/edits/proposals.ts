@@ -58,6 +58,10 @@ export function answerFor(meetings: readonly Filed[], edits: readonly LinkEdit[]
   return edits.filter((edit) => edit.subject === 'organization').findLast(({ number }) => numbers.has(number));
 }
 
+export function isConfirmed(db: DatabaseSync, meeting: string): boolean {
+  return db.prepare('SELECT 1 FROM link_signatures WHERE meeting = ? AND answer NOT NULL').get(meeting) !== undefined;
+}
+
 const largestFirst = (one: { meetings: number }, other: { meetings: number }): number => other.meetings - one.meetings;
 
 export function listProposals(db: DatabaseSync, edits: readonly LinkEdit[]): Proposal[] {

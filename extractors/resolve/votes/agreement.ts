@@ -88,7 +88,9 @@ export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
   const { countable, counts } = read(vote, context);
   const named = Map.groupBy(countable, ({ option }) => option);
   const exceeded = countedOptions.filter((key) => (named.get(key)?.length ?? 0) > (counts[key] ?? Infinity));
-  const left = { ...counts, ...Object.fromEntries(exceeded.map((key) => [key, null])) };
+  // A voter too many on one side may be the one whom another side lacks.
+  const differing = countedOptions.filter((key) => named.has(key) && named.get(key)?.length !== counts[key]);
+  const left = { ...counts, ...Object.fromEntries(differing.map((key) => [key, null])) };
   return exceeded.length > 0 ? withheld(vote, { counts: left }, 'More voters are named than counted.') : vote;
 }
 

@@ -1,19 +1,33 @@
-// Ranks doubts by what an error would cost, and makes one doubt of those that recur.
+// Ranks doubts by what an error would cost and by its chance, and makes one doubt of those that recur.
 import type { IssueCode } from '../../../../schemas/codes.ts';
-import { type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
+import { chanceOfError, type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
 
-/** Private text gets out or text is lost; a search result says something false; a fact is missing; the rest. */
-const ranks = ['document', 'meeting', 'decisions', 'items', 'attendance', 'missing', 'details', 'attachments'] as const;
+/** Private text gets out or text is lost; two facts cannot both be true; a search result says something false; a fact is missing; the rest. */
+const ranks = [
+  'document',
+  'contradictions',
+  'meeting',
+  'decisions',
+  'items',
+  'attendance',
+  'missing',
+  'details',
+  'attachments',
+] as const;
 export type Rank = (typeof ranks)[number];
 
 const members: Readonly<Record<Exclude<Rank, 'document'>, readonly (FactKind | IssueCode)[]>> = {
   meeting: ['date', 'body', 'organization', 'NO_DATE', 'DATE_AMBIGUOUS', 'METADATA_MISMATCH'],
   items: ['heading', 'NO_ITEMS', 'ITEM_NUMBER_GAP', 'ITEM_NUMBER_REPEATED', 'CONTENTS_MISMATCH'],
-  decisions: [
-    ...(['decision', 'OUTCOME_CONTRADICTS_VOTE'] as const),
-    ...(['vote', 'VOTE_TALLY_MISMATCH', 'VOTER_NOT_PRESENT', 'VOTER_TWICE'] as const),
+  decisions: ['decision', 'vote'],
+  contradictions: [
+    'OUTCOME_CONTRADICTS_VOTE',
+    'VOTE_TALLY_MISMATCH',
+    'VOTER_NOT_PRESENT',
+    'VOTER_TWICE',
+    'ATTENDANCE_CONTRADICTION',
   ],
-  attendance: ['attendee', 'change', 'ATTENDANCE_CONTRADICTION', 'NAME_UNRESOLVED'],
+  attendance: ['attendee', 'change', 'NAME_UNRESOLVED'],
   missing: ['DECISION_MISSING', 'DECISION_UNEXPLAINED', 'OUTCOME_UNKNOWN', 'VOTE_UNEXPLAINED', 'NO_ATTENDANCE'],
   details: [
     ...(['startTime', 'endTime', 'location', 'number', 'title', 'previousMeeting', 'nextMeeting'] as const),
@@ -24,14 +38,20 @@ const members: Readonly<Record<Exclude<Rank, 'document'>, readonly (FactKind | I
 
 /** Masks, and all issues that are not listed, come first. */
 export function rankOf({ kind, issue, suggestion, dispute, group }: Fact): Rank {
-  if (suggestion && !dispute && group !== 'meeting' && kind !== 'attachment') return 'missing';
+  if (dispute) return 'contradictions';
+  if (suggestion && group !== 'meeting' && kind !== 'attachment') return 'missing';
   return ranks.find((rank) => rank !== 'document' && members[rank].includes(issue?.code ?? kind)) ?? 'document';
 }
 
-/** Within a rank, the order stays as printed, except that the facts of a doubt follow its first. */
+/** Within a rank, the likeliest error comes first. The facts of a doubt follow its first, and warnings about privacy stay as printed. */
 export function ranked(facts: readonly Fact[], doubts?: Doubts): Fact[] {
   const together = Map.groupBy(facts, (fact) => doubts?.get(fact) ?? fact);
-  const byRank = Map.groupBy([...together.values()].flat(), rankOf);
+  const chanceOf = (own: readonly Fact[]): number =>
+    Math.max(...(doubts?.get(own[0]) ?? own).map((fact) => (rankOf(fact) === 'document' ? 1 : chanceOfError(fact))));
+  const byRank = Map.groupBy(
+    [...together.values()].sort((one, other) => chanceOf(other) - chanceOf(one)).flat(),
+    rankOf,
+  );
   return ranks.flatMap((rank) => byRank.get(rank) ?? []);
 }
 
@@ -51,6 +71,8 @@ function recurrenceOf(fact: Fact): unknown[] | null {
   )
     return [issue.code];
   if (dispute || isPassage(fact) || ['document', 'meeting'].includes(rankOf(fact))) return null;
+  // Each of these has a reason of its own, unless it is about the same person.
+  if (issue?.code === 'ATTENDANCE_CONTRADICTION') return [text];
   if (issue) return [issue.code, fact.names];
   if (kind === 'attachment') return [item?.id];
   if (kind === 'attendee') return [values.status];

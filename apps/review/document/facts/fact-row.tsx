@@ -41,6 +41,7 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
     );
   if (kind === 'mask') return <MaskRow fact={fact} quote={quote} />;
   const source = sourceOf(fact);
+  const finding = fact.finding !== 'none' && fact.finding;
   const isClosed = kind === 'heading' ? reason !== undefined : fact.isClosed;
   return (
     <>
@@ -74,7 +75,12 @@ export const FactRow = memo(({ fact, reason, quote }: FactRowProps): ReactNode =
       {fact.dispute && <Badge tone="warning">{disputed}</Badge>}
       {fact.suggestion && !fact.dispute && <Badge tone="info">{t.suggested}</Badge>}
       {fact.isMissing && <Badge tone="warning">{t.missing}</Badge>}
-      {isUncertain(fact) && !fact.dispute && (
+      {finding && (
+        <Badge tone="warning" title={t.findings[finding][1]}>
+          {t.findings[finding][0]}
+        </Badge>
+      )}
+      {isUncertain(fact) && !fact.dispute && !finding && (
         <Badge tone="warning" title={t.lowConfidence}>
           {format.percent(confidence)}
         </Badge>

@@ -12,6 +12,7 @@ import type { SecondaryRole } from '../../../../schemas/edits/fact-values.ts';
 import type { DoubtfulMatch, MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
+import { chances, type Finding, findingsOf } from './risks.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
 const otherMeetings = ['previousMeeting', 'nextMeeting'] as const;
@@ -26,6 +27,8 @@ interface Entry {
   readonly text: string;
   readonly evidence: readonly Evidence[];
   readonly confidence?: number | undefined;
+  /** What the other facts say about one of the offline reader. */
+  readonly finding?: Finding | undefined;
   readonly typed?: readonly string[] | undefined;
   /** Issues and masks have none. */
   readonly values?: FactValues;
@@ -44,6 +47,8 @@ interface Entry {
   readonly contact?: MaskSuggestion | PersonToProtect;
   /** A place that a mask may apply to. Without a `quote`, it is under a marker. */
   readonly doubtfulMatch?: Pick<DoubtfulMatch, 'start' | 'end' | 'hidden'> & { readonly quote?: string };
+  /** Of a sign that something is missing, if other signs speak for or against it. */
+  readonly weight?: 'strong' | 'weak' | undefined;
   /** An empty meeting field that nearly all minutes state. */
   readonly isMissing?: boolean;
   /** The office or title of an attendee, as printed. */
@@ -74,8 +79,16 @@ export function factsOf(record: MinutesRecord): Fact[] {
     ['attachments', attachmentEntries(record.attachments, '')],
   ];
   const secondary = new Map(secondaryFacts(record).map(({ pointer, values }) => [pointer, values]));
+  const findings = findingsOf(record);
+  const findingOn = (entry: Entry): Finding | undefined =>
+    sourceOf(entry) === 'tagger' && entry.confidence !== 1 ? findings.get(entry.evidence) : undefined;
   const entries = groups.flatMap(([group, list]) =>
-    list.map((entry) => ({ ...entry, group, values: entry.values ?? secondary.get(entry.pointer) ?? {} })),
+    list.map((entry) => ({
+      ...entry,
+      group,
+      finding: findingOn(entry),
+      values: entry.values ?? secondary.get(entry.pointer) ?? {},
+    })),
   );
   const seen = new Map<string, number>();
   return withIssues(entries, issueEntries(record)).map((entry) => {
@@ -228,18 +241,40 @@ export function isPassage({ issue }: Entry): boolean {
 
 /**
  * Below these, at least one in three of the tagger's facts needs a correction (bench/review/actions.ts). An attendee
- * needs more confidence, because the status or role can be wrong where the name is right.
+ * needs more confidence, because the status or role can be wrong where the name is right. The names of the
+ * organization and the body need less, because the rest of the archive outvotes a wrong one.
  */
-const taggerLimits: Partial<Record<FactKind, number>> = { attendee: 0.8, decision: 0.5, vote: 0.6 };
+const taggerLimits: Partial<Record<FactKind, number>> = {
+  attendee: 0.8,
+  decision: 0.5,
+  vote: 0.6,
+  organization: 0.5,
+  body: 0.5,
+};
 
 /** A less likely suggestion is shown among the facts, but is wrong too often to ask about. */
 const minSuggestionToCheck = 0.3;
 
 export function isUncertain(fact: Entry): boolean {
-  const { kind, evidence, confidence = 1 } = fact;
+  const { kind, evidence, finding, confidence = 1 } = fact;
+  if (finding && finding !== 'none') return true;
   // In a scan, low confidence can also mean a misread word.
   const isTagged = sourceOf(fact) === 'tagger' && evidence.every(({ source }) => source !== 'ocr');
+  if (isTagged && finding) return false;
   return confidence < ((isTagged && taggerLimits[kind]) || lowConfidence);
+}
+
+/** Of the facts with low confidence, about this share is false. The others differ only in their extent. */
+const falseShare = 0.35;
+/** The chance that a note about something missing is right. */
+const missingChance = { oneSign: 0.1, twoSigns: 0.35 };
+
+/** The chance that the fact is false, or that what it points at is missing. */
+export function chanceOfError({ finding, confidence = 0, suggestion, issue, dispute, weight }: Entry): number {
+  if (dispute || (issue && issue.severity !== 'info')) return 1;
+  if (weight === 'strong') return missingChance.twoSigns;
+  if (issue) return missingChance.oneSign;
+  return (finding && chances[finding]) || falseShare * (suggestion?.probability ?? 1 - confidence);
 }
 
 /** What neither reader found in such an item is not worth a look. */
@@ -249,6 +284,7 @@ export function needsCheck(fact: Entry): boolean {
   const { issue, suggestion, isMissing = false } = fact;
   if (fact.kind === 'mask') return fact.mask?.isLost ?? true;
   if (fact.dispute) return true;
+  if (fact.weight) return fact.weight === 'strong';
   if (suggestion) return suggestion.values.value !== undefined || suggestion.probability >= minSuggestionToCheck;
   if (!issue) return isMissing || (isUncertain(fact) && !isSecondaryField(fact.kind));
   if (issue.code === 'DECISION_MISSING' && fact.item && isReadByModel(fact.item)) return false;

@@ -2,6 +2,7 @@
 
 import { hull } from '../../../../extractors/annotations/spans.ts';
 import { recordFacts } from '../../../../extractors/assemble/record-facts.ts';
+import type { Span } from '../../../../extractors/text/span.ts';
 import { type Dispute, undecidedDisputes } from '../../../../schemas/dispute.ts';
 import type { CorrectionState, Suggestion } from '../../../../schemas/edits/correction.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
@@ -46,7 +47,34 @@ export function withGaps(
       : fact,
   );
   for (const suggestion of open) insert(listed, suggestion);
-  return listed;
+  return listed.map((fact) => weighed(fact, listed));
+}
+
+/**
+ * One sign of a missed decision is seldom right. It counts if a second reader agrees, or if the item has no decision.
+ * Two signs in one place are one entry.
+ */
+function weighed(fact: Fact, all: readonly Fact[]): Fact {
+  const isSuggested = ({ kind, suggestion }: Fact): boolean => kind === 'decision' && suggestion !== undefined;
+  const isDecided = (fact.item?.decisions.length ?? 0) > 0;
+  const covers = (other: Fact, place: Span): boolean => other.evidence.some((each) => overlaps(each, place));
+  if (isSuggested(fact)) {
+    const agrees = (other: Fact): boolean =>
+      (other.kind === 'vote' || isPassage(other)) && fact.evidence.some((place) => covers(other, place));
+    return { ...fact, weight: all.some(agrees) ? 'strong' : isDecided ? 'weak' : undefined };
+  }
+  if (fact.issue?.code !== 'DECISION_UNEXPLAINED') return fact;
+  const isRepeat = fact.evidence.every((place) => all.some((other) => isSuggested(other) && covers(other, place)));
+  return isRepeat || isDecided ? { ...fact, weight: 'weak' } : fact;
+}
+
+/** Once a user has said whose minutes these are, no meeting asks for the names that it lacks. */
+export function withoutAnswered(facts: readonly Fact[]): Fact[] {
+  return facts.map((fact) =>
+    expectedFields.includes(fact.kind) && (fact.isMissing || fact.suggestion)
+      ? { ...fact, isMissing: false, weight: 'weak' }
+      : fact,
+  );
 }
 
 export function withDisputes(facts: readonly Fact[], record: MinutesRecord): Fact[] {

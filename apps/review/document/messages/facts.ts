@@ -37,6 +37,7 @@ export const factMessages = defineMessages({
     },
     ranks: {
       document: 'Privacy and the whole document',
+      contradictions: 'Contradictions',
       meeting: 'Date and body',
       items: 'Items',
       decisions: 'Decisions and votes',
@@ -93,6 +94,12 @@ export const factMessages = defineMessages({
     typed: 'Entered by hand',
     confidence: 'Confidence',
     lowConfidence: 'Low confidence',
+    findings: {
+      fragment: ['No subject', 'It does not say what was decided, and may belong to another decision of the item.'],
+      besideVoted: ['No vote', 'Another decision of the item has a vote. This may only be discussion.'],
+      withoutVote: ['No vote', 'Most decisions of the meeting have a vote. This may only be a report.'],
+      unsupported: ['Uncertain', 'The reader is unsure, and no other fact supports it.'],
+    },
     closed: 'Closed',
     possiblyClosed: 'Possibly closed',
     notFound: 'Not found',
@@ -160,6 +167,7 @@ export const factMessages = defineMessages({
     },
     ranks: {
       document: 'Persondata og hele dokumentet',
+      contradictions: 'Modsigelser',
       meeting: 'Dato og organ',
       items: 'Punkter',
       decisions: 'Beslutninger og afstemninger',
@@ -216,6 +224,21 @@ export const factMessages = defineMessages({
     typed: 'Indtastet',
     confidence: 'Sikkerhed',
     lowConfidence: 'Lav sikkerhed',
+    findings: {
+      fragment: [
+        'Uden emne',
+        'Den siger ikke, hvad der blev besluttet, og hører måske til en anden beslutning under punktet.',
+      ],
+      besideVoted: [
+        'Uden afstemning',
+        'En anden beslutning under punktet har en afstemning. Dette er måske kun en drøftelse.',
+      ],
+      withoutVote: [
+        'Uden afstemning',
+        'De fleste af mødets beslutninger har en afstemning. Dette er måske kun en orientering.',
+      ],
+      unsupported: ['Usikker', 'Læseren er usikker, og ingen andre oplysninger støtter den.'],
+    },
     closed: 'Lukket',
     possiblyClosed: 'Muligvis lukket',
     notFound: 'Ikke fundet',

@@ -26,7 +26,8 @@ export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   VOTE_TALLY_MISMATCH: 'Stemmetallene passer ikke med de navngivne stemmer eller med de fremmødte.',
   VOTER_NOT_PRESENT: 'En person stemmer, men står som fraværende.',
   VOTER_TWICE: 'Samme person er nævnt to gange i afstemningen.',
-  ATTENDANCE_CONTRADICTION: 'Samme navn står to gange blandt deltagerne.',
+  ATTENDANCE_CONTRADICTION:
+    'Deltagerlisten passer ikke med resten af referatet. Et navn står to gange, en sætning melder en deltager fraværende, eller en fraværende leder mødet eller stiller forslag.',
   NAME_UNRESOLVED: 'Navnet er nævnt, men er ikke fundet som deltager.',
   ATTACHMENT_MISSING: 'Bilagenes numre springer et over.',
   ATTACHMENTS_EMBEDDED: 'PDF-filen har indlejrede filer. De er ikke åbnet.',

@@ -145,6 +145,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="fact-details" tabIndex={0}>
+        {fact.finding && fact.finding !== 'none' && <p>{t.findings[fact.finding][1]}</p>}
         {issue ? (
           <p lang={advice ? language : 'en'}>{advice ?? issue.message}</p>
         ) : (
