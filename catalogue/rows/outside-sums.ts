@@ -4,13 +4,16 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
 import { type Money, moneyIn } from '../../extractors/parse/amounts/amounts.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { Decision, Item, MinutesRecord } from '../../schemas/record.ts';
 import { mostFrequent } from '../links/frequency.ts';
 import { adopted } from '../outcomes.ts';
+import { excerpt } from '../search/texts.ts';
 import { idsOf } from './ids.ts';
 
 /** Characters of its paragraph that are kept on either side of a sum. */
 const lineReach = 140;
+/** A budget often precedes the price. An item in which so many sums were left out is a report. */
+const maxLeftOut = 2;
 
 /** `text` is the canonical text. */
 export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text: string) => void {
@@ -28,17 +31,18 @@ export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text
       const sum = sumsIn(item, text, record.language).find(({ value }) => value > 0 && !known.has(value));
       if (!sum || isSettled(sum, item)) continue;
       const { value, currency, verbatim, page, start, end } = sum;
-      const before = text
-        .slice(Math.max(0, start - lineReach), start)
-        .split('\n')
-        .at(-1);
-      const line = `${before}${text.slice(start, end + lineReach).split('\n', 1)[0]}`;
-      insert.run(idsOf(record).of(item.id), value, currency ?? usual, verbatim, line, page, start, end);
+      insert.run(idsOf(record).of(item.id), value, currency ?? usual, verbatim, lineOf(sum, text), page, start, end);
     }
   };
 }
 
-/** Largest first. Only the largest is offered, and the next one after it has been counted. */
+function lineOf({ start }: Money, text: string): string {
+  const before = text.slice(Math.max(0, start - lineReach), start).split('\n').at(-1) ?? '';
+  const [after = ''] = text.slice(start, start + 2 * lineReach).split('\n', 1);
+  return (before.length < lineReach ? before : before.replace(/^\S*/u, '…')) + excerpt(after, lineReach);
+}
+
+/** Largest first. Only the largest is offered, and the next one when that is answered. */
 function sumsIn({ evidence, sections }: Item, text: string, language: string): (Money & { page: number })[] {
   return [...evidence, ...sections.flatMap((section) => (section.role === 'history' ? [] : section.evidence))]
     .flatMap(({ page, start, end }) =>
@@ -52,14 +56,12 @@ function sumsIn({ evidence, sections }: Item, text: string, language: string): (
     .sort((one, other) => other.value - one.value);
 }
 
-/** Every decision states its own sum, or a person has left out a larger one, such as the total of a budget. */
+/** Every decision states its own sum, or a person has left out the larger ones. */
 function isSettled(sum: Money, { decisions }: Item): boolean {
-  return (
-    decisions.every(({ text, operative = [], amounts }) =>
-      amounts.some(({ verbatim }) => [{ text }, ...operative].some((part) => part.text.includes(verbatim))),
-    ) ||
-    decisions.some(({ amounts }) =>
-      amounts.some(({ value, kind, confidence }) => value > sum.value && kind !== 'expenditure' && confidence === 1),
-    )
-  );
+  const statesSum = ({ text, operative = [], amounts }: Decision): boolean =>
+    amounts.some(({ verbatim }) => [{ text }, ...operative].some((part) => part.text.includes(verbatim)));
+  const leftOut = decisions
+    .flatMap(({ amounts }) => amounts)
+    .filter(({ value, kind, confidence }) => value > sum.value && kind !== 'expenditure' && confidence === 1);
+  return decisions.every(statesSum) || leftOut.length >= maxLeftOut;
 }

@@ -64,7 +64,7 @@ export function LanguageSwitch(): ReactNode {
 }
 
 function NavLink({ href, label }: { readonly href: string; readonly label: string }): ReactNode {
-  const [isCurrent] = useRoute(href);
+  const [isCurrent] = useRoute(href === '/' ? href : `${href}/*?`);
   return (
     <Link href={href} aria-current={isCurrent ? 'page' : undefined}>
       {label}
