@@ -37,7 +37,11 @@ export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text
 }
 
 function lineOf({ start }: Money, text: string): string {
-  const before = text.slice(Math.max(0, start - lineReach), start).split('\n').at(-1) ?? '';
+  const before =
+    text
+      .slice(Math.max(0, start - lineReach), start)
+      .split('\n')
+      .at(-1) ?? '';
   const [after = ''] = text.slice(start, start + 2 * lineReach).split('\n', 1);
   return (before.length < lineReach ? before : before.replace(/^\S*/u, '…')) + excerpt(after, lineReach);
 }
