@@ -41,10 +41,14 @@ it.each([
     'readEdits',
     [
       'apps/cli/corrections/command.ts',
+      // It has no public view.
+      'apps/server/catalogue/organization-routes.ts',
       'catalogue/changes.ts',
       'catalogue/links/edits/undo.ts',
       'catalogue/protection/typed-text.ts',
       'exports/bagit/bagit.ts',
+      // It only writes an edit.
+      'operations/defaults.ts',
     ],
   ],
   ['disclosureOf', ['assist/reading/consultation.ts']],

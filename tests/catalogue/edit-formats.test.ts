@@ -12,9 +12,10 @@ it('stores each edit in the oldest format that holds it, and undoes each subject
   await appendEdit(store, { subject: 'roster', action: 'remove', targets: [] });
   await appendEdit(store, { subject: 'person', action: 'rename', targets: [], name: 'Anna Holm' });
   await undoEdit(store, 'matter');
-  const stored = await Promise.all([1, 2, 3, 4].map((number) => store.get(`links/00000${number}.json`)));
-  expect(stored.map((bytes) => JSON.parse(Buffer.from(bytes ?? []).toString()).formatVersion)).toEqual([2, 2, 1, 2]);
-  expect((await readEdits(store)).map(({ action }) => action)).toEqual(['remove', 'rename']);
+  await appendEdit(store, { subject: 'organization', action: 'confirm', targets: [], currency: 'USD' });
+  const stored = await Promise.all([1, 2, 3, 4, 5].map((number) => store.get(`links/00000${number}.json`)));
+  expect(stored.map((bytes) => JSON.parse(Buffer.from(bytes ?? []).toString()).formatVersion)).toEqual([2, 2, 1, 2, 3]);
+  expect((await readEdits(store)).map(({ action }) => action)).toEqual(['remove', 'rename', 'confirm']);
 });
 
 it('finds an item again after its document was read differently', async () => {

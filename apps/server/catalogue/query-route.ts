@@ -13,6 +13,8 @@ interface QueryRoute<Query, Result> {
   readonly query: z.ZodType<Query>;
   readonly response: z.ZodType<Result>;
   readonly hasPublicView: boolean;
+  /** Waits for every saved change, however long the catalogue takes to include it. */
+  readonly mustBeCurrent?: true;
   /** Null gives 404. */
   run(db: DatabaseSync, query: Query): Result | null;
 }
@@ -30,6 +32,7 @@ export function addQueryRoute<Query, Result>(
       schema: { summary, querystring: query, response: { 200: response, ...errorResponses } },
     },
     async (request) => {
+      if (route.mustBeCurrent) await catalogue.caughtUp();
       const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
       if (result === null) throw new HttpError('not_found', 'Nothing in the catalogue has this id.');
       return result;

@@ -128,6 +128,7 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
     query: largestQuery,
     response: largestSums,
     hasPublicView: false,
+    mustBeCurrent: true,
     run: listLargest,
   });
   addDownload(app.withTypeProvider(), catalogue);

@@ -13,7 +13,7 @@ export interface PrintedNumber extends Span {
 /** In `1944-45 450`, the end of a financial year starts no group of digits. */
 const whole = String.raw`(?!(?<=(?:1[89]|20)\d\d[-/])\d\d )\d{1,3}(?<separator>[.,' ])\d{3}(?:\k<separator>\d{3}){0,3}(?!\d)|\d{1,12}`;
 /** "$ 1, 868,000", "$ 58, 720.00": another group, or the cents, show that the digits after the space belong to it. */
-const withStraySpace = String.raw`(?<=\p{Sc} ?)\d{1,3}(?:(?:(?:, ?| ,)\d{3}){2,3}(?!\d)|(?:, | ,)\d{3}(?=\.\d\d(?!\d)))`;
+const withStraySpace = String.raw`(?<=\p{Sc} ?)\d{1,3}(?:(?:, ?| ,)\d{3}){1,3}(?:,\d{3}(?!\d)|(?=\.\d\d(?!\d)))`;
 /** A table cell that is broken after the first group of digits: "1⏎207 889". */
 const broken = String.raw`(?<=[\t\n])[1-9]\d{0,2}\n(?:\d{3}(?: \d{3}){1,2}|0\d\d)(?!\d)`;
 /** "130 000, 00 €" and "1 585 .31 €" have a stray space too. */

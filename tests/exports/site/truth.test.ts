@@ -1,7 +1,10 @@
 // What a site says about decisions and people, and what it leaves unsaid.
 import { afterAll, expect, it } from 'vitest';
+import { referenceToItem } from '../../../catalogue/links/edits/items.ts';
+import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
 import { peopleNamed } from '../../../catalogue/person-account.ts';
 import { currentVersion } from '../../../exports/site/documents/sources.ts';
+import { danish } from '../../../exports/site/pages/danish.ts';
 import { paths } from '../../../exports/site/paths.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
 import { catalogueOf, reading } from '../../catalogue/archive.ts';
@@ -104,4 +107,36 @@ it('calls the person who took Danish minutes the referent', async () => {
   const out = emptyFolder();
   await publish(await storeWith(record), out);
   expect(read(out, paths.meeting(record.id))).toContain('<small>referent</small>');
+});
+
+it.each([
+  ['en', '\uf0b7 Roof\no Tiles\n\uf0a7 Ridge', ['• Roof', '◦ Tiles', '• Ridge']],
+  ['en', '☑ Roof\n☐ Wall', ['☑ Roof', '☐ Wall']],
+  ['pt', 'Falou\no Presidente', ['o Presidente']],
+])('shows the bullets of a word processor plainly: %s %j', async (language, text, expected) => {
+  const record = meeting('repairs', { language, items: [item(1, 'Repairs', { sections: [section(text)] })] });
+  const out = emptyFolder();
+  await publish(await storeWith(record), out);
+  for (const line of expected) expect(read(out, paths.meeting(record.id))).toContain(line);
+});
+
+it('says whether a person has linked a matter', async () => {
+  const about = (name: string, date: string, title: string) =>
+    meeting(name, {
+      date,
+      items: [
+        item(1, title, { decisions: [decision(1, 'Udsat.', { outcome: 'postponed' })] }),
+        item(2, 'Skolen', { caseNumber: '24/1101' }),
+      ],
+    });
+  const records = [about('first', '2024-03-04', 'Havnebroen'), about('second', '2024-04-08', 'Ny forbindelse')];
+  const [store, out] = [await storeWith(...records), emptyFolder()];
+  const targets = reading(await catalogueOf(...records), (db) =>
+    records.map(({ id }) => referenceToItem(db, `${id}.i1`)),
+  );
+  await appendEdit(store, { subject: 'matter', action: 'link', targets });
+  await publish(store, out);
+  const pages = filesOf(out, 'matters/*').map((file) => read(out, file));
+  expect(pages.find((page) => page.includes('Havnebroen'))).toContain(danish.linkedBy.user);
+  expect(pages.find((page) => page.includes('Skolen'))).toContain(danish.linkedBy.program);
 });

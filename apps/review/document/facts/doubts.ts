@@ -1,6 +1,7 @@
 // Ranks doubts by what an error would cost and by its chance, and makes one doubt of those that recur.
 import type { IssueCode } from '../../../../schemas/codes.ts';
-import { chanceOfError, type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
+import { type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
+import { chances } from './risks.ts';
 
 /** Private text gets out or text is lost; two facts cannot both be true; a search result says something false; a fact is missing; the rest. */
 const ranks = [
@@ -41,6 +42,19 @@ export function rankOf({ kind, issue, suggestion, dispute, group }: Fact): Rank 
   if (dispute) return 'contradictions';
   if (suggestion && group !== 'meeting' && kind !== 'attachment') return 'missing';
   return ranks.find((rank) => rank !== 'document' && members[rank].includes(issue?.code ?? kind)) ?? 'document';
+}
+
+/** Of the facts with low confidence, about this share is false. The others differ only in their extent. */
+const falseShare = 0.35;
+/** The chance that a note about something missing is right. */
+const missingChance = { oneSign: 0.1, twoSigns: 0.35 };
+
+/** The chance that the fact is false, or that what it points at is missing. */
+function chanceOfError({ finding, confidence = 0, suggestion, issue, dispute, weight }: Fact): number {
+  if (dispute || (issue && issue.severity !== 'info')) return 1;
+  if (weight === 'strong') return missingChance.twoSigns;
+  if (issue) return missingChance.oneSign;
+  return (finding && chances[finding]) || falseShare * (suggestion?.probability ?? 1 - confidence);
 }
 
 /** Within a rank, the likeliest error comes first. The facts of a doubt follow its first, and warnings about privacy stay as printed. */

@@ -12,7 +12,7 @@ import type { SecondaryRole } from '../../../../schemas/edits/fact-values.ts';
 import type { DoubtfulMatch, MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
 import type { Evidence } from '../../../../schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
-import { chances, type Finding, findingsOf } from './risks.ts';
+import { type Finding, findingsOf } from './risks.ts';
 
 export const meetingFields = ['organization', 'body', 'date', 'startTime', 'endTime', 'location', 'number'] as const;
 const otherMeetings = ['previousMeeting', 'nextMeeting'] as const;
@@ -262,19 +262,6 @@ export function isUncertain(fact: Entry): boolean {
   const isTagged = sourceOf(fact) === 'tagger' && evidence.every(({ source }) => source !== 'ocr');
   if (isTagged && finding) return false;
   return confidence < ((isTagged && taggerLimits[kind]) || lowConfidence);
-}
-
-/** Of the facts with low confidence, about this share is false. The others differ only in their extent. */
-const falseShare = 0.35;
-/** The chance that a note about something missing is right. */
-const missingChance = { oneSign: 0.1, twoSigns: 0.35 };
-
-/** The chance that the fact is false, or that what it points at is missing. */
-export function chanceOfError({ finding, confidence = 0, suggestion, issue, dispute, weight }: Entry): number {
-  if (dispute || (issue && issue.severity !== 'info')) return 1;
-  if (weight === 'strong') return missingChance.twoSigns;
-  if (issue) return missingChance.oneSign;
-  return (finding && chances[finding]) || falseShare * (suggestion?.probability ?? 1 - confidence);
 }
 
 /** What neither reader found in such an item is not worth a look. */

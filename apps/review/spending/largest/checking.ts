@@ -35,7 +35,13 @@ export function useChecking(): Checking {
   const [steps, setSteps] = useState<readonly Step[]>([]);
   const [checksAll, setChecksAll] = useState(false);
   const { sums = [], remaining = 0 } = query.data ?? {};
-  const sum = sums.slice(0, checksAll ? undefined : remaining).find(({ id }) => steps.every((step) => step.id !== id));
+  const skipped = steps.flatMap(({ id, saved }) => (saved ? [] : id));
+  // A sum stays until it is answered, even if an import brings a larger one just before the user presses a key.
+  const [shownId, setShownId] = useState<string>();
+  const sum =
+    sums.find(({ id }) => id === shownId) ??
+    sums.slice(0, checksAll ? undefined : remaining).find(({ id }) => !skipped.includes(id));
+  if (sum && sum.id !== shownId && !query.isFetching) setShownId(sum.id);
   const { mutate, isPending, error } = useMutation({
     async mutationFn(action: Action): Promise<readonly Step[]> {
       const last = steps.at(-1)?.saved;
@@ -46,7 +52,9 @@ export function useChecking(): Checking {
     // An answer can change the order, so the next sum is shown only when the list is up to date.
     async onSettled(next) {
       await client.invalidateQueries({ queryKey: ['catalogue'] });
-      if (next) setSteps(next);
+      if (!next) return;
+      setSteps(next);
+      setShownId(undefined);
     },
   });
   const can = (action: Action): boolean => !isPending && (action === 'undo' ? steps.length > 0 : sum !== undefined);
@@ -55,7 +63,7 @@ export function useChecking(): Checking {
   return {
     query,
     sum,
-    skipped: steps.filter(({ saved }) => !saved).length,
+    skipped: skipped.length,
     error,
     can,
     run,

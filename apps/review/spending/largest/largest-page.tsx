@@ -11,7 +11,7 @@ import { useTitle } from '../../frame/title.ts';
 import { Failure } from '../../manage/notices.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Loading, QueryState } from '../../ui/states.tsx';
+import { QueryState } from '../../ui/states.tsx';
 import { AmountNote, Money } from '../figures.tsx';
 import { messages } from '../messages.ts';
 import { type Action, actionKeys, type Checking, useChecking } from './checking.ts';
@@ -117,8 +117,6 @@ function Result({ figures, checking }: { readonly figures: LargestSums; readonly
   const t = useMessages(largestMessages);
   const money = useMoney();
   const { sums, remaining, openTotal } = figures;
-  // The catalogue does not have the latest answer yet.
-  if (remaining > 0 && checking.skipped === 0) return <Loading />;
   return (
     <>
       <h2>{sums.length === 0 ? t.allDone : remaining === 0 ? t.done : t.skipped(checking.skipped)}</h2>

@@ -4,7 +4,7 @@ import { defineMessages } from '../../frame/language.tsx';
 export const largestMessages = defineMessages({
   en: {
     question: 'Did this meeting decide to pay or grant this sum?',
-    hint: 'Leave out income, loans, budgets, balances, offers that were not accepted, and money that is already counted.',
+    hint: 'Leave out income, loans, balances, offers that were not accepted, and money that is already counted. Leave out budgets and budget amendments too: they only set money aside.',
     statuses: {
       counted: 'Counted, but not confirmed',
       unknown: 'Unknown, so not counted',
@@ -29,7 +29,7 @@ export const largestMessages = defineMessages({
   },
   da: {
     question: 'Besluttede mødet at betale eller bevilge dette beløb?',
-    hint: 'Udelad indtægter, lån, budgetter, saldi, tilbud der ikke blev antaget, og penge der allerede er talt med.',
+    hint: 'Udelad indtægter, lån, saldi, tilbud der ikke blev antaget, og penge der allerede er talt med. Udelad også budgetter og budgetændringer: de sætter kun penge af.',
     statuses: {
       counted: 'Talt med, men ikke bekræftet',
       unknown: 'Ukendt og derfor ikke talt med',

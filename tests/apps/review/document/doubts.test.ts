@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { doubtCount, doubtsFrom, doubtsOf } from '../../../../apps/review/document/facts/doubts.ts';
 import { type Fact, factsOf } from '../../../../apps/review/document/facts/facts.ts';
 import { adviceAgainst } from '../../../../learning/profile/report-text.ts';
-import { attachment, decision, inventedRecord, item, person } from '../../../catalogue/invented.ts';
+import { attachment, decision, inventedRecord, item, on, person, vote } from '../../../catalogue/invented.ts';
 
 const low = { confidence: 0.5 };
 const facts = factsOf(
@@ -79,4 +79,36 @@ it.each([
   [null, false],
 ])('with the score %j, advises against a profile: %s', (score, isAdvised) => {
   expect(adviceAgainst(score) !== null).toBe(isAdvised);
+});
+
+it('lists contradictions first, then the likeliest false decisions, and no doubt about extent alone', () => {
+  const tagged = (id: string, text: string, confidence: number, votes: string[] = []) =>
+    decision(1, text, {
+      id,
+      outcome: 'adopted',
+      confidence,
+      votes,
+      evidence: on(2).map((at) => ({ ...at, rule: 'tagger-decision' })),
+    });
+  const weak = 'The wall will be painted in the spring.';
+  const talk = 'Members agreed that the old roof looks poor.';
+  const record = inventedRecord({
+    name: 'c',
+    items: [
+      item(1, 'Wall', { decisions: [tagged('i1.d1', weak, 0.4)] }),
+      item(2, 'Roof', {
+        decisions: [
+          tagged('i2.d1', talk, 0.95),
+          tagged('i2.d2', 'Moved to have the roof repaired this year.', 0.2, ['i2.v1']),
+        ],
+        votes: [vote(2, [])],
+      }),
+    ],
+    more: {
+      issues: [
+        { code: 'VOTE_TALLY_MISMATCH', severity: 'warning', path: '/items/1/votes/0', message: 'Count', evidence: [] },
+      ],
+    },
+  });
+  expect(named(new Set(doubtsOf(factsOf(record)).values()))).toEqual(['Count', talk, weak]);
 });

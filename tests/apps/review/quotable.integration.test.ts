@@ -1,0 +1,114 @@
+// In Chromium, with the keyboard alone: saying whose minutes these are, and checking the largest sums.
+import { hash } from 'node:crypto';
+import fs from 'node:fs/promises';
+import type { Locator } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { associationMinutes } from '../association.ts';
+import { minutebook } from '../command.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { correct, openDocument, press, selectText } from './document/driver.ts';
+
+async function served(...options: string[]) {
+  const { files, store } = await associationMinutes();
+  expect(await minutebook(['import', ...files, '--store', store, '--jobs', '1', ...options])).toMatchObject({
+    code: 0,
+  });
+  const server = await startReview(store);
+  onTestFinished(() => server.close());
+  const bodies = async () => JSON.parse((await minutebook(['bodies', '--store', store, '--json'])).stdout).bodies;
+  return { url: server.url, april: hash('sha256', await fs.readFile(files[3] ?? '')), bodies };
+}
+
+/** Reaches a control with Tab, and types there. */
+async function typeAt(control: Locator, text = '\n') {
+  for (let presses = 0; !(await control.evaluate((element) => element === document.activeElement)); presses++) {
+    if (presses > 120) throw new Error(`Tab does not reach ${control}.`);
+    await press(control.page(), 'Tab');
+  }
+  await control.page().keyboard.type(text);
+}
+
+const wordings = [
+  {
+    locale: 'en-GB',
+    ...{ answer: 'Confirm or correct…', body: 'Body of the minutes', currency: 'Currency', confirm: 'Confirm' },
+    ...{ spending: 'Spending', largest: 'Check the largest', done: 'Nine tenths are confirmed' },
+  },
+  {
+    locale: 'da-DK',
+    ...{ answer: 'Bekræft eller ret…', body: 'Organ for referater', currency: 'Valuta', confirm: 'Bekræft' },
+    ...{ spending: 'Udgifter', largest: 'Kontrollér de største', done: 'Ni tiendedele er bekræftet' },
+  },
+];
+
+it.each(wordings)('leads from an import to a confirmed total in $locale', async ({ locale, ...t }) => {
+  const { url, april, bodies } = await served();
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, url, { locale });
+  const { page } = tab;
+  page.setDefaultTimeout(30_000);
+  const control = (role: 'button' | 'link', name: string) => page.getByRole(role, { name, exact: true });
+  const shown = (name: string | RegExp) => page.getByRole('heading', { name }).waitFor();
+  const answer = async (key: string, next: string | RegExp) => {
+    await page.locator(`[aria-keyshortcuts="${key}"][aria-disabled="false"]`).waitFor();
+    await press(page, key.toLowerCase());
+    await shown(next);
+  };
+  const expectAccessible = async (name: string) => expect(await axeFindings(page, `${name}-${locale}`)).toEqual([]);
+
+  await control('button', t.answer).waitFor();
+  await expectAccessible('whose-question');
+  await typeAt(control('button', t.answer));
+  const dialog = page.getByRole('dialog');
+  await typeAt(dialog.getByLabel('Organisation'), 'Elm Park Owners');
+  await typeAt(dialog.getByLabel(t.body), 'Board');
+  await typeAt(dialog.getByLabel(t.currency), 'USD');
+  await expectAccessible('whose-form');
+  await typeAt(control('button', t.confirm));
+  await page.getByText('Elm Park Owners · Board · USD').waitFor();
+  expect(await control('button', t.answer).count()).toBe(0);
+  expect(await bodies()).toMatchObject([{ organization: 'Elm Park Owners', name: 'Board', meetings: 4 }]);
+
+  await typeAt(control('link', t.spending));
+  await typeAt(page.getByRole('link', { name: t.largest }));
+  await shown(/^9.000/);
+  await page.locator('[data-page="2"] canvas').waitFor();
+  await expectAccessible('largest');
+  await answer('X', /^5.800/);
+  await answer('U', /^9.000/);
+  await answer('Y', /^5.800/);
+  await answer('N', /^1.500/);
+  await answer('U', /^5.800/);
+  await answer('Y', /^1.500/);
+  await answer('X', t.done);
+  await page.getByText(/14.800 USD .. 15.000 USD/).waitFor();
+  await expectAccessible('largest-done');
+
+  await openDocument(page, april);
+  await selectText(page, '$450');
+  await correct(page, 'Shift+C');
+  await typeAt(control('link', t.spending));
+  await page.getByRole('row', { name: /15.450.00 USD.*98\s?%/ }).waitFor();
+  await expectAccessible('confirmed');
+});
+
+it.each([[[]], [['--organization', 'Elm Park Owners', '--body', 'Annual Meeting']]])(
+  'offers a corrected body to the whole series, after an import with %j',
+  async (options) => {
+    const { url, april, bodies } = await served(...options);
+    await using browser = await launchBrowser();
+    await using tab = await openTab(browser, url);
+    const { page } = tab;
+    page.setDefaultTimeout(30_000);
+    await openDocument(page, april);
+    await page.locator('.fact', { hasText: /^Body/ }).first().focus();
+    await press(page, 'Enter', 'e');
+    await page.keyboard.insertText('Trustees');
+    await correct(page, 'Enter');
+    await page.getByText('3 other meetings are in the same series.').waitFor();
+    expect(await axeFindings(page, 'series-offer')).toEqual([]);
+    await typeAt(page.getByRole('button', { name: 'Change the whole series' }));
+    await page.getByText('The series is filed under “Trustees”.').waitFor();
+    expect(await bodies()).toMatchObject([{ name: 'Trustees', meetings: 4 }]);
+  },
+);

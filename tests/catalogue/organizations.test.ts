@@ -1,0 +1,162 @@
+// A user's answer to "Whose minutes are these?": what it changes now, and for later deliveries.
+import { expect, it } from 'vitest';
+import {
+  type Answer,
+  checkedDefaults,
+  editForAnswer,
+  editForSeries,
+  seriesOf,
+} from '../../catalogue/links/edits/organization-requests.ts';
+import { listProposals } from '../../catalogue/links/edits/proposals.ts';
+import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
+import { undoEdit } from '../../catalogue/links/edits/undo.ts';
+import { saveDefaults } from '../../operations/defaults.ts';
+import { reading } from './archive.ts';
+import { board, lines, strangers } from './club.ts';
+import { archiveOf } from './edited-archive.ts';
+import { decision, item, person, type Said, sha256 } from './invented.ts';
+
+type Archive = Awaited<ReturnType<typeof archiveOf>>;
+
+const listed = (names: readonly string[]) => names.map((name, at) => person(at + 1, name));
+/** One meeting a month for each letter. */
+const minutes = (letters: string, more: Partial<Said> = {}): Said[] =>
+  Array.from(letters, (name) => ({
+    name,
+    language: 'en',
+    organization: null,
+    body: null,
+    date: new Date(Date.UTC(2020, name.charCodeAt(0) - 97, 10)).toISOString().slice(0, 10),
+    attendance: listed(board),
+    ...more,
+  }));
+const paying = (value: number, currency: string | null): Partial<Said> => {
+  const amounts = [{ value, currency, verbatim: `$${value}`, kind: 'expenditure' as const }];
+  return {
+    items: [item(1, `Bill ${value}`, { decisions: [decision(1, `Pay $${value}.`, { outcome: 'adopted', amounts })] })],
+  };
+};
+const elm = { organization: 'Elm Park Owners', body: 'Board' };
+const oak = { organization: 'Oak Rowing Club', body: 'Committee', attendance: listed(strangers) };
+
+async function proposed({ store, file }: Archive) {
+  const edits = await readEdits(store);
+  return reading(file, (db) => listProposals(db, edits));
+}
+async function answer(archive: Archive, given: Partial<Answer>) {
+  const proposals = (await proposed(archive)).slice(0, 1).map(({ id }) => id);
+  await appendEdit(
+    archive.store,
+    reading(archive.file, (db) => editForAnswer(db, { proposals, ...given })),
+  );
+}
+async function deliver(archive: Archive, ...meetings: Said[]) {
+  for (const meeting of meetings) await archive.put(meeting);
+}
+/** Also checks that a rebuild gives the same. */
+async function filing(archive: Archive) {
+  await archive.list('body');
+  return lines(
+    archive.file,
+    `SELECT b.organization, b.name, group_concat(char(96 + substr(m.date, 6, 2)), '' ORDER BY m.date)
+      FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id GROUP BY b.id ORDER BY 3`,
+  );
+}
+
+it('proposes what the minutes print, and confirming that changes no id', async () => {
+  const archive = await archiveOf(...minutes('abc', { ...elm, ...paying(40, 'CAD') }));
+  const ids = () => lines(archive.file, 'SELECT id FROM bodies UNION SELECT id FROM people');
+  const before = ids();
+  expect(await proposed(archive)).toMatchObject([{ ...elm, currency: 'CAD', meetings: 3, confirmed: false }]);
+  await answer(archive, elm);
+  expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abc']);
+  expect(await proposed(archive)).toMatchObject([{ confirmed: true }]);
+  expect(ids()).toEqual(before);
+});
+
+it('takes the meetings of the board out of the annual meeting, and can be undone', async () => {
+  const archive = await archiveOf(...minutes('abcd'), ...minutes('ef', { body: 'Annual Meeting' }));
+  const before = await filing(archive);
+  await answer(archive, elm);
+  expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abcd', 'Elm Park Owners | Annual Meeting | ef']);
+  await undoEdit(archive.store, 'organization');
+  expect(await filing(archive)).toEqual(before);
+});
+
+it('holds for later deliveries, except those that name another body or organization', async () => {
+  const archive = await archiveOf(...minutes('abc'));
+  await answer(archive, elm);
+  await deliver(
+    archive,
+    ...minutes('d'),
+    ...minutes('e', { attendance: [] }),
+    ...minutes('f', { body: 'Finance Committee' }),
+    ...minutes('gh', oak),
+  );
+  expect(await filing(archive)).toEqual([
+    'Elm Park Owners | Board | abcde',
+    'Elm Park Owners | Finance Committee | f',
+    'Oak Rowing Club | Committee | gh',
+  ]);
+});
+
+it('makes one body, with one set of people, of two that get the same name', async () => {
+  const archive = await archiveOf(...minutes('ace', elm), ...minutes('bdf', { ...elm, body: 'Management Committee' }));
+  const bodies = (await proposed(archive)).flatMap((each) => each.bodies).map(({ id }) => ({ id, name: 'Trustees' }));
+  expect(bodies).toHaveLength(2);
+  await answer(archive, { bodies });
+  await deliver(archive, ...minutes('g', elm));
+  expect(await filing(archive)).toEqual(['Elm Park Owners | Trustees | abcdefg']);
+  expect(await archive.list('person')).toHaveLength(board.length);
+});
+
+it('gives the currency only to sums without one', async () => {
+  const archive = await archiveOf(...minutes('a', paying(100, null)), ...minutes('b', paying(20, 'USD')));
+  await answer(archive, { ...elm, currency: ' usd' });
+  await deliver(archive, ...minutes('c', paying(3, null)), ...minutes('d', paying(7, 'EUR')));
+  await filing(archive);
+  expect(lines(archive.file, 'SELECT currency, total FROM expenditure_totals ORDER BY 1')).toEqual([
+    'EUR | 7',
+    'USD | 123',
+  ]);
+});
+
+it('keeps the deliveries of two organizations apart, and saves a repeated one once', async () => {
+  const archive = await archiveOf(...minutes('abc'));
+  const save = (letters: string, { organization, body }: typeof elm) =>
+    saveDefaults(
+      archive.store,
+      { organization, body },
+      { catalogue: archive.file, files: new Set(Array.from(letters, sha256)) },
+    );
+  expect([await save('abc', elm), await save('abc', elm)]).toEqual([true, false]);
+  await deliver(archive, ...minutes('de', { attendance: oak.attendance }));
+  await save('de', oak);
+  await deliver(archive, ...minutes('f'), ...minutes('g', { attendance: oak.attendance }));
+  expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abcf', 'Oak Rowing Club | Committee | deg']);
+});
+
+it('files a series, with its later meetings, under another body', async () => {
+  const misnamed = { ...elm, body: 'Annual Meeting' };
+  const archive = await archiveOf(
+    ...minutes('abc', misnamed),
+    ...minutes('de', { ...oak, organization: elm.organization }),
+  );
+  const others = reading(archive.file, (db) => seriesOf(db, sha256('a')));
+  expect(others).toEqual([sha256('b'), sha256('c')]);
+  await appendEdit(
+    archive.store,
+    reading(archive.file, (db) => editForSeries(db, [sha256('a'), ...others], 'Board')),
+  );
+  await deliver(archive, ...minutes('f', misnamed));
+  expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abcf', 'Elm Park Owners | Committee | de']);
+});
+
+it('refuses an answer to a proposal that is out of date', async () => {
+  const archive = await archiveOf(...minutes('ab', elm));
+  await expect(answer(archive, { proposals: ['gone'] })).rejects.toMatchObject({ code: 'conflict' });
+});
+
+it.each([{ currency: '$' }, { currency: 'dollars' }, { body: ' ' }, { organization: '–' }])('refuses %j', (given) => {
+  expect(() => checkedDefaults(given)).toThrow(expect.objectContaining({ code: 'bad_args' }));
+});
