@@ -52,7 +52,12 @@ async function reviewMeeting(): Promise<void> {
   await addFolder('delivery');
   await page.getByText('4 documents').first().waitFor();
   await page.getByText('4 of 4 finished').waitFor();
+  await button('Confirm or correct…').waitFor();
   await take('archive');
+  await button('Confirm or correct…').click();
+  await take('organisation', page.getByRole('dialog'));
+  await button(/^Confirm$/).click();
+  await button('Organisation…').waitFor();
   await page.getByRole('row', { name: '2024-03-12.pdf' }).getByRole('link').first().click();
   await pagesShown(page);
   await page.locator('.fact', { hasText: 'new deck for the footbridge' }).first().click();
@@ -99,6 +104,9 @@ async function askQuestions(): Promise<void> {
   await goTo('Spending');
   await page.getByRole('table').first().waitFor();
   await take('spending');
+  await goTo('Check the largest');
+  await page.locator('.pdf-page canvas').first().waitFor();
+  await take('largest');
 }
 
 /** OpenAI is only shown in the picture. The scripted model gets the requests. */
