@@ -1,4 +1,6 @@
 // From an import to a confirmed total, with commands.
+import fs from 'node:fs/promises';
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { associationMinutes } from './association.ts';
 import { minutebook } from './command.ts';
@@ -40,9 +42,13 @@ it('keeps the options of an import for the next one, and confirms sums', async (
   await run('bodies', 'undo');
   expect((await json('spending')).years).toMatchObject([{ currency: 'USD' }]);
 
-  const published = async () => (await run('query', '--public', 'select organization from bodies')).stdout;
+  const published = async (name: string) => {
+    const out = path.join(store, '..', name);
+    expect(await run('export', '--to', 'csv', '--public', '--out', out)).toMatchObject({ code: 0 });
+    return fs.readFile(path.join(out, 'bodies.csv'), 'utf8');
+  };
   await run('bodies', 'confirm', '--organization', 'Friends of Cora Tennant');
-  expect(await published()).toContain('Tennant');
+  expect(await published('before')).toContain('Tennant');
   expect(await run('masks', 'add', 'Cora Tennant')).toMatchObject({ code: 0 });
-  expect(await published()).not.toContain('Tennant');
+  expect(await published('after')).not.toContain('Tennant');
 });

@@ -13,6 +13,8 @@ type Edit = Numbered<OrganizationEdit>;
 /** A name that its meetings never print more confidently than this may be a mention in passing. */
 const clearName = 0.5;
 
+export const isPlaceholder = (name: string): boolean => name === unnamedBody || isKindOfMeeting(name);
+
 export function withOrganization(resolution: Resolution, edit: Edit, all: readonly LinkEdit[]): Resolution {
   if (edit.action === 'file') return withSeries(resolution, edit);
   const members = membersOf(resolution, edit, all);
@@ -38,7 +40,14 @@ export function withOrganization(resolution: Resolution, edit: Edit, all: readon
   for (const { name, meetings } of renamed)
     next = filedUnder(next, new Set(meetings), { ...home, name }, 'named by a user');
   const name = edit.name ?? (placed.size === 0 && edit.organization !== undefined ? unnamedBody : undefined);
-  return name === undefined ? next : filedUnder(next, unclear, { ...home, name }, 'the default that a user gave');
+  if (name === undefined) return next;
+  // A name that one meeting prints did not name its whole series. That meeting keeps it when the others leave.
+  const outvoted = ownBodies().flatMap((body) =>
+    isPlaceholder(body.name) && !edit.names?.includes(body.name) ? body.meetings : [],
+  );
+  for (const one of new Set(outvoted).difference(unclear))
+    if (one.body !== null) next = filedUnder(next, new Set([one]), { ...home, name: one.body });
+  return filedUnder(next, unclear, { ...home, name }, 'the default that a user gave');
 }
 
 /**

@@ -3,11 +3,10 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../../check-up/rows.ts';
 import { givenByUser } from '../../tables/meetings.ts';
-import { isAssembly, isKindOfMeeting } from '../bodies/name-similarity.ts';
-import { unnamedBody } from '../bodies/resolution.ts';
+import { isAssembly } from '../bodies/name-similarity.ts';
 import { byFrequency } from '../frequency.ts';
 import { readSignatures, type Signature } from '../signature.ts';
-import { withoutClearBody } from './organizations.ts';
+import { isPlaceholder, withoutClearBody } from './organizations.ts';
 import type { LinkEdit, OrganizationEdit } from './repository.ts';
 
 const files = z.object({ meetings: z.int(), examples: z.array(z.string()).describe('names of some files') });
@@ -77,7 +76,7 @@ export function listProposals(db: DatabaseSync, edits: readonly LinkEdit[]): Pro
       const answer = answerFor(meetings, edits);
       const { bodies, unclear } = bodiesAmong(meetings);
       const names = byFrequency(meetings.flatMap(({ bodyName }) => bodyName ?? []));
-      const likeliest = names.find((name) => name !== unnamedBody && !isKindOfMeeting(name) && !isAssembly(name));
+      const likeliest = names.find((name) => !isPlaceholder(name) && !isAssembly(name));
       return {
         id,
         ...filesOf(meetings),

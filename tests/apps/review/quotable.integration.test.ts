@@ -86,7 +86,8 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
 
   await openDocument(page, april);
   await selectText(page, '$450');
-  await correct(page, 'Shift+C');
+  await press(page, 'Shift+C');
+  await page.locator('#tab-history', { hasText: '1' }).waitFor();
   await typeAt(control('link', t.spending));
   await page.getByRole('row', { name: /15.450.00 USD.*98\s?%/ }).waitFor();
   await expectAccessible('confirmed');
@@ -101,8 +102,9 @@ it.each([[[]], [['--organization', 'Elm Park Owners', '--body', 'Annual Meeting'
     const { page } = tab;
     page.setDefaultTimeout(30_000);
     await openDocument(page, april);
-    await page.locator('.fact', { hasText: /^Body/ }).first().focus();
-    await press(page, 'Enter', 'e');
+    const selectedBody = page.locator('.fact[aria-selected="true"]', { hasText: /^Body/ });
+    await expect.poll(() => press(page, 'j').then(() => selectedBody.count()), { timeout: 30_000 }).toBe(1);
+    await press(page, 'e');
     await page.keyboard.insertText('Trustees');
     await correct(page, 'Enter');
     await page.getByText('3 other meetings are in the same series.').waitFor();

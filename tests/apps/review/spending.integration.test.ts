@@ -50,7 +50,7 @@ it('leads from a total to its page, and stores which amounts count', async () =>
 
   await link('Spending').click();
   await link('6,000.00 GBP').waitFor();
-  expect(await yearCells('2025')).toEqual(['None found', '', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
+  expect(await yearCells('2025')).toEqual(['None found', '–', '0', '1,500.00 GBP', '1 of 1', '0 of 1']);
   expect(await axeFindings(page, 'spending')).toEqual([]);
 
   await link('6,000.00 GBP').click();

@@ -117,7 +117,7 @@ it.each([
   const record = meeting('repairs', { language, items: [item(1, 'Repairs', { sections: [section(text)] })] });
   const out = emptyFolder();
   await publish(await storeWith(record), out);
-  for (const line of expected) expect(read(out, paths.meeting(record.id))).toContain(line);
+  for (const line of expected) expect(read(out, paths.meeting(record.id)).replaceAll(/<\/?span>/g, '')).toContain(line);
 });
 
 it('says whether a person has linked a matter', async () => {
