@@ -4,6 +4,7 @@ import { hull } from '../../annotations/spans.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { optionsOf } from '../../parse/votes/options.ts';
 import { reconciled } from '../../parse/votes/votes.ts';
+import { fold } from '../../text/folding.ts';
 import { firstPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
@@ -56,14 +57,23 @@ function skippedVoter(vote: Vote, context: VoteContext): string | undefined {
   const stretches = sentencesIn(joined, { start: 0, end: joined.length }, lexicon)
     .map(({ start, end }) => ({ start: around.start + start, end: around.start + end }))
     .filter((sentence) => names.some((name) => overlaps(name, sentence)));
+  const isAnswer = (word = ''): boolean => countedOptions.some((option) => option === optionsOf(lexicon).meaning(word));
+  // In "Dahl: no response;", the answer has a second word.
   const hasAnswer = ({ end }: Span): boolean => {
-    const [, word = ''] = /^[\s,:(-]{1,4}(\p{L}{2,12})/u.exec(folded.slice(end, end + 17)) ?? [];
-    return countedOptions.some((option) => option === optionsOf(lexicon).meaning(word));
+    const [, word, second] =
+      /^[\s,:(-]{1,4}(\p{L}{2,12})(?: (\p{L}+)[;,.])?/u.exec(folded.slice(end, end + rollReach)) ?? [];
+    return isAnswer(word) && (second === undefined || people.personId(second) !== null);
+  };
+  // "Jury duty: Dahl"
+  const hasOtherLabel = ({ start }: Span): boolean => {
+    const from = Math.max(roll.start, ...names.flatMap(({ end }) => (end <= start ? end : [])));
+    const label = /\p{L}{1,30}(?=:[^:]*$)|(?<=\n)[\p{L} ]{1,30}(?=\t$)/u.exec(layout.text.slice(from, start));
+    return label !== null && !isAnswer(fold(label[0])) && people.personId(label[0]) === null;
   };
   const isRollCall = 2 * names.filter(hasAnswer).length > names.length;
   return stretches
     .flatMap((stretch) => capitalisedWords(layout.text, stretch))
-    .filter((word) => !names.some((name) => overlaps(name, word)))
+    .filter((word) => !names.some((name) => overlaps(name, word)) && !hasOtherLabel(word))
     .filter((word) => {
       const person = people.personId(sliceOf(layout.text, word));
       if (person !== null && voters.has(person)) return false;
