@@ -48,7 +48,7 @@ async function addFolder(name: string): Promise<void> {
   await chooser.setFiles(path.join(example, name));
 }
 
-async function reviewMeeting(): Promise<void> {
+async function importDelivery(): Promise<void> {
   await addFolder('delivery');
   await page.getByText('4 documents').first().waitFor();
   await page.getByText('4 of 4 finished').waitFor();
@@ -58,6 +58,17 @@ async function reviewMeeting(): Promise<void> {
   await take('organisation', page.getByRole('dialog'));
   await button(/^Confirm$/).click();
   await button('Organisation…').waitFor();
+}
+
+async function checkLargest(): Promise<void> {
+  await goTo('Spending');
+  await goTo('Check the largest');
+  await page.locator('[data-page] canvas').first().waitFor();
+  await take('largest');
+}
+
+async function reviewMeeting(): Promise<void> {
+  await goTo('Archive');
   await page.getByRole('row', { name: '2024-03-12.pdf' }).getByRole('link').first().click();
   await pagesShown(page);
   await page.locator('.fact', { hasText: 'new deck for the footbridge' }).first().click();
@@ -104,9 +115,6 @@ async function askQuestions(): Promise<void> {
   await goTo('Spending');
   await page.getByRole('table').first().waitFor();
   await take('spending');
-  await goTo('Check the largest');
-  await page.locator('.pdf-page canvas').first().waitFor();
-  await take('largest');
 }
 
 /** OpenAI is only shown in the picture. The scripted model gets the requests. */
@@ -141,6 +149,8 @@ async function transcribe(): Promise<void> {
   await take('handwriting');
 }
 
+await importDelivery();
+await checkLargest();
 await reviewMeeting();
 await publish();
 await askQuestions();

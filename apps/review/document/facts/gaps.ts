@@ -68,12 +68,10 @@ function weighed(fact: Fact, all: readonly Fact[]): Fact {
   return isRepeat || isDecided ? { ...fact, weight: 'weak' } : fact;
 }
 
-/** Once a user has said whose minutes these are, no meeting asks for the names that it lacks. */
+/** Once a user has said whose minutes these are, no meeting asks for its organization or body again. */
 export function withoutAnswered(facts: readonly Fact[]): Fact[] {
   return facts.map((fact) =>
-    expectedFields.includes(fact.kind) && (fact.isMissing || fact.suggestion)
-      ? { ...fact, isMissing: false, weight: 'weak' }
-      : fact,
+    expectedFields.includes(fact.kind) && !fact.dispute ? { ...fact, isMissing: false, weight: 'weak' } : fact,
   );
 }
 
