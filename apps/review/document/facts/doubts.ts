@@ -41,8 +41,14 @@ const members: Readonly<Record<Exclude<Rank, 'document'>, readonly (FactKind | I
 export function rankOf({ kind, issue, suggestion, dispute, group }: Fact): Rank {
   if (dispute) return 'contradictions';
   if (suggestion && group !== 'meeting' && kind !== 'attachment') return 'missing';
-  return ranks.find((rank) => rank !== 'document' && members[rank].includes(issue?.code ?? kind)) ?? 'document';
+  return rankOfKind(issue?.code ?? kind);
 }
+
+const rankOfKind = (kind: FactKind | IssueCode): Rank =>
+  ranks.find((rank) => rank !== 'document' && members[rank].includes(kind)) ?? 'document';
+
+/** Disputes share a rank, in which a date comes before a decision, and a decision before an attendee. */
+const disputeOrder = ([fact]: readonly Fact[]): number => (fact?.dispute ? ranks.indexOf(rankOfKind(fact.kind)) : 0);
 
 /** Of the facts with low confidence, about this share is false. The others differ only in their extent. */
 const falseShare = 0.35;
@@ -63,7 +69,9 @@ export function ranked(facts: readonly Fact[], doubts?: Doubts): Fact[] {
   const chanceOf = (own: readonly Fact[]): number =>
     Math.max(...(doubts?.get(own[0]) ?? own).map((fact) => (rankOf(fact) === 'document' ? 1 : chanceOfError(fact))));
   const byRank = Map.groupBy(
-    [...together.values()].sort((one, other) => chanceOf(other) - chanceOf(one)).flat(),
+    [...together.values()]
+      .sort((one, other) => chanceOf(other) - chanceOf(one) || disputeOrder(one) - disputeOrder(other))
+      .flat(),
     rankOf,
   );
   return ranks.flatMap((rank) => byRank.get(rank) ?? []);
