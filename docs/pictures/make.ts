@@ -139,6 +139,7 @@ async function connect(modelUrl: string): Promise<void> {
 
 async function transcribe(): Promise<void> {
   await page.getByLabel('Join the pages of each folder').check();
+  await page.addLocatorHandler(button('Read without the models'), (offer) => offer.click());
   await addFolder('book');
   await page.getByRole('row', { name: 'book' }).getByRole('link').first().click();
   await button('Transcribe this page').click();

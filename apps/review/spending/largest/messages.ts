@@ -4,14 +4,15 @@ import { defineMessages } from '../../frame/language.tsx';
 export const largestMessages = defineMessages({
   en: {
     question: 'Did this meeting decide to pay or grant this sum?',
-    hint: 'Leave out income, loans, balances, offers that were not accepted, and money that is already counted. Leave out budgets and budget amendments too: they only set money aside.',
+    hint: 'Approved bills and claims count. Leave out income, loans, balances, offers that were not accepted, and money that is already counted. Leave out budgets and budget amendments too: they only set money aside.',
     statuses: {
       counted: 'Counted, but not confirmed',
       unknown: 'Unknown, so not counted',
       outside: 'Outside the decision, so not counted',
     },
     progress: (confirmed: string, total: string) => `${confirmed} of ${total} is confirmed.`,
-    remaining: (n: number) => `${n === 1 ? 'At least 1 sum is' : `At least ${n} sums are`} left to check.`,
+    remaining: (n: number) =>
+      `${n === 1 ? 'At least 1 sum is' : `At least ${n} sums are`} left to check, counted or not.`,
     progressLabel: 'Confirmed share of all sums',
     itemTotal: (sum: string) => `${sum} is already counted under this item. Do not count both a total and its parts.`,
     skip: 'Skip',
@@ -21,7 +22,7 @@ export const largestMessages = defineMessages({
     done: 'Nine tenths are confirmed',
     allDone: 'No sums are left to check',
     skipped: (n: number) => `You skipped ${n} ${n === 1 ? 'sum' : 'sums'}`,
-    rest: (sum: string) => `The sums that nobody has confirmed come to ${sum}.`,
+    rest: (sum: string) => `The sums that nobody has confirmed come to ${sum}, including those that are not counted.`,
     missed:
       'A payment that minutebook has not found is not included. To count one, select its sum on the page of its meeting.',
     goOn: 'Check the rest too',
@@ -29,14 +30,14 @@ export const largestMessages = defineMessages({
   },
   da: {
     question: 'Besluttede mødet at betale eller bevilge dette beløb?',
-    hint: 'Udelad indtægter, lån, saldi, tilbud der ikke blev antaget, og penge der allerede er talt med. Udelad også budgetter og budgetændringer: de sætter kun penge af.',
+    hint: 'Godkendte regninger tæller med. Udelad indtægter, lån, saldi, tilbud der ikke blev antaget, og penge der allerede er talt med. Udelad også budgetter og budgetændringer: de sætter kun penge af.',
     statuses: {
       counted: 'Talt med, men ikke bekræftet',
       unknown: 'Ukendt og derfor ikke talt med',
       outside: 'Uden for beslutningen og derfor ikke talt med',
     },
     progress: (confirmed, total) => `${confirmed} af ${total} er bekræftet.`,
-    remaining: (n) => `Mindst ${n} beløb mangler at blive kontrolleret.`,
+    remaining: (n) => `Mindst ${n} beløb mangler at blive kontrolleret, talt med eller ej.`,
     progressLabel: 'Bekræftet andel af alle beløb',
     itemTotal: (sum) => `${sum} er allerede talt med under dette punkt. Tæl ikke både en sum og dens dele med.`,
     skip: 'Spring over',
@@ -46,7 +47,7 @@ export const largestMessages = defineMessages({
     done: 'Ni tiendedele er bekræftet',
     allDone: 'Der er ikke flere beløb at kontrollere',
     skipped: (n) => `Du sprang ${n} beløb over`,
-    rest: (sum) => `De beløb, som ingen har bekræftet, udgør ${sum}.`,
+    rest: (sum) => `De beløb, som ingen har bekræftet, udgør ${sum}, inklusive dem, der ikke er talt med.`,
     missed:
       'En betaling, som minutebook ikke har fundet, er ikke med. Markér dens beløb på mødets side for at tælle det med.',
     goOn: 'Kontrollér også resten',

@@ -18,13 +18,13 @@ interface Field {
   readonly value: number | Uint8Array;
 }
 
-interface Recogniser {
+interface LineModel {
   readonly model: Uint8Array;
   readonly alphabet: Alphabet;
 }
 
 /** A model whose last layer is not stored as one matrix and one bias is returned as it is. */
-export function pruned({ model, alphabet }: Recogniser): Recogniser {
+export function pruned({ model, alphabet }: LineModel): LineModel {
   const kept = alphabet.classes.flatMap(([, indices]) => indices).sort((one, other) => one - other);
   let changed = 0;
   const inGraph = ({ number, value }: Field): Field[] => {
