@@ -67,7 +67,7 @@ function skippedVoter(vote: Vote, context: VoteContext): string | undefined {
   // "Jury duty: Dahl"
   const hasOtherLabel = ({ start }: Span): boolean => {
     const from = Math.max(roll.start, ...names.flatMap(({ end }) => (end <= start ? end : [])));
-    const label = /\p{L}{1,30}(?=:[^:]*$)|(?<=\n)[\p{L} ]{1,30}(?=\t$)/u.exec(layout.text.slice(from, start));
+    const label = /\p{L}{1,30}(?=:[^:]{0,200}$)|(?<=\n)[\p{L} ]{1,30}(?=\t$)/u.exec(layout.text.slice(from, start));
     return label !== null && !isAnswer(fold(label[0])) && people.personId(label[0]) === null;
   };
   const isRollCall = 2 * names.filter(hasAnswer).length > names.length;
