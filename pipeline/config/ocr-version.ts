@@ -23,5 +23,7 @@ export const ocrStages = {
   withMarkers: 7,
   /** PP-OCR reads by itself, and one name is never corrected into another. */
   withOneEngine: 8,
-  current: 8,
+  /** It also withholds the words under correction tape and under a streaky marker. */
+  withTape: 9,
+  current: 9,
 } as const;
