@@ -1,5 +1,4 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
-import { quantile } from '../../lines/text-lines.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
 import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
@@ -14,23 +13,26 @@ interface Gap {
   readonly end: number;
 }
 
-/** The model leaves out spaces. Each pair is a gap in letter widths, and the probability from which it is a space. */
-const spaces = [
-  [0, 0.5],
-  [0.5, 0.05],
-  [0.9, 0],
-] as const;
+/** From this probability the model's space stands, however narrow the gap: thin type has wide gaps between its letters too. */
+const sureSpace = 0.5;
+/**
+ * The model leaves out spaces. Each pair is a gap in letter widths, and the probability from which it is a space.
+ * Within a number the gaps are wider, because a 1 takes as much room as any other digit.
+ */
+const missedSpaces = {
+  text: [
+    [0.5, 0.05],
+    [0.9, 0],
+  ],
+  number: [
+    [0.5, 0.25],
+    [1.2, 0],
+  ],
+} as const;
 /** Of the strip's height: ink at its edge that stays this far from the middle belongs to the next line. */
 const neighbourDistance = 0.2;
 /** In letter widths: how far ink may be from the position of a word's first or last character. */
 const reach = 1.3;
-/**
- * The model adds spaces to widely spaced type. That has at least `letters` letters, whose gaps take this `share` of
- * their width. A space is wider than those gaps by `space` letter widths.
- */
-const wideType = { letters: 6, share: { min: 0.25, max: 0.65 }, space: 0.5 } as const;
-/** In letter widths: characters that are this far apart have a space between them, even if a mark fills the gap. */
-const spaceStep = 1.7;
 /** Later stages expect Tesseract's scale, on which a clean word has this confidence. */
 const fullConfidence = 0.96;
 /** Of the strip's height: the columns beside a character that count for its threshold, and the rows that do not. */
@@ -44,20 +46,13 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   const ink = ownInk(strip, characters);
   const blobs = blobsOf(ink);
   const row = baselineRow(ink, blobs);
-  const { pitch, leastSpace } = spacingOf(characters, ink);
+  const pitch = pitchOf(characters, strip.height);
   const groups: { characters: ReadCharacter[]; start: number; end: number }[] = [];
   for (const character of withHeavyStops(withoutFillers(characters), blobs, row)) {
     const group = groups.at(-1);
     const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
-    const step = (character.x - (group?.characters.at(-1)?.x ?? 0)) / pitch;
-    const least = step < spaceStep ? leastSpace : 0;
-    const isSpace =
-      (step > 1 || character.spaceBefore >= spaces[0][1]) &&
-      spaces.some(
-        ([width, min]) => gap.end - gap.start >= Math.max(least, width * pitch) && character.spaceBefore >= min,
-      );
     const end = Math.min(strip.width, Math.ceil(character.x + reach * pitch));
-    if (group && !isSpace) {
+    if (group && !startsWord(character, group.characters, gap, pitch)) {
       group.characters.push(character);
       group.end = end;
       continue;
@@ -83,6 +78,15 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   const bounds = boundsOf(words);
   const baselineAt = (x: number): number => topOfColumn(region, x - region.left) + row;
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
+}
+
+function startsWord(character: ReadCharacter, before: readonly ReadCharacter[], gap: Gap, pitch: number): boolean {
+  if (character.spaceBefore >= sureSpace) return true;
+  if (character.x - (before.at(-1)?.x ?? 0) <= pitch) return false;
+  const isInNumber = /\d[.,:]?\d$/u.test([...before.slice(-2), character].map(({ text }) => text).join(''));
+  return missedSpaces[isInNumber ? 'number' : 'text'].some(
+    ([width, probability]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= probability,
+  );
 }
 
 /** That of its least likely letter or digit. Doubt between two kinds of dash or quotation mark does no harm. */
@@ -141,31 +145,10 @@ function ownInk(strip: GreyImage, characters: readonly ReadCharacter[]): Ink {
   return ink;
 }
 
-/** In pixels: the width of a letter, and the narrowest gap that can be a space. */
-function spacingOf(characters: readonly ReadCharacter[], ink: Ink): { pitch: number; leastSpace: number } {
-  const pairs = characters.flatMap(({ x, text }, at) => {
-    const before = characters[at - 1];
-    return before && /\p{L}{2}/u.test(before.text + text) ? { step: x - before.x, ...widestGap(ink, before.x, x) } : [];
-  });
-  const pitch = quantile(
-    pairs.map(({ step }) => step),
-    0.5,
-  );
-  const gap = quantile(
-    pairs.map(({ start, end }) => end - start),
-    0.5,
-  );
-  const isWide =
-    pairs.length >= wideType.letters && gap >= wideType.share.min * pitch && gap <= wideType.share.max * pitch;
-  return isWide
-    ? { pitch, leastSpace: gap + wideType.space * pitch }
-    : { pitch: pitchOf(characters, ink.height), leastSpace: 0 };
-}
-
 /** The usual distance from one character to the next. */
 function pitchOf(characters: readonly ReadCharacter[], height: number): number {
   const steps = characters
-    .flatMap(({ x, spaceBefore }, at) => (at > 0 && spaceBefore < 0.5 ? [x - (characters[at - 1]?.x ?? x)] : []))
+    .flatMap(({ x, spaceBefore }, at) => (at > 0 && spaceBefore < sureSpace ? [x - (characters[at - 1]?.x ?? x)] : []))
     .sort((one, other) => one - other);
   const usual = steps.slice(0, Math.ceil(0.9 * steps.length));
   return usual.length < 3 ? height / 2 : usual.reduce((sum, step) => sum + step, 0) / usual.length;
