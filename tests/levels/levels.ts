@@ -57,7 +57,7 @@ const core: Level = {
 /** Each has the rest of one area. */
 export const lanes: Readonly<Record<string, Level>> = {
   ocr: {
-    needs: ['ocr-models', 'tesseract'],
+    needs: ['ocr-models', 'office-fonts', 'tesseract'],
     tests: [
       'pipeline/ocr/{ink,paddle}/*',
       'pipeline/{geometry,glyphs,ocr}/*',

@@ -13,6 +13,9 @@ import { consulting as t } from './thresholds.ts';
 /** The letters that the model most often takes for plain ones, even with confidence. */
 const oftenMissed = [...'æøåäöüß'];
 
+/** PP-OCR may read æ as two letters. */
+const withLigatures = (text: string): string => text.replace(/[aæoœ][eæ]/giu, 'æ');
+
 /** `reading` has Tesseract as its engine. */
 export async function withLettersChecked(
   lines: readonly HocrLine[],
@@ -42,6 +45,8 @@ function doubtOf({ text, variants = [] }: HocrWord, languages: Reading['language
   const isOwn = (word: string): boolean =>
     [...word.matchAll(/\p{L}/gu)].every(([letter]) => hasLetter(letter, languages));
   if (!isOwn(text)) return 1;
+  // The word lists come from web pages, so they have "naeste" beside "næste".
+  if (isOwn('æ') && withLigatures(text) !== text && isListed(withLigatures(text), languages)) return 1;
   const rivals = variants.filter((variant) => isOwn(variant.text));
   if (isListed(text, languages))
     return Math.max(
@@ -76,10 +81,10 @@ const accentsIn = (text: string): number => text.match(/(?![a-z])\p{L}/giu)?.len
 /** From the first letter to the last. */
 const lettersOf = (text: string): string => /\p{L}(?:.{0,100}\p{L})?/u.exec(text)?.[0] ?? '';
 
-/** Also true if they are equal. PP-OCR may have read æ as two letters. */
+/** Also true if they are equal. */
 function differInAccents(own: string, other: string): boolean {
   const isAlike = (letter: string, at: number): boolean =>
     [...plainLetters(letter)].some((plain) => plainLetters(other.charAt(at)).includes(plain));
-  const forms = /æ/iu.test(other) ? [own, own.replace(/[aæ][eæ]/giu, 'æ')] : [own];
+  const forms = /æ/iu.test(other) ? [own, withLigatures(own)] : [own];
   return forms.some((form) => form.length === other.length && [...form].every(isAlike));
 }

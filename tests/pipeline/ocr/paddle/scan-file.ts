@@ -1,4 +1,4 @@
-// Saves the image of a typewritten page as a PDF.
+// Saves the image of a page as a PDF.
 import fs from 'node:fs';
 import path from 'node:path';
 import type { GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
@@ -6,9 +6,9 @@ import { scratchFolder } from '../../../scratch.ts';
 import { withImage } from '../pictured.ts';
 import { sheet } from '../typescripts.ts';
 
-export function scanOf(image: GreyImage): string {
+export function scanOf(image: GreyImage, dpi: number = sheet.dpi): string {
   const file = path.join(fs.mkdtempSync(path.join(scratchFolder(), 'scan-')), 'scan.pdf');
-  const [width, height] = [image.width, image.height].map((pixels) => (pixels * 72) / sheet.dpi);
+  const [width, height] = [image.width, image.height].map((pixels) => (pixels * 72) / dpi);
   fs.writeFileSync(
     file,
     withImage(`q ${width} 0 0 ${height} 0 0 cm /Im Do Q`, image, `/CropBox [0 0 ${width} ${height}]`),
