@@ -175,6 +175,7 @@ export const pageModel = z.strictObject({
     .optional()
     .describe('OCR replaced a text layer or transcription that may have had its words in other places'),
   secondEngine: z.literal(true).optional().describe('PP-OCR has read it'),
+  fallbackEngine: z.literal(true).optional().describe('Tesseract has read it, because PP-OCR could not'),
   failed: z.string().nullable().describe('error code, if the page could not be read'),
   styles: z.array(textStyle),
   words: z.array(word).describe('in the order in which they are painted'),

@@ -11,7 +11,7 @@ import {
 import { issueOf } from '../assemble/issues.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import type { Layout } from '../layout/model.ts';
-import { isPoor, poorPageIssue, unreadInkIssues } from './scan-checks.ts';
+import { fallbackIssue, isPoor, isReadByOcr, poorPageIssue, unreadInkIssues } from './scan-checks.ts';
 import { validationThresholds as t } from './thresholds.ts';
 
 /** Checks every page and what the file carries besides its text. */
@@ -58,6 +58,7 @@ function issuesOfPage(page: PageModel, path: string, { typeset }: DocumentInfo):
     issues.push(issueOf('TEXT_LAYER_SUSPECT', 'warning', `${path}/transcription`, message));
   }
   if (page.handwritten) return issues;
+  if (page.fallbackEngine && isReadByOcr(page)) issues.push(fallbackIssue(page, path));
   if (isPoor(page)) return [...issues, poorPageIssue(page, path)];
   if (page.ocrConfidence === null || page.ocrConfidence >= (page.fraktur ? t.lowFrakturOcr : t.lowOcr)) return issues;
   const message = `Page ${page.number}${page.fraktur ? ', in Fraktur,' : ''} was recognised with low confidence (${page.ocrConfidence.toFixed(2)}).`;

@@ -24,6 +24,11 @@ export function poorPageIssue({ number, secondEngine }: PageModel, path: string)
   );
 }
 
+export function fallbackIssue({ number }: PageModel, path: string): Issue {
+  const message = `Page ${number} was read with Tesseract, because the OCR models failed on it, or no worker had them. Check them with \`minutebook doctor\`, and read the page again with \`minutebook reread ID --pages ${number}\`.`;
+  return issueOf('OCR_LOW_CONFIDENCE', 'warning', `${path}/engine`, message);
+}
+
 export function unreadInkIssues(layout: Layout): Issue[] {
   return layout.pdfPages.flatMap((page, i) => {
     const boxes = isReadByOcr(page) ? (page.unreadInk ?? []) : [];

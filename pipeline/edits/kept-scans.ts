@@ -7,7 +7,9 @@ import { formerOcrVersions } from '../config/build.ts';
 import { availableEngine, type EngineChoice } from '../config/ocr-models/engine-choice.ts';
 import { hasPaddleModels } from '../config/ocr-models/installed.ts';
 import { ocrStages } from '../config/ocr-version.ts';
+import { isCacheable } from '../ocr/cache.ts';
 import type { OcrContext } from '../ocr/context.ts';
+import type { OcrPage } from '../ocr/ocr-page.ts';
 import type { ScanReading } from '../ocr/read-pages.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import { gzipped, readCache } from '../store/objects/cache.ts';
@@ -20,6 +22,7 @@ const storedReading = z.strictObject({
   stage: z.int().positive(),
   version: z.string().regex(/^[0-9a-f]{8}$/),
   engine: z.enum(['tesseract.js', 'paddle']),
+  fallbackPages: z.array(z.int().positive()).optional(),
 });
 
 export interface ReadingContext extends OcrContext {
@@ -51,16 +54,25 @@ export async function readingFor(id: string, context: ReadingContext): Promise<S
   return record && current?.engine === 'paddle' && lacksModels ? current : fresh;
 }
 
-/** Replaces what an attempt that gave no record has stored. */
+/** Replaces what an attempt that gave no record has stored. `found` may be only some of the file's pages. */
 export async function storeReading(
   id: string,
-  { engine, ...reading }: ScanReading,
+  { engine, fallbackPages: kept = [], ...reading }: ScanReading,
+  found: readonly OcrPage[],
   context: ReadingContext,
 ): Promise<void> {
   if (context.showsRecord) return;
   const key = keys.scanReading(id, context.build.version);
-  const wanted = storedReading.parse({ ...reading, engine: engine === 'paddle' ? engine : 'tesseract.js' });
   const stored = await readCache(key, storedReading, context);
+  const others = (stored?.fallbackPages ?? []).filter((number) => !found.some(({ page }) => page === number));
+  // Where Tesseract has failed too, PP-OCR is tried again.
+  const added = found.filter((one) => one.isFallback && isCacheable(one)).map(({ page }) => page);
+  const fallbackPages = [...new Set([...kept, ...others, ...added])].sort((one, other) => one - other);
+  const wanted = storedReading.parse({
+    ...reading,
+    engine: engine === 'paddle' ? engine : 'tesseract.js',
+    ...(fallbackPages.length > 0 && { fallbackPages }),
+  });
   if (JSON.stringify(stored) === JSON.stringify(wanted)) return;
   if (stored) await context.store.delete(key);
   await context.store.putIfAbsent(key, gzipped(wanted));

@@ -40,6 +40,7 @@ export const ocrPage = z.strictObject({
   engine: z.enum(['tesseract', 'paddle']).optional().describe('omitted before OCR stage 8'),
   runtime: z.enum(['native', 'WebAssembly']).optional().describe('the build of ONNX Runtime on which paddle ran'),
   needsTesseract: z.array(ocrLanguage).optional().describe('paddle leaves Fraktur and handwriting to these models'),
+  isFallback: z.literal(true).optional().describe('Tesseract stands in for paddle; never cached'),
   blank: z.boolean().optional().describe('if no word was found: whether the sheet shows nothing but specks'),
   handwritten: z.boolean().optional().describe('omitted if OCR is confident of the page'),
   inspection: z

@@ -5,7 +5,7 @@ import { type EngineChoice, EngineNeeded } from '../config/ocr-models/engine-cho
 import { hasPaddleModels } from '../config/ocr-models/installed.ts';
 import { ocrStages } from '../config/ocr-version.ts';
 import type { Original } from '../store/originals/original.ts';
-import { cachedOrNew, cachedPage } from './cache.ts';
+import { cachedOrNew, cachedPage, isCacheable } from './cache.ts';
 import type { OcrContext } from './context.ts';
 import { withFraktur } from './fraktur.ts';
 import { languagesOf } from './language-choice.ts';
@@ -19,6 +19,8 @@ export interface ScanReading {
   /** Their `ocrVersion`. */
   readonly version: string;
   readonly engine: EngineChoice;
+  /** The pages that Tesseract has read, because PP-OCR failed on them or a machine lacked its models. */
+  readonly fallbackPages?: readonly number[] | undefined;
 }
 
 export interface Scan {
@@ -34,21 +36,22 @@ export interface Scan {
 type PageReader = (page: number, languages: readonly OcrLanguage[]) => Promise<OcrPage>;
 
 export async function readPages(scan: Scan, numbers: readonly number[], context: OcrContext): Promise<OcrPage[]> {
-  const { engine, stage } = scan.reading;
+  const { engine, stage, fallbackPages } = scan.reading;
   if (engine === 'ask') throw new EngineNeeded();
   const readPage = tesseractReader(scan, context);
   const detected = (): Promise<readonly OcrLanguage[]> => languagesOf(scan.judged, scan.sample, context, readPage);
   if (engine !== 'paddle' || stage < ocrStages.withOneEngine || context.configuration.ocrLanguages?.includes('frk'))
     return readInModels(numbers, await detected(), readPage);
   const pages = numbers.map(async (page) => {
-    const found = await paddlePage(scan, page, context);
-    if (found && !found.needsTesseract) return [found];
-    return readInModels([page], found?.needsTesseract ?? (await detected()), readPage);
+    const found = fallbackPages?.includes(page) ? null : await paddlePage(scan, page, context);
+    if (found) return found.needsTesseract ? readInModels([page], found.needsTesseract, readPage) : [found];
+    const read = await readInModels([page], await detected(), readPage);
+    return read.map((one): OcrPage => ({ ...one, isFallback: true }));
   });
   return (await Promise.all(pages)).flat();
 }
 
-/** Null if the page is not stored, and this machine lacks the models. */
+/** Null if the page is not stored, and either this machine lacks the models, or PP-OCR fails and was not asked for. */
 async function paddlePage(scan: Scan, page: number, context: OcrContext): Promise<OcrPage | null> {
   const known = ocrLanguageOf(scan.judged.language ?? '');
   const languages = context.configuration.ocrLanguages ?? (known ? [known] : []);
@@ -56,7 +59,9 @@ async function paddlePage(scan: Scan, page: number, context: OcrContext): Promis
   if (base === null) return failedPage(page, [...languages], 'limit');
   const request = { ...base, languages, paddle: true } as const;
   const stored = (await keptPage(request, scan, context)) ?? (await cachedPage(request, scan.original, context));
-  return stored ?? (hasPaddleModels() ? cachedOrNew(request, scan.original, context) : null);
+  if (stored || !hasPaddleModels()) return stored;
+  const found = await cachedOrNew(request, scan.original, context);
+  return isCacheable(found) || context.configuration.ocrEngine === 'paddle' ? found : null;
 }
 
 /** Language detection may already have read a page, and `extract` has no store to cache it in. */

@@ -39,7 +39,7 @@ export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
       : { judged: content, found: [] };
     const document = merged(judged, found, reading, context, reread);
     if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
-    if (reading) await storeReading(original.sha256, reading, context);
+    if (reading) await storeReading(original.sha256, reading, found, context);
     return { original, content: document };
   },
 };
@@ -119,7 +119,7 @@ export async function forcedPage(
   const context: Context = { ...own, configuration: { ...own.configuration, ocr: 'force' } };
   const reading = await readingFor(original.sha256, context);
   const { judged, found } = await processPages(original, content, [number], reading, context);
-  await storeReading(original.sha256, reading, context);
+  await storeReading(original.sha256, reading, found, context);
   return merged(judged, found, reading, context).pages.find((page) => page.number === number);
 }
 
@@ -267,10 +267,13 @@ function merged(
     const again = reread.get(before.number);
     const page = again ? mergedPage(before, judged.get(before.number) ?? null, again, true) : (pages[i] ?? before);
     const source = again ?? byPage.get(page.number);
-    const isSecond = again ? again.engine !== 'tesseract' : source && reading?.engine === 'paddle';
+    const isSecond = again
+      ? again.engine !== 'tesseract'
+      : source && !source.isFallback && reading?.engine === 'paddle';
     return {
       ...page,
       ...(isSecond && { secondEngine: true }),
+      ...(source?.isFallback && page.ocrConfidence !== null && { fallbackEngine: true }),
       ...((hasMovedLayer(before, page) || (dropsTranscription && !page.transcription)) && { placesChanged: true }),
     };
   });

@@ -117,7 +117,7 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
   const disputes = useMessages(disputeMessages);
   const { language } = useLanguage();
   const { pages } = useWorkspace().record.extraction;
-  const page = evidence[0]?.page ?? pages[Number(issue?.path.split('/extraction/pages/')[1])]?.number;
+  const page = evidence[0]?.page ?? pages[Number(issue?.path.split('/extraction/pages/')[1]?.split('/')[0])]?.number;
   // The record's message is in English.
   const { unchecked } = useMessages(privacyMessages);
   const danish = issue?.path.endsWith('/unchecked') ? unchecked(page ?? 0, 0) : issue && issueAdvice[issue.code];
