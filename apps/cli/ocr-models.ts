@@ -5,6 +5,7 @@ import { downloadBytes, downloadModels } from '../../pipeline/config/ocr-models/
 import { offerMilliseconds } from '../../pipeline/config/ocr-models/engine-choice.ts';
 import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { checkPaddleModels } from '../../pipeline/workers/self-test.ts';
 import type { Settings } from './settings.ts';
 import { notice, printable } from './terminal.ts';
 
@@ -17,12 +18,16 @@ export function canAsk({ quiet, json }: Settings): boolean {
   );
 }
 
-/** If the download fails, the import goes on without the models. */
+/** If the download or its test fails, the import goes on without the models. */
 export async function offerModels(settings: Settings, signal: AbortSignal): Promise<void> {
   notice('These minutes include scans. minutebook reads scans much better with its OCR models.');
   notice('They are downloaded once from Hugging Face. Your documents are not sent anywhere.');
   try {
-    if (await agrees(signal)) return await downloadWithProgress(modelsFolder(), settings, signal);
+    if (await agrees(signal)) {
+      await downloadWithProgress(modelsFolder(), settings, signal);
+      await checkPaddleModels();
+      return;
+    }
   } catch (error) {
     if (error instanceof MinutebookError) notice(printable(`${error.message} ${error.advice}`));
     else if (!signal.aborted) throw error;

@@ -4,7 +4,7 @@ import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/c
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import { nativeVersion } from '../../pipeline/config/native-ocr-version.ts';
 import { type OcrLanguage, ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import { hasPaddleModels } from '../../pipeline/config/ocr-models/installed.ts';
+import { hasUsableModels } from '../../pipeline/config/ocr-models/engine-choice.ts';
 import { resolveConfiguration } from '../../pipeline/config/options.ts';
 import { limitOption } from './limit-option.ts';
 
@@ -40,7 +40,7 @@ const manyScans = 50;
 
 /** For the end of a run that has read so many pages with OCR. Null unless the native engine works and would have helped. */
 export function engineTip(pages: number, engine: OcrEngine | undefined): string | null {
-  if (pages < manyScans || (engine ? engine !== 'tesseract.js' : hasPaddleModels())) return null;
+  if (pages < manyScans || (engine ? engine !== 'tesseract.js' : hasUsableModels())) return null;
   try {
     return `Tesseract is installed (${nativeVersion()}): ${nativeAdvice}.`;
   } catch {

@@ -1,9 +1,12 @@
-// Runs the real reader, renderer, OCR engine and tagger on a test page, for `minutebook doctor`.
+// Runs the real reader, renderer, OCR engine and tagger on a test page, for `minutebook doctor` and after a download.
 import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { OcrEngine } from '../config/configuration.ts';
 import type { OcrLanguage } from '../config/ocr-languages.ts';
+import { noteCheck } from '../config/ocr-models/failed-check.ts';
+import { modelsFolder } from '../config/ocr-models/installed.ts';
+import { MinutebookError } from '../errors.ts';
 import { openReaderPool } from '../formats/pdf-reader/pool.ts';
 import type { OcrPage } from '../ocr/ocr-page.ts';
 import { openOcrPool } from '../ocr/pool.ts';
@@ -43,6 +46,21 @@ export function testOcr(
     const isRead = correct.length >= minCorrect * expected.length;
     return { problem: isRead ? null : 'the text of a test page was not recognised', runtime };
   });
+}
+
+/** Rejects with a MinutebookError if the models are missing or do not work. `auto` then avoids them until they pass. */
+export async function checkPaddleModels(): Promise<Pick<OcrPage, 'runtime'>> {
+  const { problem, runtime } = await testOcr('paddle', 'eng');
+  noteCheck(problem === null ? 'passed' : 'failed');
+  if (problem === null) return { runtime };
+  throw new MinutebookError(
+    'store_unavailable',
+    `The OCR models in ${modelsFolder()} match their checksums, but do not work on this machine: ${problem}.`,
+    {
+      advice:
+        'Unless you choose --ocr-engine paddle, scans are read with Tesseract. Check that the machine has 2 GB of free memory, and run "minutebook doctor" to test the models again.',
+    },
+  );
 }
 
 async function withTestFile<Result>(use: (file: string) => Promise<Result>): Promise<Result> {

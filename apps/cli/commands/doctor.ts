@@ -18,7 +18,7 @@ import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { probeConcurrentWrites, probeStore } from '../../../pipeline/store/objects/probe.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import { installedNetwork } from '../../../pipeline/tagger/network.ts';
-import { testExtraction, testOcr } from '../../../pipeline/workers/self-test.ts';
+import { checkPaddleModels, testExtraction, testOcr } from '../../../pipeline/workers/self-test.ts';
 import { addExamples } from '../examples.ts';
 import { nativeAdvice, ocrEngineOption } from '../ocr-options.ts';
 import { storeOption } from '../options.ts';
@@ -53,7 +53,7 @@ export function addDoctor(program: Command): void {
         await findingOf('tagger', checkTagger),
         await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
-        await ofPaddle(options.ocrEngine === 'paddle' || (options.ocrEngine === 'auto' && hasPaddleModels())),
+        await ofPaddle(options.ocrEngine),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -178,22 +178,18 @@ function ofNativeOcr(required: boolean): Finding {
   }
 }
 
-/** The paddle engine is optional too. */
-async function ofPaddle(required: boolean): Promise<Finding> {
+/** The paddle engine is optional too. Where its models fail, `auto` reads with Tesseract. */
+async function ofPaddle(wanted: OcrEngine | 'auto'): Promise<Finding> {
   const finding = await findingOf('paddle OCR', async () => {
     requirePaddleModels();
-    const { problem, runtime } = await testOcr('paddle', 'eng');
     const build =
-      runtime === 'native'
+      (await checkPaddleModels()).runtime === 'native'
         ? 'the native ONNX Runtime'
         : 'WebAssembly, which is slower; see "OCR models" in docs/installation.md';
-    if (problem === null)
-      return `the models in ${modelsFolder()} match their checksums and read a test page, with ${build}`;
-    throw new MinutebookError('reader_crash', `The paddle engine does not work: ${problem}.`, {
-      advice: 'Check that the machine has 2 GB of free memory, or use --ocr-engine tesseract.js.',
-    });
+    return `the models in ${modelsFolder()} match their checksums and read a test page, with ${build}`;
   });
-  if (required || finding.verdict === 'good') return finding;
+  if (wanted === 'paddle' || finding.verdict === 'good') return finding;
+  if (wanted === 'auto' && hasPaddleModels()) return { ...finding, verdict: 'poor' };
   return { ...finding, verdict: 'good', says: `not available (optional). ${finding.says}` };
 }
 

@@ -1,8 +1,10 @@
 // Routes that say whether the paddle OCR engine has its models, and download them to the server's machine.
 import * as z from 'zod';
 import { downloadBytes, downloadModels } from '../../../pipeline/config/ocr-models/download.ts';
+import { hasUsableModels } from '../../../pipeline/config/ocr-models/engine-choice.ts';
 import { hasPaddleModels, modelsFolder } from '../../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { checkPaddleModels } from '../../../pipeline/workers/self-test.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 
@@ -10,7 +12,7 @@ const ocrModels = z.strictObject({
   status: z.enum(['missing', 'downloading', 'installed']),
   bytes: z.int().describe('downloaded so far'),
   totalBytes: z.int(),
-  problem: z.string().nullable().describe('why the last download failed, and what to do'),
+  problem: z.string().nullable().describe('why the last download, or the test of its models, failed, and what to do'),
   scansAreWaiting: z
     .literal(true)
     .optional()
@@ -21,7 +23,7 @@ export type OcrModels = z.infer<typeof ocrModels>;
 export function addOcrModels(app: App, { closing, modelsOffer }: ServerContext): void {
   const download = { isRunning: false, bytes: 0, problem: null as string | null };
   const current = (): OcrModels => {
-    const status = download.isRunning ? 'downloading' : hasPaddleModels() ? 'installed' : 'missing';
+    const status = download.isRunning ? 'downloading' : hasUsableModels() ? 'installed' : 'missing';
     const problem = status === 'missing' ? download.problem : null;
     if (status === 'installed') modelsOffer?.end();
     const waiting = modelsOffer?.isWaiting() && { scansAreWaiting: true as const };
@@ -33,7 +35,8 @@ export function addOcrModels(app: App, { closing, modelsOffer }: ServerContext):
       download.bytes = bytes;
     };
     try {
-      await downloadModels({ folder: modelsFolder(), signal: closing, onProgress });
+      if (!hasPaddleModels()) await downloadModels({ folder: modelsFolder(), signal: closing, onProgress });
+      await checkPaddleModels();
       modelsOffer?.end();
     } catch (error) {
       download.problem = error instanceof MinutebookError ? `${error.message} ${error.advice}` : String(error);
