@@ -33,8 +33,8 @@ RUN node scripts/bundle.ts && mv node_modules/onnxruntime-node /tmp/ \
 FROM node:24.21.0-bookworm-slim
 ENV NODE_ENV=production TMPDIR=/scratch
 # The sandbox tools unshare, setpriv and prlimit are in the base image (util-linux).
-# Temporary files go to /scratch, the only place that is written.
-RUN mkdir /scratch && chown node:node /scratch \
+# Temporary files go to /scratch, the only place that is written. A new volume at /ocr-models gets that folder's owner.
+RUN mkdir /scratch /ocr-models && chown node:node /scratch /ocr-models \
   && rm -rf /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/corepack \
      /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /opt/yarn-* /usr/local/bin/yarn /usr/local/bin/yarnpkg
 WORKDIR /app

@@ -4,8 +4,10 @@
 #   2. Image:   docker build -t minutebook .
 #   3. Keys:    docker run --rm minutebook serve --new-key read,write >> api-keys.txt
 #              (the key itself is shown on the terminal, once; the file holds its hash, and the container must be able to read it)
-#   4. Start:   docker compose up -d                  more workers: WORKERS=8 docker compose up -d
-#   5. Use:     curl -H "Authorization: Bearer <key>" -F files=@minutes.pdf http://127.0.0.1:8080/v1/documents
+#   4. Models:  docker compose run --rm --no-deps api download-ocr-models
+#              (optional: scans are read much better with them. Or set OCR_MODELS in .env to a folder that has them, such as ./ocr-models)
+#   5. Start:   docker compose up -d                  more workers: WORKERS=8 docker compose up -d
+#   6. Use:     curl -H "Authorization: Bearer <key>" -F files=@minutes.pdf http://127.0.0.1:8080/v1/documents
 #
 # Only the server is exposed, and only on localhost. Add a TLS proxy for remote clients.
 name: minutebook
@@ -17,7 +19,6 @@ x-minutebook: &minutebook
   init: true
   read_only: true
   tmpfs: [/tmp]
-  volumes: [/scratch]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   # On shutdown, active uploads get 12 seconds and active documents 25.
@@ -28,6 +29,7 @@ x-minutebook: &minutebook
 
 x-services: &services
   MINUTEBOOK_REDIS_URL: redis://:${REDIS_PASSWORD:?set it in .env}@redis:6379
+  MINUTEBOOK_OCR_MODELS: /ocr-models
   MINUTEBOOK_S3_ENDPOINT: http://s3:7070
   MINUTEBOOK_S3_ACCESS_KEY: ${S3_ACCESS_KEY:?set it in .env}
   MINUTEBOOK_S3_SECRET_KEY: ${S3_SECRET_KEY:?set it in .env}
@@ -85,6 +87,8 @@ services:
       <<: *services
       MINUTEBOOK_API_KEYS_FILE: /run/secrets/api_keys
     secrets: [api_keys]
+    # Only the server can reach the internet, so it downloads the OCR models for the workers.
+    volumes: [/scratch, "${OCR_MODELS:-ocr-models}:/ocr-models"]
     ports: ["127.0.0.1:8080:8080"]
     networks: [inside, outside]
     mem_limit: 1g
@@ -104,6 +108,7 @@ services:
     <<: *minutebook
     command: [work, --store, "s3://minutes", --jobs, "${JOBS_PER_WORKER:-1}"]
     environment: *services
+    volumes: [/scratch, "${OCR_MODELS:-ocr-models}:/ocr-models:ro"]
     # No outside access, in case a PDF compromises a reader process.
     networks: [inside]
     # Each job needs a PDF reader, an OCR engine and the page models.
@@ -120,6 +125,7 @@ networks:
 volumes:
   redis:
   objects:
+  ocr-models:
 
 secrets:
   api_keys:

@@ -149,7 +149,10 @@ async function processJob(
   return { id, batch, status: result.status, pages, passages: [...result.passages] };
 }
 
-/** A worker that joins an import without the models that it began with leaves the scans to the others. */
+/**
+ * A worker that joins an import without the models that it began with leaves the scans to those that have them.
+ * If there are none, the OCR stage falls back to Tesseract for the pages that are not stored yet.
+ */
 async function engineFor(
   queue: QueueName,
   job: Job<JobData, JobResult>,
@@ -160,9 +163,12 @@ async function engineFor(
   const own = availableEngine(configuration);
   const engine = await queues.engines.decide(job.data, own);
   if (engine !== 'paddle' || own === 'paddle') return engine;
-  const message =
-    'The scans of an import wait for a worker with the OCR models. Run `minutebook download-ocr-models` here.';
-  onEvent({ kind: 'trouble', message });
+  const waits = await queues.engines.expectsModels();
+  const state = waits
+    ? 'The scans of an import wait for a worker with the OCR models.'
+    : 'No worker has the OCR models that an import began with, so its other scans are read with Tesseract.';
+  onEvent({ kind: 'trouble', message: `${state} Run \`minutebook download-ocr-models\` here.` });
+  if (!waits) return engine;
   await job.moveToDelayed(Date.now() + queueLimits.heartbeatMilliseconds, token);
   throw new DelayedError();
 }

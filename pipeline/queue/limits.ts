@@ -31,6 +31,8 @@ export const queueLimits = {
   sweepLookMilliseconds: 15_000,
   /** Milliseconds between a worker's heartbeats; a dead worker stops counting about when its jobs are taken over. */
   heartbeatMilliseconds: 5_000,
+  /** Milliseconds that scans wait after the last worker with the OCR models has gone: enough for it to restart. */
+  modelsWaitMilliseconds: 30_000,
   /** Milliseconds before a worker logs the same error again. */
   repeatErrorMilliseconds: 60_000,
   /** Milliseconds after which a command to Redis is given up. */

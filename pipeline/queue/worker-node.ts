@@ -49,8 +49,7 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
   const pool = openWorkerPool({ size: jobs, settings, signal: new AbortController().signal });
   const consumer = openConsumer({ redis, store, place, build, configuration, stages, pool, queues, log, onEvent });
   const heartbeat = periodically(queueLimits.heartbeatMilliseconds, onEvent, async () => {
-    if (stages.includes('ocr') && availableEngine(configuration) !== 'paddle')
-      await queues.engines.withoutModels.send();
+    if (stages.includes('ocr')) await queues.engines.announce(availableEngine(configuration));
     await queues.heartbeat.send();
   });
   const sweeping = periodically(queueLimits.sweepLookMilliseconds, onEvent, async () => {
@@ -64,7 +63,7 @@ export async function openWorkerNode(options: WorkerNodeOptions): Promise<Worker
       heartbeat.close();
       await Promise.all([
         queues.heartbeat.stop(),
-        queues.engines.withoutModels.stop(),
+        queues.engines.leave(),
         consumer.close(queueLimits.graceMilliseconds),
       ]);
       await pool.close();

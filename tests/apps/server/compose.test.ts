@@ -18,6 +18,7 @@ const service = z.looseObject({
   ports: z.array(z.string()).default([]),
   healthcheck: z.looseObject({ test: z.array(z.string()) }).optional(),
   secrets: z.array(z.string()).default([]),
+  volumes: z.array(z.string()),
 });
 const compose = z
   .looseObject({
@@ -81,6 +82,18 @@ describe('compose.yaml', () => {
       else expect({ networks, ports }).toEqual({ networks: ['inside'], ports: [] });
     }
     expect(compose.networks.inside).toEqual({ internal: true });
+  });
+
+  it('gives the workers the OCR models that the server downloads, read-only', () => {
+    const folder = compose.services.api?.environment.MINUTEBOOK_OCR_MODELS;
+    const mount = `\${OCR_MODELS:-ocr-models}:${folder}`;
+    expect(compose.services.api?.volumes).toEqual(['/scratch', mount]);
+    expect(compose.services.worker).toMatchObject({
+      environment: { MINUTEBOOK_OCR_MODELS: folder },
+      volumes: ['/scratch', `${mount}:ro`],
+    });
+    expect(compose.volumes).toHaveProperty('ocr-models');
+    expect(dockerfile).toContain(`chown node:node /scratch ${folder}`);
   });
 
   it('uses the version of the S3 server that the tests run', () => {

@@ -8,9 +8,11 @@ import { startRedis } from '../../servers/redis.ts';
 import { type Fault, faultyMinutes } from '../ocr/ink/faulty-minutes.ts';
 import { meetingsIn } from '../volumes/samples.ts';
 
-it('keeps the engine with which an import began, and begins with the one that all workers have', async () => {
+/** `read` imports a scan, and names the engine that has read it. */
+async function openScanCluster() {
   const redis = await startRedis({ durable: true });
-  const { intake, store, work, workWithModels, close } = await openCluster(redis, null, 'auto');
+  const cluster = await openCluster(redis, null, 'auto');
+  const { intake, store, close } = cluster;
   onTestFinished(async () => {
     await close();
     await redis.kill();
@@ -21,8 +23,14 @@ it('keeps the engine with which an import began, and begins with the one that al
     const { id } = await intake.accept(localPdf(file, `${fault}.pdf`), { priority: 'bulk', batch });
     await until(async () => (await intake.status(id))?.status === 'read');
     const record = (await meetingsIn(store)).find((each) => each.id === id);
-    return record?.extraction.coverage.secondEnginePages ? 'paddle' : 'tesseract.js';
+    const engine = record?.extraction.coverage.secondEnginePages ? 'paddle' : 'tesseract.js';
+    return record?.issues.some((issue) => issue.path.endsWith('/engine')) ? `${engine}, with a warning` : engine;
   };
+  return { ...cluster, read };
+}
+
+it('keeps the engine with which an import began, and begins with the one that all workers have', async () => {
+  const { intake, read, work, workWithModels } = await openScanCluster();
   const [first, second] = [await intake.openBatch(), await intake.openBatch()];
   const withModels = await workWithModels();
   expect(await read('none', first)).toBe('paddle');
@@ -39,4 +47,17 @@ it('keeps the engine with which an import began, and begins with the one that al
   without.signal('SIGKILL');
   await without.ended();
   expect(await read('stamp', second)).toBe('tesseract.js');
+});
+
+it('reads the rest of an import with Tesseract when no worker with the models comes back', async () => {
+  const { intake, read, work, workWithModels } = await openScanCluster();
+  const batch = await intake.openBatch();
+  const withModels = await workWithModels();
+  expect(await read('none', batch)).toBe('paddle');
+  withModels.signal('SIGKILL');
+  await withModels.ended();
+
+  const without = await work();
+  expect(await read('logo', batch)).toBe('tesseract.js, with a warning');
+  expect(without.said()).toMatch(/wait for a worker with the OCR models.*are read with Tesseract/s);
 });
