@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newKey } from '../../../../apps/server/access-keys.ts';
+import type { OcrModels } from '../../../../apps/server/routes/ocr-models.ts';
 import { requirePaddleModels } from '../../../../pipeline/config/ocr-models/installed.ts';
 import { charactersInModel } from '../../../../pipeline/ocr/engine/paddle/alphabet.ts';
 import { openPaddle } from '../../../../pipeline/ocr/engine/paddle/paddle.ts';
@@ -124,7 +125,8 @@ describe('the test of the models', () => {
     await once(server.stderr, 'data');
     const call = async (method: string) => {
       const headers = { authorization: `Bearer ${key}` };
-      return (await fetch(`http://127.0.0.1:${port}/v1/ocr-models`, { method, headers })).json();
+      const response = await fetch(`http://127.0.0.1:${port}/v1/ocr-models`, { method, headers });
+      return (await response.json()) as OcrModels;
     };
     const download = async () => {
       await call('POST');
