@@ -1,4 +1,5 @@
-// Warns about the decisions, votes and dates that have unread ink in or beside them. It may be a "not" or a digit.
+// Warns about the decisions, votes and dates that have unread ink or covered words in or beside them.
+// It may be a "not" or a digit.
 import type { Issue } from '../../schemas/codes.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Box } from '../../schemas/pages.ts';
@@ -14,6 +15,8 @@ const reach = {
   across: 24,
   word: 1,
   line: 12,
+  /** The box of a covered word can reach into the next line. */
+  covered: -3,
   /** After a date, the ink may be the missing time. */
   time: 100,
 } as const;
@@ -28,9 +31,14 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
       unreadInk.some((ink) => isNear(ink, box, across, reach.line))
     );
   };
+  const covered = new Map([...pages].map(([page, { words }]) => [page, words.filter((word) => word.underMarker)]));
+  const hasCoveredWord = ({ page, box }: Evidence): boolean =>
+    covered.get(page)?.some((word) => isNear(word.box, box, reach.across, reach.covered)) ?? false;
   const check = (path: string, what: string, evidence: Evidence[], across: number = reach.across): Issue[] => {
-    if (!evidence.some((each) => hasUnreadInk(each, across)) || isCorrected({ evidence })) return [];
-    const message = `OCR could not read or place some ink in or beside this ${what}. Check it against the page.`;
+    const isUnread = evidence.some((each) => hasUnreadInk(each, across));
+    if (!(isUnread || evidence.some(hasCoveredWord)) || isCorrected({ evidence })) return [];
+    const cause = isUnread ? 'OCR could not read or place some ink' : 'A word is very faint or covered';
+    const message = `${cause} in or beside this ${what}. Check it against the page.`;
     return [issueOf('TEXT_LOST', 'warning', path, message, evidence)];
   };
   const { meeting, items } = record;

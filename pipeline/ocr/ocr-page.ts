@@ -23,6 +23,10 @@ export const maxUnread = 5_000;
 
 const indices = z.array(z.int().nonnegative());
 
+/** The words under tape or a streaky marker, and the covered places in which no word was read. */
+const covers = z.strictObject({ words: indices, places: z.array(boxSchema).max(maxUnread) });
+export type Covers = z.infer<typeof covers>;
+
 /** Points on the page once it is rotated upright by `turn` and deskewed by `skew`, origin top left. */
 export const ocrPage = z.strictObject({
   page: z.int().positive(),
@@ -47,6 +51,7 @@ export const ocrPage = z.strictObject({
     .strictObject({
       erasedWords: indices,
       markedWords: indices.optional(),
+      covers: covers.optional(),
       textPictures: indices,
       misaligned: z.boolean().optional(),
     })

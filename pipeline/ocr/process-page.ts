@@ -1,6 +1,8 @@
 // Handles one OCR request: renders the page, reads it and converts the result to points.
 import fs from 'node:fs';
 import { inspectionFactor, type OcrLimits } from '../limits.ts';
+import { coversOn } from './covers/covers.ts';
+import { withCoversWithheld, wordsToCheck } from './covers/withheld.ts';
 import { withCache } from './engine/cached.ts';
 import type { Engine } from './engine/engine.ts';
 import { loadRuntime } from './engine/paddle/runtime.ts';
@@ -10,7 +12,7 @@ import { hasUnreadScript } from './inspect/handwriting.ts';
 import { textPictures } from './inspect/text-pictures.ts';
 import { inspecting } from './inspect/thresholds.ts';
 import type { OcrChildRequest } from './messages.ts';
-import { failedPage, type OcrPage } from './ocr-page.ts';
+import { type Covers, failedPage, type OcrPage } from './ocr-page.ts';
 import { wordsInPoints } from './postprocess/line-words.ts';
 import { turned } from './preprocess/grey-image.ts';
 import { markedIn } from './preprocess/marker-removal.ts';
@@ -51,7 +53,7 @@ export async function processPage(
   if (words)
     return { ...failedPage(page, [...languages], null), ...(await readWords(placed, words, engine, languages)) };
   if (earlier) {
-    const found = { erasedWords: [], markedWords: wordsUnderMarkers(placed, earlier), textPictures: [] };
+    const found = { erasedWords: [], ...coversOfEarlier(placed, earlier), textPictures: [] };
     return { ...failedPage(page, [], drawn.damaged ? 'malformed' : null), inspection: found };
   }
   if (inspection) {
@@ -73,7 +75,12 @@ export async function processPage(
   );
   if (reading.needsTesseract)
     return { ...failedPage(page, [...languages], null), needsTesseract: [...reading.needsTesseract] };
-  const text = wordsInPoints(reading);
+  const read = {
+    ...wordsInPoints(reading),
+    ...(reading.handwritten !== undefined && { handwritten: reading.handwritten }),
+  };
+  const boxes = wordsToCheck(read).map(({ box }) => box);
+  const text = withCoversWithheld(read, coversOn(reading.scan, boxes));
   return {
     page,
     languages: [...languages],
@@ -85,20 +92,22 @@ export async function processPage(
     ...(paddle ? { engine: 'paddle', runtime: (await loadRuntime()).name } : { engine: 'tesseract' }),
     ...text,
     ...(text.words.length === 0 ? { blank: isBlankSheet(placed) } : {}),
-    ...(reading.handwritten !== undefined && { handwritten: reading.handwritten }),
     rules: rulesWithPale(reading.ink, reading.flat, reading.placed),
   };
 }
 
-function wordsUnderMarkers(
+function coversOfEarlier(
   placed: PlacedImage,
   { turn, skew, boxes }: NonNullable<OcrChildRequest['earlier']>,
-): number[] {
+): { markedWords: number[]; covers: Covers } {
   const clean = cleaned(placed);
-  if (clean.dark === null) return [];
   const upright = turnedWithPage(clean, turn);
-  const dark = levelling(upright, skew)(turned(markedIn(clean.dark, 'scan'), turn));
-  return boxes.flatMap((box, index) => (isUnder(dark, pixelsOfBox(upright, box)) ? index : []));
+  const levelled = levelling(upright, skew);
+  const dark = clean.dark && levelled(turned(markedIn(clean.dark, 'scan'), turn));
+  return {
+    markedWords: boxes.flatMap((box, index) => (dark && isUnder(dark, pixelsOfBox(upright, box)) ? index : [])),
+    covers: coversOn({ ...upright, image: levelled(turned(clean.scan, turn)) }, boxes),
+  };
 }
 
 async function loadPageImage(

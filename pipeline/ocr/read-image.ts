@@ -44,6 +44,8 @@ export const tesseractReader = (engine: Engine): PageReader => ({
 interface FirstReading extends Omit<LevelReading, 'image'> {
   /** As it was read: upright, straight and on white paper. */
   readonly placed: PlacedImage;
+  /** Upright and level, but not cleaned or straightened. */
+  readonly scan: PlacedImage;
   /** Black where a marker may be meant to hide the text; null if there is no such place. */
   readonly doubtful: GreyImage | null;
   /** Words that are no part of the page's text, but that a mask must find: a watermark, or a strip of the facing page. */
@@ -55,7 +57,10 @@ interface FirstReading extends Omit<LevelReading, 'image'> {
 
 export type PageReading = FirstReading & Account;
 
-type CleanPage = PlacedImage & Unmarked;
+interface CleanPage extends PlacedImage, Unmarked {
+  /** Before it was cleaned. */
+  readonly scan: GreyImage;
+}
 
 /** Each step is here because it was measured to help; `bench/ocr.ts` measures them all. */
 export async function readImage(
@@ -78,8 +83,9 @@ export async function readImage(
 export function cleaned(asDrawn: PlacedImage): CleanPage {
   const drawn = scaledInPlace(asDrawn, resolutionOf(asDrawn) < rendering.coarse ? rendering.enlarged : 1);
   const resolution = resolutionOf(drawn);
-  const unmarked = withoutMarkers(positive(drawn.image, resolution), resolution);
-  return { ...drawn, ...unmarked, image: normaliseBackground(unmarked.image, resolution) };
+  const scan = positive(drawn.image, resolution);
+  const unmarked = withoutMarkers(scan, resolution);
+  return { ...drawn, ...unmarked, scan, image: normaliseBackground(unmarked.image, resolution) };
 }
 
 async function readUpright(clean: CleanPage, reader: PageReader, reading: Reading): Promise<FirstReading> {
@@ -122,6 +128,7 @@ async function readTurned(
   return {
     ...read,
     placed: { ...upright, image },
+    scan: { ...upright, image: levelled(turned(page.scan, turn)) },
     doubtful: doubtful && read.warp ? dewarped(doubtful, read.warp) : doubtful,
     watermark: [
       ...facing.flat().filter(({ bounds }) => !doubtful || !isUnder(doubtful, bounds)),

@@ -7,6 +7,7 @@ import { ocrStages } from '../config/ocr-version.ts';
 import type { Original } from '../store/originals/original.ts';
 import { cachedOrNew, cachedPage, isCacheable } from './cache.ts';
 import type { OcrContext } from './context.ts';
+import { checkedForCovers } from './covers/earlier-pages.ts';
 import { withFraktur } from './fraktur.ts';
 import { languagesOf } from './language-choice.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
@@ -95,7 +96,7 @@ async function readInModels(
   return first.map((page, i) => withFraktur(page, second[i] ?? page));
 }
 
-/** What an earlier version has read. Null if that is missing, or may show words that a marker hides. */
+/** What an earlier version has read, with its covered words withheld. Null if that is missing, or read through markers. */
 async function keptPage(
   request: OcrRequest,
   { original, reading }: Scan,
@@ -104,9 +105,9 @@ async function keptPage(
   if (reading.version === context.build.ocrVersion) return null;
   const kept = await cachedPage(request, original, context, reading.version);
   if (kept === null || (kept.failed !== null && kept.words.length === 0)) return null;
-  if (reading.stage >= ocrStages.withMarkers) return kept;
-  const boxes = kept.words.filter(({ text }) => /[\p{L}\p{N}]{2}/u.test(text)).map(({ box }) => box);
-  const check = { ...request, languages: [], earlier: { turn: kept.turn, skew: kept.skew, boxes } };
-  const { failed, inspection } = await cachedOrNew(check, original, context);
-  return failed === null && inspection?.markedWords?.length === 0 ? kept : null;
+  if (reading.stage >= ocrStages.withTape) return kept;
+  const { paddle: _, ...plain } = request;
+  const { page, marked } = await checkedForCovers(kept, plain, original, context);
+  if (reading.stage >= ocrStages.withMarkers) return page;
+  return page.failed === kept.failed && !marked.some(({ text }) => /[\p{L}\p{N}]{2}/u.test(text)) ? page : null;
 }

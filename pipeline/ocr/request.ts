@@ -21,7 +21,7 @@ export interface OcrRequest {
   readonly erase?: readonly Box[];
   /** If set, the page is only checked for handwriting. The letters that OCR has read on it with confidence. */
   readonly sureLetters?: number;
-  /** If set, the page is only checked for dark markers over the words of an earlier reading. */
+  /** If set, the page is only checked for markers and tape over the words of an earlier reading. */
   readonly earlier?: Pick<OcrPage, 'turn' | 'skew'> & { readonly boxes: readonly Box[] };
   /** If set, the pixels are only inspected, and no text is read. */
   readonly inspection?: Inspection;

@@ -15,6 +15,7 @@ import { readingFor, storeReading } from '../edits/kept-scans.ts';
 import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
 import { cachedOrNew, isCacheable, withScriptChecked } from '../ocr/cache.ts';
+import { checkedForCovers } from '../ocr/covers/earlier-pages.ts';
 import type { OcrPage, PageErrorCode } from '../ocr/ocr-page.ts';
 import { betterOf, pagesWithPoorLayer } from '../ocr/poor-layers.ts';
 import { hasMovedLayer } from '../ocr/postprocess/layer-places.ts';
@@ -30,7 +31,7 @@ import type { Carried, Context, Stage } from './stage.ts';
 export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
   ...labelOf('recognise'),
   async run({ original, content }, context) {
-    const reread = await rereadPagesOf(original.sha256, content.document, context);
+    const reread = await checkedRereadings(original, content.document, context);
     const needed = pagesNeedingOcr(content, context.configuration);
     const reading = needed.length > 0 ? await readingFor(original.sha256, context) : null;
     const numbers = needed.filter((page) => !reread.has(page));
@@ -43,6 +44,21 @@ export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
     return { original, content: document };
   },
 };
+
+/** A stored reading does not say which release made it, so each is checked. */
+async function checkedRereadings(
+  original: Original,
+  document: ReadDocument,
+  context: Context,
+): Promise<Map<number, OcrPage>> {
+  const pages = await rereadPagesOf(original.sha256, document, context);
+  for (const model of document.pages) {
+    const page = pages.get(model.number);
+    if (page)
+      pages.set(model.number, (await checkedForCovers(page, requestFor(model, original), original, context)).page);
+  }
+  return pages;
+}
 
 /** In the order in which they are reported: first those that another attempt may overcome. */
 const unreadReasons: readonly (readonly [PageErrorCode, string])[] = [

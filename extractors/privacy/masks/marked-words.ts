@@ -1,4 +1,4 @@
-// Masks the words that OCR read through a marker, until a person decides whether it is highlighter or redaction.
+// Masks the words that OCR read through a marker or tape, until a person decides whether they are meant to be hidden.
 import type { Issue } from '../../../schemas/codes.ts';
 import type { Review } from '../../../schemas/record.ts';
 import { hull } from '../../annotations/spans.ts';
@@ -33,7 +33,7 @@ export function markerIssues({ pdfPages }: Layout, masks: Masks): Issue[] {
   return pdfPages.flatMap(({ number }, i) => {
     const places = masks.flatMap(({ evidence = [] }) => evidence).filter(({ page }) => page === number);
     if (places.length === 0) return [];
-    const message = `Page ${number} has words under a marker that may be meant to hide them. They are withheld from the public until you mask or release them, in the app or with \`minutebook masks markers\`.`;
+    const message = `Page ${number} has words under a marker or correction tape that may be meant to hide them. They are withheld from the public until you mask or release them, in the app or with \`minutebook masks markers\`.`;
     return issueOf('HIDDEN_TEXT', 'warning', `/extraction/pages/${i}/marker`, message, places);
   });
 }

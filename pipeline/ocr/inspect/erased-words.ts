@@ -1,8 +1,11 @@
 // Finds the words of a scan's text layer that were blacked out, erased or marked over in its image.
 import type { LayerWord } from '../../../extractors/judgement/inspection.ts';
+import type { Box } from '../../../schemas/pages.ts';
+import { coveredWords } from '../covers/covers.ts';
+import { printOf } from '../covers/print.ts';
 import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image.ts';
 import { isUnder, withoutMarkers } from '../preprocess/markers.ts';
-import { type PlacedImage, pixelsOfBox, resolutionOf } from '../render/placed-image.ts';
+import { type PlacedImage, pixelsOfBox, resolutionOf, turnedWithPage } from '../render/placed-image.ts';
 import { erasures as t } from './thresholds.ts';
 
 export function erasedWords(
@@ -22,11 +25,22 @@ export function erasedWords(
   return { erasedWords: erased, ...(misaligned && { misaligned }) };
 }
 
-/** The words under a marker that could be highlighter or a redaction. */
+/** The words under tape, or under a marker that could be highlighter or a redaction. */
 export function markedWords(placed: PlacedImage, words: readonly LayerWord[]): { markedWords?: number[] } {
-  const doubtful = words.length === 0 ? null : withoutMarkers(placed.image, resolutionOf(placed)).doubtful;
-  if (doubtful === null) return {};
-  return { markedWords: words.flatMap(({ box }, index) => (isUnder(doubtful, pixelsOfBox(placed, box)) ? index : [])) };
+  if (words.length === 0) return {};
+  const { doubtful } = withoutMarkers(placed.image, resolutionOf(placed));
+  // An estimated box may lie in a gap.
+  const exact = words.filter(({ hasLetters, line }) => hasLetters && line === undefined);
+  const isSideways = 2 * exact.filter(({ sideways }) => sideways).length > exact.length;
+  const level = exact.filter(({ sideways }) => sideways === isSideways);
+  const boxes = level.map(
+    ({ box }): Box => (isSideways ? [placed.pageHeight - box[1] - box[3], box[0], box[3], box[2]] : box),
+  );
+  const print = printOf(turnedWithPage(placed, isSideways ? 90 : 0), boxes);
+  const covered = new Set(coveredWords(print).map((index) => level[index]));
+  const isMarked = (word: LayerWord): boolean =>
+    covered.has(word) || (doubtful !== null && isUnder(doubtful, pixelsOfBox(placed, word.box)));
+  return { markedWords: words.flatMap((word, index) => (isMarked(word) ? index : [])) };
 }
 
 /** The grey of the lightest parts, which are paper however much is blacked out. */

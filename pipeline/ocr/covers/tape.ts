@@ -1,0 +1,65 @@
+// Measures how faint ink is. Correction tape leaves a trace of it that an engine can read, and a reader hardly sees.
+import type { PixelBounds } from '../engine/hocr.ts';
+import { quantile } from '../lines/text-lines.ts';
+import { type GreyImage, white } from '../preprocess/grey-image.ts';
+import { tape as t } from './thresholds.ts';
+
+/** The contrasts in a part of a word, of 255. */
+export interface Trace {
+  /** Along the rows that every letter crosses, so that a rule or the edge of the tape does not count. */
+  readonly letters: number;
+  /** The most in any row. Dots and dashes have only this. */
+  readonly most: number;
+}
+
+/** The contrast of a page's own ink. */
+export function usualContrast(page: GreyImage, words: readonly PixelBounds[]): number {
+  return quantile(
+    words.map((bounds) => contrastOf(partsOf(page, bounds, bounds[3] - bounds[1]))),
+    t.usualInk,
+  );
+}
+
+/** Also if only a stretch of it is faint, since an engine can join a covered word to its neighbour. */
+export function isTaped(page: GreyImage, bounds: PixelBounds, usual: number, usualHeight: number): boolean {
+  const side = t.part * Math.min(usualHeight, bounds[3] - bounds[1]);
+  const faint = partsOf(page, bounds, side).map(({ most }) => isFaint(most, usual));
+  const isStretch = (at: number): boolean => faint.slice(at, at + t.stretch).filter(Boolean).length === t.stretch;
+  return 2 * faint.filter(Boolean).length > faint.length || faint.some((_, at) => isStretch(at));
+}
+
+export function isFaint(contrast: number, usual: number): boolean {
+  return contrast < t.contrast * usual;
+}
+
+function contrastOf(parts: readonly Trace[]): number {
+  return quantile(
+    parts.map(({ letters }) => letters),
+    0.5,
+  );
+}
+
+function partsOf(page: GreyImage, [left, top, right, bottom]: PixelBounds, side: number): Trace[] {
+  const count = Math.max(1, Math.round((right - left) / Math.max(1, side)));
+  const edge = (at: number): number => left + Math.round((at * (right - left)) / count);
+  // A narrow box may hold only the stem of a letter.
+  const reach = Math.max(1, Math.round((side - (right - left)) / 2));
+  return Array.from({ length: count }, (_, at) => traceIn(page, [edge(at) - reach, top, edge(at + 1) + reach, bottom]));
+}
+
+export function traceIn({ width, height, pixels }: GreyImage, [left, top, right, bottom]: PixelBounds): Trace {
+  const ranges: number[] = [];
+  for (let y = Math.max(0, top); y < Math.min(height, bottom); y += 1) {
+    let darkest: number = white;
+    let lightest = 0;
+    for (let at = y * width + Math.max(0, left), end = y * width + Math.min(width, right); at < end; at += 1) {
+      const grey = pixels[at] ?? white;
+      if (grey < darkest) darkest = grey;
+      if (grey > lightest) lightest = grey;
+    }
+    ranges.push(Math.max(0, lightest - darkest));
+  }
+  const band = ([from, to]: readonly [number, number]): number[] =>
+    ranges.slice(Math.floor(from * ranges.length), Math.ceil(to * ranges.length));
+  return { letters: quantile(band(t.band), 0.5), most: Math.max(0, ...band(t.ownRows)) };
+}
