@@ -51,7 +51,7 @@ it('offers the OCR models for poor pages, and lets a reviewer release words unde
   expect(markedPlaces(after.record)).toHaveLength(1);
 
   await page.goto(`/documents/${record.id}`);
-  const row = page.getByText('under a marker: redaction or highlighter?');
+  const row = page.getByText('under a marker or tape: meant to be hidden?');
   await row.click();
   await page.getByText('If the marker is meant to hide these words').waitFor();
   expect(await axeFindings(page, 'marker')).toEqual([]);

@@ -42,36 +42,46 @@ function meeting(name: string, index = 0): (typeof meetings)[number] {
 
 const pdfOf = (name: string, index = 0): string => fileOf(result.folder, meeting(name, index).id);
 
+async function scanOn(date: string) {
+  const scanned = minutesPdf([[...header(date), ...openItems('pump'), ...closedItem, ...lastItem]]);
+  return (await scanOf(scanned, { resolution: 200, skew: 2, turn: 90, noise: 4 }, 1)).pdf;
+}
+
+const spreadOn = (date: string) =>
+  spreadOf(
+    [
+      [...header(date), ...openItems('pump')],
+      [...lastItem, ...lastItem.slice(1), ...openItems('well').slice(3)],
+    ],
+    [-2, 3],
+  );
+
 beforeAll(async () => {
-  const scanned = minutesPdf([[...header('2 July 2024'), ...openItems('pump'), ...closedItem, ...lastItem]]);
-  store = await imported({
-    ...Object.fromEntries(fs.readdirSync(cases).map((name) => [name, fs.readFileSync(path.join(cases, name))])),
-    'masked.pdf': minutesPdf(toBeMasked, {
-      page: '/Annots [5 0 R]',
-      catalog: '/Metadata 7 0 R',
-      objects: [
-        '<< /Type /Annot /Subtype /Text /Rect [500 700 540 740] /Contents (Ask Quorvax) /AP << /N 6 0 R >> >>',
-        { entries: '/Subtype /Form /BBox [0 0 40 40]', data: '1 0 0 rg 0 0 40 40 re f' },
-        content('<dc:title>Quorvax</dc:title>'),
-      ],
-    }),
-    'long.pdf': minutesPdf(longClosure),
-    'rotated.pdf': minutesPdf(onePage, {
-      box: '0 0 1000 800',
-      page: '/Rotate 90 /CropBox [100 50 942 645]',
-      prefix: '0 1 -1 0 942 50 cm',
-    }),
-    'scan.pdf': (await scanOf(scanned, { resolution: 200, skew: 2, turn: 90, noise: 4 }, 1)).pdf,
-    'spread.pdf': await spreadOf(
-      [
-        [...header('3 July 2024'), ...openItems('pump')],
-        [...lastItem, ...lastItem.slice(1), ...openItems('well').slice(3)],
-      ],
-      [-2, 3],
-    ),
-    'volume.pdf': minutesPdf(volume),
-    'hidden.pdf': hiddenText(),
-  });
+  store = await imported(
+    {
+      ...Object.fromEntries(fs.readdirSync(cases).map((name) => [name, fs.readFileSync(path.join(cases, name))])),
+      'masked.pdf': minutesPdf(toBeMasked, {
+        page: '/Annots [5 0 R]',
+        catalog: '/Metadata 7 0 R',
+        objects: [
+          '<< /Type /Annot /Subtype /Text /Rect [500 700 540 740] /Contents (Ask Quorvax) /AP << /N 6 0 R >> >>',
+          { entries: '/Subtype /Form /BBox [0 0 40 40]', data: '1 0 0 rg 0 0 40 40 re f' },
+          content('<dc:title>Quorvax</dc:title>'),
+        ],
+      }),
+      'long.pdf': minutesPdf(longClosure),
+      'rotated.pdf': minutesPdf(onePage, {
+        box: '0 0 1000 800',
+        page: '/Rotate 90 /CropBox [100 50 942 645]',
+        prefix: '0 1 -1 0 942 50 cm',
+      }),
+      'scan.pdf': await scanOn('2 July 2024'),
+      'spread.pdf': await spreadOn('3 July 2024'),
+      'volume.pdf': minutesPdf(volume),
+      'hidden.pdf': hiddenText(),
+    },
+    { 'paddle scan.pdf': await scanOn('4 August 2024'), 'paddle spread.pdf': await spreadOn('5 September 2024') },
+  );
   meetings = await meetingsIn(store);
   const rebuilder = openRebuilder({ store, address: store.place });
   const mask = (name: string, quote: string) =>
@@ -80,8 +90,10 @@ beforeAll(async () => {
       edits: [{ op: 'mask', selection: { quote, occurrence: 1 }, everywhere: true }],
     });
   await mask('masked.pdf', 'Quorvaxton');
-  await mask('scan.pdf', 'tulips');
-  await mask('spread.pdf', 'quotations');
+  for (const engine of ['', 'paddle ']) {
+    await mask(`${engine}scan.pdf`, 'tulips');
+    await mask(`${engine}spread.pdf`, 'quotations');
+  }
   await rebuilder.close();
   meetings = await meetingsIn(store);
   result = await exported(store, 'pdf', { onlyPublic: true });
@@ -103,8 +115,9 @@ describe('a public PDF', () => {
     ['long.pdf', 'Alma Thorngate|cheapest quotation|tulips be planted'],
     ['rotated.pdf', 'Alma Thorngate|cheapest quotation|Flowers on the green'],
     ['scan.pdf', 'Alma Thorngate|cheapest quotation|Flowers on the green'],
+    ['paddle scan.pdf', 'Alma Thorngate|cheapest quotation|Flowers on the green'],
   ])('of %s has the open words and no closed or masked one, in its text and its pixels', async (name, open) => {
-    const secret = name === 'scan.pdf' ? new RegExp(`${secrets.source}|tulip`, 'iu') : secrets;
+    const secret = name.endsWith('scan.pdf') ? new RegExp(`${secrets.source}|tulip`, 'iu') : secrets;
     for (const text of [pdftotext(pdfOf(name)), ocrText(pdfOf(name))]) {
       expect(text).not.toMatch(secret);
       for (const words of open.split('|')) expect(text).toContain(words);
@@ -129,13 +142,16 @@ describe('a public PDF', () => {
     expect(pages.map(([name, page]) => colouredPixels(pdfOf(name), page).red)).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it('masks words where they are printed in an open book whose pages are skewed differently', () => {
-    const file = pdfOf('spread.pdf');
-    const halves = [0, 1].map((half) => ocrText(file, '-x', `${1653 * half}`, '-W', '1653'));
-    for (const text of halves) expect(text).toMatch(/received three.{0,12}for the repair/u);
-    expect(halves.join()).not.toMatch(/tations/u);
-    expect(pdftotext(file)).not.toContain('quotations');
-  });
+  it.each(['spread.pdf', 'paddle spread.pdf'])(
+    'masks words where they are printed in %s, whose pages are skewed differently',
+    (name) => {
+      const file = pdfOf(name);
+      const halves = [0, 1].map((half) => ocrText(file, '-x', `${1653 * half}`, '-W', '1653'));
+      for (const text of halves) expect(text).toMatch(/received three.{0,12}for the repair/u);
+      expect(halves.join()).not.toMatch(/tations/u);
+      expect(pdftotext(file)).not.toContain('quotations');
+    },
+  );
 
   it('shows no hidden text', () => {
     const text = pdftotext(pdfOf('hidden.pdf')) + ocrText(pdfOf('hidden.pdf'));

@@ -7,14 +7,26 @@ import { getDocument, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.
 import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { minutebook } from '../../apps/command.ts';
+import { modelsFor } from '../../pipeline/ocr/engines.ts';
 import { emptyFolder } from '../exporting.ts';
 
-export async function imported(files: Readonly<Record<string, Uint8Array>>): Promise<Store> {
-  const [inbox, place] = [emptyFolder(), path.join(emptyFolder(), 'store')];
-  for (const [name, bytes] of Object.entries(files)) fs.writeFileSync(path.join(inbox, name), bytes);
-  const { code, stderr } = await minutebook(['import', inbox, '--store', place, '--ocr-engine', 'native', '--quiet']);
-  if (code !== 0) throw new Error(stderr);
+type Files = Readonly<Record<string, Uint8Array>>;
+
+/** Tesseract reads the scans among `files`, and PP-OCR those among `forPaddle`. */
+export async function imported(files: Files, forPaddle: Files = {}): Promise<Store> {
+  const place = path.join(emptyFolder(), 'store');
+  await importInto(place, files, ['--ocr-engine', 'native']);
+  if (Object.keys(forPaddle).length > 0)
+    await importInto(place, forPaddle, [], { MINUTEBOOK_OCR_MODELS: modelsFor('paddle') });
   return openFolderStore(place, { create: false });
+}
+
+async function importInto(place: string, files: Files, options: string[], variables = {}): Promise<void> {
+  const inbox = emptyFolder();
+  for (const [name, bytes] of Object.entries(files)) fs.writeFileSync(path.join(inbox, name), bytes);
+  const args = ['import', inbox, '--store', place, ...options, '--quiet'];
+  const { code, stderr } = await minutebook(args, undefined, variables);
+  if (code !== 0) throw new Error(stderr);
 }
 
 export const fileOf = (folder: string, id: string): string => path.join(folder, id.slice(0, 2), `${id}.pdf`);

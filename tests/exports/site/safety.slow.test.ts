@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { createCanvas } from '@napi-rs/canvas';
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { chanceOf } from '../../../fixtures/chance.ts';
 import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
 import type { Configuration } from '../../../pipeline/config/configuration.ts';
@@ -12,6 +12,7 @@ import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { openPreview } from '../../../pipeline/reextract/preview.ts';
 import { appendInput } from '../../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { engines, modelsFor } from '../../pipeline/ocr/engines.ts';
 import { linesAt, rendered, wholePage, withImage } from '../../pipeline/ocr/pictured.ts';
 import { emptyFolder } from '../exporting.ts';
 import { openImporter } from './importer.ts';
@@ -118,10 +119,14 @@ describe('a name that is blacked out in a searchable scan', () => {
   });
 });
 
-describe.each([
-  ['a stamped scan', stamped, 'Pemberton'],
-  ['a pasted picture', pasted, 'Sutcliffe'],
-])('when OCR adds the text of %s', (_, pdf, name) => {
+describe.each(
+  engines.flatMap((engine) => [
+    [engine, 'a stamped scan', stamped, 'Pemberton'] as const,
+    [engine, 'a pasted picture', pasted, 'Sutcliffe'] as const,
+  ]),
+)('when %s adds the text of %s', (engine, _, pdf, name) => {
+  beforeAll(() => void vi.stubEnv('MINUTEBOOK_OCR_MODELS', modelsFor(engine)));
+  afterAll(() => void vi.unstubAllEnvs());
   const whole = { from: { page: 1, side: 0, y: 0 }, to: null };
   const unpublished = { document: false, passages: [], emptyPages: [] };
   it.each([

@@ -4,17 +4,19 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { pageIssues } from '../../../extractors/validation/page-checks.ts';
 import { describeBuild } from '../../../pipeline/config/build.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import type { AutoEngine } from '../../../pipeline/config/ocr-models/engine-choice.ts';
 import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
 import { type OcrPool, openOcrPool } from '../../../pipeline/ocr/pool.ts';
 import { type GreyImage, turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
 import { pageReading, pipeline } from '../../../pipeline/pipeline.ts';
 import type { Context } from '../../../pipeline/stages/stage.ts';
 import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { engines, modelsFor } from './engines.ts';
 import { faxed, linesAt, rendered, wholePage, withImage } from './pictured.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-pictures-test-'));
@@ -28,13 +30,14 @@ afterAll(async () => {
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-async function read(pdf: Uint8Array) {
+async function read(pdf: Uint8Array, engine: AutoEngine = 'tesseract.js') {
+  vi.stubEnv('MINUTEBOOK_OCR_MODELS', modelsFor(engine));
   const sha256 = hash('sha256', pdf);
   const original = { path: path.join(folder, sha256), name: 'minutes.pdf', sha256, size: pdf.length };
   fs.writeFileSync(original.path, pdf);
   const configuration = { ...defaultConfiguration, ocrLanguages: ['eng' as const] };
   const store = openMemoryStore();
-  const result = { ranOcr: false, cached: '' };
+  const result = { ranOcr: false, ranPaddle: false, cached: '' };
   const context: Context = {
     store,
     build: describeBuild(pipeline.stages, configuration),
@@ -43,6 +46,7 @@ async function read(pdf: Uint8Array) {
     read: (file, signal) => readers.read(file, signal),
     recognise(request, signal) {
       result.ranOcr ||= request.inspection === undefined;
+      result.ranPaddle ||= request.paddle === true;
       return pool.recognise(request, signal);
     },
     note: () => undefined,
@@ -96,6 +100,11 @@ describe('a searchable scan', () => {
     expect([text.includes('Zebrowski'), marked]).toEqual([true, expected]);
   });
 
+  it.each(['', '/Rotate 90'])('withholds the word under correction tape (%s)', async (rotation) => {
+    const image = await rendered(`${appeal} 1 g ${overName} 0.82 g ${linesAt(600, ['Zebrowski'], 200)}`);
+    expect((await read(withImage(`${wholePage} 3 Tr ${appeal}`, image, rotation))).marked).toEqual(['Zebrowski']);
+  });
+
   it('loses it on a page that is displayed sideways', async () => {
     const image = await rendered(`${appeal} ${overName}`);
     const { text } = await read(withImage(`${appeal} ${wholePage}`, image, '/Rotate 90'));
@@ -116,13 +125,25 @@ describe('a searchable scan', () => {
   });
 });
 
-it('a Redact annotation over a scan keeps its text out of OCR and the caches', async () => {
+it.each(engines)('a Redact annotation over a scan keeps its text out of %s and the caches', async (engine) => {
   const mark = '/Annots [<< /Subtype /Redact /Rect [197 596 254 611] >>]';
-  const { text, issues, cached } = await read(withImage(wholePage, await rendered(appeal), mark));
+  const { text, issues, cached, ranPaddle } = await read(withImage(wholePage, await rendered(appeal), mark), engine);
+  expect(ranPaddle).toBe(engine === 'paddle');
   expect(text).toMatch(/came from\s+of Alder Road/u);
   expect(cached).toContain('Alder');
   expect(cached).not.toContain('Zebr');
   expect(issues).toContain('warning HIDDEN_TEXT');
+});
+
+describe.each(engines)('%s', (engine) => {
+  it.each([
+    ['a black box', `0 g ${overName}`],
+    ['a marker stroke', '0.2 G 9 w 1 J 199 603 m 252 604 l S'],
+  ])('does not read the name under %s that is drawn over a scan', async (_, box) => {
+    const { text, cached } = await read(withImage(`${wholePage} ${box}`, await rendered(appeal)), engine);
+    expect(text).toContain('Alder Road');
+    expect(cached).not.toContain('Zebr');
+  });
 });
 
 describe('a scan is read although it has', () => {

@@ -4,21 +4,21 @@ import { defineMessages } from '../../frame/language.tsx';
 
 export const doubtMessages = defineMessages({
   en: {
-    question: (quote?: string) => (quote ? `is this ${quote}?` : 'under a marker: redaction or highlighter?'),
+    question: (quote?: string) => (quote ? `is this ${quote}?` : 'under a marker or tape: meant to be hidden?'),
     hidden: 'Hidden for now',
     shown: 'Public for now',
     hint: 'Accept to mask this place. Dismiss to leave it public.',
     markerHint:
-      'Look at the page. If the marker is meant to hide these words, accept to mask them. If it only highlights them, dismiss to make them public.',
+      'Look at the page. If a marker or correction tape is meant to hide these words, accept to mask them. If they are only highlighted or pale, dismiss to make them public.',
     archive: 'whole archive',
   },
   da: {
-    question: (quote) => (quote ? `er det ${quote}?` : 'under tusch: skjult eller fremhævet?'),
+    question: (quote) => (quote ? `er det ${quote}?` : 'under tusch eller rettetape: skal det skjules?'),
     hidden: 'Foreløbig skjult',
     shown: 'Foreløbig offentlig',
     hint: 'Godkend for at maskere dette sted. Afvis for at lade det være offentligt.',
     markerHint:
-      'Se på siden. Skal tuschen skjule ordene, så godkend for at maskere dem. Fremhæver den dem kun, så afvis for at gøre dem offentlige.',
+      'Se på siden. Skal tusch eller rettetape skjule ordene, så godkend for at maskere dem. Er de kun fremhævet eller blege, så afvis for at gøre dem offentlige.',
     archive: 'hele arkivet',
   },
 });

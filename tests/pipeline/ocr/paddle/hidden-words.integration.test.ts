@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
-import type { GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { type GreyImage, turned } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
 import { worn } from '../old-pages.ts';
 import { marked, type Stroke, typescripts, typewritten } from '../typescripts.ts';
 import { scanOf } from './scan-file.ts';
@@ -53,4 +53,9 @@ it.each([
 ])('reads a date through %s, and withholds it if the marker is dark', async (_, stroke, withheld) => {
   const page = marked(await typewritten(typescripts.dan), { ...overDate, ...stroke });
   expect(await read(page)).toEqual({ text: typescripts.dan.join(' '), withheld });
+});
+
+it('withholds a block under a dark marker, also on a page that lies on its side', async () => {
+  const page = turned(marked(await typewritten(typescripts.dan), { rows: [2, 5], columns: [0, 38], grey: 110 }), 90);
+  expect((await read(page)).withheld).toBe(typescripts.dan.slice(2, 6).join(' '));
 });
