@@ -12,7 +12,7 @@ export async function listMarkers(prefix: string | undefined, command: Command):
   if (places.length === 0) return print('No word under a marker is waiting for a decision.');
   for (const { id, start, evidence, context } of places) {
     print(
-      `${id.slice(0, shownDigits)} ${start}: redaction or highlighter? Page ${evidence?.[0]?.page}, hidden until decided.`,
+      `${id.slice(0, shownDigits)} ${start}: under a marker or tape: meant to be hidden? Page ${evidence?.[0]?.page}, hidden until decided.`,
     );
     print(`  ${oneLine(context, 400)}`);
   }

@@ -12,8 +12,9 @@ export function isStreaked(page: GreyImage, bounds: PixelBounds, usualHeight: nu
   const height = Math.max(usualHeight, bottom - top);
   const limit = t.dark * paperAround(page, bounds, height);
   const width = Math.round(t.part * height);
-  // The parts of a short word reach beyond it, to one side and to the other.
+  // The parts of a short word reach beyond it, to one side and to the other. It must be dark itself.
   const spare = right - left - width;
+  if (spare < 0 && darkShare(cropped(page, bounds, 0), limit) < t.darkShare) return false;
   const steps = Math.max(1, Math.ceil(Math.abs(spare) / height));
   return Array.from({ length: steps + 1 }, (_, at) => left + Math.round((at * spare) / steps))
     .map((from) => cropped(page, [from, bottom - height, from + width, bottom], 0))

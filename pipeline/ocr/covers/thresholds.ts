@@ -54,7 +54,7 @@ export const unreadPlaces = {
   stem: 0.14,
   /** A trace of ink has so many times the contrast of bare paper, and at least `least` of 255. */
   trace: { noise: 3, least: 3 },
-  /** A lighter square is not searched for streaks. */
+  /** A darker square is searched for streaks, and a lighter one for faint ink. */
   shaded: 0.85,
   /** The least length within a line, and of a whole line. */
   length: { inLine: 2, alone: 6 },
