@@ -1,16 +1,18 @@
 // Corrects look-alikes, with one ordinary correction for each meeting, and undoes them together.
+
 import { dismiss } from '../catalogue/check-up/dismissals.ts';
 import { readingOf } from '../catalogue/look-alikes/examples.ts';
 import { isNamedIn } from '../catalogue/look-alikes/offers.ts';
 import { firstOffset, sharedLength } from '../extractors/annotations/spans.ts';
 import { correctionLog } from '../extractors/annotators/corrections/log.ts';
-import { changedValues, isCorrected } from '../extractors/assemble/typed-values.ts';
+import { changedValues } from '../extractors/assemble/typed-values.ts';
 import { inputsIn } from '../pipeline/edits/plan.ts';
 import { recordFacts } from '../pipeline/edits/record-facts.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { restrictionsOf } from '../pipeline/public/restrictions.ts';
 import { type Archive, saveCorrection, upToDate } from '../pipeline/review/corrections/save.ts';
 import type { CorrectedMeeting } from '../pipeline/review/corrections/state.ts';
+import { isConfirmed } from '../schemas/confirmation.ts';
 import { undecidedDisputes } from '../schemas/dispute.ts';
 import type { Edit } from '../schemas/edits/correction.ts';
 import type { BatchMark, BatchResult, LookAlike } from '../schemas/edits/look-alikes.ts';
@@ -38,9 +40,7 @@ export async function correctLookAlikes(
     for (const place of hidden) await dismiss(archive.store, place.id);
     const open = wanted.filter((place) => place.textSha256 === record.extraction.textSha256 && !hidden.includes(place));
     const edits = status === 'reviewed' ? [] : open.flatMap((place) => editOf(place, meeting, open) ?? []);
-    // The amounts of one decision share an edit.
-    const distinct = [...new Map(edits.map((edit) => [JSON.stringify(edit), edit])).values()];
-    if (edits.length > 0) await saveCorrection(archive, id, { revision, author, batch, edits: distinct });
+    if (edits.length > 0) await saveCorrection(archive, id, { revision, author, batch, edits });
     return { places: edits.length, skipped: wanted.length - edits.length };
   });
 }
@@ -117,14 +117,13 @@ function editOf(
   if (op === 'add') {
     const log = correctionLog(inputsIn(range, inputs)).filter(({ undone }) => !undone);
     const isTaken = facts.some(
-      (fact) =>
-        role !== 'attendee' || fact.values.name?.includes(place.text) || isCorrected({ evidence: [...fact.evidence] }),
+      (fact) => role !== 'attendee' || fact.values.name?.includes(place.text) || fact.isConfirmed,
     );
     return isTaken || isNamedIn(log, place, true) ? null : { op, role, selection: { start, end }, values };
   }
   // Two people in one sentence can share their evidence.
   const [fact, second] = facts.filter(({ evidence }) => firstOffset(evidence) === start);
-  if (!fact || second || isCorrected({ evidence: [...fact.evidence] })) return null;
+  if (!fact || second || fact.isConfirmed) return null;
   if (Object.keys(changedValues(fact.values, before)).length > 0) return null;
   if (op === 'delete' || role === 'attachment') return { op: op === 'delete' ? op : 'accept', fact: fact.id };
   // Accepting confirms only what the list shows, and not the amounts or dissent of a decision.
@@ -133,18 +132,12 @@ function editOf(
 
 function amountEdit(place: LookAlike, { items }: MinutesRecord, all: readonly LookAlike[]): Edit | null {
   for (const { id, amounts, evidence: whole } of items.flatMap(({ decisions }) => decisions)) {
-    const chosen = amounts.map(({ evidence = [], confidence }) =>
-      all.find(({ role, start }) => role === 'amount' && confidence !== 1 && start === evidence[0]?.start),
+    const at = amounts.findIndex((amount) => !isConfirmed(amount) && amount.evidence?.[0]?.start === place.start);
+    if (at < 0) continue;
+    const isDeleted = all.some(
+      ({ op, role, start }) => op === 'delete' && role === 'decision' && start === firstOffset(whole),
     );
-    if (!chosen.includes(place)) continue;
-    if (all.some(({ op, role, start }) => op === 'delete' && role === 'decision' && start === firstOffset(whole)))
-      return null;
-    const changed = amounts.map(({ value, currency, kind, confidence }, i) => ({
-      value,
-      currency,
-      kind: confidence === 1 ? kind : chosen[i]?.values.kind,
-    }));
-    return { op: 'set', fact: id, values: { amounts: changed } };
+    return isDeleted ? null : { op: 'set', fact: `${id}.m${at + 1}`, values: { kind: place.values.kind } };
   }
   return null;
 }

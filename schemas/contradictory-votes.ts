@@ -1,5 +1,7 @@
 // Finds the votes that contradict themselves, in records of every version. The review app uses this module too.
+
 import type { IssueCode } from './codes.ts';
+import { isConfirmed, mainFields } from './confirmation.ts';
 import type { Ballot, MinutesRecord, Vote } from './record.ts';
 
 /** The highest quality of a record with such a vote: the top of the grade `fair`. */
@@ -17,12 +19,6 @@ export function repeatedBallots({ ballots, reconciliation }: Vote): Ballot[] {
   return [...Map.groupBy(ballots, keyOf).values()].flatMap((same) => (areNamesakes(same) ? [] : same.slice(1)));
 }
 
-/** A correction of only the mover, for example, says nothing of the tally. */
-function isCorrected({ evidence, typed }: Vote): boolean {
-  const isOfTally = typed?.some((key) => key !== 'mover' && key !== 'seconder') ?? true;
-  return isOfTally && evidence.some(({ rule }) => rule.startsWith('correction-'));
-}
-
 /** Without those that a person has reviewed or corrected, or whose warnings are dismissed. */
 export function contradictoryVotes({ items, issues, review }: MinutesRecord): Vote[] {
   if (review?.status === 'reviewed') return [];
@@ -31,7 +27,7 @@ export function contradictoryVotes({ items, issues, review }: MinutesRecord): Vo
     votes.filter((vote, k) => {
       const isOpen = (code: IssueCode): boolean | undefined =>
         byVote.get(`${code} /items/${i}/votes/${k}`)?.some(({ dismissed }) => !dismissed);
-      if (isCorrected(vote)) return false;
+      if (isConfirmed(vote, mainFields.vote)) return false;
       if (repeatedBallots(vote).length > 0 && (isOpen('VOTER_TWICE') ?? true)) return true;
       // Earlier releases compared the number of parties with the number of votes.
       if (vote.reconciliation.notes?.endsWith(' named') && vote.ballots.some(isParty)) return false;

@@ -1,5 +1,7 @@
 // What a body decided under an item, and how it voted.
+
 import * as z from 'zod';
+import { confirmed } from './confirmation.ts';
 import { confidence, evidenceList, typed } from './evidence.ts';
 import { text } from './printed.ts';
 
@@ -34,6 +36,8 @@ export const amount = z.strictObject({
   confidence: confidence
     .optional()
     .describe('that the kind is right. A sum that may be expenditure is other, below 0.7. Omitted before schema 1.6.0'),
+  spent: z.literal(true).optional().describe('a person has counted it, so it counts even if the outcome is unknown'),
+  confirmed,
   evidence: evidenceList.optional().describe('omitted before schema 1.3.0'),
 });
 export type Amount = z.infer<typeof amount>;
@@ -93,6 +97,7 @@ export const decision = z.strictObject({
   amounts: z.array(amount).describe('of the text and the operative text'),
   elected: z.array(electedPerson).optional().describe('who was elected or appointed; omitted if nobody is named'),
   typed,
+  confirmed,
   confidence,
   evidence: evidenceList,
 });
@@ -159,6 +164,7 @@ export const vote = z.strictObject({
     notes: z.string().nullable(),
   }),
   typed,
+  confirmed,
   confidence,
   evidence: evidenceList,
 });

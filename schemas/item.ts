@@ -1,6 +1,8 @@
 // An item of business with all that stands under it.
+
 import * as z from 'zod';
-import { decision, vote } from './decision.ts';
+import { confirmed } from './confirmation.ts';
+import { amount, decision, vote } from './decision.ts';
 import { confidence, evidenceList, typed } from './evidence.ts';
 import { isoDate, text } from './printed.ts';
 
@@ -45,6 +47,7 @@ export const attachment = z.strictObject({
     .optional()
     .describe('the pages of this PDF that hold the attachment'),
   typed,
+  confirmed,
   confidence,
   evidence: evidenceList,
 });
@@ -55,6 +58,7 @@ export const historyEntry = z.strictObject({
   date: isoDate.nullable().describe('ISO 8601'),
   itemNumber: text.nullable().describe('as printed'),
   text: z.string().describe('verbatim'),
+  confirmed,
   evidence: evidenceList,
 });
 export type HistoryEntry = z.infer<typeof historyEntry>;
@@ -63,6 +67,7 @@ export const referral = z.strictObject({
   body: text.describe('as printed'),
   date: isoDate.nullable().describe('ISO 8601'),
   text: text.describe('verbatim'),
+  confirmed,
   evidence: evidenceList,
 });
 export type Referral = z.infer<typeof referral>;
@@ -71,6 +76,7 @@ export const action = z.strictObject({
   text: text.describe('verbatim'),
   responsible: text.nullable().describe('as printed'),
   deadline: isoDate.nullable().describe('ISO 8601'),
+  confirmed,
   evidence: evidenceList,
 });
 export type Action = z.infer<typeof action>;
@@ -105,6 +111,7 @@ export const item = z.strictObject({
   references: z.array(text).describe('journal and document numbers, as printed'),
   sections: z.array(section).describe('the whole text of the item'),
   decisions: z.array(decision),
+  amounts: z.array(amount).optional().describe('sums of no decision that a person has counted or left out'),
   votes: z.array(vote),
   attachments: z.array(attachment),
   history: z.array(historyEntry).describe('earlier handling of the same matter'),
@@ -119,6 +126,7 @@ export const item = z.strictObject({
   pageStart: z.int().positive().describe('1-based page of the heading'),
   pageEnd: z.int().positive().describe('1-based page on which it ends'),
   typed,
+  confirmed,
   confidence,
   evidence: evidenceList.describe('of the heading'),
 });

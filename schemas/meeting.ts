@@ -1,5 +1,7 @@
 // The meeting and its people: the head and the attendance part of a minutes record.
+
 import * as z from 'zod';
+import { confirmed } from './confirmation.ts';
 import { confidence, evidenceList, typed } from './evidence.ts';
 import { clockTime, isoDate, text } from './printed.ts';
 
@@ -31,6 +33,7 @@ export const meeting = z.strictObject({
   previousMeeting: isoDate.nullable().describe('ISO 8601'),
   nextMeeting: isoDate.nullable().describe('ISO 8601'),
   typed,
+  confirmed,
   confidence: z.record(z.string(), confidence).describe('by field: date, body, …'),
   evidence: z.record(z.string(), evidenceList).describe('by field: date, body, …'),
 });
@@ -69,6 +72,7 @@ export const attendance = z.strictObject({
   ),
   substituteFor: z.string().nullable().describe('id of the attendance entry'),
   typed,
+  confirmed,
   confidence,
   evidence: evidenceList,
 });
@@ -81,6 +85,7 @@ export const attendanceChange = z.strictObject({
   item: z.string().nullable().describe('id of the item at which it happened'),
   timing: z.enum(['before', 'during', 'after']).nullable().describe('before, during or after that item'),
   time: clockTime.nullable().describe('24 h HH:MM'),
+  confirmed,
   evidence: evidenceList,
 });
 export type AttendanceChange = z.infer<typeof attendanceChange>;

@@ -3,7 +3,7 @@ import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
 import * as codes from './codes.ts';
-import { boundaryCorrection, correction, scanCorrectionVersion } from './edits/correction.ts';
+import { boundaryCorrection, correction, latestCorrectionVersion } from './edits/correction.ts';
 import * as evidence from './evidence.ts';
 import * as failure from './failure.ts';
 import * as gold from './learning/gold.ts';
@@ -45,7 +45,7 @@ const published: readonly Published[] = [
   },
   {
     name: 'correction',
-    version: scanCorrectionVersion,
+    version: latestCorrectionVersion,
     schema: z.union([correction, boundaryCorrection]),
     title: 'Correction',
     description: 'A stored correction of the facts or the boundaries of a meeting.',

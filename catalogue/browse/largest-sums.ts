@@ -55,6 +55,7 @@ const allSums = `SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b
     SELECT a.id, x.item, a.value, a.currency, a.verbatim, '' AS line, a.page, a.text_start AS start, a.text_end AS "end",
         iif(a.counted, 'counted', 'unknown') AS status, a.counted AND a.confirmed_by NOT NULL AS isConfirmed
       FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown
+    UNION ALL SELECT id, item, value, currency, verbatim, '', page, text_start, text_end, 'counted', 1 FROM item_amounts WHERE counted
     UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, z.default_currency), o.verbatim,
         replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0
       FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting) s

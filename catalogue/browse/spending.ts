@@ -52,7 +52,8 @@ export function listSpending(db: DatabaseSync): SpendingYears {
   const meetings = db.prepare(
     `SELECT bodyId, b.name AS body, b.organization, year, count(*) AS meetings, sum(spends) AS withAmounts, sum(read) AS read
       FROM (SELECT m.body_id AS bodyId, substr(m.date, 1, 4) AS year,
-          max(m.id IN (SELECT meeting FROM decision_amounts WHERE counted OR unknown)) AS spends,
+          max(m.id IN (SELECT meeting FROM decision_amounts WHERE counted OR unknown
+            UNION ALL SELECT meeting FROM amounts_without_decision WHERE counted)) AS spends,
           min(d.review IS 'reviewed' OR d.read_by NOT NULL) AS read
         FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred
         GROUP BY bodyId, year, m.meeting_key HAVING spends OR max(${isHeld('d')}))
@@ -70,6 +71,7 @@ export function listSpending(db: DatabaseSync): SpendingYears {
 /** The currencies in which a sum is counted or can be checked, the most frequent first. */
 function currenciesInUse(db: DatabaseSync): (string | null)[] {
   const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown
+      UNION ALL SELECT currency FROM amounts_without_decision WHERE counted
       UNION ALL SELECT coalesce(o.currency, z.default_currency) FROM outside_sums o JOIN items i ON i.id = o.item
         JOIN link_signatures z ON z.meeting = i.meeting) GROUP BY 1 ORDER BY count(*) DESC, 1`;
   return rowsOf<{ currency: string | null }>(db, sql).map(({ currency }) => currency);
@@ -92,7 +94,7 @@ export const listedAmount = z.object({
   id: z.string(),
   bodyId: optionalText,
   document: z.string(),
-  decision: z.string(),
+  decision: z.string().describe('for a sum of no decision, the id of its item; `text` is then empty'),
   position: z.int().describe('among the amounts of the decision, from 1'),
   date: optionalText,
   number: optionalText,
@@ -122,20 +124,26 @@ export type ListedAmount = z.infer<typeof listedAmount>;
 export const amountPage = z.object({ amounts: z.array(listedAmount).describe('oldest first'), next: optionalText });
 export type AmountPage = z.infer<typeof amountPage>;
 
+const sharedColumns = `x.amount, x.item, x.item_number, x.title, x.meeting, x.date, x.language, x.body_id, x.body_name, x.value, x.currency,
+  x.verbatim, x.page, x.kind, x.counted, x.reviewed, a.position, a.text_start AS start, a.text_end AS "end", a.rowid AS printed_order`;
+
 /** The amounts of decisions that were not adopted are in no list. */
-const listed = `SELECT x.*, a.id, a.position, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number, a.confirmed_by AS confirmedBy,
-    a.text_start AS start, a.text_end AS "end", CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
-    (SELECT round(total(value), 2) FROM amounts WHERE decision = a.decision AND counted AND currency IS a.currency) AS decisionTotal,
+const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS document, x.item_number AS number, x.confirmed_by AS confirmedBy,
+    CASE WHEN x.counted THEN 'counted' WHEN x.unknown THEN 'unknown' ELSE 'left-out' END AS status,
+    (SELECT round(total(value), 2) FROM amounts WHERE decision = x.decision AND counted AND currency IS x.currency) AS decisionTotal,
     (SELECT organization FROM bodies WHERE id = x.body_id) AS organization_name,
     (SELECT name FROM documents WHERE id = x.meeting) AS file, (SELECT read_by FROM documents WHERE id = x.meeting) AS read_by
-  FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.outcome IN ${sqlList([...adopted, 'unknown'])}`;
-const oldestFirst = 'ORDER BY x.date, x.meeting, a.rowid';
+  FROM (SELECT ${sharedColumns}, x.decision, x.outcome, x.text, x.operative, x.count_reason, x.unknown, x.confirmed_by, x.doubt, 0 AS part
+      FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
+    UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 1
+      FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
+const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
 
 type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum'> & Record<string, string | number | null>;
 
 export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery>): AmountPage {
   const { body = null, year = null, cursor, limit, unit = 'amount' } = query;
-  const sql = `${listed} AND x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
+  const sql = `${listed} WHERE x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
   const rows = rowsOf<AmountRow>(db, sql, body && currentBodyId(db, body), year, query.currency ?? null, query.status);
   const units = [...Map.groupBy(rows, (row) => row[unit]).values()];
   const end = cursor + limit;
@@ -145,7 +153,7 @@ export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery
 export function amountsWithIds(db: DatabaseSync, ids: readonly string[]): ListedAmount[] {
   return described(
     db,
-    rowsOf<AmountRow>(db, `${listed} AND a.id IN (SELECT value FROM json_each(?))`, JSON.stringify(ids)),
+    rowsOf<AmountRow>(db, `${listed} WHERE x.amount IN (SELECT value FROM json_each(?))`, JSON.stringify(ids)),
   );
 }
 
@@ -165,7 +173,7 @@ const maxRepeats = 3;
 
 /** Finds the repeats that are too uncertain to leave out. */
 function sameSumFinder(db: DatabaseSync, rows: readonly AmountRow[]): (row: AmountRow) => AmountRow | null {
-  const sql = `${listed} AND a.counted AND a.value IN (SELECT value FROM json_each(?)) ${oldestFirst}`;
+  const sql = `${listed} WHERE x.counted AND x.value IN (SELECT value FROM json_each(?)) ${oldestFirst}`;
   const all = rowsOf<AmountRow>(db, sql, JSON.stringify(rows.map(({ value }) => value)));
   // One of the meetings may not show which currency its "$" is.
   const sumOf = (row: AmountRow): string => `${row.organization_name} ${row.value}`;

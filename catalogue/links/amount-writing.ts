@@ -12,6 +12,7 @@ type Row = Record<string, SQLOutputValue>;
 
 /** Call it after the cases are written. A null scope stands for all meetings without one. */
 export function writeCounted(db: DatabaseSync, scope: string | null): void {
+  writeItemCurrencies(db, scope);
   if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
   writeCurrencies(db, scope);
   const rows = db
@@ -20,7 +21,7 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
           a.kind = 'expenditure' AND x.outcome IN ${sqlList(adopted)} AS is_grant,
           m.preferred AND x.outcome IN ${sqlList(adopted)} AND (a.kind = 'expenditure' OR a.unknown) AS is_price, CASE
           WHEN NOT m.preferred THEN 'another version of the minutes is counted'
-          WHEN x.outcome NOT IN ${sqlList(adopted)} THEN 'not adopted'
+          WHEN x.outcome NOT IN ${sqlList(adopted)} AND NOT (a.spent AND x.outcome IN ('unknown', 'elected')) THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
         FROM meetings m CROSS JOIN items i ON i.meeting = m.id CROSS JOIN decisions x ON x.item = i.id
@@ -65,6 +66,13 @@ function writeCurrencies(db: DatabaseSync, scope: string | null): void {
         CROSS JOIN decisions x ON x.item = i.id CROSS JOIN json_each(x.amounts) printed
         WHERE m.scope IS ? AND printed.value ->> 'currency' IS NULL) wanted
       WHERE amounts.id = wanted.id AND amounts.currency IS NOT wanted.currency`,
+  ).run(scope);
+}
+
+function writeItemCurrencies(db: DatabaseSync, scope: string | null): void {
+  db.prepare(
+    `UPDATE item_amounts SET currency = z.default_currency FROM items i, meetings m, link_signatures z
+      WHERE printed_currency IS NULL AND i.id = item_amounts.item AND m.id = i.meeting AND z.meeting = m.id AND m.scope IS ?`,
   ).run(scope);
 }
 

@@ -1,4 +1,5 @@
 // Turns the corrections of a meeting into examples: what was printed, how it was read, and what the reviewer changed.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
 import type { LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
@@ -6,6 +7,7 @@ import { changedValues } from '../../extractors/assemble/typed-values.ts';
 import type { Anchor } from '../../schemas/edits/anchor.ts';
 import type { FactValues, Target } from '../../schemas/edits/correction.ts';
 import { type LookAlike, type Reading, reading } from '../../schemas/edits/look-alikes.ts';
+import type { SumChange } from '../../schemas/edits/sum-change.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { DisputeRow } from '../tables/documents.ts';
 import { comparedRoles } from './places.ts';
@@ -21,6 +23,7 @@ export interface Example extends Pick<LookAlike, 'document' | 'role' | 'text' | 
 /** All that a reviewer did to one fact. `number` is that of the latest correction. */
 export interface FactChange extends Target {
   readonly op: 'add' | 'set' | 'delete';
+  readonly isVerdict?: true;
   readonly number: number;
 }
 
@@ -29,6 +32,8 @@ export function factChanges(log: readonly LoggedCorrection[]): FactChange[] {
   const byFact = new Map<string, FactChange>();
   for (const { number, changes } of log)
     for (const change of changes) {
+      if (change.op === 'sum')
+        byFact.set(JSON.stringify([change.anchors[0], change.value]), asFactChange(change, number));
       if (change.op !== 'add' && change.op !== 'set' && change.op !== 'delete') continue;
       const key = JSON.stringify([change.role, change.anchors[0]?.page, change.anchors[0]?.box]);
       const earlier = change.op === 'set' ? byFact.get(key) : undefined;
@@ -36,6 +41,19 @@ export function factChanges(log: readonly LoggedCorrection[]): FactChange[] {
       byFact.set(key, { ...change, op: change.op, ...earlier, values, number });
     }
   return [...byFact.values()];
+}
+
+/** A verdict on a sum is an example for other amounts, like a change to the list of its decision. */
+export function asFactChange({ decision = [], value, currency, kind, before }: SumChange, number: number): FactChange {
+  return {
+    op: 'set',
+    role: 'decision',
+    anchors: decision,
+    before,
+    values: { amounts: [{ value, currency, kind }] },
+    number,
+    isVerdict: true,
+  };
 }
 
 export const quoteOf = ({ anchors }: Pick<Target, 'anchors'>): string => anchors.map(({ quote }) => quote).join(' ');
@@ -56,6 +74,7 @@ export function examplesOf(db: DatabaseSync, document: string, change: FactChang
   if (!comparedRoles.includes(role)) return [];
   if (op !== 'set') return [{ ...example, op, values: readingOf(values) }];
   const changed = changedValues(before, values);
+  if (change.isVerdict) return amountExamples(db, { ...example, op }, before, values ?? {});
   const query = `SELECT d.page, d.box, (SELECT group_concat(DISTINCT v.result) FROM json_each(d.votes) j
     JOIN votes v ON v.id = j.value) AS setting FROM decisions d JOIN items i ON i.id = d.item WHERE i.meeting = ?`;
   const setting = (role === 'decision' && rowAt<Example>(db, query, document, anchor)?.setting) || null;
@@ -93,7 +112,8 @@ function decidedDispute(
 function amountExamples(db: DatabaseSync, decision: Example, before: FactValues, changed: FactValues): Example[] {
   const printed = [before, ...(before.operative ?? [])].map(({ text }) => text).join('\n');
   const query = `SELECT a.verbatim FROM amounts a JOIN decisions d ON d.id = a.decision JOIN items i ON i.id = d.item
-    WHERE i.meeting = ? AND d.text = ? AND a.value = ?`;
+    WHERE i.meeting = ?1 AND d.text = ?2 AND a.value = ?3 UNION ALL SELECT a.verbatim FROM item_amounts a
+    JOIN decisions d ON d.item = a.item JOIN items i ON i.id = d.item WHERE i.meeting = ?1 AND d.text = ?2 AND a.value = ?3`;
   return (changed.amounts ?? []).flatMap(({ value, kind }): Example[] => {
     const earlier = before.amounts?.find((amount) => amount.value === value);
     const [row] = rowsOf<{ verbatim: string }>(db, query, decision.document, decision.text, value);

@@ -11,7 +11,7 @@ import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Batch } from '../../schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
-import { quoteOf, readingOf } from './examples.ts';
+import { asFactChange, quoteOf, readingOf } from './examples.ts';
 
 /** By the id of the meeting. */
 export type Logs = ReadonlyMap<string, readonly LoggedCorrection[]>;
@@ -45,9 +45,9 @@ async function logsOfFile(store: Store, id: string): Promise<Logs> {
 export function batchesIn(logs: Logs): Batch[] {
   const batches = new Map<string, Batch>();
   for (const [document, log] of logs)
-    for (const { batch: mark, undone, author, time, changes } of log) {
+    for (const { batch: mark, undone, author, time, changes, number } of log) {
       if (!mark || undone) continue;
-      const [first] = changes;
+      const first = changes[0]?.op === 'sum' ? asFactChange(changes[0], number) : changes[0];
       if (first?.op !== 'add' && first?.op !== 'set' && first?.op !== 'delete') continue;
       const example = {
         op: first.op,

@@ -9,7 +9,7 @@ import { sameResultTest, subjectOf } from './motions.ts';
 import type { Place, Places } from './places.ts';
 import { besideBlanks, fixedWords, similarityTo, wordsOf } from './wording.ts';
 
-export interface Match extends Omit<Place, 'fact' | 'wording' | 'confidence' | 'setting'> {
+export interface Match extends Omit<Place, 'fact' | 'wording' | 'confidence' | 'isConfirmed' | 'setting'> {
   readonly subject?: string | undefined;
   readonly sure: boolean;
 }
@@ -25,8 +25,8 @@ const undecidedSections: readonly unknown[] = ['proposal', 'recommendation', 'hi
 /** So many words open a decision, and say what its list of amounts is. */
 const openingWords = 9;
 
-export const isInDoubt = ({ confidence, before }: Place): boolean =>
-  confidence < (before.kind ? sureKind : lowConfidence) || (before.outcome === 'unknown' && confidence < 1);
+export const isInDoubt = ({ confidence, isConfirmed, before }: Place): boolean =>
+  confidence < (before.kind ? sureKind : lowConfidence) || (before.outcome === 'unknown' && !isConfirmed);
 
 /** With `isExact`, places that are merely similar are left out. Facts that a person has confirmed or corrected never match. */
 export function matchesOf(example: Example, places: Places, isExact: boolean): Match[] {
@@ -38,7 +38,7 @@ export function matchesOf(example: Example, places: Places, isExact: boolean): M
   const candidates =
     op === 'add'
       ? places.unread(role, { ...example, wording }, isExact)
-      : facts.filter((place) => place.confidence < 1 && needsChange(example, place));
+      : facts.filter((place) => !place.isConfirmed && needsChange(example, place));
   const titleOf = (place: Example | Place): string => places.wordingOf(place.title ?? '', place.document, 'heading');
   const openingOf = (place: Example | Place): string =>
     places
@@ -52,7 +52,7 @@ export function matchesOf(example: Example, places: Places, isExact: boolean): M
     openingOf(place) === openingOf(example);
   const isSame = (place: Place): boolean => place.wording === wording || (role === 'amount' && isInSameList(place));
   const isContradicted = (role === 'amount' ? facts : same).some(
-    (place) => place.confidence === 1 && isSame(place) && (op === 'delete' || !has(place, example.values)),
+    (place) => place.isConfirmed && isSame(place) && (op === 'delete' || !has(place, example.values)),
   );
   // A fact that was added without its result or outcome must not spread before it is complete.
   const isIncomplete =
@@ -60,7 +60,7 @@ export function matchesOf(example: Example, places: Places, isExact: boolean): M
     same.some(
       (place) =>
         place.document === document &&
-        place.confidence === 1 &&
+        place.isConfirmed &&
         (place.before.result === null || place.before.outcome === 'unknown'),
     );
   const needsTitle = fixedWords(wording).length < minWords && op !== 'accept' && role !== 'heading';

@@ -59,7 +59,7 @@ function resultsAround(place: Place, places: Places): Set<unknown> {
 /** Tests whether a motion ended as that of the example did. `same` are the decisions with its wording. */
 export function sameResultTest(example: Example, same: readonly Place[], places: Places): (place: Place) => boolean {
   const own = same.filter(({ document }) => document === example.document);
-  const source = own.find(({ confidence, title }) => confidence === 1 && title === example.title) ?? own[0];
+  const source = own.find(({ isConfirmed, title }) => isConfirmed && title === example.title) ?? own[0];
   const expected = source ? resultsAround(source, places) : new Set();
   const isAdopted = !notAdopted.includes(example.values.outcome ?? source?.before.outcome);
   return (place) => {

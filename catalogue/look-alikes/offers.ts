@@ -10,7 +10,7 @@ import { readDismissals } from '../check-up/dismissals.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { memoised } from '../memoised.ts';
-import { type Example, examplesOf, factChanges, quoteOf } from './examples.ts';
+import { asFactChange, type Example, examplesOf, factChanges, quoteOf } from './examples.ts';
 import { batchesIn, type Logs, readLogs } from './logs.ts';
 import { type Match, matchesOf } from './matching.ts';
 import { placesIn } from './places.ts';
@@ -122,7 +122,9 @@ export function isNamedIn(
   asNoFact = false,
 ): boolean {
   return log
-    .flatMap(({ changes }) => changes)
+    .flatMap(({ changes, number }) =>
+      changes.map((change) => (change.op === 'sum' ? asFactChange(change, number) : change)),
+    )
     .some((change) => {
       if (!('role' in change) || change.role !== (place.role === 'amount' ? 'decision' : place.role)) return false;
       if (asNoFact && change.op !== 'delete' && change.op !== 'dismiss') return false;

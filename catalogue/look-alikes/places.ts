@@ -14,8 +14,9 @@ export interface Place extends Pick<LookAlike, 'document' | 'text' | 'start' | '
   /** Its id in the catalogue. Null for text that is no fact. */
   readonly fact: string | null;
   readonly wording: string;
-  /** 1 if a person has confirmed or corrected it. */
   readonly confidence: number;
+  /** By a person. */
+  readonly isConfirmed: boolean;
   /** For a decision, the results of its votes. For an amount, the text of its decision. For other text, the role of its section. */
   readonly setting: string | null;
   readonly operative?: string | null;
@@ -63,7 +64,11 @@ const textQuery = `SELECT t.* FROM (SELECT i.meeting AS document, i.title, f.rol
 /** So many of an example's longest words select the text that is split into sentences. */
 const keyWords = 4;
 
-type FactRow = Omit<Place, 'wording' | 'before'> & { readonly read_values: string; readonly verbatim: string | null };
+type FactRow = Omit<Place, 'wording' | 'before' | 'isConfirmed'> & {
+  readonly read_values: string;
+  readonly verbatim: string | null;
+  readonly confirmed_by: string | null;
+};
 
 /** `scope` is the key of the organisation. Each kind of place is loaded when it is first needed. */
 export function placesIn(db: DatabaseSync, scope: string | null): Places {
@@ -86,13 +91,19 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
   };
   const facts = memoised((role): Place[] => {
     const end = role === 'decision' || role === 'vote' ? `places ->> '$[#-1].end'` : 'text_end';
-    const columns = `id AS fact, document, heading AS title, printed AS text, read_values, setting, confidence,
+    const columns = `id AS fact, document, heading AS title, printed AS text, read_values, setting, confidence, confirmed_by,
       text_start AS start, ${end} AS end, ${role === 'amount' ? 'verbatim' : 'NULL'} AS verbatim,
       ${role === 'decision' ? 'operative' : 'NULL'} AS operative`;
-    return select<FactRow>(columns, queries[role] ?? '').flatMap(({ read_values, verbatim, ...row }) => {
+    return select<FactRow>(columns, queries[role] ?? '').flatMap(({ read_values, verbatim, confirmed_by, ...row }) => {
       if (row.start === null) return [];
       const text = verbatim === null ? row.text : aroundAmount(row.text, verbatim);
-      return { ...row, text, before: JSON.parse(read_values), wording: wording(text, row.document, role) };
+      return {
+        ...row,
+        text,
+        isConfirmed: confirmed_by === 'person',
+        before: JSON.parse(read_values),
+        wording: wording(text, row.document, role),
+      };
     });
   });
   const byDocument = memoised((role) => Map.groupBy(facts(role), ({ document }) => document));
@@ -121,11 +132,11 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
         const all = byDocument(role).get(section.document) ?? [];
         if (role === 'attendee' && all.some((fact) => hasWords(fact.wording))) return [];
         // A missed name can lie within the entry of another attendee, who is kept when it is added.
-        const known = all.filter(({ confidence }) => role !== 'attendee' || confidence === 1);
+        const known = all.filter(({ isConfirmed }) => role !== 'attendee' || isConfirmed);
         return passagesLike(example.text, text, language, role === 'attendee').flatMap((span): Place[] => {
           const place = { start: start + span.start, end: start + span.end, text: text.slice(span.start, span.end) };
           if (!hasWords(fold(place.text)) || known.some((fact) => overlaps(fact, place))) return [];
-          const unread = { fact: null, before: {}, confidence: 0 };
+          const unread = { fact: null, before: {}, confidence: 0, isConfirmed: false };
           return [{ ...section, ...place, ...unread, wording: wording(place.text, section.document, role) }];
         });
       });

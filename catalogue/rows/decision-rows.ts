@@ -1,9 +1,17 @@
 // Builds the rows of an item's decisions and votes, and of their details.
-import { isDoubtful, modelAmountRule } from '../../schemas/decision.ts';
-import { isConfirmedByPerson } from '../../schemas/edits/amount-kinds.ts';
-import type { Amount, Decision, Item, Vote } from '../../schemas/record.ts';
+
+import type { Decision, Item, Vote } from '../../schemas/record.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
-import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
+import type {
+  AmountRow,
+  BallotRow,
+  DecisionRow,
+  DissentRow,
+  ElectionRow,
+  ItemAmountRow,
+  VoteRow,
+} from '../tables/decisions.ts';
+import { confirmedBy } from './confirmed-by.ts';
 import type { Ids } from './ids.ts';
 import { flag, placeOf, placesOf } from './places.ts';
 import { isUnknownAmount } from './unknown-amounts.ts';
@@ -19,7 +27,15 @@ export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
     outcome_verbatim: decision.outcomeVerbatim,
     votes: JSON.stringify(decision.votes.map((vote) => ids.of(vote))),
     dissent: JSON.stringify(decision.dissent.map(({ person, group, text }) => ({ person, group, text }))),
-    amounts: JSON.stringify(decision.amounts.map(({ evidence: _evidence, ...amount }) => amount)),
+    amounts: JSON.stringify(
+      decision.amounts.map(({ value, currency, verbatim, kind, confidence }) => ({
+        value,
+        currency,
+        verbatim,
+        kind,
+        confidence,
+      })),
+    ),
     confidence: decision.confidence,
     ...placeOf(decision.evidence),
     places: placesOf(decision.evidence),
@@ -27,6 +43,7 @@ export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
     operative_places: decision.operative?.length
       ? placesOf(decision.operative.flatMap(({ evidence }) => evidence))
       : null,
+    confirmed_by: confirmedBy(decision, 'decision'),
   }));
 }
 
@@ -46,14 +63,25 @@ export function amountRows(decision: Decision, ids: Ids): AmountRow[] {
     ...placeOf(amount.evidence ?? decision.evidence),
     unknown: flag(isUnknownAmount(amount, decision)),
     confidence: amount.confidence ?? null,
-    confirmed_by: confirmerOf(amount, decision),
+    confirmed_by: confirmedBy(amount, 'amount'),
     doubt: null,
+    spent: flag(amount.spent === true),
   }));
 }
 
-function confirmerOf(amount: Amount, decision: Decision): 'person' | 'model' | null {
-  if (isConfirmedByPerson(amount, decision)) return 'person';
-  return !isDoubtful(amount) && amount.evidence?.some(({ rule }) => rule === modelAmountRule) ? 'model' : null;
+export function itemAmountRows({ id, amounts = [] }: Item, ids: Ids): ItemAmountRow[] {
+  return amounts.map(({ value, currency, verbatim, kind = 'other', spent = false, evidence = [] }, index) => ({
+    id: ids.of(`${id}.m${index + 1}`),
+    item: ids.of(id),
+    position: index + 1,
+    value,
+    currency,
+    printed_currency: currency,
+    verbatim,
+    kind,
+    counted: flag(spent),
+    ...placeOf(evidence),
+  }));
 }
 
 export function dissentRows(decision: Decision, ids: Ids, language: string): DissentRow[] {
@@ -101,6 +129,7 @@ export function voteRows(item: Item, ids: Ids): VoteRow[] {
     confidence: vote.confidence,
     ...placeOf(vote.evidence),
     places: placesOf(vote.evidence),
+    confirmed_by: confirmedBy(vote, 'vote'),
   }));
 }
 

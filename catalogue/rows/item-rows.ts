@@ -1,8 +1,10 @@
 // Builds the item, section and attachment rows.
+
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { mentionsOf } from '../facets/mentions.ts';
 import { readingOf } from '../links/readings.ts';
 import type { AttachmentRow, ItemRow, SectionRow } from '../tables/items.ts';
+import { confirmedBy } from './confirmed-by.ts';
 import type { Ids } from './ids.ts';
 import { flag, optionalFlag, placeOf, placesOf } from './places.ts';
 
@@ -52,6 +54,7 @@ export function itemRow(
     next_item: null,
     next_reason: null,
     reading: readingOf(item, items, language),
+    confirmed_by: confirmedBy(item, 'heading'),
   };
 }
 
@@ -93,5 +96,6 @@ export function attachmentRows(
     embedded_file: attachment.embeddedFile,
     confidence: attachment.confidence,
     ...placeOf(attachment.evidence),
+    confirmed_by: confirmedBy(attachment, 'attachment'),
   }));
 }

@@ -1,7 +1,9 @@
 // Builds the meeting and attendance rows.
+import { confirmerOf, isConfirmed } from '../../schemas/confirmation.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { partyKey } from '../links/parties.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
+import { confirmedBy } from './confirmed-by.ts';
 import type { Ids } from './ids.ts';
 import { optionalFlag, placeOf } from './places.ts';
 
@@ -42,13 +44,13 @@ export function meetingRow(record: MinutesRecord, ids: Ids): MeetingRow {
     date_warning: null,
     version_warning: null,
     same_day_as: null,
+    body_confirmed_by: isConfirmed(meeting, ['body']) || record.supplied?.body === meeting.body ? 'person' : null,
   };
 }
 
 function dateSourceOf({ meeting, supplied }: MinutesRecord): string | null {
   if (meeting.date === null) return null;
-  const isCorrected = meeting.evidence.date?.some(({ rule }) => rule.startsWith('correction'));
-  if (isCorrected || meeting.typed?.includes('date')) return 'correction';
+  if (confirmerOf(meeting, ['date']) === 'correction') return 'correction';
   return supplied?.date === meeting.date ? 'metadata' : 'document';
 }
 
@@ -71,6 +73,7 @@ export function attendanceRows(record: MinutesRecord, ids: Ids): AttendanceRow[]
     ...placeOf(entry.evidence),
     party_key: partyKey(entry.party, record.language),
     confirmed: 0,
+    confirmed_by: confirmedBy(entry, 'attendee'),
   }));
 }
 

@@ -1,10 +1,13 @@
 // Finds the sums that a decided item prints, but that no reader gave to its decision. They are offered for checking only.
 //
 //   6. Claims      General fund $212,400.16      Motion to approve. Carried.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { decisionOn } from '../../extractors/assemble/details/amounts/verdicts.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
 import { type Money, moneyIn } from '../../extractors/parse/amounts/amounts.ts';
-import type { Decision, Item, MinutesRecord } from '../../schemas/record.ts';
+import { isConfirmed } from '../../schemas/confirmation.ts';
+import type { Amount, Decision, Item, MinutesRecord } from '../../schemas/record.ts';
 import { mostFrequent } from '../links/frequency.ts';
 import { adopted } from '../outcomes.ts';
 import { excerpt } from '../search/texts.ts';
@@ -19,7 +22,7 @@ const maxLeftOut = 2;
 export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text: string) => void {
   const insert = db.prepare('INSERT INTO outside_sums VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
   return (record, text) => {
-    const amounts = record.items.flatMap(({ decisions }) => decisions.flatMap((decision) => decision.amounts));
+    const amounts = record.items.flatMap(amountsIn);
     const usual =
       mostFrequent(
         amounts.flatMap(({ currency }) => currency ?? []),
@@ -28,13 +31,18 @@ export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text
     const known = new Set(amounts.map(({ value }) => value));
     for (const item of record.items) {
       if (!item.decisions.some(({ outcome }) => adopted.includes(outcome))) continue;
-      const sum = sumsIn(item, text, record.language).find(({ value }) => value > 0 && !known.has(value));
+      const isDecided = (sum: Money): boolean => adopted.includes(decisionOn(sum, item, text)?.outcome ?? 'unknown');
+      const sum = sumsIn(item, text, record.language).find(
+        (each) => each.value > 0 && !known.has(each.value) && isDecided(each),
+      );
       if (!sum || isSettled(sum, item)) continue;
       const { value, currency, verbatim, page, start, end } = sum;
       insert.run(idsOf(record).of(item.id), value, currency ?? usual, verbatim, lineOf(sum, text), page, start, end);
     }
   };
 }
+
+const amountsIn = (item: Item): Amount[] => [...item.decisions, item].flatMap(({ amounts = [] }) => amounts);
 
 function lineOf({ start }: Money, text: string): string {
   const before =
@@ -61,11 +69,11 @@ function sumsIn({ evidence, sections }: Item, text: string, language: string): (
 }
 
 /** Every decision states its own sum, or a person has left out the larger ones. */
-function isSettled(sum: Money, { decisions }: Item): boolean {
+function isSettled(sum: Money, item: Item): boolean {
   const statesSum = ({ text, operative = [], amounts }: Decision): boolean =>
     amounts.some(({ verbatim }) => [{ text }, ...operative].some((part) => part.text.includes(verbatim)));
-  const leftOut = decisions
-    .flatMap(({ amounts }) => amounts)
-    .filter(({ value, kind, confidence }) => value > sum.value && kind !== 'expenditure' && confidence === 1);
-  return decisions.every(statesSum) || leftOut.length >= maxLeftOut;
+  const leftOut = amountsIn(item).filter(
+    (each) => each.value > sum.value && each.kind !== 'expenditure' && isConfirmed(each),
+  );
+  return item.decisions.every(statesSum) || leftOut.length >= maxLeftOut;
 }

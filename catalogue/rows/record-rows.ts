@@ -1,12 +1,28 @@
 // Builds all catalogue rows of a record.
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { keywordsOf } from '../facets/keywords.ts';
-import type { AmountRow, BallotRow, DecisionRow, DissentRow, ElectionRow, VoteRow } from '../tables/decisions.ts';
+import type {
+  AmountRow,
+  BallotRow,
+  DecisionRow,
+  DissentRow,
+  ElectionRow,
+  ItemAmountRow,
+  VoteRow,
+} from '../tables/decisions.ts';
 import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { AttachmentRow, ItemRow, PassageRow, SectionRow } from '../tables/items.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
-import { amountRows, ballotRows, decisionRows, dissentRows, electionRows, voteRows } from './decision-rows.ts';
+import {
+  amountRows,
+  ballotRows,
+  decisionRows,
+  dissentRows,
+  electionRows,
+  itemAmountRows,
+  voteRows,
+} from './decision-rows.ts';
 import { disputeRows, documentRow, issueRows } from './document-rows.ts';
 import { actionRows, historyRows, referralRows } from './handling-rows.ts';
 import { idsOf } from './ids.ts';
@@ -25,6 +41,7 @@ export interface DocumentRows {
   readonly passages: readonly PassageRow[];
   readonly decisions: readonly DecisionRow[];
   readonly amounts: readonly AmountRow[];
+  readonly item_amounts: readonly ItemAmountRow[];
   readonly dissent: readonly DissentRow[];
   readonly elections: readonly ElectionRow[];
   readonly votes: readonly VoteRow[];
@@ -48,6 +65,7 @@ export const noRows: DocumentRows = {
   passages: [],
   decisions: [],
   amounts: [],
+  item_amounts: [],
   dissent: [],
   elections: [],
   votes: [],
@@ -81,6 +99,7 @@ export function recordRows(record: MinutesRecord, version: string, sha256: strin
     passages: [],
     decisions: items.flatMap((item) => decisionRows(item, ids)),
     amounts: items.flatMap((item) => item.decisions.flatMap((decision) => amountRows(decision, ids))),
+    item_amounts: items.flatMap((item) => itemAmountRows(item, ids)),
     dissent: decisions.flatMap((decision) => dissentRows(decision, ids, language)),
     elections: decisions.flatMap((decision) => electionRows(decision, ids)),
     votes: items.flatMap((item) => voteRows(item, ids)),

@@ -82,3 +82,8 @@ export const partyKey = optional(
 );
 
 export const confidence = column('real', 'estimated probability that the fact is correct, 0 to 1');
+
+export const confirmedBy = optional(
+  'text',
+  '`person` if one has [confirmed](record.md#confirmed-fields) the fact; otherwise null',
+);

@@ -1,5 +1,17 @@
 // The tables of decisions, votes and ballots.
-import { column, confidence, link, optional, owner, partyKey, place, places, type Row, table } from './column.ts';
+import {
+  column,
+  confidence,
+  confirmedBy,
+  link,
+  optional,
+  owner,
+  partyKey,
+  place,
+  places,
+  type Row,
+  table,
+} from './column.ts';
 
 export const decisions = table({
   name: 'decisions',
@@ -26,6 +38,7 @@ export const decisions = table({
       'the recommendation or motion that was decided, if `text` only refers to it; one line for each point',
     ),
     operative_places: optional('json', 'where that is printed, like `places`'),
+    confirmed_by: confirmedBy,
   },
   indices: ['outcome'],
 });
@@ -52,10 +65,36 @@ export const amounts = table({
     confidence: optional('real', 'that the kind is right, from 0 to 1; null in an outdated record'),
     confirmed_by: optional('text', '`person` or `model` if one of them gave or confirmed its kind; otherwise null'),
     doubt: optional('text', 'why it is unknown although it was read as expenditure, if other sums are the reason'),
+    spent: column(
+      'flag',
+      '1 if a person has counted it, so that it counts even if the outcome of its decision is unknown',
+    ),
   },
   indices: [],
 });
 export type AmountRow = Row<typeof amounts>;
+
+export const itemAmounts = table({
+  name: 'item_amounts',
+  note: 'A sum of money that belongs to no decision, and that a person has counted or left out.',
+  columns: {
+    id: column('text', 'item id and running number: `….i3.m1`'),
+    item: owner('items', 'the item'),
+    position: column('integer', '1, 2, … as in the record'),
+    value: amounts.columns.value,
+    currency: amounts.columns.currency,
+    printed_currency: optional('text', 'ISO 4217, if the minutes show it'),
+    verbatim: amounts.columns.verbatim,
+    kind: column('text', '`expenditure`, `income`, `fee` or `other`'),
+    counted: column(
+      'flag',
+      '1 if it belongs in a sum of expenditure, unless another version of the minutes is preferred',
+    ),
+    ...place,
+  },
+  indices: [],
+});
+export type ItemAmountRow = Row<typeof itemAmounts>;
 
 export const dissent = table({
   name: 'dissent',
@@ -122,6 +161,7 @@ export const votes = table({
     places,
     mover_person: link('people', 'the mover in `people`; null if the name fits no member or attendee'),
     seconder_person: link('people', 'the seconder in `people`; null if the name fits no member or attendee'),
+    confirmed_by: confirmedBy,
   },
   indices: ['result'],
 });

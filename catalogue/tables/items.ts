@@ -1,5 +1,17 @@
 // The tables of items, sections and attachments.
-import { column, confidence, link, optional, optionalOwner, owner, place, places, type Row, table } from './column.ts';
+import {
+  column,
+  confidence,
+  confirmedBy,
+  link,
+  optional,
+  optionalOwner,
+  owner,
+  place,
+  places,
+  type Row,
+  table,
+} from './column.ts';
 
 export const items = table({
   name: 'items',
@@ -37,6 +49,7 @@ export const items = table({
     next_item: link('items', 'the later item that takes up a matter that is pending or has another reading'),
     next_reason: optional('text', 'why that link was or was not made'),
     reading: optional('integer', '1 for the first reading of a measure, 2 for the second, 3 for a third or final one'),
+    confirmed_by: confirmedBy,
   },
   indices: ['case_number'],
 });
@@ -98,6 +111,7 @@ export const attachments = table({
     embedded_file: optional('text', 'name of the matching file embedded in the PDF'),
     confidence,
     ...place,
+    confirmed_by: confirmedBy,
   },
   indices: ['reference'],
 });

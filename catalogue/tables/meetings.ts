@@ -2,6 +2,7 @@
 import {
   column,
   confidence,
+  confirmedBy,
   link,
   optional,
   optionalOwner,
@@ -87,6 +88,7 @@ export const meetings = table({
       'why it counts as a separate meeting, although it may be a version of the meeting in `same_day_as`',
     ),
     same_day_as: link('meetings', 'another counted meeting of the body on that day, if there is a `version_warning`'),
+    body_confirmed_by: optional('text', '`person` if one has corrected, reviewed or supplied the body; otherwise null'),
   },
   indices: ['scope', 'date', 'body', 'organization', 'meeting_key'],
 });
@@ -152,6 +154,7 @@ export const attendance = table({
       'flag',
       '1 if several other reliable attendance entries show that the person was a member at this time',
     ),
+    confirmed_by: confirmedBy,
   },
   indices: ['status', 'name'],
 });

@@ -1,6 +1,6 @@
 // Lists the catalogue tables in documentation order.
 import type { Table } from './column.ts';
-import { amounts, ballots, decisions, dissent, elections, votes } from './decisions.ts';
+import { amounts, ballots, decisions, dissent, elections, itemAmounts, votes } from './decisions.ts';
 import { disputes, documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, passages, sections } from './items.ts';
@@ -18,6 +18,7 @@ export const recordTables = [
   passages,
   decisions,
   amounts,
+  itemAmounts,
   dissent,
   elections,
   votes,

@@ -55,7 +55,7 @@ export const organizationName =
   'iif(m.body_id IS NULL, m.organization, (SELECT organization FROM bodies WHERE id = m.body_id))';
 
 const meetingCount = 'count(DISTINCT m.meeting_key)';
-/** False for an attendance entry `a` that is doubtful. Review and correction give an entry confidence 1. */
+/** False for an attendance entry `a` that is doubtful. */
 export const isCertainAttendance: string = `(coalesce(a.confidence, 1) >= ${lowConfidence} OR a.confirmed)`;
 const certain = `${meetingCount} FILTER (WHERE ${isCertainAttendance})`;
 const isPresent = "a.status IN ('present', 'partial', 'remote')";
@@ -140,6 +140,14 @@ export const views: readonly View[] = [
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {
+    name: 'amounts_without_decision',
+    note: 'One row for each sum that a person has counted or left out, and that belongs to no decision. The totals include the rows with `counted` = 1.',
+    sql: `SELECT x.id AS amount, ${meetingColumns}, ${itemColumns},
+      iif(x.value = CAST(x.value AS INTEGER), CAST(x.value AS INTEGER), x.value) AS value, x.currency, x.verbatim, x.page, x.kind,
+      x.counted, d.review = 'reviewed' AS reviewed, ${bodyColumns}
+      FROM item_amounts x ${throughItem}`,
+  },
+  {
     name: 'expenditure_totals',
     note: '[Adopted expenditure](questions.md#expenditure) by body, year and currency. `decisions` counts the decisions behind the total, and `reviewed` counts those that are in reviewed documents. `unknown` counts the amounts that were left out because their purpose or outcome is unknown, and `unknown_total` is their sum. `total` is null if all the amounts were left out. `confirmed_total` is the part of it that a person or a language model has confirmed.',
     sql: `SELECT x.body_id, b.organization, x.body_name, ${yearOf('x.date')} AS year, x.currency,
@@ -148,7 +156,9 @@ export const views: readonly View[] = [
       count(DISTINCT x.decision) FILTER (WHERE x.counted AND x.reviewed) AS reviewed, sum(x.unknown) AS unknown, '${totalsCover}' AS covers,
       ${money('total(abs(x.value)) FILTER (WHERE x.unknown)')} AS unknown_total,
       ${money('total(x.value) FILTER (WHERE x.counted AND x.confirmed_by NOT NULL)')} AS confirmed_total
-      FROM decision_amounts x LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,
+      FROM (SELECT decision, body_id, body_name, date, currency, value, counted, unknown, reviewed, confirmed_by FROM decision_amounts
+        UNION ALL SELECT NULL, body_id, body_name, date, currency, value, counted, 0, reviewed, 'person' FROM amounts_without_decision) x
+      LEFT JOIN bodies b ON b.id = x.body_id WHERE x.counted OR x.unknown GROUP BY x.body_id, year, x.currency`,
   },
   {
     name: 'expenditure_years',
@@ -228,7 +238,7 @@ export const views: readonly View[] = [
     note: 'The pending matters: postponed, referred and returned items of which [no later mention was found](questions.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then. `unconfirmed` is 1 if the outcome may be misread.',
     sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
       (SELECT count(DISTINCT l.meeting_key) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns},
-      x.confidence < 1 AND (x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o
+      x.confirmed_by IS NULL AND (x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o
         WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(decided)})) AS unconfirmed
       FROM decisions x ${throughItem}
       WHERE x.outcome IN ${sqlList(deferred)} AND i.next_item IS NULL AND i.next_reason IS NOT '${settledByUser}' AND NOT EXISTS

@@ -46,9 +46,13 @@ export const detailSheets: readonly DetailSheet[] = [
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
     ],
-    sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
-        a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page)
-      FROM amounts a JOIN decisions x ON x.id = a.decision JOIN items i ON i.id = x.item ORDER BY a.rowid`,
+    sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, a.reason, a.verbatim, a.text, a.outcome, i.case_number, a.page
+      FROM (SELECT x.item, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason) AS reason, a.verbatim,
+          concat_ws(char(10), x.text, x.operative) AS text, nullif(x.outcome, 'unknown') AS outcome, coalesce(a.page, x.page) AS page,
+          0 AS part, a.rowid AS printed_order FROM amounts a JOIN decisions x ON x.id = a.decision
+        UNION ALL SELECT a.item, a.value, a.currency, a.kind, m.preferred, NULL, a.verbatim, NULL, NULL, a.page, 1, a.rowid
+          FROM item_amounts a JOIN items i ON i.id = a.item JOIN meetings m ON m.id = i.meeting WHERE a.counted) a
+      JOIN items i ON i.id = a.item ORDER BY i.rowid, a.part, a.printed_order`,
   },
   {
     en: 'Ballots',

@@ -3,7 +3,7 @@ import { withoutDissentFrom } from '../../pipeline/public/unreviewed-ballots.ts'
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 
-/** Measured in docs/evaluation.md#published-outcomes. Review and correction give a fact confidence 1. */
+/** Measured in docs/evaluation.md#published-outcomes. */
 const minConfidence = 0.5;
 
 /** Characters. A longer title is a paragraph, as in old minutes, which have no headings. */

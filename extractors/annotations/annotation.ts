@@ -43,6 +43,10 @@ interface FactClaim extends Claim {
   readonly passages?: readonly Span[] | undefined;
   /** Typed or supplied by a person. */
   readonly values?: FactValues | undefined;
+  /** The fields that this person has given or accepted. */
+  readonly confirms?: readonly string[] | undefined;
+  /** The number of the correction that states it. */
+  readonly correction?: number | undefined;
   /** An earlier annotation of the same fact, in which only `values` change. */
   readonly amends?: FactAnnotation | undefined;
   /** The values only confirm the fact, so it counts as corrected only if they differ. */
@@ -187,6 +191,7 @@ export function restated<A extends FactAnnotation>(annotation: A, source: Source
     source,
     amends: annotation,
     values: {},
+    confirms: undefined,
     replaces: undefined,
     inOrder: false,
     isReviewed: true,

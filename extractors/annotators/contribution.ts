@@ -51,8 +51,11 @@ function relinked(edits: readonly Annotation[], complete: readonly Annotation[])
   return edits.map((edit, index) => {
     const fact = isFact(edit) ? edit : undefined;
     const amended = copies.get(fact?.amends);
+    const { values, confirms, correction } = fact ?? {};
     const own =
-      amended && isFact(amended) ? { ...amended, amends: amended, values: fact?.values } : (complete[index] ?? edit);
+      amended && isFact(amended)
+        ? { ...amended, amends: amended, values, confirms, correction }
+        : (complete[index] ?? edit);
     const copy = edit.replaces ? { ...own, replaces: edit.replaces.map((other) => copies.get(other) ?? other) } : own;
     copies.set(edit, copy);
     return copy;

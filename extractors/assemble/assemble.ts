@@ -13,7 +13,7 @@ import { buildAttachments } from './attachments.ts';
 import { buildAttendance } from './attendance.ts';
 import { buildFacts } from './build.ts';
 import { buildChanges } from './changes.ts';
-import { withConsentVotes } from './consent.ts';
+import { entryTest, withConsentVotes } from './consent.ts';
 import { decisionBuilder } from './decisions.ts';
 import { withDetails } from './details/details.ts';
 import type { Annotated, Draft } from './draft.ts';
@@ -47,7 +47,8 @@ function draftOf(input: Annotated): Draft {
   const { meeting, dateAmbiguous, origins: fields } = buildMeeting(input);
   const people = buildAttendance(annotations, segmented);
   const { attendance } = people;
-  const scope = { segmented, context: { ...reading.context, personId: people.personId } };
+  const formerId = notes.corrections?.uncorrected.context.personId;
+  const scope = { segmented, context: { ...reading.context, personId: people.personId, formerId } };
   const changes = buildChanges(input, scope);
   const { participants } = participationOf(segmented, reading.mentions, 0, barredSpans(regions, 'attendee'));
   const placed = placeFacts(
@@ -68,14 +69,19 @@ function draftOf(input: Annotated): Draft {
     },
     segmented,
   );
-  const { items: detailed, sums } = withDetails(
+  const {
+    items: detailed,
+    sums,
+    amountsRead,
+  } = withDetails(
     placed.items,
     new Map(placed.origins),
     { ...scope, attendance },
     barredSpans(regions, 'detail'),
-    notes.details,
+    notes,
   );
-  const items = withConsentVotes(detailed, segmented.lexicon).map((item, i) =>
+  const isEntry = entryTest(notes.corrections?.uncorrected.items);
+  const items = withConsentVotes(detailed, segmented.lexicon, isEntry).map((item, i) =>
     segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
   );
   const hasDecisions = items.some(({ decisions }) => decisions.length > 0);
@@ -121,6 +127,7 @@ function draftOf(input: Annotated): Draft {
       participants,
     ),
     attachments: placed.attachments,
+    amountsRead,
     dateAmbiguous,
     closings: annotations.filter((each) => each.role === 'closed'),
     contradictions: contradictionsOf(annotations, origins),

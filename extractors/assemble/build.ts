@@ -1,4 +1,5 @@
 // Builds the facts of one role: merges its annotations, parses each, and sets the values that a person typed.
+import { mainFields } from '../../schemas/confirmation.ts';
 import type { FactValues } from '../../schemas/edits/correction.ts';
 import {
   type Annotation,
@@ -36,17 +37,19 @@ export function buildFacts<R extends Role, Fact extends CorrectableFact>(
   }));
 }
 
+const hasMainFields = (role: Role): role is Role & keyof typeof mainFields => role in mainFields;
+
 /** Sets the values of an annotation, after those of the ones that it amends. */
 export function withValues<Fact extends CorrectableFact>(
   parsed: Fact,
-  { role, values, isReviewed, amends }: FactAnnotation,
+  { role, values, isReviewed, amends, confirms }: FactAnnotation,
   editor: Editor<Fact>,
 ): Fact {
   const fact = amends ? withValues(parsed, amends, editor) : parsed;
-  if (!values) return fact;
+  if (!values || !hasMainFields(role)) return fact;
   // The details of a decision depend on its item, so they are set once it is placed.
   const { operative: _operative, amounts: _amounts, dissent: _dissent, elected: _elected, ...own } = values;
   const changed = changedValues(editor.valuesOf(fact), own);
   if (isReviewed && Object.keys(changed).length === 0) return fact;
-  return editor.retype(markCorrected(fact, role, changed), changed, own);
+  return editor.retype(markCorrected(fact, role, changed, confirms), changed, own);
 }

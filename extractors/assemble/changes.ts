@@ -4,7 +4,7 @@ import type { AttendanceChange } from '../../schemas/meeting.ts';
 import { barredBy } from '../annotations/regions.ts';
 import { itemIndexAt, itemSpan, offsetIn, overlap } from '../annotations/spans.ts';
 import type { Segmented } from '../outline/model.ts';
-import type { Scope } from '../parse/context.ts';
+import { attendeeKey, type Scope } from '../parse/context.ts';
 import type { Movement } from '../parse/people/changes.ts';
 import { changeOf, itemsNamed } from '../parse/people/changes.ts';
 import type { Annotated } from './draft.ts';
@@ -18,7 +18,7 @@ export function buildChanges(
     if (barredBy(notes.regions ?? [], 'attendee', movement.span)) return [];
     const { name } = movement.person;
     const person = context.personId(name);
-    if (person === null && reading.context.personId(name) === null) return [];
+    if (attendeeKey(context, name) === null && reading.context.personId(name) === null) return [];
     const items = segmented === ruled ? [movement.item] : itemsOf(movement, ruled, segmented);
     return items.map((item) => ({ name, ...changeOf({ ...movement, item }, person, segmented) }));
   });

@@ -3,6 +3,7 @@
 //   Ek pulled item 4. Motion to approve items 3 through 5 except item 4. Carried.        covers 3 and 5
 
 import type { Item, Vote } from '../../schemas/record.ts';
+import { firstOffset } from '../annotations/spans.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';
 import { resultMatchers } from '../parse/decisions/rulings.ts';
@@ -17,6 +18,14 @@ export const consentEntryRule = 'consent-entry';
 
 export function isDecidedWithList({ decisions }: Pick<Item, 'decisions'>): boolean {
   return decisions.some(({ evidence }) => evidence[0]?.rule === consentEntryRule);
+}
+
+export type EntryTest = (item: Item) => boolean;
+
+/** An item stays an entry of its list when a person corrects its decision. `uncorrected` are the items before that. */
+export function entryTest(uncorrected: readonly Item[] = []): EntryTest {
+  const starts = new Set(uncorrected.filter(isDecidedWithList).map(({ evidence }) => firstOffset(evidence)));
+  return (item) => isDecidedWithList(item) || starts.has(firstOffset(item.evidence));
 }
 
 /** What the words of a motion say about the items of a list. */
@@ -65,22 +74,28 @@ function sentencesOf({ sections }: Item): string[] {
 }
 
 /** Sets `appliesTo` to the items that a vote names, or else to the sub-items, without those pulled or voted on separately. */
-export function withConsentVotes(items: readonly Item[], lexicon: Lexicon): Item[] {
+export function withConsentVotes(items: readonly Item[], lexicon: Lexicon, isEntry: EntryTest): Item[] {
   return items.map((item) => ({
     ...item,
     votes: item.votes.map((vote) => ({
       ...vote,
-      appliesTo: coveredBy(vote, item, items, lexicon).map(({ id }) => id),
+      appliesTo: coveredBy(vote, item, items, lexicon, isEntry).map(({ id }) => id),
     })),
   }));
 }
 
-function coveredBy(vote: Vote, item: Item, items: readonly Item[], lexicon: Lexicon): readonly Item[] {
+function coveredBy(
+  vote: Vote,
+  item: Item,
+  items: readonly Item[],
+  lexicon: Lexicon,
+  isEntry: EntryTest,
+): readonly Item[] {
   const { consent } = voteMatchers(lexicon);
   const wording = fold(item.decisions.find(({ votes }) => votes.includes(vote.id))?.text ?? '');
   const children = items.filter(({ parent }) => parent === item.id);
   const isBlock = vote.appliesTo.length > 0 || hasPhrase(consent, wording);
-  if (!isBlock && !hasPhrase(consent, fold(item.title)) && !children.some(isDecidedWithList)) return [];
+  if (!isBlock && !hasPhrase(consent, fold(item.title)) && !children.some(isEntry)) return [];
   const { named, excluded } = coverageOf(wording, item, items, lexicon);
   if (named.length === 1 && item.votes.indexOf(vote) > 0) return named;
   const kept = named.filter((other) => !excluded.includes(other));
@@ -88,13 +103,15 @@ function coveredBy(vote: Vote, item: Item, items: readonly Item[], lexicon: Lexi
     hasPhrase(consent, sentence) ? referencedItems(sentence, items, lexicon) : [];
   const block = children.length > 0 ? children : [...new Set(sentencesOf(item).flatMap(listed))];
   const covered = (kept.length > 0 ? kept : isBlock || item.votes.length === 1 ? block : []).filter(
-    (other) => other !== item && !excluded.includes(other) && !isSeparate(other),
+    (other) => other !== item && !excluded.includes(other) && !isSeparate(other, isEntry),
   );
   // Among entries with a decision, an item without one is a group heading or lists nothing.
-  return covered.some(isDecidedWithList) ? covered.filter(({ decisions }) => decisions.length > 0) : covered;
+  const decided = covered.filter(({ decisions }) => decisions.length > 0);
+  return decided.some(isEntry) ? decided : covered;
 }
 
-function isSeparate(item: Item): boolean {
+function isSeparate(item: Item, isEntry: EntryTest): boolean {
   const isDropped = item.decisions.some(({ outcome }) => ['rejected', 'postponed', 'withdrawn'].includes(outcome));
-  return item.votes.length > 0 || (isDropped && !isDecidedWithList(item));
+  const hasOwnOutcome = !isEntry(item) || item.decisions.some(({ typed }) => typed?.includes('outcome'));
+  return item.votes.length > 0 || (isDropped && hasOwnOutcome);
 }

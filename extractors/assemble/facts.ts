@@ -7,6 +7,7 @@ import type { SeenPage, Unpublished } from '../../schemas/edits/clearance.ts';
 import type { FactRole, Target } from '../../schemas/edits/correction.ts';
 import type { MeetingRange } from '../../schemas/edits/input.ts';
 import type { Supplied } from '../../schemas/edits/supplied.ts';
+import type { Evidence } from '../../schemas/evidence.ts';
 import type {
   AppliedModel,
   ApprovalStatus,
@@ -25,6 +26,7 @@ import type { Segmented } from '../outline/model.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Span } from '../text/span.ts';
 import type { Agreement } from './agreement.ts';
+import type { Verdict } from './details/amounts/verdicts.ts';
 import type { RecordFact } from './record-facts.ts';
 import type { SecondaryChange } from './secondary-facts.ts';
 
@@ -38,6 +40,8 @@ export interface MinutesFacts extends SourceNotes {
   readonly changes: AttendanceChange[];
   readonly items: Item[];
   readonly attachments: Attachment[];
+  /** By the id of a decision: where its amounts are printed before any verdict, which must not change a warning. */
+  readonly amountsRead: ReadonlyMap<string, Evidence[]>;
   /** Two printed dates speak for two days, or a date can be read two ways. */
   readonly dateAmbiguous: boolean;
   /** Closing wording that a source found, besides that of the phrase lists. */
@@ -89,6 +93,9 @@ export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'
     under?: number | null | undefined;
   })[];
   readonly secondary: readonly SecondaryChange[];
+  readonly verdicts: readonly Verdict[];
+  /** The facts before any correction. */
+  readonly uncorrected: MinutesFacts;
   readonly access: readonly AccessChange[];
   readonly dismissals: readonly Dismissal[];
 }

@@ -1,5 +1,6 @@
 // Builds the header fields of the meeting from annotations.
 
+import { withConfirmed } from '../../schemas/confirmation.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Meeting } from '../../schemas/record.ts';
 import type { MeetingField } from '../annotations/annotation.ts';
@@ -30,6 +31,7 @@ interface Field {
   readonly confidence: number;
   /** Entered by a reviewer and not printed at the evidence. */
   readonly isTyped?: boolean;
+  readonly isCorrected?: boolean;
   readonly isAmbiguous?: boolean;
   readonly isYearInferred?: boolean;
 }
@@ -43,7 +45,7 @@ export interface BuiltMeeting {
   readonly origins: readonly FieldAnnotation[];
 }
 
-export function buildMeeting({ segmented, reading, annotations }: Annotated): BuiltMeeting {
+export function buildMeeting({ segmented, reading, annotations, notes }: Annotated): BuiltMeeting {
   const rank = ({ annotation }: Field): number => annotationSources.indexOf(annotation.source);
   const found = meetingFields.flatMap((role) =>
     merge(annotations, role)
@@ -81,8 +83,14 @@ export function buildMeeting({ segmented, reading, annotations }: Annotated): Bu
   }
   if (fields.some(({ isYearInferred }) => isYearInferred)) meeting.yearInferred = true;
   const typed = fields.filter(({ isTyped }) => isTyped).map(({ annotation }) => annotation.role);
+  const isDeleted = (role: MeetingField): boolean =>
+    meeting[role] === null &&
+    (notes.corrections?.changes ?? []).some((each) => each.role === role && each.op === 'delete');
+  const corrected = meetingFields.filter(
+    (role) => isDeleted(role) || fields.some(({ annotation, isCorrected }) => annotation.role === role && isCorrected),
+  );
   return {
-    meeting: typed.length > 0 ? { ...meeting, typed } : meeting,
+    meeting: withConfirmed(typed.length > 0 ? { ...meeting, typed } : meeting, corrected, 'correction'),
     dateAmbiguous: fields.some(({ isAmbiguous }) => isAmbiguous),
     origins: fields.map(({ annotation }) => annotation),
   };
@@ -124,7 +132,8 @@ function typedField(annotation: FieldAnnotation, value: string, amended: Field |
   const evidence = (printed ? [printed] : passages).flatMap((span) =>
     evidenceOf(segmented.layout, span, ruleOf(annotation)),
   );
-  return { annotation, value, evidence, confidence: 1, isTyped: !printed && source === 'correction' };
+  const isCorrected = source === 'correction';
+  return { annotation, value, evidence, confidence: 1, isCorrected, isTyped: isCorrected && !printed };
 }
 
 /** "7:40 p.m. … 8:55": a time without am or pm takes that of the other. */

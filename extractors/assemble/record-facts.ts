@@ -1,5 +1,6 @@
 // Lists the facts of a record that a correction can name.
 
+import { type Confirmable, isConfirmed, mainFields } from '../../schemas/confirmation.ts';
 import type { FactRole, FactValues } from '../../schemas/edits/correction.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
@@ -15,6 +16,8 @@ export interface RecordFact {
   /** Empty for a meeting field that has no value. */
   readonly values: FactValues;
   readonly confidence: number;
+  /** By a person, in more than a detail. */
+  readonly isConfirmed: boolean;
   readonly isClosed?: boolean;
   /** The item of a decision, vote or attachment; null for an attachment of the document. */
   readonly item?: Item | null | undefined;
@@ -33,6 +36,7 @@ export function recordFacts({
       pointer: `/meeting/${role}`,
       id: role,
       confidence: meeting.confidence[role] ?? 0,
+      isConfirmed: isConfirmed(meeting, [role]),
       evidence: meeting.evidence[role] ?? [],
       values: value === null ? {} : { value },
     };
@@ -53,8 +57,10 @@ export function recordFacts({
   ];
 }
 
-function listed<Fact extends { id: string; confidence: number; evidence: Evidence[]; public?: boolean | null }>(
-  role: FactRole,
+function listed<
+  Fact extends Confirmable & { id: string; confidence: number; evidence: Evidence[]; public?: boolean | null },
+>(
+  role: keyof typeof valuesOf,
   path: string,
   facts: readonly Fact[],
   values: (fact: Fact) => FactValues,
@@ -65,6 +71,7 @@ function listed<Fact extends { id: string; confidence: number; evidence: Evidenc
     pointer: `${path}/${i}`,
     id: fact.id,
     confidence: fact.confidence,
+    isConfirmed: isConfirmed(fact, mainFields[role]),
     evidence: fact.evidence,
     values: values(fact),
     isClosed: fact.public === false,

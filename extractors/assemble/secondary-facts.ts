@@ -2,6 +2,7 @@
 // history, referrals and actions of items. The review app uses this module too.
 
 import type { ZodType } from 'zod';
+import { type Confirmable, withConfirmed } from '../../schemas/confirmation.ts';
 import { type FactValues, type SecondaryRole, valuesBySecondaryRole } from '../../schemas/edits/fact-values.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
@@ -10,6 +11,8 @@ import type { Span } from '../text/span.ts';
 import { changedValues, withRule } from './typed-values.ts';
 
 type Facts = Pick<MinutesRecord, 'meeting' | 'attendance' | 'attendanceChanges' | 'items'>;
+
+type Cited = Confirmable & { evidence: Evidence[] };
 
 export interface SecondaryFact {
   readonly role: SecondaryRole;
@@ -33,8 +36,15 @@ type Field = (typeof fields)[number];
 export const isSecondaryField = (role: string): role is Field => fields.some((field) => field === role);
 
 export function secondaryFacts({ meeting, attendance, attendanceChanges, items }: Facts): SecondaryFact[] {
-  const listed = (role: SecondaryRole, path: string, list: readonly (FactValues & { evidence: Evidence[] })[]) =>
-    list.map(({ evidence, ...values }, i): SecondaryFact => ({ role, pointer: `${path}/${i}`, evidence, values }));
+  const listed = (role: SecondaryRole, path: string, list: readonly (FactValues & Cited)[]) =>
+    list.map(
+      ({ evidence, confirmed: _confirmed, ...values }, i): SecondaryFact => ({
+        role,
+        pointer: `${path}/${i}`,
+        evidence,
+        values,
+      }),
+    );
   const changes = attendanceChanges.map(({ person, change, timing, item, time, evidence }) => ({
     person: attendance.find(({ id }) => id === person)?.name ?? null,
     change,
@@ -71,10 +81,11 @@ export function withSecondaryChange(facts: Facts, change: SecondaryChange): Fact
   if (isSecondaryField(role)) return { ...facts, meeting: withField(facts.meeting, role, change) };
   const pointer = secondaryFactOf(facts, change)?.pointer;
   if (pointer === undefined) return values ? { ...facts, items: withRestored(facts.items, change) } : facts;
-  const corrected = <Fact extends { evidence: Evidence[] }>(path: string, list: readonly Fact[], set: object): Fact[] =>
+  const corrected = <Fact extends Cited>(path: string, list: readonly Fact[], set: object): Fact[] =>
     list.flatMap((fact, i) => {
       if (`${path}/${i}` !== pointer) return fact;
-      return values ? withRule({ ...fact, ...set }, `correction-${role}`) : [];
+      if (!values) return [];
+      return withConfirmed(withRule({ ...fact, ...set }, `correction-${role}`), Object.keys(values), 'correction');
     });
   // The record refers to people and items by id.
   const { person, itemNumber, ...others } = changedValues(change.before ?? {}, values);
@@ -102,7 +113,9 @@ function withRestored(items: Item[], { role, before, values, evidence: [...evide
   const owner = items.findLast((item) => firstOffset(item.evidence) <= firstOffset(evidence));
   const added = <Values>(own: SecondaryRole, schema: ZodType<Values>) => {
     const known = own === role && schema.safeParse({ ...before, ...values }).data;
-    return known ? [{ ...known, evidence }] : [];
+    return known
+      ? [withConfirmed<Values & Cited>({ ...known, evidence }, Object.keys(values ?? {}), 'correction')]
+      : [];
   };
   const { history, referral, action } = valuesBySecondaryRole;
   const restored = (item: Item): Item => ({
@@ -121,7 +134,7 @@ function withField({ typed = [], ...meeting }: Meeting, field: Field, { values, 
   const isTyped = value !== null && (value !== meeting[field] || typed.includes(field));
   const names = [...typed.filter((name) => name !== field), ...(isTyped ? [field] : [])];
   return {
-    ...meeting,
+    ...withConfirmed(meeting, [field], 'correction'),
     [field]: value,
     confidence: value === null ? confidence : { ...confidence, [field]: 1 },
     evidence: value === null ? printed : { ...printed, [field]: [...evidence] },

@@ -7,7 +7,7 @@ import { firstOffset, hull, sharedLength } from '../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { evidenceOf } from '../layout/evidence.ts';
 import type { ItemSegment } from '../outline/model.ts';
-import type { Scope } from '../parse/context.ts';
+import { attendeeKey, type Scope } from '../parse/context.ts';
 import { isOperative } from '../parse/decisions/outcome.ts';
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { factsIn } from '../parse/votes/vote-text.ts';
@@ -61,7 +61,7 @@ function moversAtStart(title: Span, scope: Scope): Span | undefined {
   const names = lead.split(/[,/&]/u).map((name) => name.trim());
   const isName = (name: string): boolean =>
     /^(?:\p{Lu}\. ?){1,2}\p{Lu}\p{Ll}\S{1,30}$/u.test(name) ||
-    (name.split(' ').length <= 3 && scope.context.personId(name) !== null);
+    (name.split(' ').length <= 3 && attendeeKey(scope.context, name) !== null);
   return names.length === 2 && names.every(isName) ? { start: title.start, end: title.start + lead.length } : undefined;
 }
 

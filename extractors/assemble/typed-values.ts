@@ -1,6 +1,7 @@
 // Reads and replaces the values that a correction can set on a fact.
+import { type Confirmable, mainFields, withConfirmed } from '../../schemas/confirmation.ts';
 import { isDoubtful } from '../../schemas/decision.ts';
-import type { FactRole, FactValues } from '../../schemas/edits/correction.ts';
+import type { FactValues } from '../../schemas/edits/correction.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Amount, Attachment, Attendance, Decision, Item, Vote } from '../../schemas/record.ts';
 
@@ -40,21 +41,29 @@ export function changedValues(current: FactValues, wanted: FactValues = {}): Fac
   );
 }
 
-export interface CorrectableFact {
+export interface CorrectableFact extends Confirmable {
   readonly evidence: Evidence[];
   readonly typed?: string[] | undefined;
 }
 
-/** Names the correction as the source of a fact, and lists the changed values in `typed`. */
-export function markCorrected<Fact extends CorrectableFact>(fact: Fact, role: FactRole, changed: object): Fact {
+/**
+ * Lists the changed values in `typed`, and these and the `accepted` fields in `confirmed`. The correction becomes the
+ * source of the fact unless it is only about details.
+ */
+export function markCorrected<Fact extends CorrectableFact>(
+  fact: Fact,
+  role: keyof typeof valuesOf,
+  changed: object,
+  accepted: readonly string[] = [],
+): Fact {
+  const fields = [...accepted, ...Object.keys(changed)];
+  const sourced = mainFields[role].some((field) => fields.includes(field))
+    ? withRule(fact, `correction-${role}`)
+    : fact;
   const typed = [...new Set([...(fact.typed ?? []), ...Object.keys(changed)])];
-  return { ...withRule(fact, `correction-${role}`), ...(typed.length > 0 && { typed }) };
+  return { ...withConfirmed(sourced, fields, 'correction'), ...(typed.length > 0 && { typed }) };
 }
 
 export function withRule<Fact extends CorrectableFact>(fact: Fact, rule: string): Fact {
   return { ...fact, evidence: fact.evidence.map((entry) => ({ ...entry, rule })) };
-}
-
-export function isCorrected({ evidence }: CorrectableFact): boolean {
-  return evidence.some(({ rule }) => rule.startsWith('correction-'));
 }

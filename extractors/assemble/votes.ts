@@ -30,7 +30,8 @@ function retyped(vote: Vote, changed: FactValues, typed: FactValues, { context }
       return { name, person: context.personId(name), party, option, basis: 'explicit', evidence };
     }) ?? vote.ballots;
   const resultVerbatim = result === vote.result ? vote.resultVerbatim : null;
-  const reconciliation = reconciled(counts, ballots, result);
+  const isSameTally = Object.keys(tally).length === 0 && !named && result === vote.result;
+  const reconciliation = isSameTally ? vote.reconciliation : reconciled(counts, ballots, result);
   return { ...vote, counts, result, resultVerbatim, mover, seconder, ballots, reconciliation };
 }
 

@@ -1,4 +1,5 @@
 // Lists the candidates of every source for one meeting, and what became of each.
+import { isConfirmed } from '../../schemas/confirmation.ts';
 import {
   type Annotation,
   annotationSources,
@@ -71,13 +72,12 @@ export function entriesOf({ candidates }: Pick<Found, 'candidates'>, annotated: 
 }
 
 function sumEntries({ items, sums }: Draft, candidatesAt: (span: Span) => readonly Candidate[]): Entry[] {
-  const amounts = items.flatMap(({ decisions }) => decisions.flatMap(({ amounts }) => amounts));
-  const amountsAt = overlapIndex(amounts.map(({ evidence = [], confidence }) => ({ ...hull(evidence), confidence })));
+  const amounts = items.flatMap((item) => [...item.decisions, item].flatMap(({ amounts = [] }) => amounts));
+  const amountsAt = overlapIndex(amounts.map(({ evidence = [], confirmed }) => ({ ...hull(evidence), confirmed })));
   return sums.map((sum): Entry => {
     const { start, end, isGiven, tagged, confidence: score, reason } = sum;
     const [amount] = amountsAt(sum);
-    // Only a person gives a kind the confidence 1.
-    const status = !amount ? 'unused' : amount.confidence === 1 ? 'overruled by correction' : 'stands';
+    const status = !amount ? 'unused' : isConfirmed(amount) ? 'overruled by correction' : 'stands';
     const source = isGiven ? 'model' : tagged ? 'tagger' : 'rules';
     return {
       role: 'amount',

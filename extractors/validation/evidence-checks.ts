@@ -1,11 +1,12 @@
 // Checks that the evidence of every fact is on its page and reads back as that fact, whichever source found it.
+
 import type { Issue } from '../../schemas/codes.ts';
+import { isConfirmed } from '../../schemas/confirmation.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Item } from '../../schemas/item.ts';
 import type { Decision, Meeting } from '../../schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
-import { isCorrected } from '../assemble/typed-values.ts';
 import { evidenceOf } from '../layout/evidence.ts';
 import { enclosing, type Layout } from '../layout/model.ts';
 import type { Segmented } from '../outline/model.ts';
@@ -67,9 +68,9 @@ function itemFacts(path: string, item: Item): CitedFact[] {
     ),
     ...cited(`${path}/attachments`, item.attachments, attachmentQuotes),
     // These have no `typed` that would say which values a reviewer has entered.
-    ...cited(`${path}/history`, item.history, (entry) => (isCorrected(entry) ? [] : [entry.text])),
-    ...cited(`${path}/actions`, item.actions, (action) => (isCorrected(action) ? [] : [action.text])),
-    ...cited(`${path}/referrals`, item.referrals, (referral) => (isCorrected(referral) ? [] : [referral.body])),
+    ...cited(`${path}/history`, item.history, (entry) => (isConfirmed(entry) ? [] : [entry.text])),
+    ...cited(`${path}/actions`, item.actions, (action) => (isConfirmed(action) ? [] : [action.text])),
+    ...cited(`${path}/referrals`, item.referrals, (referral) => (isConfirmed(referral) ? [] : [referral.body])),
   ];
 }
 

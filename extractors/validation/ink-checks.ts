@@ -1,13 +1,13 @@
 // Warns about the decisions, votes and dates that have unread ink or covered words in or beside them.
 // It may be a "not" or a digit.
 import type { Issue } from '../../schemas/codes.ts';
+import { isConfirmed, mainFields } from '../../schemas/confirmation.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
-import { isCorrected } from '../assemble/typed-values.ts';
 import { exactFields, isSupplied } from '../confidence/ocr.ts';
-import type { Layout } from '../layout/model.ts';
 import { isReadByOcr } from './scan-checks.ts';
 
 /** Points between a fact and ink beside it: a few spaces along its line, and for a whole line, the gap to the next. */
@@ -21,8 +21,8 @@ const reach = {
   time: 100,
 } as const;
 
-/** Facts that a person supplied or corrected get no warning. Messages never quote: the item may be closed. */
-export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[] {
+/** Facts that a person supplied or confirmed get no warning. Messages never quote: the item may be closed. */
+export function unreadFactIssues(record: MinutesRecord, { segmented: { layout }, amountsRead }: MinutesFacts): Issue[] {
   const pages = new Map(layout.pdfPages.filter(isReadByOcr).map((page) => [page.number, page]));
   const hasUnreadInk = ({ page, box }: Evidence, across: number): boolean => {
     const { unreadWords = [], unreadInk = [] } = pages.get(page) ?? {};
@@ -36,7 +36,7 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
     covered.get(page)?.some((word) => isNear(word.box, box, reach.across, reach.covered)) ?? false;
   const check = (path: string, what: string, evidence: Evidence[], across: number = reach.across): Issue[] => {
     const isUnread = evidence.some((each) => hasUnreadInk(each, across));
-    if (!(isUnread || evidence.some(hasCoveredWord)) || isCorrected({ evidence })) return [];
+    if (!isUnread && !evidence.some(hasCoveredWord)) return [];
     const cause = isUnread ? 'OCR could not read or place some ink' : 'A word is very faint or covered';
     const message = `${cause} in or beside this ${what}. Check it against the page.`;
     return [issueOf('TEXT_LOST', 'warning', path, message, evidence)];
@@ -44,7 +44,7 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
   const { meeting, items } = record;
   return [
     ...exactFields
-      .filter((field) => !isSupplied(record, field) && !meeting.typed?.includes(field))
+      .filter((field) => !isSupplied(record, field) && !isConfirmed(meeting, [field]))
       .flatMap((field) =>
         check(
           `/meeting/${field}`,
@@ -54,13 +54,18 @@ export function unreadFactIssues(record: MinutesRecord, layout: Layout): Issue[]
         ),
       ),
     ...items.flatMap(({ decisions, votes }, i) => [
-      ...decisions.flatMap(({ evidence, amounts }, k) =>
-        check(`/items/${i}/decisions/${k}`, 'decision', [
-          ...evidence,
-          ...amounts.flatMap((amount) => amount.evidence ?? []),
-        ]),
+      // The ink may be a "not", so a retyped text does not settle the outcome.
+      ...decisions.flatMap((decision, k) =>
+        isConfirmed(decision, ['outcome'])
+          ? []
+          : check(`/items/${i}/decisions/${k}`, 'decision', [
+              ...decision.evidence,
+              ...(amountsRead.get(decision.id) ?? []),
+            ]),
       ),
-      ...votes.flatMap(({ evidence }, k) => check(`/items/${i}/votes/${k}`, 'vote', evidence)),
+      ...votes.flatMap((vote, k) =>
+        isConfirmed(vote, mainFields.vote) ? [] : check(`/items/${i}/votes/${k}`, 'vote', vote.evidence),
+      ),
     ]),
   ];
 }

@@ -1,33 +1,46 @@
-// Finishes the record of a corrected meeting: its closures, review status and confidences.
+// Finishes the record of a corrected meeting: its closures, review status, confirmations and confidences.
+
+import { isConfirmed, mainFields } from '../../schemas/confirmation.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import { firstOffset } from '../annotations/spans.ts';
+import { confirmedByReview, mapFacts } from '../assemble/confirmations.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
-import { type CorrectableFact, isCorrected } from '../assemble/typed-values.ts';
+import { type RecordFact, recordFacts } from '../assemble/record-facts.ts';
 import { withCorrectedAccess } from '../privacy/closures/corrected.ts';
 
-/** What a person has corrected or reviewed has confidence 1. */
-export function withReview(estimated: MinutesRecord, facts: MinutesFacts): MinutesRecord {
+/** `uncorrected` is the record without the corrections. */
+export function withReview(estimated: MinutesRecord, facts: MinutesFacts, uncorrected: MinutesRecord): MinutesRecord {
   if (!facts.corrections || !facts.earlier) return estimated;
-  const record = withCorrectedAccess(estimated, facts, facts.corrections, facts.earlier);
-  const { meeting, extraction } = record;
+  const corrected = withCorrectedAccess(estimated, facts, facts.corrections, facts.earlier);
   const isReviewed = facts.corrections.status === 'reviewed';
-  const confirm = <Fact extends CorrectableFact>(fact: Fact): Fact =>
-    isReviewed || isCorrected(fact) ? { ...fact, confidence: 1 } : fact;
+  const record = withConfidences(isReviewed ? confirmedByReview(corrected) : corrected, uncorrected);
+  const { extraction } = record;
+  const isComplete = isReviewed && facts.corrections.unanchored.length + extraction.coverage.failedPages.length === 0;
+  return isComplete ? { ...record, extraction: { ...extraction, quality: 1, grade: 'excellent' } } : record;
+}
+
+/**
+ * What a person has confirmed has confidence 1. An estimate also depends on the other facts, such as the length of a
+ * list, so any other fact keeps the one that it had before they were corrected.
+ */
+function withConfidences(record: MinutesRecord, uncorrected: MinutesRecord): MinutesRecord {
+  const earlier = new Map(recordFacts(uncorrected).map((fact) => [identityOf(fact), fact.confidence]));
+  const kept = new Map(recordFacts(record).map((fact) => [`${fact.role} ${fact.id}`, earlier.get(identityOf(fact))]));
+  const { meeting } = record;
   const fields = Object.entries(meeting.confidence).map(([field, confidence]) => [
     field,
-    meeting.typed?.includes(field) ? 1 : confirm({ confidence, evidence: meeting.evidence[field] ?? [] }).confidence,
+    isConfirmed(meeting, [field]) ? 1 : confidence,
   ]);
-  const isComplete = isReviewed && facts.corrections.unanchored.length + extraction.coverage.failedPages.length === 0;
   return {
-    ...record,
-    extraction: isComplete ? { ...extraction, quality: 1, grade: 'excellent' } : extraction,
-    meeting: { ...meeting, confidence: Object.fromEntries(fields) },
-    attendance: record.attendance.map(confirm),
-    items: record.items.map((item) => ({
-      ...confirm(item),
-      decisions: item.decisions.map(confirm),
-      votes: item.votes.map(confirm),
-      attachments: item.attachments.map(confirm),
+    ...mapFacts(record, (fact, role) => ({
+      ...fact,
+      confidence: isConfirmed(fact, mainFields[role]) ? 1 : (kept.get(`${role} ${fact.id}`) ?? fact.confidence),
     })),
-    attachments: record.attachments.map(confirm),
+    meeting: { ...meeting, confidence: Object.fromEntries(fields) },
   };
+}
+
+/** A fact under another heading, or a decision with another outcome, is estimated afresh. */
+function identityOf({ role, evidence, item, values }: RecordFact): string {
+  return [role, firstOffset(evidence), item && firstOffset(item.evidence), values.outcome, values.name].join();
 }

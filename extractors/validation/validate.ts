@@ -35,6 +35,21 @@ export function validate(
   build: Build,
   table: CalibrationTable = committedTable,
 ): Minutes {
+  const estimated = estimatedRecord(facts, original, build, table);
+  const { uncorrected } = facts.corrections ?? {};
+  const reviewed = uncorrected
+    ? withReview(estimated, facts, estimatedRecord(uncorrected, original, build, table))
+    : estimated;
+  const record = withPublicParts({ ...reviewed, extraction: cappedExtraction(reviewed) }, facts);
+  return { record, text: facts.segmented.layout.text };
+}
+
+function estimatedRecord(
+  facts: MinutesFacts,
+  original: Original,
+  build: Build,
+  table: CalibrationTable,
+): MinutesRecord {
   const { layout, language } = facts.segmented;
   const coverage = coverageOf(facts);
   const unexplained = unexplainedWording(facts);
@@ -71,17 +86,9 @@ export function validate(
     issues,
   };
   if (facts.corrections?.status !== 'reviewed')
-    record.issues.push(...unsureValueIssues(record, layout), ...unreadFactIssues(record, layout));
+    record.issues.push(...unsureValueIssues(record, facts), ...unreadFactIssues(record, facts));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
-  const estimated = withEstimates(
-    withDismissals(closed, facts.corrections?.dismissals),
-    table,
-    facts.missed,
-    layout,
-    agreements,
-  );
-  const reviewed = withReview(estimated, facts);
-  return { record: withPublicParts({ ...reviewed, extraction: cappedExtraction(reviewed) }, facts), text: layout.text };
+  return withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout, agreements);
 }
 
 /** A clearance that was given while the signatures were withheld keeps them so, and does not lapse. */

@@ -1,16 +1,39 @@
 // Makes the corrections that minutebook adds by itself, so that hidden text stays hidden.
-import { type Change, type Correction, inheritedCorrectionVersion } from '../../schemas/edits/correction.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { correctionLog, type LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
+import { startOfFile } from '../../extractors/meetings/position.ts';
+import { type Change, type Correction, latestCorrectionVersion } from '../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, NewInput } from '../../schemas/edits/input.ts';
 import { appendInput } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 import { inputsIn } from './plan.ts';
 
+/** Is shown in the history. A person's account may have the same name. */
+const author = 'minutebook';
+
 export function addedCorrection(
   at: NewInput['at'],
-  content: Pick<Correction, 'changes' | 'inherited'> & Partial<Pick<Correction, 'formatVersion'>>,
+  content: Pick<Correction, 'changes' | 'inherited'>,
 ): NewInput & { data: object } {
-  const signature = { formatVersion: inheritedCorrectionVersion, author: 'minutebook', time: new Date().toISOString() };
-  return { kind: 'correction', at, data: { ...signature, ...content } };
+  const signature = { formatVersion: latestCorrectionVersion, author, time: new Date().toISOString() };
+  return { kind: 'correction', at, data: { ...signature, automatic: true, ...content } };
+}
+
+/** The corrections that people have made, including the undone ones. Oldest first. */
+export function personalCorrections(inputs: readonly DocumentInput[]): LoggedCorrection[] {
+  const places = new Map(inputs.map(({ number, at }) => [number, at]));
+  return correctionLog(inputs).filter((each) => !each.automatic && !wasAdded(each, places.get(each.number)));
+}
+
+/**
+ * Before format 1.8.0, added corrections had no mark. They are told from those of an account with the same name by what no
+ * person could save: format 1.5.0, the kept places of masks, or closures that are placed at the very start of the file.
+ */
+function wasAdded(correction: Correction, at: NewInput['at'] | undefined): boolean {
+  const { formatVersion, changes } = correction;
+  const isOnly = (wanted: Change['op']): boolean => changes.every(({ op }) => op === wanted);
+  if (correction.author !== author) return false;
+  return formatVersion === '1.5.0' || isOnly('keep-masks') || (isOnly('close') && isDeepStrictEqual(at, startOfFile));
 }
 
 /** A job may run twice. An input that someone has undone since does not count. */

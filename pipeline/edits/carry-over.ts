@@ -4,7 +4,7 @@ import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import { startOfFile } from '../../extractors/meetings/position.ts';
 import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { type Change, correctionVersion } from '../../schemas/edits/correction.ts';
+import type { Change } from '../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, Position } from '../../schemas/edits/input.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { readInputs } from '../store/edits/repository.ts';
@@ -13,7 +13,7 @@ import type { ListedMeeting } from '../store/records/manifest.ts';
 import { documentState, hasRecord, listedMeetings, readRecord, readText } from '../store/records/repository.ts';
 import { baseVersion, isNewer } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
-import { appendOnce } from './added-corrections.ts';
+import { addedCorrection, appendOnce, personalCorrections } from './added-corrections.ts';
 import { keepHiddenInScans, type NewReading } from './changed-scans.ts';
 import { inputsIn } from './plan.ts';
 import { overlaps } from './routing.ts';
@@ -77,9 +77,7 @@ async function keepRanges(
 ): Promise<void> {
   const rereads = rereadNumbers(inputs);
   const isCorrected = ({ range }: ListedMeeting): boolean =>
-    inputsIn(range, inputs).some(
-      ({ kind, data, number }) => kind === 'correction' && !isCarriedOver(data) && !rereads.includes(number),
-    );
+    personalCorrections(inputsIn(range, inputs)).some(({ number }) => !rereads.includes(number));
   const corrected = earlier.filter(isCorrected);
   if (corrected.length > 0 || inputs.some(({ kind }) => kind === 'boundary')) {
     // Joining a corrected meeting to another would mix their header fields and outdate its review.
@@ -99,8 +97,7 @@ async function keepRanges(
   for (const meeting of changed(earlier, meetings))
     changes.push(...(await closingsOf(store, meeting, meetings, split)));
   if (changes.length === 0) return;
-  const signature = { formatVersion: correctionVersion, author, time: new Date().toISOString() };
-  await appendOnce(store, fileId, { kind: 'correction', at: startOfFile, data: { ...signature, changes } });
+  await appendOnce(store, fileId, addedCorrection(startOfFile, { changes }));
 }
 
 /** Corrections and boundaries may now lie in the wrong meeting, so each is closed until a reviewer undoes that. */
@@ -122,16 +119,8 @@ async function closeReflowed(
   for (const meeting of meetings) {
     const layout = split.layoutOf(meeting.range);
     const changes: Change[] = [{ op: 'close', ...textTarget(layout, { start: 0, end: layout.bodyEnd }) }];
-    const data = { formatVersion: correctionVersion, author, time: new Date().toISOString(), changes };
-    await appendOnce(store, fileId, { kind: 'correction', at: startOf(meeting), data }, meeting.range);
+    await appendOnce(store, fileId, addedCorrection(startOf(meeting), { changes }), meeting.range);
   }
-}
-
-/** Of the correction that keeps text closed. */
-const author = 'minutebook';
-
-function isCarriedOver(data: unknown): boolean {
-  return typeof data === 'object' && data !== null && 'author' in data && data.author === author;
 }
 
 function startOf({ range }: ListedMeeting): Position {

@@ -12,7 +12,7 @@ import { closedTextTest, isClosedDocument } from '../../extractors/privacy/closu
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { runsOf } from '../../extractors/text/runs.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import { type Change, scanCorrectionVersion } from '../../schemas/edits/correction.ts';
+import type { Change } from '../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
 import type { PageModel } from '../../schemas/pages.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
@@ -69,7 +69,7 @@ export async function keepHiddenInScans(
   const masks = earlier.flatMap((each) => maskedLines(each, reading));
   if (masks.length === 0) return;
   const changes: Change[] = [{ op: 'keep-masks', masks }];
-  await appendOnce(store, fileId, addedCorrection(null, { formatVersion: scanCorrectionVersion, changes }));
+  await appendOnce(store, fileId, addedCorrection(null, { changes }));
 }
 
 /** The record of a scanned meeting that hides something and whose text has changed. A damaged one was not served. */

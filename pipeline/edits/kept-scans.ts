@@ -1,7 +1,7 @@
 // Decides which stored OCR pages a file's record is made from. Text that a person has checked stays, through upgrades
 // and on a machine with another engine, until `reread` replaces it.
+
 import * as z from 'zod';
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { DocumentInput } from '../../schemas/edits/input.ts';
 import { formerOcrVersions } from '../config/build.ts';
 import { availableEngine, type EngineChoice } from '../config/ocr-models/engine-choice.ts';
@@ -16,6 +16,7 @@ import { gzipped, readCache } from '../store/objects/cache.ts';
 import { keys } from '../store/objects/keys.ts';
 import { documentState } from '../store/records/repository.ts';
 import { baseVersion, isNewer } from '../store/records/versions.ts';
+import { personalCorrections } from './added-corrections.ts';
 import { importOptions } from './stored-options.ts';
 
 const storedReading = z.strictObject({
@@ -80,9 +81,7 @@ export async function storeReading(
 
 /** Whether a person has corrected, masked, reviewed or approved any meeting of the file. */
 function isChecked(inputs: readonly DocumentInput[]): boolean {
-  return correctionLog(inputs).some(
-    ({ author, undone, changes }) => author !== 'minutebook' && !undone && changes.some(({ op }) => op !== 'undo'),
-  );
+  return personalCorrections(inputs).some(({ undone, changes }) => !undone && changes.some(({ op }) => op !== 'undo'));
 }
 
 async function readingOf(id: string, version: string, context: ReadingContext): Promise<ScanReading | null> {

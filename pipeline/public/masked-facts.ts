@@ -1,10 +1,11 @@
 // Applies a reviewer's masks to a record: to its texts, and to the values that were derived from them.
+
 import { hull, sharedLength } from '../../extractors/annotations/spans.ts';
-import { isCorrected } from '../../extractors/assemble/typed-values.ts';
 import { blackOut } from '../../extractors/privacy/masks/black-out.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { type Confirmable, isConfirmed } from '../../schemas/confirmation.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
-import type { Attachment, Decision, Item, Meeting, MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { maskedName } from '../../schemas/redacted-text.ts';
 import { fieldPolicies } from './fields.ts';
 import { MaskedWords, type Origin } from './masked-words.ts';
@@ -51,7 +52,7 @@ export function withMasks(record: MinutesRecord, text: string, mask: (text: stri
   };
 }
 
-interface Fact {
+interface Fact extends Confirmable {
   readonly evidence?: Evidence[] | Record<string, Evidence[]>;
   readonly typed?: readonly string[];
   readonly sections?: readonly { readonly evidence: readonly Span[] }[];
@@ -68,8 +69,8 @@ function maskTexts(value: unknown, owner: string, outer: Origin, mask: Masker): 
   if (Array.isArray(value)) return value.map((entry: unknown) => maskTexts(entry, owner, outer, mask));
   if (typeof value === 'string') return mask(value, outer);
   if (typeof value !== 'object' || value === null) return value;
-  const { evidence = [], typed = [], sections }: Fact = value;
-  const mayBeTyped = withoutTyped.includes(owner) && Array.isArray(evidence) && isCorrected({ evidence });
+  const { evidence = [], typed = [], sections, confirmed }: Fact = value;
+  const mayBeTyped = withoutTyped.includes(owner) && isConfirmed({ confirmed });
   const entries = Object.entries(value).map(([field, content]) => {
     const policy = fieldPolicies.get(`${owner}.${field}`);
     if (policy !== 'text' && policy !== 'nested') return [field, content];
@@ -109,6 +110,7 @@ function maskedItem(item: Item, scope: Scope): Item {
     references: item.references.filter((reference) => !isMasked(reference)),
     recusals: item.recusals.filter((name) => !isMasked(name)),
     decisions: item.decisions.map((decision) => maskedDecision(decision, scope)),
+    amounts: item.amounts && unmaskedAmounts(item.amounts, words),
     votes: item.votes.map((vote) => maskedVote(vote, scope)),
     attachments: item.attachments.map((attachment) => maskedAttachment(attachment, words)),
     history: item.history.map((entry) => ({ ...entry, date: dateOf(entry.date, entry.evidence) })),
@@ -119,6 +121,10 @@ function maskedItem(item: Item, scope: Scope): Item {
       deadline: dateOf(action.deadline, action.evidence),
     })),
   };
+}
+
+function unmaskedAmounts(amounts: readonly Amount[], words: MaskedWords): Amount[] {
+  return amounts.filter(({ verbatim, evidence }) => !isMasked(verbatim) && !words.touches(evidence));
 }
 
 /** A link to the attendance would give a masked name away, in either direction. */
@@ -134,7 +140,7 @@ function maskedDecision(decision: Decision, { words, people }: Scope): Decision 
       person: unlessMasked(entry.person),
       group: unlessMasked(entry.group),
     })),
-    amounts: amounts.filter(({ verbatim, evidence }) => !isMasked(verbatim) && !words.touches(evidence)),
+    amounts: unmaskedAmounts(amounts, words),
     elected: elected?.filter(({ name }) => !isMasked(name)).map((entry) => linked(entry, entry.name)),
   };
 }

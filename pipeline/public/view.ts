@@ -214,6 +214,7 @@ function openMeeting(meeting: Meeting, isClosed: IsClosed, unchecked: readonly n
 function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClosed): Item {
   const closedAttachments = item.attachments.filter((attachment) => attachment.public === false);
   const isBorrowed = ({ rule }: Evidence): boolean => rule === borrowedTitleRule;
+  const counted = openFacts(item.amounts ?? [], isClosed).filter(({ spent }) => spent);
   const quotesClosedText = item.evidence.some((entry) => isBorrowed(entry) && isClosed(entry));
   return {
     ...item,
@@ -222,6 +223,7 @@ function openItem(item: Item, closedPeople: ReadonlySet<string>, isClosed: IsClo
       ({ role }) => role !== 'attachments' || closedAttachments.length === 0,
     ),
     decisions: openFacts(item.decisions, isClosed).map((decision) => openDecision(decision, isClosed)),
+    amounts: counted.length > 0 ? counted : undefined,
     votes: openFacts(item.votes, isClosed).map((vote) => ({
       ...vote,
       ballots: vote.ballots.filter(({ basis, person }) => basis === 'explicit' || !closedPeople.has(person ?? '')),

@@ -31,6 +31,7 @@ const ignoredFields = new Set([
   'personId',
   'order',
   'typed',
+  'confirmed',
   'confidence',
   'evidence',
   'votes',

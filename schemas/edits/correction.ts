@@ -10,6 +10,7 @@ import { role, secondaryRole, text, values } from './fact-values.ts';
 import { meetingRange, position } from './input.ts';
 import { lineChange } from './line-change.ts';
 import { batchMark } from './look-alikes.ts';
+import { sumChange } from './sum-change.ts';
 
 export { type FactRole, type FactValues, valuesByRole } from './fact-values.ts';
 
@@ -18,13 +19,13 @@ export const correctionVersion = '1.2.0';
 export const lineCorrectionVersion = '1.3.0';
 /** Likewise, only corrections of secondary facts have it. */
 export const secondaryCorrectionVersion = '1.4.0';
-/** Likewise, only inherited and unplaced masks and closures have it. */
-export const inheritedCorrectionVersion = '1.5.0';
 /** Likewise, only corrections of text that is not from a transcription, and those of look-alikes, have it. */
 export const printedCorrectionVersion = '1.6.0';
 
-/** Likewise, only the readings of the second OCR engine and the kept places of masks have it. */
+/** Likewise, only the readings of the second OCR engine have it. */
 export const scanCorrectionVersion = '1.7.0';
+/** Likewise, only verdicts on sums and the corrections that minutebook adds by itself have it. */
+export const latestCorrectionVersion = '1.8.0';
 
 export const factSummary = z.strictObject({ role, values });
 export type FactSummary = z.infer<typeof factSummary>;
@@ -51,8 +52,12 @@ export const edit = z.discriminatedUnion('op', [
   z.strictObject({ op: z.literal('accept'), fact }).describe('confirms a fact, or that a meeting field is empty'),
   z.strictObject({ op: z.literal('delete'), fact }),
   z
-    .strictObject({ op: z.enum(['count', 'leave-out']), selection })
-    .describe('says whether the selected sum is spending'),
+    .strictObject({
+      op: z.enum(['count', 'leave-out']),
+      selection: selection.optional(),
+      amount: z.string().max(100).optional().describe('instead of a selection, the id of an amount (i1.d2.m1)'),
+    })
+    .describe('says whether one sum is spending'),
   z.strictObject({
     op: z.literal('decide'),
     dispute: z.string().max(100).describe('its id (q1)'),
@@ -105,7 +110,7 @@ export const correctionRequest = z.strictObject({
     .min(1)
     .max(1000)
     .describe(
-      'saved and undone together. Send undo, review, clear, line, read-picture, count, leave-out and boundary edits alone, masks only with masks, and releases only with releases',
+      'saved and undone together. Send undo, review, clear, line, read-picture and boundary edits alone, masks only with masks, and releases only with releases',
     ),
 });
 
@@ -132,6 +137,7 @@ const mask = z.strictObject({
 export type Mask = z.infer<typeof mask>;
 
 const change = z.discriminatedUnion('op', [
+  sumChange,
   lineChange,
   z
     .strictObject({
@@ -178,9 +184,10 @@ const signed = z.strictObject({
     correctionVersion,
     lineCorrectionVersion,
     secondaryCorrectionVersion,
-    inheritedCorrectionVersion,
+    '1.5.0',
     printedCorrectionVersion,
     scanCorrectionVersion,
+    latestCorrectionVersion,
   ]),
   author: z.string(),
   time: z.string().describe('ISO 8601, UTC'),
@@ -189,6 +196,7 @@ const signed = z.strictObject({
 /** The data of an input of kind `correction`. */
 export const correction = signed.extend({
   changes: z.array(change),
+  automatic: z.literal(true).optional().describe('no person made it: minutebook added it to keep text hidden'),
   batch: batchMark.optional().describe('of a correction that was made from a list of look-alikes'),
   inherited: z
     .strictObject({
@@ -238,6 +246,7 @@ const correctionEntry = z.strictObject({
       secondary: secondaryRole.optional().describe('instead of `role`, for a secondary fact'),
       page: z.int().positive().optional(),
       quote: z.string().optional(),
+      sum: z.literal(true).optional().describe('a `set` of the one amount in `values`'),
       line: z.literal(true).optional().describe('a `set` of the text of a line'),
       picture: z.literal(true).optional().describe('a `set` that reads the page from its image'),
       reread: z.array(z.int().positive()).optional().describe('a `set` of these pages, read again by OCR'),

@@ -104,6 +104,7 @@ export const values = z
     deadline: text.nullable(),
     time: text.nullable(),
     value: text,
+    kind: amountKind.describe('of an amount'),
   })
   .partial();
 export type FactValues = z.infer<typeof values>;

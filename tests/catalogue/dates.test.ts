@@ -97,7 +97,7 @@ describe('the date of a meeting', () => {
 
   it.each<[string, Partial<Meeting>, Partial<MinutesRecord>]>([
     ['metadata', {}, { supplied: { date: '2019-06-04' } }],
-    ['correction', { typed: ['date'] }, {}],
+    ['correction', { typed: ['date'], confirmed: { date: 'correction' } }, {}],
   ])('stays if it comes from %s', async (source, fields, more) => {
     const record = minutes('board-2019-05-07', '2019-06-04', { title: 'Minutes of 7 May 2019', ...fields }, more);
     expect(await dated(record)).toMatchObject({ date: '2019-06-04', source, inferred: 0, warning: null });

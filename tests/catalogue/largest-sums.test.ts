@@ -5,10 +5,10 @@ import { readingOf } from '../../catalogue/links/readings.ts';
 import type { Amount } from '../../schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { lines } from './club.ts';
-import { decision, inventedRecord, item, on } from './invented.ts';
+import { decision, inventedRecord, item } from './invented.ts';
 
-const byPerson = { confidence: 1 };
-const byModel = { evidence: on(2).map((place) => ({ ...place, rule: 'model-amount' })) };
+const byPerson = { confidence: 1, confirmed: { kind: 'correction' } } as const;
+const byModel = { confirmed: { kind: 'model' } } as const;
 
 function granting(...sums: (number | readonly [number, Partial<Amount>])[]) {
   const items = sums.map((sum, at) => {

@@ -162,13 +162,13 @@ describe('a postponed matter', () => {
 });
 
 describe('a sum', () => {
-  const spending = (title: string, outcome: Outcome, value?: number, confidence = 0.9): Item => {
+  const spending = (title: string, outcome: Outcome, value?: number, isCounted = false): Item => {
     const text = `Moved to pay Brightcoat $${value}.`;
     const amount = {
       currency: 'USD',
       verbatim: `$${value}`,
       kind: 'expenditure',
-      confidence,
+      ...(isCounted ? { confidence: 1, confirmed: { kind: 'correction' } } : { confidence: 0.9 }),
       evidence: on(2, 24),
     } as const;
     const amounts = value ? [{ ...amount, value }] : [];
@@ -190,7 +190,7 @@ describe('a sum', () => {
     ['fails at the second', [spending(first, 'adopted', 480), spending(second, 'rejected')], ''],
     ['has an unknown fate', [spending(first, 'adopted', 480), spending(second, 'unknown')], '?480'],
     ['has had only its first reading', [spending(first, 'adopted', 480)], '?480'],
-    ['a person counts after its first reading', [spending(first, 'adopted', 480, 1)], '480'],
+    ['a person counts after its first reading', [spending(first, 'adopted', 480, true)], '480'],
     [
       'fails at a reading that the first meeting did not announce',
       [spending('A new fire engine', 'adopted', 480), spending('A new fire engine (second reading)', 'rejected')],

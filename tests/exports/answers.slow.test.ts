@@ -8,6 +8,7 @@ import { exportLimits } from '../../exports/limits.ts';
 import { moneyText } from '../../exports/money.ts';
 import { resultCells, resultLines } from '../../exports/result-lines.ts';
 import { publicView } from '../../pipeline/public/view.ts';
+import { withStoredConfirmations } from '../../pipeline/store/records/confirmations.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
 import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '../../schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from '../catalogue/archive.ts';
@@ -200,9 +201,8 @@ it('counts a contract once if a budget amendment provides its sum', async () => 
 
 it('takes an unexplained amount of an older record as unknown, unless a person has set it', async () => {
   const amounts = [{ ...sum(5, 'other'), confidence: undefined }];
-  const file = await catalogueOf(
-    meeting([spending('Bro', 1, 5, { amounts }), spending('Mole', 2, 5, { amounts, typed: ['amounts'] })]),
-  );
+  const older = meeting([spending('Bro', 1, 5, { amounts }), spending('Mole', 2, 5, { amounts, typed: ['amounts'] })]);
+  const file = await catalogueOf(withStoredConfirmations(older));
   expect(rowsOf(file, 'SELECT unknown FROM amounts ORDER BY id')).toEqual([{ unknown: 1 }, { unknown: 0 }]);
 });
 

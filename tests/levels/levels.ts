@@ -24,7 +24,7 @@ const core: Level = {
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
-    'pipeline/{corrections/*,pdf/reading,public-masks,volumes/removal}',
+    'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{boundary,damage,inheritance}',
     'assist/{answer-parts,answers,privacy,transcription}',
     'apps/{mcp,model-routes,undecided}',

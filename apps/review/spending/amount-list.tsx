@@ -20,7 +20,7 @@ import { EmptyState } from '../ui/states.tsx';
 import { AmountNote, amountsLink, CheckLargestLink, CoverageNotice, Money, shareOf } from './figures.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
-import { saveKind } from './save-kind.ts';
+import { saveVerdict, type Verdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status', string>>;
@@ -96,7 +96,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const canReview = useCan('review');
   const { mutate, isPending, error } = useMutation({
     scope: { id: first?.document ?? '' },
-    mutationFn: (change: Parameters<typeof saveKind>) => saveKind(...change),
+    mutationFn: (change: Parameters<typeof saveVerdict>) => saveVerdict(...change),
     onSuccess: (state) => onSaved(state),
     onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
   });
@@ -106,8 +106,8 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const overlaps = status !== 'counted' && mayOverlap(amounts);
   const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
     const labels = chosen.length > 1 ? t.all : t;
-    const button = (label: string, kind: 'expenditure' | 'other'): ReactNode => (
-      <Button small disabled={isPending} onClick={() => mutate([chosen, kind])}>
+    const button = (label: string, verdict: Verdict): ReactNode => (
+      <Button small disabled={isPending} onClick={() => mutate([chosen, verdict])}>
         {label}
       </Button>
     );
@@ -123,9 +123,9 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
           {isConfirmed && <Badge tone="success">{t.confirmed}</Badge>}
         </td>
         <td className="numeric nowrap">
-          {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'expenditure')}
-          {canReview && canCount && button(labels.count, 'expenditure')}{' '}
-          {canReview && status !== 'left-out' && button(labels.leaveOut, 'other')}
+          {canReview && status === 'counted' && !isConfirmed && button(labels.confirm, 'count')}
+          {canReview && canCount && button(labels.count, 'count')}{' '}
+          {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}
         </td>
       </tr>
     );

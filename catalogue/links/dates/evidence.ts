@@ -1,7 +1,9 @@
 // Stores what each document says about its date, for those whose date is missing, incomplete or contradicted.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { findDates, weekdayOf } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
+import { isConfirmed } from '../../../schemas/confirmation.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import type { DocumentRows } from '../../rows/record-rows.ts';
 import { calendarFor, weekdaysFor } from './calendars.ts';
@@ -72,7 +74,7 @@ function doubtOf(
   const isTooEarly = date !== null && previousMeeting !== null && previousMeeting >= date;
   if (date !== null && !yearInferred && !hasOtherName && !hasOtherWeekday && !isTooEarly) return null;
   // A reviewer may have deleted a printed date.
-  const isCorrected = date === null && (document?.review ?? 'unreviewed') !== 'unreviewed';
+  const isCorrected = date === null && isConfirmed(meeting, ['date']);
   return {
     date,
     isYearInferred: yearInferred,

@@ -128,7 +128,7 @@ export function seriesOf(db: DatabaseSync, document: string): string[] {
   const rows = rowsOf<{ id: string; body: string | null; own: string | null }>(
     db,
     `SELECT m.id, m.body, own.body AS own FROM meetings own JOIN meetings m ON m.scope = own.scope AND m.body_id IS own.body_id
-      WHERE own.id = ? AND m.id <> own.id AND (m.body IS NULL OR m.body_confidence < 1) ORDER BY m.date, m.id`,
+      WHERE own.id = ? AND m.id <> own.id AND (m.body IS NULL OR m.body_confirmed_by IS NULL) ORDER BY m.date, m.id`,
     document,
   );
   const printed = (body: string | null): string =>

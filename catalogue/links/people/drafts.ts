@@ -12,8 +12,9 @@ export interface Entry {
   readonly mention?: 'voter' | 'mover' | 'elected';
   /** It was read by OCR, or from the text layer of a scan. */
   readonly isScanned?: boolean;
-  /** These five are those of an attendance entry. */
+  /** These six are those of an attendance entry. */
   readonly confidence?: number;
+  readonly isConfirmed?: boolean;
   readonly role?: string;
   readonly title?: string | null;
   readonly status?: string;

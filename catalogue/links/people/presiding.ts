@@ -1,5 +1,7 @@
 // Stores what the text of a meeting says about its chair, because an attendee's role may come from a title alone.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { confirmerOf } from '../../../schemas/confirmation.ts';
 import type { Attendance, MinutesRecord } from '../../../schemas/record.ts';
 import { memoised } from '../../memoised.ts';
 import { idsOf } from '../../rows/ids.ts';
@@ -56,7 +58,7 @@ function correctedChair(present: readonly Attendance[]): Attendance | undefined 
   const chairs = present.filter(({ role }) => role === 'chair');
   const [only, second] = chairs;
   const isChosen =
-    (!only?.typed && only?.evidence.some(({ rule }) => rule.startsWith('correction'))) ||
+    (only && confirmerOf(only, ['role']) === 'correction') ||
     present.some((person) => hasTypedRole(person) && isLeadingTitle(person.title ?? ''));
   return chairs.find(hasTypedRole) ?? (isChosen && !second ? only : undefined);
 }

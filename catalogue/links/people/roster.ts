@@ -102,7 +102,7 @@ function supportTest(
   const hasSecondSign = (entry: Entry): boolean => voters.has(entry) || Boolean(entry.title ?? entry.party);
   return (person, isMember) => {
     const entries = entriesOf(person);
-    if (person.isEdited || entries.some(({ confidence }) => confidence === 1)) return true;
+    if (person.isEdited || entries.some(({ isConfirmed }) => isConfirmed)) return true;
     // A member whom a series lists only once is more likely a visitor, or another member misspelled.
     if (meetingCount(entries) === 1)
       return entries.some(isSure) && (!isSeries || (!isMember && entries.some(hasSecondSign)));

@@ -46,7 +46,7 @@ const idDigits = 12;
 export function writePeople(db: DatabaseSync, group: Group, edits: readonly LinkEdit[]): void {
   const rows = db
     .prepare(
-      `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.title, a.status, a.confidence, a.person, a.person_reason, a.confirmed,
+      `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.title, a.status, a.confidence, a.confirmed_by, a.person, a.person_reason, a.confirmed,
         ${isScannedPage('a.page')} AS scanned
         FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
@@ -57,6 +57,7 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
   const listed = rows.map((row) => ({
     ...entryOf(row),
     confidence: Number(row.confidence),
+    isConfirmed: row.confirmed_by === 'person',
     role: String(row.role),
     title: textOrNull(row.title),
     status: String(row.status),

@@ -2,7 +2,10 @@
 
 import type { Issue } from '../../../schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '../../../schemas/edits/input.ts';
+import { lastHeadingAt } from '../../annotations/spans.ts';
 import { assemble } from '../../assemble/assemble.ts';
+import { isAt } from '../../assemble/details/amounts/places.ts';
+import { latestVerdicts, sumsAt, type Verdict } from '../../assemble/details/amounts/verdicts.ts';
 import type { Annotated, Draft } from '../../assemble/draft.ts';
 import { issueOf } from '../../assemble/issues.ts';
 import { secondaryFactOf, withSecondaryChange } from '../../assemble/secondary-facts.ts';
@@ -29,13 +32,19 @@ export function withCorrections(
   );
   if (inForce.length === 0) return before.input;
   const { layout } = before.segmented;
-  const { batches, secondary, access, dismissals, reviews, outdated, lost } = locate(layout, inForce, range);
+  const { batches, secondary, access, dismissals, reviews, outdated, lost, ...located } = locate(
+    layout,
+    inForce,
+    range,
+  );
   const draft = batches.reduce(withBatch, before);
   if (draft.items.length === 0) lost.push(...needingAnItem(inForce));
   const facts = { ...draft, attendanceChanges: draft.changes };
   lost.push(
     ...secondary.filter((change) => change.values && !secondaryFactOf(withSecondaryChange(facts, change), change)),
   );
+  const verdicts = latestVerdicts(located.verdicts);
+  lost.push(...verdicts.filter((verdict) => hasLostSum(verdict, draft)));
   const own = reviews.filter(({ isOwn }) => isOwn);
   const isReviewed =
     own.length > 0 &&
@@ -64,7 +73,7 @@ export function withCorrections(
   const changes = batches.flatMap((batch) => batch.changes);
   return withSource(withCorrectedEntries(before, assemble(withCorrectedVotes(before, draft))), 'correction', [], {
     issues,
-    corrections: { changes, secondary, access, dismissals, unanchored, status },
+    corrections: { changes, secondary, verdicts, access, dismissals, unanchored, status, uncorrected: before },
   });
 }
 
@@ -79,6 +88,14 @@ function withBatch(before: Draft, batch: Batch): Draft {
   const decides = batch.changes.some(({ op, role }) => op === 'add' && role === 'decision');
   const notes = decides && draft.kind !== 'decision-list' ? ({ kind: 'minutes' } as const) : {};
   return assemble(withSource(draft.input, 'correction', annotations, notes));
+}
+
+/** Its place holds no sum any more, or belongs to no item. */
+function hasLostSum({ passages: [first] }: Verdict, { segmented, items }: Draft): boolean {
+  if (!first) return false;
+  const listed = items.flatMap(({ decisions }) => decisions.flatMap(({ amounts }) => amounts));
+  if (listed.some((amount) => isAt(amount, [first]))) return false;
+  return sumsAt(first, segmented).length === 0 || lastHeadingAt(segmented, first.start) < 0;
 }
 
 function needingAnItem(corrections: readonly LoggedCorrection[]): Located['lost'] {

@@ -1,4 +1,5 @@
 // Finds the fact that each change means, and states the change as an annotation.
+import { mainFields } from '../../../schemas/confirmation.ts';
 import type { FactValues, Target as StoredTarget } from '../../../schemas/edits/correction.ts';
 import { bigramDice } from '../../annotations/anchor.ts';
 import { type Annotation, reject, restated } from '../../annotations/annotation.ts';
@@ -11,6 +12,8 @@ import { annotationAt, type ListRole, pinned, type Target, targetsIn } from './t
 /** A change whose anchors are resolved. `keep` is a fact of a review. */
 export interface LocatedChange extends Pick<StoredTarget, 'role' | 'values' | 'before'> {
   readonly op: 'add' | 'set' | 'delete' | 'keep';
+  /** The number of its correction. */
+  readonly correction: number;
   readonly passages: readonly Span[];
   /** An offset in its item; null for the whole document. */
   readonly under?: number | null | undefined;
@@ -42,7 +45,9 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
       continue;
     }
     const edited = editedTarget(change, match, role, draft);
-    const annotation = { ...pinned(edited), replaces, inOrder: change.op === 'keep' };
+    const { op, correction } = change;
+    const confirms = confirmedBy(change, role, edited.annotation.isReviewed);
+    const annotation = { ...pinned(edited), replaces, inOrder: op === 'keep', confirms, correction };
     annotations.push(annotation);
     if (change.op !== 'keep') targets.push({ ...edited, annotation });
   }
@@ -50,6 +55,11 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
     ({ evidence }) => covers?.(firstOffset(evidence)) && sharedLength(evidence, unseen) === 0,
   );
   return [...annotations, ...unconfirmed.map(({ annotation }) => reject(annotation, 'correction'))];
+}
+
+/** Adding a fact confirms it. A review confirms its facts later, once it is known to be still valid. */
+function confirmedBy({ op, values = {} }: LocatedChange, role: ListRole, isReviewed = false): string[] {
+  return isReviewed ? [] : [...(op === 'set' ? [] : mainFields[role]), ...Object.keys(values)];
 }
 
 /** A fact that the extraction no longer finds, or finds with other text, is parsed from its anchors. */

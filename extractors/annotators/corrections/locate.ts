@@ -2,10 +2,12 @@
 
 import type { Change, FactRole, Target } from '../../../schemas/edits/correction.ts';
 import type { MeetingRange } from '../../../schemas/edits/input.ts';
+import type { SumChange } from '../../../schemas/edits/sum-change.ts';
 import { resolveAnchor } from '../../annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '../../annotations/annotation.ts';
 import { resolveInMeeting } from '../../annotations/clipping.ts';
 import { hull } from '../../annotations/spans.ts';
+import type { Verdict } from '../../assemble/details/amounts/verdicts.ts';
 import type { AccessChange, Dismissal } from '../../assemble/facts.ts';
 import { isSecondaryField, type SecondaryChange } from '../../assemble/secondary-facts.ts';
 import { changedValues } from '../../assemble/typed-values.ts';
@@ -24,6 +26,7 @@ export interface Located {
   readonly batches: Batch[];
   /** Each with the number of its correction, and as it is stored. */
   readonly secondary: (SecondaryChange & Located['lost'][number])[];
+  readonly verdicts: (Verdict & Located['lost'][number])[];
   readonly access: AccessChange[];
   readonly dismissals: Dismissal[];
   /** What each review covers. It is not the meeting's own if it began in an earlier one. */
@@ -39,6 +42,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
   const located: Located = {
     batches: [{ changes: pending }],
     secondary: [],
+    verdicts: [],
     access: [],
     dismissals: [],
     reviews: [],
@@ -63,6 +67,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
           {
             ...withoutRemovedWords(target, passages, layout),
             op,
+            correction: number,
             passages: passages.filter(({ start, end }) => start < end),
             under: target.under && lastOffset(resolveAnchor(layout, target.under)),
           },
@@ -89,6 +94,16 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
     if (isSecondaryField(target.role) && cleaned.values && !cleaned.values.value) return;
     located.secondary.push({ ...cleaned, evidence, number, target });
   };
+  const addVerdict = ({ anchors, decision = [], value, kind, spent }: SumChange, number: number): void => {
+    const target = { role: 'decision' as const, anchors };
+    // A sum keeps its verdict if the correction of its line has changed the figure.
+    const passages =
+      changedSince(layout, number, linesSince(number)).placeOf(target) ?? resolveInMeeting(layout, anchors, range);
+    const holder = decision.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
+    const stored = { number, target: { role: 'sum', anchors: [...anchors, ...decision] } };
+    if (!passages || passages.length + holder.length === 0) located.lost.push(stored);
+    else located.verdicts.push({ ...stored, correction: number, passages, decision: holder, value, kind, spent });
+  };
   const add = (change: Change, number: number): void => {
     const changed = changedSince(layout, number, linesSince(number));
     if (change.op === 'line' && layout.info.lostLines?.includes(number))
@@ -113,6 +128,7 @@ export function locate(layout: Layout, corrections: readonly LoggedCorrection[],
       const passages = change.anchors.flatMap((anchor) => resolveAnchor(layout, anchor) ?? []);
       located.dismissals.push({ ...change, passages });
     } else if (change.op === 'secondary') addSecondary(change, number);
+    else if (change.op === 'sum') addVerdict(change, number);
     else if (change.op === 'close' || change.op === 'open') addAccess(change.op, change, number);
     else if (change.op === 'add' || change.op === 'set' || change.op === 'delete') {
       const place = change.op !== 'delete' && changed.placeOf(change);

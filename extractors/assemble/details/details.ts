@@ -1,17 +1,21 @@
 // Adds to each decision what is read around it: operative text, amounts, dissent and elected people.
+
+import { isDoubtful } from '../../../schemas/decision.ts';
 import type { FactValues } from '../../../schemas/edits/correction.ts';
 import type { Amount, Decision, DecisionPart, Item } from '../../../schemas/record.ts';
 import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
-import type { DetailCandidate } from '../../annotations/details.ts';
 import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
 import { itemWithout } from '../../outline/sections/sections.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { isDecidedWithList } from '../consent.ts';
+import { entryTest } from '../consent.ts';
+import type { MinutesFacts, SourceNotes } from '../facts.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';
-import { amountsOf, sumsOf } from './amounts/amounts.ts';
+import { amountsOf, sumsOf, withTypedText } from './amounts/amounts.ts';
 import type { Reading } from './amounts/owners.ts';
+import { isAt, isLeftOutside } from './amounts/places.ts';
 import { separateTables } from './amounts/separate-tables.ts';
 import type { Sum } from './amounts/states.ts';
+import { type Verdict, verdictsOn, withUnlistedSums, withVerdicts } from './amounts/verdicts.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative.ts';
@@ -26,15 +30,16 @@ export function withDetails(
   origins: ReadonlyMap<string, FactAnnotation>,
   scope: PartyScope,
   barredText: readonly Span[],
-  details: readonly DetailCandidate[] | undefined,
-): { items: Item[]; sums: Sum[] } {
+  { details, corrections }: SourceNotes,
+): { items: Item[]; sums: Sum[] } & Pick<MinutesFacts, 'amountsRead'> {
   const { segmented } = scope;
   const voted = items.map((item) => ({ ...item, votes: item.votes.map((vote) => withPartyBallots(vote, scope)) }));
+  const isListed = entryTest(corrections?.uncorrected.items);
   const all = voted.map((item, i) =>
     item.decisions.flatMap((decision) => {
       const printedIn = segmented.items[itemIndexAt(segmented, firstOffset(decision.evidence))];
       // The sums and the recommendation of a consent entry are its own, although the motion on the list follows them.
-      const isEntry = items.some((each) => each.id === printedIn?.id && isDecidedWithList(each));
+      const isEntry = items.some((each) => each.id === printedIn?.id && isListed(each));
       const segment = printedIn?.parent === item.id && !isEntry ? printedIn : segmented.items[i];
       if (!segment) return [];
       const passages = passagesOf(segmented.layout, decision.evidence);
@@ -52,11 +57,24 @@ export function withDetails(
     }),
   );
   const sums = sumsOf(all, separateTables(all, details));
+  const verdicts = corrections?.verdicts ?? [];
+  const found = new Map(all.flat().map((each) => [each.place.decision.id, amountsOf(sums.get(each) ?? [], each)]));
   const complete = voted.map((item, i) => {
-    const decisions = all[i]?.map((each) => detailed(each, amountsOf(sums.get(each) ?? [], each))) ?? [];
-    return decisions.length > 0 ? { ...item, decisions } : item;
+    const own = (all[i] ?? []).map((each) => {
+      const { decision } = each.place;
+      const listed = listedAmounts(each, found.get(decision.id) ?? [], verdictsOn(decision, verdicts, items));
+      return { decision: detailed(each, listed), leftOut: listed.leftOut };
+    });
+    const amounts = own.flatMap(({ leftOut }) => leftOut);
+    const decisions = own.map(({ decision }) => decision);
+    return own.length > 0 ? { ...item, decisions, ...(amounts.length > 0 && { amounts }) } : item;
   });
-  return { items: complete, sums: [...sums.values()].flat() };
+  const typedIn = new Map(all.flat().map(({ place, lists }) => [place.decision.id, lists.at(-1)?.correction ?? 0]));
+  return {
+    items: withUnlistedSums(complete, verdicts, typedIn, segmented),
+    sums: [...sums.values()].flat(),
+    amountsRead: new Map(Array.from(found, ([id, amounts]) => [id, amounts.flatMap(({ evidence = [] }) => evidence)])),
+  };
 }
 
 /** The latest of each value. Amounts follow a text that was typed after them. */
@@ -77,6 +95,8 @@ function markedOperative(annotation: FactAnnotation | undefined): readonly Span[
 
 interface TypedReading extends Reading {
   readonly typed: FactValues;
+  /** The annotations that give the whole list of amounts, oldest first. */
+  readonly lists: readonly FactAnnotation[];
   /** The operative text before any correction. */
   readonly moved: DecisionPart[];
   readonly operative: DecisionPart[];
@@ -91,22 +111,58 @@ function readingOf(place: Place, annotation: FactAnnotation | undefined): TypedR
   const marked = annotation?.role === 'decision' ? originalOf(annotation).amounts : undefined;
   const isAdded =
     annotation?.role === 'decision' && (originalOf(annotation).source === 'correction' || 'motion' in annotation);
-  return { place, typed, moved, operative, marked, isAdded };
+  return { place, typed, lists: listsOf(annotation), moved, operative, marked, isAdded };
 }
 
-function detailed(reading: TypedReading, amounts: Amount[]): Decision {
+function listsOf(annotation: FactAnnotation | undefined): FactAnnotation[] {
+  return annotation ? [...listsOf(annotation.amends), ...(annotation.values?.amounts ? [annotation] : [])] : [];
+}
+
+interface ListedAmounts {
+  /** As they would be without a typed list. */
+  readonly read: Amount[];
+  readonly amounts: Amount[];
+  /** Those that go to the item. */
+  readonly leftOut: Amount[];
+}
+
+function listedAmounts(reading: TypedReading, found: readonly Amount[], verdicts: readonly Verdict[]): ListedAmounts {
+  const { place, typed, lists, operative } = reading;
+  // A total that its rows stand for belongs to the decision, although it is not counted.
+  const covered = found.flatMap((each) => (each.kind === 'other' && !isDoubtful(each) && each.evidence) || []);
+  const isLeftOut = (amount: Amount): boolean =>
+    isLeftOutside(amount, { ...place.decision, operative }) && !isAt(amount, covered);
+  const read = withTypedText(withVerdicts(found, verdicts), reading);
+  const listOf = (list: FactValues['amounts'], by: FactAnnotation | undefined): Amount[] =>
+    withVerdicts(
+      list ? typedAmounts(list, read, place, by?.isReviewed ? 'review' : 'correction') : read,
+      verdicts,
+      by?.correction,
+    );
+  const all = listOf(typed.amounts, lists.at(-1));
+  // A later list lacks the sums that an earlier one has left out.
+  const earlier = lists.slice(0, -1).flatMap((each) => listOf(each.values?.amounts, each));
+  const leftOut = [...all, ...earlier.toReversed()].filter(
+    (amount, i, others) => isLeftOut(amount) && !others.slice(0, i).some((other) => isAt(other, amount.evidence ?? [])),
+  );
+  const kept = (amounts: readonly Amount[]): Amount[] => amounts.filter((amount) => !isLeftOut(amount));
+  return { read: kept(withVerdicts(read, verdicts)), amounts: kept(all), leftOut };
+}
+
+function detailed(reading: TypedReading, listed: ListedAmounts): Decision {
   const { place, typed, moved, operative } = reading;
   const { id, number, text, parts, outcome, outcomeVerbatim, votes, confidence, evidence } = place.decision;
-  const read = { operative: moved, amounts, dissent: dissentOf(place) };
+  const read = { operative: moved, amounts: listed.read, dissent: dissentOf(place) };
   const named = electedOf(place, operative);
   const elected = typed.elected?.map((person) => typedElected(person, named, place)) ?? named;
   const decision: Decision = {
     ...{ id, number, text, ...(parts && { parts }), ...(operative.length > 0 && { operative }) },
     ...{ outcome, outcomeVerbatim, votes },
     dissent: typed.dissent?.map((entry) => typedDissent(entry, read.dissent, place)) ?? read.dissent,
-    amounts: typed.amounts ? typedAmounts(typed.amounts, read.amounts, place) : read.amounts,
+    amounts: listed.amounts,
     ...(elected.length > 0 && { elected }),
     ...(place.decision.typed && { typed: place.decision.typed }),
+    ...(place.decision.confirmed && { confirmed: place.decision.confirmed }),
     ...{ confidence, evidence },
   };
   const changed = changedValues(

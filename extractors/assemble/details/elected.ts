@@ -5,6 +5,7 @@
 import type { DecisionPart, ElectedPerson } from '../../../schemas/record.ts';
 import { factSpan, hull, overlap } from '../../annotations/spans.ts';
 import { officesIn as rolesOf } from '../../languages/attendance/roles.ts';
+import { attendeeKey } from '../../parse/context.ts';
 import { isElection as isElectionItem } from '../../parse/items/elections.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -57,7 +58,7 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
     const isRepeated = earlier[0] && sentencesOf(place, [hull([earlier[0].name, name])]).length > 1;
     return earlier[0] && earlier.length === 1 && isRepeated ? earlier[0].name.text : name.text;
   };
-  const unique = Map.groupBy(candidates, (each) => place.context.personId(fullName(each)) ?? fullName(each));
+  const unique = Map.groupBy(candidates, (each) => attendeeKey(place.context, fullName(each)) ?? fullName(each));
   const confirmed = [...unique.values()].filter((mentions) => mentions.some((each) => isConfirmed(each, place)));
   const people = confirmed.flatMap((mentions) => {
     const { name, office = titled.length === 1 ? titled[0] : undefined } =
@@ -74,7 +75,7 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
 /** The words of an election also stand beside movers, places and committees, which the tagger tells from the elected. */
 function isConfirmed({ name }: Candidate, { candidates, context, decision }: Place): boolean {
   if (decision.outcome === 'elected' && decision.text === name.text) return true;
-  const min = minProbability[context.personId(name.text) === null ? 'other' : 'attendee'];
+  const min = minProbability[attendeeKey(context, name.text) === null ? 'other' : 'attendee'];
   return (
     candidates?.some((each) => each.role === 'elected' && each.probability >= min && overlap(each, name) > 0) ?? true
   );

@@ -6,7 +6,7 @@ import { isOldText } from '../../languages/old-spelling.ts';
 import { vocabularyOf } from '../../languages/vocabulary.ts';
 import { linesIn } from '../../layout/evidence.ts';
 import type { Segmented } from '../../outline/model.ts';
-import type { Scope } from '../../parse/context.ts';
+import { attendeeKey, type Scope } from '../../parse/context.ts';
 import { isTitle } from '../../parse/votes/names.ts';
 import {
   ambiguousGivenNames,
@@ -124,7 +124,7 @@ function nameOf(run: readonly Word[], words: readonly Word[], scope: PartyScope)
   const { segmented, context } = scope;
   const { text } = segmented.layout;
   const printed = (some: readonly Word[]): string => sliceOf(text, hull(some));
-  const isKnown = (some: readonly Word[]): boolean => context.personId(printed(some)) !== null;
+  const isKnown = (some: readonly Word[]): boolean => attendeeKey(context, printed(some)) !== null;
   const titles = titlesBefore(run[0], words, text);
   const isWord = (word: Word): boolean => word.type === 'name' && (!isCommon(word, segmented) || isKnown([word]));
   const whole = run.slice(0, run.findLastIndex(({ type }) => type === 'name') + 1);

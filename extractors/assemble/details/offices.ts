@@ -1,7 +1,7 @@
 // Finds the offices of an election, and pairs them with the names of its sentence.
 
 import { officesIn as rolesOf } from '../../languages/attendance/roles.ts';
-import type { Scope } from '../../parse/context.ts';
+import { attendeeKey, type Scope } from '../../parse/context.ts';
 import { fold } from '../../text/folding.ts';
 import type { Span } from '../../text/span.ts';
 import { type Name, wordBefore } from './names.ts';
@@ -72,7 +72,7 @@ export function labelOf({ start, end }: Span, scope: Scope): Span | undefined {
     return undefined;
   const words = folded.slice(label.start, office.start).split(' ');
   return words.some((word) => lexicon.language.general.functionWords.includes(word)) ||
-    scope.context.personId(words.join(' ').trim())
+    attendeeKey(scope.context, words.join(' ').trim())
     ? office
     : label;
 }

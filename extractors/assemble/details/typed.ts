@@ -1,4 +1,5 @@
 // Turns details that a reviewer typed into those of the record. Each gets evidence if it is printed in the item.
+import { type Confirmer, withConfirmed } from '../../../schemas/confirmation.ts';
 import type { FactValues } from '../../../schemas/edits/correction.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
@@ -29,13 +30,19 @@ export function typedOperative(
 }
 
 /** Equal values are paired with those that were read in their order, since a list may have several equal payments. */
-export function typedAmounts(typed: readonly Typed<'amounts'>[], read: readonly Amount[], place: Place): Amount[] {
+export function typedAmounts(
+  typed: readonly Typed<'amounts'>[],
+  read: readonly Amount[],
+  place: Place,
+  by: Confirmer,
+): Amount[] {
   const byValue = Map.groupBy(read, ({ value }) => value);
   return typed.map(({ value, currency, kind }) => {
     const known = byValue.get(value)?.shift();
     const { verbatim, evidence } = known ?? printedAmount(value, place);
-    const confidence = kind ? 1 : (known?.confidence ?? undecided);
-    return { value, currency, verbatim, kind: kind ?? known?.kind ?? 'other', confidence, evidence };
+    const kept = !kind || kind === known?.kind ? known : undefined;
+    const amount: Amount = { kind: 'other', confidence: undecided, ...kept, value, currency, verbatim, evidence };
+    return kind ? withConfirmed({ ...amount, kind, confidence: 1 }, ['kind'], by) : amount;
   });
 }
 

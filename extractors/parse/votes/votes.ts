@@ -7,7 +7,7 @@ import { evidenceOf } from '../../layout/evidence.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import type { FactContext, Scope } from '../context.ts';
+import { attendeeKey, type FactContext, type Scope } from '../context.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { noCounts, numberOf, type VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';
@@ -97,14 +97,14 @@ function againstMatter({ yes, no, ...others }: VoteCounts): VoteCounts {
 }
 
 /** "Holm, Per", "Holm, P": two entries are one voter if together they name an attendee, and neither names another. */
-function withInvertedNames(ballots: readonly NamedVote[], text: string, { personId }: FactContext): NamedVote[] {
+function withInvertedNames(ballots: readonly NamedVote[], text: string, context: FactContext): NamedVote[] {
   const out: NamedVote[] = [];
   for (const ballot of ballots) {
     const last = out.at(-1);
     const name = { start: last?.name.start ?? ballot.name.start, end: ballot.name.end };
     const words = /^([^\s,]{2,40}), ([^\s,]{1,40})$/u.exec(text.slice(name.start, name.end));
-    const person = words && personId(words[0]);
-    if (last && person && words.slice(1).every((word) => (personId(word) ?? person) === person))
+    const person = words && attendeeKey(context, words[0]);
+    if (last && person && words.slice(1).every((word) => (attendeeKey(context, word) ?? person) === person))
       out[out.length - 1] = { ...last, name };
     else out.push(ballot);
   }
@@ -133,7 +133,7 @@ function isRecalled(
 }
 
 export function mostlyAttend(ballots: readonly NamedVote[], { segmented, context }: Scope): boolean {
-  const known = ballots.filter(({ name }) => context.personId(sliceOf(segmented.layout.text, name)) !== null);
+  const known = ballots.filter(({ name }) => attendeeKey(context, sliceOf(segmented.layout.text, name)) !== null);
   return 2 * known.length >= ballots.length;
 }
 
@@ -142,7 +142,7 @@ function withoutNumbers(facts: VoteFacts, { layout, folded, lexicon }: Segmented
   const counts = { ...facts.counts };
   const ballots = facts.ballots.filter(({ name, option }) => {
     const number = numberOf(folded.slice(name.start, name.end), lexicon);
-    if (number?.start !== 0 || context.personId(sliceOf(layout.text, name)) !== null) return true;
+    if (number?.start !== 0 || attendeeKey(context, sliceOf(layout.text, name)) !== null) return true;
     const before = layout.text.slice(Math.max(0, name.start - maxTitleLength), name.start);
     if (/\p{Lu}\p{L}{1,20}\.? $/u.test(before) && followsTitle(layout.text, name, lexicon)) return true;
     const key = countedAs(option);
@@ -169,7 +169,7 @@ function ballotOf(segmented: Segmented, vote: NamedVote, context: FactContext): 
 
 /** Listed people are counted; a party's name gives no count. */
 function isOneHead({ heads, name }: NamedVote, text: string, context: FactContext): boolean {
-  return heads === 'one' || (heads === 'one-if-known' && context.personId(sliceOf(text, name)) !== null);
+  return heads === 'one' || (heads === 'one-if-known' && attendeeKey(context, sliceOf(text, name)) !== null);
 }
 
 function countsFrom(printed: VoteCounts, ballots: readonly NamedVote[]): VoteCounts {

@@ -1,9 +1,9 @@
 // Lists the words that a clearance covers, and finds those that have become public since.
+import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '../../../schemas/confirmation.ts';
 import type { SeenPage } from '../../../schemas/edits/clearance.ts';
 import type { Evidence } from '../../../schemas/evidence.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { hull, indexAfter, overlapIndex } from '../../annotations/spans.ts';
-import { isCorrected } from '../../assemble/typed-values.ts';
 import { watermarkStatus } from '../../languages/watermark-status.ts';
 import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
 import type { Layout } from '../../layout/model.ts';
@@ -26,7 +26,8 @@ interface ExposedWord extends TextWord {
 }
 
 export function seenPages(record: MinutesRecord, layout: Layout): SeenPage[] {
-  const byPage = Map.groupBy(exposedWords(record, layout, headerFacts(record)), ({ page }) => page);
+  const header = headerFacts(record).map(({ evidence }) => evidence);
+  const byPage = Map.groupBy(exposedWords(record, layout, header), ({ page }) => page);
   return Array.from(byPage, ([page, words]) => ({
     page,
     words: words.map((word) => `${prefixes[word.exposure]}${word.key}`).join(' '),
@@ -44,7 +45,9 @@ export function newlyPublic(
   opened: readonly Span[],
 ): Span[] {
   const openedAt = overlapIndex(opened);
-  const header = headerFacts(record).filter((evidence) => !isCorrected({ evidence }));
+  const header = headerFacts(record).flatMap(({ evidence, confirmer }) =>
+    confirmer === 'correction' ? [] : [evidence],
+  );
   const all = exposedWords(record, layout, header, opened.length > 0);
   const repeated = new Set(layout.info.typeset?.repeatedWords);
   const shown = all
@@ -71,9 +74,22 @@ export function newlyPublic(
   return runs.filter((run) => run.length > 0).map(hull);
 }
 
-function headerFacts({ meeting, attendance, attendanceChanges, attachments }: MinutesRecord): Evidence[][] {
-  const listed = [...attendance, ...attendanceChanges, ...attachments].map(({ evidence }) => evidence);
-  return [...Object.values(meeting.evidence), ...listed];
+interface HeaderFact {
+  readonly evidence: Evidence[];
+  readonly confirmer: Confirmer | null;
+}
+
+function headerFacts({ meeting, attendance, attendanceChanges, attachments }: MinutesRecord): HeaderFact[] {
+  const listed = (
+    facts: readonly (Confirmable & { evidence: Evidence[] })[],
+    fields?: readonly string[],
+  ): HeaderFact[] => facts.map((fact) => ({ evidence: fact.evidence, confirmer: confirmerOf(fact, fields) }));
+  return [
+    ...Object.entries(meeting.evidence).flatMap(([field, evidence]) => listed([{ ...meeting, evidence }], [field])),
+    ...listed(attendance, mainFields.attendee),
+    ...listed(attendanceChanges),
+    ...listed(attachments, mainFields.attachment),
+  ];
 }
 
 /** Without masked words and those of unchecked pages, which no later `open` may publish unseen. */

@@ -1,14 +1,15 @@
 // Reports people who are absent, although they preside, or move or second a motion. `people.ts` reports those who vote.
+
 import type { Issue } from '../../../schemas/codes.ts';
+import { isConfirmed } from '../../../schemas/confirmation.ts';
 import type { MinutesFacts } from '../../assemble/facts.ts';
 import { issueOf } from '../../assemble/issues.ts';
-import { isCorrected } from '../../assemble/typed-values.ts';
 import { personFinder } from '../../parse/people/person-finder.ts';
 import { presidingIn } from '../../parse/people/presiding.ts';
 
 export function absenteeIssues({ attendance, items, segmented }: MinutesFacts): Issue[] {
   const absent = attendance.filter(
-    (each) => ['absent', 'excused', 'substituted'].includes(each.status) && !isCorrected(each),
+    (each) => ['absent', 'excused', 'substituted'].includes(each.status) && !isConfirmed(each, ['status']),
   );
   if (absent.length === 0) return [];
   const personId = personFinder(attendance);

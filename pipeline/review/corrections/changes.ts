@@ -29,7 +29,7 @@ import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
 import { isMaskEdit, maskChange, releaseChange } from './publication.ts';
 import { selectedSpan, withoutPunctuation } from './selection.ts';
-import { sumEdit } from './sums.ts';
+import { sumChange } from './sums.ts';
 
 const invalid = (message: string): MinutebookError => new MinutebookError('bad_args', message);
 
@@ -46,9 +46,7 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
     segmented ??= segment(prepareText(source.layout));
     return segmented;
   };
-  const [only] = edits;
-  if (edits.length === 1 && (only?.op === 'count' || only?.op === 'leave-out'))
-    return anchorEdits(source, [sumEdit(source, only, lazySegmented())], range);
+  const verdicts = edits.map((edit) => sumChange(source, edit, lazySegmented));
   const selectedPeople: Span[] = [];
   const secondary = new Map(secondaryFacts(source.record).map((fact) => [fact.pointer, fact]));
   // Like the other meeting fields, these also have their name as an id.
@@ -56,7 +54,8 @@ export function anchorEdits(source: LaidOutRecord, edits: readonly Edit[], range
   const deleted = edits.flatMap((edit) =>
     edit.op === 'delete' && !secondary.has(edit.fact) ? findFact(source.record, edit.fact).id : [],
   );
-  const changes = edits.flatMap((edit): Change[] => {
+  const changes = edits.flatMap((edit, i): Change[] => {
+    if (verdicts[i]) return [verdicts[i]];
     if ('fact' in edit) {
       const fact = secondary.get(edit.fact);
       return fact ? [secondaryChange(source, fact, edit)] : changesTo(source, findFact(source.record, edit.fact), edit);
@@ -95,7 +94,10 @@ export function positionOf(
 ): Position {
   if (layout.lines.length === 0) return range?.from ?? startOfFile;
   if (first?.op === 'mask' && first.lines[0]) return first.lines[0].at;
-  const anchor = first && 'anchors' in first ? first.anchors[0] : undefined;
+  const anchor =
+    first && 'anchors' in first
+      ? (first.anchors[0] ?? (first.op === 'sum' ? first.decision?.[0] : undefined))
+      : undefined;
   return positionAt(layout, (anchor && resolveAnchor(layout, anchor)?.start) ?? 0);
 }
 

@@ -73,6 +73,10 @@ function summaryOf(change: Change): Summary {
   }
   const [anchor] = change.anchors;
   const printed = anchor && { page: anchor.page, quote: anchor.quote };
+  if (change.op === 'sum') {
+    const { value, currency, kind } = change;
+    return { op: 'set', role: 'decision', sum: true, ...printed, values: { amounts: [{ value, currency, kind }] } };
+  }
   if (change.op === 'dismiss-mask') return { op: change.op, ...printed };
   const place = {
     ...(change.op === 'secondary' ? { secondary: change.role } : change.role && { role: change.role }),

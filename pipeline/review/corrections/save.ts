@@ -9,6 +9,7 @@ import {
   type CorrectionState,
   correctionVersion,
   type Edit,
+  latestCorrectionVersion,
   printedCorrectionVersion,
   secondaryCorrectionVersion,
 } from '../../../schemas/edits/correction.ts';
@@ -68,8 +69,11 @@ export async function saveCorrection(
   } = meeting;
   if (revision !== undefined && revision !== state.revision) throw conflict();
   const { inputs, follow } = await plan(archive, meeting, edits);
-  const signature = { formatVersion: correctionVersion, author, time: new Date().toISOString() };
-  const mark = batch && { formatVersion: printedCorrectionVersion, batch };
+  const signature = {
+    formatVersion: batch ? printedCorrectionVersion : correctionVersion,
+    author,
+    time: new Date().toISOString(),
+  };
   let seen = meeting.inputs.at(-1)?.number ?? 0;
   for (const input of inputs) {
     const appended = await appendInput(store, fileId, (current) => {
@@ -80,7 +84,7 @@ export async function saveCorrection(
         ).length > 0
       )
         throw conflict();
-      return { ...input, data: { ...signature, ...input.data, ...mark } };
+      return { ...input, data: { ...signature, ...input.data, ...(batch && { batch }) } };
     });
     seen = appended?.number ?? seen;
   }
@@ -136,7 +140,9 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
 }
 
 function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {
-  const version = changes.some(({ op }) => op === 'secondary') && { formatVersion: secondaryCorrectionVersion };
+  const has = (wanted: Change['op']): boolean => changes.some(({ op }) => op === wanted);
+  const formatVersion = has('sum') ? latestCorrectionVersion : has('secondary') && secondaryCorrectionVersion;
+  const version = formatVersion && { formatVersion };
   return changes.length === 0
     ? []
     : [{ kind: 'correction', at: positionOf(source, changes, range), data: { ...version, changes } }];

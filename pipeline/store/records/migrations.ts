@@ -1,9 +1,11 @@
 // Parses records and failures of any released schema version into the current one.
+
 import * as z from 'zod';
 import { type Failure, failure } from '../../../schemas/failure.ts';
-import { type MinutesRecord, minutesRecord } from '../../../schemas/record.ts';
+import { type MinutesRecord, minutesRecord, schemaVersion } from '../../../schemas/record.ts';
 import { MinutebookError } from '../../errors.ts';
 import { parseStored } from '../objects/json.ts';
+import { withStoredConfirmations } from './confirmations.ts';
 import { isNewer } from './versions.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -26,6 +28,11 @@ export const migrations: Readonly<Record<'minutes' | 'failure', Migration[]>> = 
     { from: '1.4.0', to: '1.5.0', migrate: (old) => old },
     { from: '1.5.0', to: '1.6.0', migrate: (old) => old },
     { from: '1.6.0', to: '1.7.0', migrate: (old) => old },
+    {
+      from: '1.7.0',
+      to: '1.8.0',
+      migrate: (old) => withStoredConfirmations(minutesRecord.parse({ ...old, schemaVersion })),
+    },
   ],
   failure: [],
 };

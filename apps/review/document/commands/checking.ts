@@ -59,13 +59,13 @@ function decisionFor(reading: 'model' | 'tagger', { dispute }: Pick<Fact, 'dispu
 
 /** Accepting a question such as "Missed vote?" adds the fact. Accepting another issue dismisses it. */
 function acceptanceOf(fact: Fact): Edit[] {
-  const { issue, suggestion, values, confidence, pointer } = fact;
+  const { issue, suggestion, values, confirmer, pointer } = fact;
   // The masks of a person are saved together, apart from these edits.
   if (fact.contact)
     return 'parts' in fact.contact ? [] : [{ op: 'mask', selection: fact.contact.selection, everywhere: true }];
   if (fact.doubtfulMatch) return [{ op: 'mask', selection: hull([fact.doubtfulMatch]) }];
   if (suggestion) return fact.dispute ? decisionFor('tagger', fact) : [editOf(fact, {})];
-  if (!issue) return values && (confidence !== 1 || fact.dispute) ? [{ op: 'accept', fact: pointer }] : [];
+  if (!issue) return values && (!confirmer || fact.dispute) ? [{ op: 'accept', fact: pointer }] : [];
   const role = issue.code === 'VOTE_UNEXPLAINED' ? 'vote' : issue.code === 'DECISION_UNEXPLAINED' && 'decision';
   const selection = passageOf(fact);
   return role && selection ? [{ op: 'add', role, selection }] : dismissalOf(fact);

@@ -95,12 +95,15 @@ function decisionWithSum(record: MinutesRecord, selection: Span): Fact | undefin
   const holder = record.items
     .flatMap(({ decisions }) => decisions)
     .find(({ amounts }) => amounts.some(({ evidence }) => evidence?.some((at) => overlaps(at, selection))));
-  return facts.find(({ evidence }) => evidence === holder?.evidence) ?? decisionsAround(facts, selection)[0];
+  return facts.find(({ evidence }) => evidence === holder?.evidence) ?? headingAbove(facts, selection);
 }
+
+const headingAbove = (facts: readonly Fact[], selection: Span): Fact | undefined =>
+  facts.findLast((fact) => fact.kind === 'heading' && fact.item && startOf(fact) <= selection.start);
 
 /** Those of the item that the selection is in. */
 function decisionsAround(facts: readonly Fact[], selection: Span): Fact[] {
-  const item = facts.findLast((fact) => fact.kind === 'heading' && fact.item && startOf(fact) <= selection.start)?.item;
+  const item = headingAbove(facts, selection)?.item;
   return facts.filter((fact) => fact.kind === 'decision' && !fact.suggestion && fact.item === item);
 }
 

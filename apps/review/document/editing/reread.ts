@@ -49,6 +49,7 @@ function carriedOver(edit: Edit, from: MinutesRecord, to: MinutesRecord): Edit[]
     // The profile has learned to agree with the model, whose reading the record has.
     return edit.reading === 'model' && isEqual(contentOf(from), contentOf(to)) ? [] : null;
   }
+  if ('amount' in edit) return isEqual(contentOf(from), contentOf(to)) ? [edit] : null;
   if (!('fact' in edit || 'issue' in edit)) return [edit];
   const seen = factAt(factsOf(from), 'fact' in edit ? edit.fact : edit.issue);
   const found = factsOf(to).find(({ key }) => key === seen?.key);

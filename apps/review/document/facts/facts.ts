@@ -6,6 +6,7 @@ import { lowConfidence } from '../../../../extractors/confidence/low-confidence.
 import type { Span } from '../../../../extractors/text/span.ts';
 import { describeUnmatched, namesOf, unmatchedVoters } from '../../../../extractors/validation/unmatched-voters.ts';
 import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
+import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '../../../../schemas/confirmation.ts';
 import type { Dispute } from '../../../../schemas/dispute.ts';
 import type { FactRole, FactValues, Suggestion } from '../../../../schemas/edits/correction.ts';
 import type { SecondaryRole } from '../../../../schemas/edits/fact-values.ts';
@@ -30,6 +31,8 @@ interface Entry {
   /** What the other facts say about one of the offline reader. */
   readonly finding?: Finding | undefined;
   readonly typed?: readonly string[] | undefined;
+  /** Who has confirmed it, in more than a detail. */
+  readonly confirmer?: Confirmer | null;
   /** Issues and masks have none. */
   readonly values?: FactValues;
   readonly item?: Item;
@@ -81,7 +84,7 @@ export function factsOf(record: MinutesRecord): Fact[] {
   const secondary = new Map(secondaryFacts(record).map(({ pointer, values }) => [pointer, values]));
   const findings = findingsOf(record);
   const findingOn = (entry: Entry): Finding | undefined =>
-    sourceOf(entry) === 'tagger' && entry.confidence !== 1 ? findings.get(entry.evidence) : undefined;
+    sourceOf(entry) === 'tagger' && !entry.confirmer ? findings.get(entry.evidence) : undefined;
   const entries = groups.flatMap(([group, list]) =>
     list.map((entry) => ({
       ...entry,
@@ -106,6 +109,7 @@ function meetingEntries({ meeting }: MinutesRecord): Entry[] {
     evidence: meeting.evidence[kind] ?? [],
     confidence: meeting.confidence[kind],
     typed: meeting.typed?.includes(kind) ? ['value'] : [],
+    confirmer: meeting[kind] === null ? null : confirmerOf(meeting, [kind]),
     values: { value: meeting[kind] ?? '' },
   });
   return [...meetingFields, 'title' as const, ...otherMeetings.filter((kind) => meeting[kind] !== null)].map(entry);
@@ -126,6 +130,7 @@ function itemEntries(item: Item, index: number): Entry[] {
   const { title, number, level, caseNumber, evidence, confidence, typed } = item;
   const pointer = `/items/${index}`;
   const values = { title, number, level, caseNumber };
+  const confirmer = confirmerOf(item, mainFields.heading);
   const quoted = ({ text }: { text: string }): { text: string } => ({ text });
   // A vote follows its decision, although its mover is printed before that.
   const placeOf = (entry: Entry): number => {
@@ -146,7 +151,7 @@ function itemEntries(item: Item, index: number): Entry[] {
     ...entriesOf('action', `${pointer}/actions`, item.actions, quoted),
   ].sort((a, b) => placeOf(a) - placeOf(b));
   return [
-    { kind: 'heading', pointer, text: title, values, evidence, confidence, typed, item },
+    { kind: 'heading', pointer, text: title, values, evidence, confidence, typed, confirmer, item },
     ...parts.map((part) => ({ ...part, item })),
   ];
 }
@@ -168,7 +173,10 @@ function attachmentEntries(attachments: readonly Attachment[], owner: string): E
 
 type Description = Pick<Entry, 'text' | 'values' | 'isClosed' | 'title'>;
 
-function entriesOf<Value extends Pick<Entry, 'evidence' | 'confidence' | 'typed'>>(
+/** A secondary fact has no details. */
+const fieldsByKind: Partial<Record<FactKind, readonly string[]>> = mainFields;
+
+function entriesOf<Value extends Confirmable & Pick<Entry, 'evidence' | 'confidence' | 'typed'>>(
   kind: FactKind,
   pointer: string,
   list: readonly Value[],
@@ -176,7 +184,8 @@ function entriesOf<Value extends Pick<Entry, 'evidence' | 'confidence' | 'typed'
 ): Entry[] {
   return list.map((value, index) => {
     const { evidence, confidence, typed } = value;
-    return { kind, pointer: `${pointer}/${index}`, evidence, confidence, typed, ...describe(value) };
+    const confirmer = confirmerOf(value, fieldsByKind[kind]);
+    return { kind, pointer: `${pointer}/${index}`, evidence, confidence, typed, confirmer, ...describe(value) };
   });
 }
 
@@ -281,11 +290,11 @@ export function needsCheck(fact: Entry): boolean {
 export type Source = 'correction' | 'model' | 'profile' | 'metadata' | 'tagger' | 'rules';
 
 /** Null for an issue, a mask or an empty field. */
-export function sourceOf({ kind, evidence, typed, text, issue, suggestion }: Entry): Source | null {
+export function sourceOf({ kind, evidence, confirmer, text, issue, suggestion }: Entry): Source | null {
   if (issue || kind === 'mask') return null;
   if (suggestion) return 'tagger';
-  if (typed?.length) return 'correction';
+  if (confirmer === 'correction') return 'correction';
   if (evidence.length === 0) return text === '' ? null : 'metadata';
-  const sources = ['correction', 'model', 'profile', 'metadata', 'tagger'] as const;
+  const sources = ['model', 'profile', 'metadata', 'tagger'] as const;
   return sources.find((source) => evidence.some(({ rule }) => rule.startsWith(source))) ?? 'rules';
 }

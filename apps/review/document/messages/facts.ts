@@ -81,6 +81,7 @@ export const factMessages = defineMessages({
       date: 'Date',
       responsible: 'Responsible',
       deadline: 'Deadline',
+      kind: 'Kind',
     },
     sources: {
       rules: 'Rules',
@@ -211,6 +212,7 @@ export const factMessages = defineMessages({
       date: 'Dato',
       responsible: 'Ansvarlig',
       deadline: 'Frist',
+      kind: 'Art',
     },
     sources: {
       rules: 'Regler',

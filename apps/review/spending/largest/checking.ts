@@ -5,7 +5,7 @@ import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/large
 import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
 import { useCatalogue } from '../../frame/catalogue.ts';
 import { useFilters } from '../../frame/filters.ts';
-import { saveSum, undoSum } from '../save-kind.ts';
+import { saveSum, undoSum } from '../save-verdict.ts';
 
 export const actionKeys = { count: 'Y', leaveOut: 'X', skip: 'N', undo: 'U' } as const;
 export type Action = keyof typeof actionKeys;

@@ -1,5 +1,6 @@
 // Gives the sums of an item to its decisions: each has those that it prints, and those around it that it may spend.
-import { modelAmountRule } from '../../../../schemas/decision.ts';
+import { isConfirmed, withConfirmed } from '../../../../schemas/confirmation.ts';
+import { isDoubtful, modelAmountRule } from '../../../../schemas/decision.ts';
 import type { Amount } from '../../../../schemas/record.ts';
 import { textKey } from '../../../annotations/quotes.ts';
 import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotations/spans.ts';
@@ -63,26 +64,26 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
 /** A record leaves out repeated mentions, and those sums around a decision that it does not spend. */
 export function amountsOf(sums: readonly Sum[], reading: Reading): Amount[] {
   const listed = sums.filter(({ isRepeat, isOwn, state }) => !isRepeat && (isOwn || state !== 'not spent'));
-  const amounts = listed.map((sum) => amountOf(sum, reading.place));
-  return withTypedText(amounts, reading);
+  return listed.map((sum) => amountOf(sum, reading.place));
 }
 
 function amountOf(sum: Sum, place: Place): Amount {
   const { value, verbatim, hasSign } = sum;
-  return {
+  const amount: Amount = {
     value,
     currency: sum.currency ?? (hasSign ? localCurrency(place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
     ...recordFields(sum),
     evidence: cite(place, sum, sum.isGiven ? modelAmountRule : 'amount'),
   };
+  return sum.isGiven && !isDoubtful(amount) ? withConfirmed(amount, ['kind'], 'model') : amount;
 }
 
 /**
  * Where a reviewer has typed the text, its sums replace the printed ones. No reader has seen that text, so a new sum
  * has a kind only if it corrects a printed one.
  */
-function withTypedText(amounts: Amount[], { place, operative }: Reading): Amount[] {
+export function withTypedText(amounts: Amount[], { place, operative }: Reading): Amount[] {
   const { layout, lexicon } = place.segmented;
   return [place.decision, ...operative].reduce((all, { text, evidence }) => {
     const passages = passagesOf(layout, evidence);
@@ -101,6 +102,7 @@ function withTypedText(amounts: Amount[], { place, operative }: Reading): Amount
         verbatim,
         kind,
         confidence,
+        ...(replaced && isConfirmed(replaced) && { spent: replaced.spent, confirmed: replaced.confirmed }),
         evidence: cited,
       };
     });
