@@ -6,6 +6,7 @@ import { overlap, united } from './spans.ts';
 /**
  * A `history` has labels or dated heads. A `quotation` tells of another meeting in running text, a `correction` quotes
  * its minutes, and a `report` gives what was decided elsewhere. An `agenda` is wording that was only proposed.
+ * A `note` stands in the margin.
  */
 export type RegionKind =
   | 'history'
@@ -18,7 +19,8 @@ export type RegionKind =
   | 'form'
   | 'table'
   | 'appendix'
-  | 'footer';
+  | 'footer'
+  | 'note';
 
 /** Regions may overlap. A fact must be admitted by all that it stands in. */
 export interface Region extends Span {
@@ -45,6 +47,7 @@ const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not:
   // The attendance sheet is often appended.
   appendix: { only: ['attachment', 'attendee', ...meetingFields] },
   footer: { only: [] },
+  note: { not: ['heading', 'decision', 'operative'] },
 };
 
 const holds = (region: Span, span: Span): boolean => 2 * overlap(region, span) > span.end - span.start;

@@ -1,13 +1,14 @@
 // The body rows of all pages → blocks in reading order: regions, their paragraphs, and sentences that cross a break.
 import type { PageModel } from '../../schemas/pages.ts';
-import { marginInitials, withInitials, withoutInitials } from './columns/margin-initials.ts';
 import { withMarginNotes } from './columns/margin-notes.ts';
+import { marginalia, withNotes, withWrappedLines } from './columns/marginalia.ts';
 import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './columns/matter-columns.ts';
 import { isProse, lowMedian, rightEdgeOf } from './line-measures.ts';
 import type { Block, CellPlace, Line, PrintColumn } from './model.ts';
 import { goesOnOverBreak, paragraphsOf } from './paragraphs.ts';
 import { type Region, regionsOf } from './regions.ts';
 import type { Row } from './rows.ts';
+import { isWrappedCell } from './tables/figure-rows.ts';
 import { layoutThresholds as t } from './thresholds.ts';
 import { goesOnTranscribed, transcribedParagraphsOf } from './transcriptions/transcribed-paragraphs.ts';
 import { isTranscribed, type TextColumn } from './transcriptions/transcriptions.ts';
@@ -30,6 +31,8 @@ interface BodyColumn extends TextColumn {
   readonly cell: CellPlace | null;
   /** It begins a matter or a decision in a two-column minute book, and so continues nothing. */
   readonly opensMatter?: boolean;
+  /** It is a cell whose lines are one paragraph. */
+  readonly isWrapped?: boolean;
 }
 
 /** Given pages and the rows of each, tells whether the text keeps the line breaks of a handwritten original. */
@@ -62,8 +65,13 @@ function textEdges(parts: readonly BodyPart[]): number[] {
 }
 
 export function blocksOf(printed: readonly BodyPart[], transcribed: boolean): Block[] {
-  const initials = new Map(transcribed ? [] : printed.flatMap(({ rows }) => marginInitials(rows)));
-  const parts = printed.map((part) => ({ ...part, rows: withoutInitials(part.rows, initials) }));
+  const margins = printed.map(({ rows }) => (transcribed ? { rows, notes: [], wrapped: [] } : marginalia(rows)));
+  const parts = printed.map((part, i) => ({ ...part, rows: margins[i]?.rows ?? part.rows }));
+  const wrapped = new Set(margins.flatMap((each) => each.wrapped));
+  const paragraphsIn = ({ lines, edge, isWrapped }: BodyColumn): Line[][] => {
+    if (isWrapped) return [[...lines]];
+    return transcribed ? transcribedParagraphsOf(lines) : withWrappedLines(paragraphsOf(lines, edge), wrapped);
+  };
   let tables = 0;
   const nextTable = () => tables++;
   const edges = textEdges(parts);
@@ -72,16 +80,20 @@ export function blocksOf(printed: readonly BodyPart[], transcribed: boolean): Bl
     : parts.map((part, i) => [...sideOf(part), ...plainColumns(part, part.rows, nextTable, edges[i])]);
   const blocks: Block[] = [];
   parts.forEach((part, i) => {
-    const paragraphs = (columns[i] ?? []).flatMap(({ lines, edge, cell }) =>
-      (transcribed ? transcribedParagraphsOf(lines) : paragraphsOf(lines, edge)).map(
-        (own): Block => ({ lines: own, cell, print: part.print, contents: false, start: 0, end: 0 }),
+    const paragraphs = (columns[i] ?? []).flatMap((column) =>
+      paragraphsIn(column).map(
+        (own): Block => ({ lines: own, cell: column.cell, print: part.print, contents: false, start: 0, end: 0 }),
       ),
     );
     const own = part.isCaption ? oneBlock(part.rows) : paragraphs;
     if (part.followsBreak && !columns[i]?.[0]?.opensMatter) joinOverBreak(blocks, own, edges[i] ?? 0, transcribed);
     blocks.push(...(part.notes ? withMarginNotes(own, part.notes) : own));
   });
-  return blocks.flatMap((block) => withInitials(block, initials));
+  const notesAt = Map.groupBy(
+    margins.flatMap(({ notes }) => notes),
+    ([, text]) => text,
+  );
+  return blocks.flatMap((block) => withNotes(block, notesAt));
 }
 
 function sideOf({ side }: BodyPart): BodyColumn[] {
@@ -146,6 +158,7 @@ function columnsOf(region: Region, edge: number, nextTable: () => number): BodyC
       lines,
       edge: edges[column] ?? edge,
       cell: { table, row, column, columns: region.columns },
+      isWrapped: lines.length > 1 && isWrappedCell(lines, cells),
     })),
   );
 }

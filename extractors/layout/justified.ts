@@ -4,7 +4,7 @@
 //   the        longer         of        the         bridges.
 
 import type { PageModel } from '../../schemas/pages.ts';
-import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
+import { gapsOf, hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { lineOf, mostCommon } from './lines.ts';
 import { type Line, right } from './model.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -62,10 +62,6 @@ function isInParagraph(line: Line, above: Row | undefined, below: Row | undefine
 
 /** A bullet or number, which is followed by a tab rather than a space. */
 const listMark = /^(?:[^\p{L}\p{N}]|o|\(?[\p{L}\d]{1,3}(?:\.\d{1,2}){0,3}[.)])$/u;
-
-function gapsOf({ words }: Pick<Line, 'words'>): number[] {
-  return words.slice(1).map(({ word }, i) => word.box[0] - right(words[i]?.word.box ?? word.box));
-}
 
 function areAlike(gaps: readonly number[], share: number): boolean {
   return gaps.length === 0 || Math.min(...gaps) > share * Math.max(...gaps);

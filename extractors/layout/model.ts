@@ -79,6 +79,8 @@ export interface Block {
   readonly print: PrintColumn | null;
   /** It stands in the margin and heads the text beside it. */
   readonly caption?: boolean;
+  /** It stands in the margin beside a paragraph, and is no part of that. */
+  readonly isNote?: boolean;
   /** A line of a contents list: title and page number, not the place where the title stands. */
   contents: boolean;
   start: number;

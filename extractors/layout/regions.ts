@@ -10,6 +10,7 @@ import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns/
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';
 import { withListsBelow } from './scans/gaps.ts';
+import { withInnerColumns } from './tables/inner-columns.ts';
 import { type Cell, joinedRows } from './tables/table-rows.ts';
 import { withWrappedRows } from './tables/wrapped-rows.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -181,7 +182,8 @@ function runRegions(page: PageModel, rows: readonly Row[], columns: readonly Col
   if (!isRuledTable(page, rows, columns) && readsByColumn(grid, columns)) {
     return columns.map((_, c) => ({ kind: 'flow', lines: grid.flatMap((cells) => cells[c] ?? []), column: true }));
   }
-  return [{ kind: 'table', rows: joinedRows(page, rows, grid), columns: columns.length }];
+  const cells = withInnerColumns(page, grid);
+  return [{ kind: 'table', rows: joinedRows(page, rows, cells), columns: cells[0]?.length ?? 0 }];
 }
 
 /** Printed lines from the first column to the last part the rows, again and again: a table, whatever its cells hold. */

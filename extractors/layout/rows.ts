@@ -4,6 +4,7 @@
 //   ────────────────────────
 
 import type { PageModel, Word } from '../../schemas/pages.ts';
+import { splitAtMargins } from './columns/note-gaps.ts';
 import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { joinJustified } from './justified.ts';
 import { baselineOf, lineOf, sizeOf } from './lines.ts';
@@ -39,8 +40,9 @@ export function rowsOf(page: PageModel, words: readonly Word[]): Row[] {
   }
   const rows = groups.map((group) => rowOf(page, group));
   const found = withRaisedNumbers(page, rows);
-  if (found.every(({ lines }) => lines.length < 2)) return found;
-  return splitAtGutters(page, joinScannedGaps(page, joinWideGaps(page, joinJustified(page, found))));
+  if (found.every(({ lines }) => lines.length < 2)) return splitAtMargins(page, found);
+  const joined = joinScannedGaps(page, joinWideGaps(page, joinJustified(page, found)));
+  return splitAtMargins(page, splitAtGutters(page, joined));
 }
 
 /**

@@ -70,6 +70,8 @@ export const layoutThresholds = {
   /** Sizes of the font between two lines of one cell: rows of a table stand further apart. */
   cellPitchEm: 1.6,
   cellLineEm: 2.2,
+  /** A payee, an address or a short description wraps over at most this many lines. */
+  cellLines: 4,
   /** A printed line parts rows when it is longer than this share of the page and above a row's letters by half their size. */
   rowRuleShare: 0.15,
   ruleAboveEm: 0.5,
@@ -178,6 +180,16 @@ export const sideThresholds = {
   repeatedShare: 0.5,
   driftPt: 12,
   fallPt: 40,
+} as const;
+
+/** When a few words beside a paragraph are a note in the margin. */
+export const noteThresholds = {
+  /** A note has at most this many words on a line. */
+  words: 3,
+  /** It lies outside the prose of this many rows above and below. */
+  rows: 4,
+  /** Without other notes in its column, its gap is this many spaces wide: people type two by mistake. */
+  loneGap: 2.5,
 } as const;
 
 /** When numbers in the margin count the lines. */

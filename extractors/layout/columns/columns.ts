@@ -1,5 +1,5 @@
 // Rows and their columns → whether they are read column by column: prose on both sides, lists under heads, a label beside a text.
-import type { Line } from '../model.ts';
+import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 
@@ -7,6 +7,17 @@ import { layoutThresholds as t } from '../thresholds.ts';
 export interface Column {
   from: number;
   to: number;
+}
+
+/** The columns that some lines fill, from left to right. Lines that overlap horizontally share one. */
+export function columnsOfLines(lines: readonly Line[]): Column[] {
+  const columns: Column[] = [];
+  for (const { box } of lines.toSorted((a, b) => a.box[0] - b.box[0])) {
+    const last = columns.at(-1);
+    if (last && box[0] < last.to) last.to = Math.max(last.to, right(box));
+    else columns.push({ from: box[0], to: right(box) });
+  }
+  return columns;
 }
 
 /** Given rows and columns, returns the lines of each cell: rows of columns of lines. */

@@ -11,6 +11,11 @@ export function wordsOfLines(lines: readonly Line[]): Word[] {
   return lines.flatMap((line) => line.words.map(({ word }) => word));
 }
 
+/** The gaps (points) between the words of a line. */
+export function gapsOf({ words }: Pick<Line, 'words'>): number[] {
+  return words.slice(1).map(({ word }, i) => word.box[0] - right(words[i]?.word.box ?? word.box));
+}
+
 /** The left and right end of some words. */
 export function extentOf(words: readonly Word[]): { from: number; to: number; width: number } {
   let [from, to] = [Infinity, -Infinity];

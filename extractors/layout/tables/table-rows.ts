@@ -4,6 +4,7 @@ import { hasVerticalRule } from '../geometry/measures.ts';
 import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
+import { figureRowStarts, hasOwnFigure } from './figure-rows.ts';
 
 /** A cell holds the lines of one table cell, from top to bottom. */
 export type Cell = Line[];
@@ -12,6 +13,7 @@ export type Cell = Line[];
 export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly Line[][][]): Cell[][] {
   const joined: Cell[][] = [];
   const lattice = latticeOf(page, rows);
+  const starts = figureRowStarts(rows, grid, (at) => Boolean(rows[at] && ruleBetween(lattice, rows[at - 1], rows[at])));
   rows.forEach((row, i) => {
     const cells = grid[i] ?? [];
     const before = rows[i - 1];
@@ -31,8 +33,10 @@ export function joinedRows(page: PageModel, rows: readonly Row[], grid: readonly
       (isMarked(cells) && isMarked(last ?? [])) ||
       countsOn(last ?? [], cells) ||
       hasOwnCount(last ?? [], cells) ||
+      hasOwnFigure(last ?? [], cells) ||
       opensList(cells);
-    if (last && close && goesOn && !isNext && !ruleBetween(lattice, above, row)) {
+    const isStart = starts.get(i) ?? (!close || !goesOn || isNext || ruleBetween(lattice, above, row));
+    if (last && !isStart) {
       cells.forEach((cell, c) => {
         last[c]?.push(...cell);
       });

@@ -4,12 +4,13 @@
 //       12          old dairy                   Scouts  the hut, which has leaked   Approved.
 //                                                       since the storm.
 import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { type Column, gridOf, readsByColumn } from '../columns/columns.ts';
+import { columnsOfLines, gridOf, readsByColumn } from '../columns/columns.ts';
 import { extentOf, hasVerticalRule, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
+import { isSum } from './figure-rows.ts';
 import { latticeOf, ruleBetween, wraps } from './table-rows.ts';
 
 /** The most words of a file reference on one line, and the most printed rows of one table row. */
@@ -49,7 +50,8 @@ function bandsOf(page: PageModel, rows: readonly Row[]): Row[][] {
 
 /** The cells of a band that is one table row: they are centred vertically, or start below the top of a wrapped text. */
 function cellsOf(band: readonly Row[]): Line[][] | null {
-  const columns = band.length > 1 && band.length <= tallestRow ? columnsOf(band) : [];
+  const columns =
+    band.length > 1 && band.length <= tallestRow ? columnsOfLines(band.flatMap(({ lines }) => lines)) : [];
   if (columns.length < 3) return null;
   const grid = gridOf(band, columns);
   const cells = columns.map((_, c) => grid.flatMap((row) => row[c] ?? []));
@@ -70,16 +72,6 @@ function cellsOf(band: readonly Row[]): Line[][] | null {
     !readsByColumn(grid, columns)
     ? cells
     : null;
-}
-
-function columnsOf(band: readonly Row[]): Column[] {
-  const columns: Column[] = [];
-  for (const { box } of band.flatMap(({ lines }) => lines).sort((a, b) => a.box[0] - b.box[0])) {
-    const last = columns.at(-1);
-    if (last && box[0] < last.to) last.to = Math.max(last.to, right(box));
-    else columns.push({ from: box[0], to: right(box) });
-  }
-  return columns;
 }
 
 function withWrappedReferences(page: PageModel, band: readonly Row[]): Row[] {
@@ -124,7 +116,8 @@ function titleEdge(row: Row, below: Row | undefined): number | null {
   const isAligned = (a: Word, b: Word = a): boolean => Math.abs(a.box[0] - b.box[0]) < t.gutterPt;
   if (!isAligned(head[0], tail[0]) || !isAligned(title[0], beside) || extentOf(tail).to > edge) return null;
   const [start = '', end = ''] = [head, tail].map((own) => own.map(({ text }) => text).join(' '));
-  const isReference = /\d{2}/u.test(start + end) && !/\p{Ll}{3}|[.):]$/u.test(end) && !start.endsWith(':');
+  const isReference =
+    /\d{2}/u.test(start + end) && !/\p{Ll}{3}|[.):]$/u.test(end) && !start.endsWith(':') && !isSum(end);
   // Without an item number, a whole reference above another is a row of its own.
   const isOpen = isNumbered || /^\p{Lu}[\p{L}. #]{1,12}$|.[-/]$/u.test(start);
   const isTitle = untilGap(title, 2 * row.size).length >= (isNumbered ? 2 : t.proseWords);

@@ -72,7 +72,7 @@ export function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagg
   });
 }
 
-/** Undefined if all is admitted. A passage that runs into the decisions of others or a footer is cut there. */
+/** Undefined if all is admitted. A passage that runs into the decisions of others, a footer or a note is cut there. */
 function admittedParts(
   role: string,
   spans: readonly Span[],
@@ -82,7 +82,7 @@ function admittedParts(
   const near = binding.filter((region) => spans.some((span) => overlaps(region, span)));
   const isPassage = ['decision', 'vote', 'operative'].includes(role);
   const cuts = near.filter(
-    (region) => isPassage && bars(region, role) && (foreign.includes(region.kind) || region.kind === 'footer'),
+    (region) => isPassage && bars(region, role) && [...foreign, 'footer', 'note'].includes(region.kind),
   );
   const rest = spans.flatMap((span) => outside(span, united(cuts), rules.segmented.layout.text));
   // Without the verdict of others, the rest may only name the matter.

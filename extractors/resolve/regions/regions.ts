@@ -3,6 +3,7 @@
 import type { Region } from '../../annotations/regions.ts';
 import { byStart, hull } from '../../annotations/spans.ts';
 import { layoutThresholds } from '../../layout/thresholds.ts';
+import { outcomeIn } from '../../parse/decisions/outcome.ts';
 import { voteMatchers } from '../../parse/votes/matchers.ts';
 import type { Tagging } from '../../tagger/decode/choice.ts';
 import { hasPhrase } from '../../text/phrases/matcher.ts';
@@ -31,6 +32,7 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   tableRegions,
   appendixRegions,
   footerRegions,
+  noteRegions,
 ];
 
 const maps = new WeakMap<Tagging['candidates'], readonly Region[]>();
@@ -61,4 +63,11 @@ function footerRegions({ outline: { layout } }: Survey): Region[] {
   const isLow = last.baseline > (1 - furnitureZone) * (layout.pages[last.page - 1]?.height ?? Infinity);
   const isApart = last.baseline - above.baseline > footerGapEm * last.size;
   return isLow && isApart ? [{ ...hull(last.words), kind: 'footer' }] : [];
+}
+
+/** The notes in the margin, unless they state an outcome. */
+function noteRegions({ rules: { segmented } }: Survey): Region[] {
+  return segmented.layout.blocks
+    .filter((block) => block.isNote && !outcomeIn(segmented, [block]))
+    .map(({ start, end }) => ({ start, end, kind: 'note' }));
 }
