@@ -31,16 +31,35 @@ export function lineReader(db: DatabaseSync, reach = Infinity): (amount: string)
     const [before = '', after = ''] = [above.pop(), text.slice(at).split('\n', 1)[0]];
     const line = before + after;
     if (after === '' || !line.replaceAll('\t', ' ').includes(String(row?.verbatim))) return '';
-    if (!/\p{L}{4}/u.test(line)) return [...wrappedCells(above), line].join('\t');
+    if (!/\p{L}{4}/u.test(line)) return [...wrappedCells(above, line), line].join('\t');
     const lead = before.length > reach ? before.slice(-reach).replace(/^\S*/u, '…') : before;
     return lead + excerpt(after, reach);
   };
 }
 
-/** A sum in a line of its own follows its payee and purpose. A line that ends with a sum or a colon is neither. */
-function wrappedCells(above: readonly string[]): string[] {
-  const cells = above.slice(above.at(-1)?.includes('\t') ? -1 : -2);
-  const isOther = (cell: string): boolean =>
-    cell.length > maxCell || /(?:\p{Sc} ?[\d.,]{1,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?|:)$/u.test(cell);
-  return cells.slice(cells.findLastIndex(isOther) + 1);
+const hasSum = /(?:\p{Sc} ?\d[\d.,]{0,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?)(?![.,/]?\d)/u;
+const endsWithSum = /(?:\p{Sc} ?[\d.,]{1,15}|\d[.,]\d\d|\d ?\p{Sc}|\d kr\.?)$/u;
+
+/**
+ * A sum in a line of its own follows its payee and purpose, but only in a list whose entries end with their sums.
+ * Otherwise the lines above it are the rest of another entry.
+ */
+function wrappedCells(above: readonly string[], line: string): string[] {
+  const list = above.slice(above.findLastIndex((text) => text.length > maxCell || text.endsWith(':')) + 1);
+  const previous = list.findLastIndex((text) => hasSum.test(text));
+  if (opensWithSum(list) || [line, list[previous] ?? ''].some(hasCellAfterSum)) return [];
+  const cells = list.slice(previous + 1);
+  return cells.slice(cells.at(-1)?.includes('\t') ? -1 : -2);
+}
+
+function hasCellAfterSum(row: string): boolean {
+  const last = row.split('\t').slice(1).at(-1) ?? '';
+  return /\p{L}{2}/u.test(last) && !endsWithSum.test(last);
+}
+
+/** The first sum stands alone, with nothing above it but a sentence that leads to the list. */
+function opensWithSum(list: readonly string[]): boolean {
+  const at = list.findIndex((text) => hasSum.test(text));
+  if (at < 0 || /\p{L}{4}/u.test(list[at] ?? '')) return false;
+  return at === 0 || (Boolean(list[at - 1]?.endsWith('.')) && !list.at(-1)?.endsWith('.'));
 }
