@@ -2,8 +2,11 @@
 import type { Outcome } from '../../../schemas/record.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import type { Segmented } from '../../outline/model.ts';
+import { fold } from '../../text/folding.ts';
 import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { phrasePattern } from '../../text/phrases/syntax.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { optionsOf } from '../votes/options.ts';
 
 const matchers = perLexicon(({ language: { decisions, results } }) => {
   const stating = (outcome: Outcome): string[] => [
@@ -15,8 +18,18 @@ const matchers = perLexicon(({ language: { decisions, results } }) => {
   );
 });
 
+/** "Nays: None", "Against 2", "0 imod": a side of a vote with its count. Every vote has one, however it went. */
+const tallies = perLexicon((lexicon) => {
+  const { general, details } = lexicon.language;
+  const side = `(?:${optionsOf(lexicon).source})`;
+  const nobody = [...general.none, ...details.nothing].map((word) => phrasePattern(fold(word))).join('|');
+  const count = String.raw`(?:\d{1,3}|${nobody})`;
+  const labelled = String.raw`${side}(?:[\s:=(–-]{1,4}${count}|\s?:)`;
+  return new RegExp(String.raw`(?<![\p{L}\d])(?:${labelled}|${count}\s${side})(?![\p{L}\d])`, 'gu');
+});
+
 /** True for an outcome that needs none. */
 export function hasGrounds(outcome: Outcome, texts: readonly Span[], { folded, lexicon }: Segmented): boolean {
   const words = matchers(lexicon).get(outcome);
-  return !words || texts.some((span) => hasPhrase(words, sliceOf(folded, span)));
+  return !words || texts.some((span) => hasPhrase(words, sliceOf(folded, span).replaceAll(tallies(lexicon), ' ')));
 }

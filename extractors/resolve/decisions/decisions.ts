@@ -5,6 +5,7 @@ import { accepted } from '../../tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';
+import { formNamesAreLeftOut, nameIsNotDecided } from './bare-names.ts';
 import { joinConventions, passagesJoin } from './clauses.ts';
 import { type DecisionContext, type UnlinkedDecision, withinItems } from './context.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
@@ -28,6 +29,7 @@ import { recommendationIsNotDecided, reportConventions, reportIsNotDecided } fro
 export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext> = {
   // Which text decides
   lostMotionCounts,
+  nameIsNotDecided,
   recommendationIsNotDecided,
   reportIsNotDecided,
   adoptionHasGrounds,
@@ -46,6 +48,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   motionIsDecidedOnce,
   onlyWinningOptionIsAdopted,
   failedUndoingChangesNothing,
+  formNamesAreLeftOut,
   // The regions cut off a footer or another meeting's text before it can give an outcome.
   regionAdmits,
   // Whether its proposed outcome stands. This one must be the last.
@@ -54,6 +57,8 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
 
 /** The constraints that a profile may waive whole. The others keep closed text out of a decision, or a lost motion from passing. */
 const waivable: readonly string[] = [
+  'nameIsNotDecided',
+  'formNamesAreLeftOut',
   'recommendationIsNotDecided',
   'adoptionHasGrounds',
   'itemHasVerdict',

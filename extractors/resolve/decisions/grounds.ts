@@ -37,8 +37,10 @@ export function proposalHasGrounds(decisions: readonly Decision[], context: Link
 function withStatedOutcome(decision: Decision, { segmented, ownVotes, titles, isAdapted }: Setting): Decision {
   const { candidate, proposed, outcomeWords } = decision;
   if (!candidate || !rare.has(proposed)) return decision;
-  // "No: 2" in a vote that was won is no word of rejection.
-  const telling = ownVotes.filter((vote) => proposed !== 'rejected' || !isWon(vote) || outcomeIn(segmented, [vote]));
+  // "Ek voted no" in a vote that was won is no word of rejection.
+  const telling = ownVotes.filter(
+    (vote) => proposed !== 'rejected' || !isWon(vote) || outcomeIn(segmented, [vote])?.outcome === 'rejected',
+  );
   const texts = [...passagesOf(decision), ...telling, ...(outcomeWords ? [outcomeWords] : [])];
   const isGrounded = (each: Outcome): boolean =>
     each === candidate.verdict?.outcome ||
@@ -48,7 +50,8 @@ function withStatedOutcome(decision: Decision, { segmented, ownVotes, titles, is
   const isApproved = approves(passagesOf(decision), segmented);
   // The network takes plain remarks for postponements.
   const needsWords = proposed === 'elected' || (proposed === 'postponed' && !candidate.verdict && !isAdapted);
-  if (!needsWords && !isApproved && probabilityOf(new Set([proposed]), candidate) >= minUnstated)
+  const isCarried = proposed === 'rejected' && ownVotes.some(isWon);
+  if (!needsWords && !isApproved && !isCarried && probabilityOf(new Set([proposed]), candidate) >= minUnstated)
     return { ...decision, confidence: decision.confidence * ungroundedFactor };
   const next = likelyOutcome(candidate, passagesOf(decision), segmented, isGrounded);
   const stated = [candidate.verdict?.outcome, outcomeIn(segmented, texts)?.outcome];

@@ -12,6 +12,7 @@ import { accepted, sourced } from '../../tagger/decode/choice.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { follows } from '../waivers.ts';
+import { isBareName } from './bare-names.ts';
 import { type Decision, type DecisionContext, itemAround, reportedOutcome } from './context.ts';
 import { decisionAt } from './proposals.ts';
 
@@ -171,7 +172,9 @@ function withLikeliest(
   const items = new Map(grounds.map((each) => itemAround(each, context)).map((item) => [item.start, item]));
   const added = [...items.values()].flatMap((item) => {
     if (spansIn(decisions, item).length > 0) return [];
-    const own = spansIn(candidates, item).filter((each) => overlap(each, item) === each.end - each.start);
+    const own = spansIn(candidates, item).filter(
+      (each) => overlap(each, item) === each.end - each.start && !isBareName(each, context),
+    );
     const ruled = own.filter(({ agreement, probability }) => agreement > 0 && probability >= minTouched);
     return (ruled.length > 0 ? ruled : own).toSorted((a, b) => b.probability - a.probability).slice(0, 1);
   });

@@ -8,6 +8,7 @@ import { detailWords } from '../../assemble/details/words.ts';
 import type { Segmented } from '../../outline/model.ts';
 import { hasGrounds } from '../../parse/decisions/grounds.ts';
 import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
 import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
 import { sourced } from '../../tagger/decode/choice.ts';
 import { attributes } from '../../tagger/labels.ts';
@@ -27,6 +28,8 @@ const maxDropped = 0.3;
 const minLead = 1.25;
 /** Characters after a verb in which the clause that it governs starts. */
 const clauseReach = 20;
+/** Characters from the label of a mover to the motion in the next row. */
+const formReach = 80;
 /** A won vote adopts its motion, unless these outcomes together have this probability. */
 const otherEffects: ReadonlySet<string | undefined> = new Set([...dropped, 'referred', 'returned', 'recommended']);
 const maxOther = 0.45;
@@ -96,8 +99,15 @@ export function isPlainMotion(decision: Decision, { segmented }: Setting): boole
   if (decision.matter?.isPlain || approves(passages, segmented)) return true;
   if (decision.source === 'tagger' && probabilityOf(otherEffects, decision.candidate) < maxOther) return true;
   return (
-    isMoved(decision, segmented) &&
+    (isMoved(decision, segmented) || namesMover(decision, segmented)) &&
     !outcomeIn(segmented, passages) &&
     (['rejected', 'withdrawn', 'postponed'] as const).every((each) => !hasGrounds(each, passages, segmented))
   );
+}
+
+/** "Motion by Ek to …", or "MOTION: Ek" in the row above, as in a form. */
+function namesMover({ start, end }: Span, { layout, folded, lexicon }: Segmented): boolean {
+  const ownRow = layout.text.lastIndexOf('\n', start);
+  const from = Math.max(layout.text.lastIndexOf('\n', ownRow - 1) + 1, start - formReach);
+  return hasPhrase(voteMatchers(lexicon).moverAfter, folded.slice(from, end));
 }
