@@ -5,11 +5,14 @@
 //   Design Review PLN13-0060           ← in the title
 //   24-0112   A new water tower        ← in the margin, instead of an agenda number
 
+import { hull, spansIn } from '../../annotations/spans.ts';
 import { linesIn } from '../../layout/evidence.ts';
+import type { Block } from '../../layout/model.ts';
+import { cellsOf, rowsOf, tableAt } from '../../layout/tables/table-view.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
 import { memoised } from '../../text/memoised.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { handlingMatchers } from './matchers.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
@@ -29,6 +32,8 @@ const shapes = {
   paddedSerial: /^(?:19|20)?\d\d[-/]0\d{2,5}$/u,
   /** Too long for the number of an item in one agenda: `24-0112`, `O-2024-112`, `240112`. */
   margin: /^(?:\p{L}{1,5}[-/ ]?)?(?:\d\d(?:\d\d)?[-/]\d{3,6}|\d{3,6}\/\d\d(?:\d\d)?|\d{6,9})$/u,
+  /** Three parts are too many for the number of a minute: `WM/2023/0418`, `23/00418/FUL`. */
+  filed: /^(?=(?:\D{0,8}\d){6})(?=.{0,20}\p{Lu})[\p{Lu}\d.]{1,8}(?:[/-][\p{Lu}\d]{1,8}){2,4}$/u,
   /** Behind a label a number may have blanks and fewer digits: `LB 425339`, `R/54/7W`. */
   labelled:
     /^\s{0,2}(?:\p{Ll}{2}\.?|#)?\s{0,2}[:#]?\s{0,2}((?:\p{Lu}{1,5}(?:[./]|\s?[:#]?\s?))?[\p{L}\d]{0,12}\d[\p{L}\d]{0,16}(?:[./_‑-][\p{L}\d]{1,16}){0,6})(?=[\s,;).]|$)/u,
@@ -39,7 +44,8 @@ const shapes = {
 
 /** Given an item and the document, returns its case number and other numbers as printed. */
 export function itemNumbersOf(item: ItemSegment, segmented: Segmented): ItemNumbers {
-  const lines = metaLines(item, segmented);
+  const { cells, otherRows } = rowOf(item, segmented);
+  const lines = [...cells, ...metaLines(item, segmented).filter((line) => spansIn(otherRows, line).length === 0)];
   const found = [
     ...labelledNumbers(segmented, item.title, false),
     ...lines.flatMap((line) => labelledNumbers(segmented, line, true)),
@@ -48,13 +54,43 @@ export function itemNumbersOf(item: ItemSegment, segmented: Segmented): ItemNumb
   const titled = titleNumbers(segmented, item);
   const labelled = found.filter(({ kind }) => kind === 'case').map(({ text }) => text);
   const printed = [...bare, ...titled, ...labelled, ...numberAbove(segmented, item)];
-  const inMargin = item.number !== null && marginNumbers(segmented).includes(item.number) ? [item.number] : [];
+  const isFiled = (number: string): boolean =>
+    marginNumbers(segmented).includes(number) || (cells.length > 0 && shapes.filed.test(number));
+  const inMargin = item.number !== null && isFiled(item.number) ? [item.number] : [];
   // A title may cite the number of another file.
   const cases = bare.length + labelled.length > 0 ? printed : [...inMargin, ...printed];
   const references = [...cases.slice(1), ...found.filter(({ kind }) => kind === 'reference').map(({ text }) => text)];
   const [caseNumber = null] = cases;
   const others = new Set(references.filter((reference) => !caseNumber?.includes(reference)));
   return { caseNumber, references: [...others] };
+}
+
+/**
+ * If the title is a cell of a table: the other cells of its row, and the rows of other cases. Those have their own title
+ * in the same column, and three cells or more, unlike the labels and values of a form.
+ */
+function rowOf({ title, numberSpan }: ItemSegment, { layout }: Segmented): { cells: Span[]; otherRows: Span[] } {
+  const [block] = spansIn(layout.blocks, title);
+  if (!block?.cell) return { cells: [], otherRows: [] };
+  const rows = rowsOf(tableAt(layout, block));
+  const own = rows.find((row) => row.includes(block)) ?? [];
+  const isCase = (row: readonly Block[]): boolean =>
+    row !== own &&
+    cellsOf(row).length >= Math.min(3, cellsOf(own).length) &&
+    row.some(
+      (each) =>
+        each.cell?.column === block.cell?.column &&
+        /\p{L}{2,20}\s\p{L}{2}[^:]{0,400}$/u.test(sliceOf(layout.text, each)),
+    );
+  return {
+    cells: own.filter(
+      (each) =>
+        each.cell?.column !== block.cell?.column &&
+        each.end - each.start <= t.metaLineChars &&
+        !overlaps(each, numberSpan ?? title),
+    ),
+    otherRows: rows.filter(isCase).map(hull),
+  };
 }
 
 const knownLines = new WeakMap<ItemSegment, readonly Span[]>();

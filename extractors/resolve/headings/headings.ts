@@ -11,6 +11,7 @@ import { seriesIsWhole, sureHeadingStands } from './matters.ts';
 import { levelFollowsNumber, missingNumber } from './numbers.ts';
 import { decisionHasHeading, type Outline, outlineOf, proposedHeadings } from './outline.ts';
 import { agendaIsNoItem, continuationIsNoItem, endIsNoItem, leadInIsNoItem } from './repeats.ts';
+import { filedRowsAreItems, itemStartsWithFileNumber, itemStartsWithRow } from './row-cells.ts';
 import { formIsItem, rowIsItem, rowsAreAlike } from './rows.ts';
 import { sequenceIsWhole } from './siblings.ts';
 import { labelIsNoItem, motionIsNoItem, oneMatter, sectionIsNoItem } from './text.ts';
@@ -47,12 +48,21 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   linkedFileIsNoItem,
   levelFollowsNumber,
   oneMatter,
+  filedRowsAreItems,
   seriesIsWhole,
   consentEntriesAreItems,
+  itemStartsWithFileNumber,
+  itemStartsWithRow,
 };
 
-/** These divide an item into its matters. */
-const dividing = ['sureHeadingStands', 'seriesIsWhole', 'consentEntriesAreItems'];
+/** These divide an item into its matters, or move some of its text to the next. */
+const dividing = [
+  'sureHeadingStands',
+  'seriesIsWhole',
+  'consentEntriesAreItems',
+  'filedRowsAreItems',
+  'itemStartsWithRow',
+];
 
 /** Those that a profile may waive. Its examples may have been reviewed or answered without their consent entries. */
 export const headingConventions: readonly string[] = Object.keys(headingConstraints).filter(

@@ -4,7 +4,7 @@
 //   The Council began the trial on 28 January. Its minute reads:
 //   "The motion was carried by 21 votes to 2. Bo Ek was absent."
 import type { Region } from '../../annotations/regions.ts';
-import { hull, itemIndexAt, overlap, spansIn, united } from '../../annotations/spans.ts';
+import { hull, itemIndexAt, overlap, sameSpan, spansIn, united } from '../../annotations/spans.ts';
 import type { ItemSegment, SectionSegment } from '../../outline/model.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { lacksSubject } from '../../parse/decisions/subjectless.ts';
@@ -20,6 +20,7 @@ import { hasPhrase } from '../../text/phrases/matcher.ts';
 import { sentencesIn } from '../../text/sentences.ts';
 import { outside, type Span, sliceOf } from '../../text/span.ts';
 import type { Survey } from './survey.ts';
+import { verdictTables } from './tables.ts';
 
 /** Characters from the end of a decision to a name below it: room for a label. */
 const labelReach = 40;
@@ -45,8 +46,10 @@ function tagged(survey: Survey): Span[] {
   const absent = accepted(survey, 'attendee').filter(
     ({ values }) => bestValue(attributes.status.values, values.status).value !== 'present',
   );
+  // The verdicts in one column are those of one meeting.
+  const verdicts = verdictTables(survey).flatMap(({ rows }) => rows.map(({ verdict }) => verdict));
   return accepted(survey, 'earlierDecision').flatMap((earlier) => {
-    if (isOfThisMeeting(earlier, survey)) return [];
+    if (isOfThisMeeting(earlier, survey) || verdicts.some((verdict) => sameSpan(verdict, earlier))) return [];
     const rivals = [...spansIn(survey.decisions, earlier), ...spansIn(survey.votes, earlier)];
     const below = { start: earlier.end, end: earlier.end + labelReach };
     const names = spansIn(survey.decisions, below).length > 0 ? [] : spansIn(absent, below);

@@ -83,6 +83,9 @@ export const outcomeTables = memoised((segmented: Segmented): VerdictTable[] => 
   const roleOf = ({ verdict }: VerdictRow) => labelRole(sliceOf(segmented.folded, verdict), segmented.lexicon);
   const statesOutcome = ({ verdict }: VerdictRow): boolean =>
     (outcomeIn(segmented, [verdict])?.span.start ?? Infinity) - verdict.start <= maxLeadLength;
+  // A file number is a cell, although it looks like the number of a list entry.
+  const opensWithReference = ({ entry, start }: Row): boolean =>
+    entry !== undefined && isReference(sliceOf(segmented.layout.text, { start, end: start + entry.mark.end }).trim());
   return alignedRuns(rowsIn(segmented)).flatMap((table) => {
     const header = table.slice(0, 2).find((row) => roleOf(row) && !statesOutcome(row));
     const body = table.filter((row) => row.start > (header?.start ?? -1) && (!roleOf(row) || statesOutcome(row)));
@@ -90,7 +93,8 @@ export const outcomeTables = memoised((segmented: Segmented): VerdictTable[] => 
     const stated = short.filter(statesOutcome);
     const isColumn = header
       ? roleOf(header) === 'decision' && short.length === body.length
-      : stated.filter(({ cells }) => cells.length > 2).length > Math.max(1, body.length / 2);
+      : stated.filter((row) => row.cells.length + Number(opensWithReference(row)) > 2).length >
+        Math.max(1, body.length / 2);
     return isColumn && stated.length > 0 ? { ...hull(table), header, stated, rows: header ? body : stated } : [];
   });
 });
