@@ -38,7 +38,12 @@ export function unreadCoveredPlaces(print: Print): PixelBounds[] {
     rows
       .flatMap((row) => runsIn(row.filter(isPart)))
       .filter(({ bounds }) => lengthOf([bounds]) >= t.length.inLine * height);
-  const faint = bestOf(runsOf((cell) => cell.stems >= least && cell.grey >= t.shaded * paper && isFaint(traceIn(page, cell.bounds).most, contrast)));
+  const faint = bestOf(
+    runsOf(
+      (cell) =>
+        cell.stems >= least && cell.grey >= t.shaded * paper && isFaint(traceIn(page, cell.bounds).most, contrast),
+    ),
+  );
   const streaked = bestOf(
     runsOf(({ bounds, grey }) => grey < t.shaded * paper && hasLightStreaks(page, bounds)).filter(({ bounds }) =>
       isStreaked(page, bounds, height),

@@ -30,7 +30,9 @@ export function markedWords(placed: PlacedImage, words: readonly LayerWord[]): {
   if (words.length === 0) return {};
   const { doubtful } = withoutMarkers(placed.image, resolutionOf(placed));
   // An estimated box may lie in a gap, and those of a misaligned layer on bare paper.
-  const exact = words.filter((word) => word.hasLetters && word.line === undefined && stateOf(placed, word, 0) !== 'bare');
+  const exact = words.filter(
+    (word) => word.hasLetters && word.line === undefined && stateOf(placed, word, 0) !== 'bare',
+  );
   const isSideways = 2 * exact.filter(({ sideways }) => sideways).length > exact.length;
   const level = exact.filter(({ sideways }) => sideways === isSideways);
   const boxes = level.map(
