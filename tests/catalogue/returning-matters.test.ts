@@ -168,7 +168,7 @@ describe('a sum', () => {
       currency: 'USD',
       verbatim: `$${value}`,
       kind: 'expenditure',
-      ...(isCounted ? { confidence: 1, confirmed: { kind: 'correction' } } : { confidence: 0.9 }),
+      ...(isCounted ? { confidence: 1, confirmed: { kind: 'correction' as const } } : { confidence: 0.9 }),
       evidence: on(2, 24),
     } as const;
     const amounts = value ? [{ ...amount, value }] : [];
