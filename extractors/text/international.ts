@@ -15,6 +15,15 @@ export const nameSuffixes: ReadonlySet<string> = new Set(
   'jr jr. sr sr. jun jun. sen sen. ii iii iv jnr jnr. snr snr. junior senior júnior d.y. d.ä. d.e. d.æ.'.split(' '),
 );
 
+/** Endings that make a longer surname of a shorter one, without diacritics: "Lee" and "Leeson". */
+export const surnameEndings: ReadonlySet<string> = new Set(
+  (
+    'son sson sen ssen ton ston ley ly ey er ers ing ings kin kins ford field wood worth well ham by more land stone ' +
+    'man mann berg gaard gard lund holm dal dahl strom gren qvist kvist rup strup stad bach meier meyer stein huis ' +
+    'nen la ez es eira inho ini ski sky eau ard ier'
+  ).split(' '),
+);
+
 /** Academic degrees after a name, as printed but without full stops. */
 export const degrees: ReadonlySet<string> = new Set(
   'BA MA BSc MSc BEd MEd BEng MEng MBA EMBA MPA MPH MSW MAS MIM MPhil PhD DPhil EdD LLB LLM Bakk FH MdL MdB MdEP MdA MdR MEP'.split(

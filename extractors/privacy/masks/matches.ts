@@ -4,6 +4,7 @@ import { overlap } from '../../annotations/spans.ts';
 import { withinOneEdit } from '../../text/similarity.ts';
 import type { Span } from '../../text/span.ts';
 import { addressesIn } from './contacts.ts';
+import { withLostSpaces } from './lost-spaces.ts';
 import { type Letters, lettersOf, occurrencesIn } from './occurrences.ts';
 import {
   addressMatch,
@@ -32,6 +33,20 @@ export function covers(outer: Span, inner: Span): boolean {
 
 /** Matches may overlap. A surname alone is hidden only if the text names the person in full, or `isNamed` says so. */
 export function matchesIn(source: Searchable, quote: string, language: string, isNamed = false): Match[] {
+  const printed = spacedMatchesIn(source, quote, language, isNamed);
+  const respaced = withLostSpaces(source, quote, language);
+  if (respaced === null) return printed;
+  const isFound = (match: Match): boolean =>
+    printed.some((other) => covers(other, match) && (other.isHidden || !match.isHidden));
+  const glued = spacedMatchesIn(searchable(respaced.text), quote, language, isNamed)
+    .flatMap(respaced.printedMatch)
+    .filter((match) => !isFound(match));
+  const isReplaced = (match: Match): boolean =>
+    !match.isHidden && glued.some((other) => other.isHidden && overlap(other, match) > 0);
+  return [...printed.filter((match) => !isReplaced(match)), ...glued];
+}
+
+function spacedMatchesIn(source: Searchable, quote: string, language: string, isNamed: boolean): Match[] {
   const name = personNameOf(quote, language);
   const occurrences = occurrencesIn(source.letters, quote, language);
   const ofName = name ? nameMatchesIn(source, name) : [];

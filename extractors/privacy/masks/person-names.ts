@@ -56,7 +56,7 @@ export function personNameOf(quote: string, language: string): PersonName | null
   return { parts, particles: words.filter(isParticle), given: parts.at(-2) && parts[0], surname, language };
 }
 
-function isTitle({ printed }: NameWord, language: string): boolean {
+export function isTitle({ printed }: NameWord, language: string): boolean {
   return lexiconsFor(language).some((lexicon) => findPhrases(nameWordsOf(lexicon).prefixes, fold(printed)).length > 0);
 }
 

@@ -46,6 +46,64 @@ it.each([
   expect(found(quote, `ja ${printed} ja`, language)).toEqual([printed]);
 });
 
+const hidden = (quote: string, text: string, language = 'en') =>
+  merged(matchesIn(searchable(text), quote, language).filter(({ isHidden }) => isHidden)).map(({ start, end }) =>
+    text.slice(start, end),
+  );
+
+it.each([
+  ['Julian Trimble', 'Julian Trimbleabout'],
+  ['Julian Trimble', 'fromJulian Trimble'],
+  ['Julian Trimble', 'fromJulianTrimbleabout'],
+  ['Julian Trimble', 'Julian Trimblecomplained'],
+  ['Julian Trimble', 'Julian TrimbleThe'],
+  ['Julian Trimble', 'Julian A. Trimblewrote'],
+  ['Julian Trimble', 'J. Trimblewrote'],
+  ['Julian Trimble', 'Trimble, Julianwrote'],
+  ['Julian Trimble', 'Julian Trimbleswere'],
+  ['Julian Trimble', 'MrJulian Trimble'],
+  ['Julian Trimble', 'ThankedJulian Trimble'],
+  ['Julian Trimble', 'BYJULIAN TRIMBLEABOUT'],
+  ['Ann Lee', 'byAnnLeeon'],
+  ['Søren Møller', 'afSøren Møllerom'],
+  ['Søren Møller', 'Soren Mollerklager'],
+  ['Trimble', 'byTrimble'],
+  ['Trimble', 'Trimblewas'],
+  ['14 Mill Lane', '14 Mill Lanewhich'],
+  ['has a weak heart', 'shehas a weak heartand'],
+])('hides %j where a space is lost: %j', (quote, printed) => {
+  expect(hidden(quote, `A letter: ${printed} the pond.`)).toEqual([printed]);
+});
+
+it('hides the surname alone if the only full name has lost a space', () => {
+  expect(hidden('Julian Trimble', 'Julian Trimbleobjects. We wrote to MrTrimble, and Trimble replied.')).toEqual([
+    'Julian Trimbleobjects',
+    'MrTrimble',
+    'Trimble',
+  ]);
+});
+
+it.each([
+  ['Anne Holm', 'Marianne Holm'],
+  ['Anne Holm', 'MARIANNE HOLM'],
+  ['Anne Holm', 'Annette Holm'],
+  ['Anne Holm', 'Anne Holmgaard'],
+  ['Ann Lee', 'Ann Leeson'],
+  ['Donald', 'McDonald'],
+  ['Wood', 'Woodland and other land'],
+])('does not hide %j in the longer name %j', (quote, printed) => {
+  expect(hidden(quote, `A letter from ${printed} was read.`)).toEqual([]);
+});
+
+it('asks about a longer surname', () => {
+  expect(matchesIn(searchable('Ann Leeson wrote.'), 'Ann Lee', 'en')).toContainEqual({
+    start: 0,
+    end: 10,
+    reason: 'similar-spelling',
+    isHidden: false,
+  });
+});
+
 it('extends a selection to whole words', () => {
   expect(wholeWords('fra Ida Brink.', { start: 5, end: 10 })).toEqual({ start: 4, end: 13 });
 });
