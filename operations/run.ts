@@ -12,6 +12,7 @@ import { openStore } from '../pipeline/store/objects/address.ts';
 import type { Outcome } from '../pipeline/workers/outcome.ts';
 import type { Replacement } from '../schemas/replacement.ts';
 import type { ReturnedFile } from '../schemas/returned-file.ts';
+import type { LostApproval } from './approvals.ts';
 
 interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome' | 'offerModels'> {
   /** Called when no more outcomes will come, before the language model starts. */
@@ -26,6 +27,8 @@ export interface RunPlan extends Omit<RunOptions, keyof Controls> {
   /** Filled by `entries` while the run goes on. */
   readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
+  /** Lists the meetings that were approved for publication before the run, and no longer are. */
+  readonly lostApprovals?: () => Promise<LostApproval[]>;
   /** Runs the language model after the last document. */
   readonly assist?: ((outcomes: readonly Outcome[], signal: AbortSignal) => Promise<AssistReport>) | undefined;
   /** Saves whose minutes these are. An interrupted run does so when it is repeated. */
@@ -42,6 +45,7 @@ export interface RunReport extends Report {
   readonly notJoined?: readonly string[];
   readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
+  readonly lostApprovals?: readonly LostApproval[];
 }
 
 export interface CompletedRun extends RunResult {
@@ -57,6 +61,7 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
       ? await currentOutcomes(await openStore(plan.store, { create: false }), result.outcomes)
       : result.outcomes;
   const { sources = [], skipped, aid, replacements = [], returned = [] } = plan;
+  const lostApprovals = (result.stop === null && (await plan.lostApprovals?.())) || [];
   const separated = new Set(outcomes.flatMap(({ source }) => source.folder?.path ?? []));
   const { joined, notJoined } = Object.groupBy(joinedFolders(sources), ({ path }) =>
     separated.has(path) ? 'notJoined' : 'joined',
@@ -72,6 +77,7 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
     ...(notJoined && { notJoined: notJoined.map(({ path }) => path) }),
     ...(replacements.length > 0 && { replacements }),
     ...(returned.length > 0 && { returned }),
+    ...(lostApprovals.length > 0 && { lostApprovals }),
   };
   return { ...result, outcomes, report };
 }

@@ -15,6 +15,7 @@ import { warnNotJoined } from './intake/join-pages.ts';
 import { metadataText, showWarnings } from './intake/metadata-options.ts';
 import { showReplacements, showReturned } from './intake/replacements.ts';
 import { type Interruption, listenForInterruption } from './interruption.ts';
+import { showLostApprovals } from './lost-approvals.ts';
 import { canAsk, offerModels } from './ocr-models.ts';
 import { engineTip } from './ocr-options.ts';
 import { warnOfIgnoredWeights } from './profile-upgrade.ts';
@@ -85,6 +86,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
   showReturned(end.report.returned);
+  showLostApprovals(end.report.lostApprovals);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
 }

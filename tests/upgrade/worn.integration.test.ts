@@ -11,7 +11,9 @@ const { json, run, upgrade } = cliFor(folder, { MINUTEBOOK_OCR_MODELS: newFolder
 it('keeps masks, closures and corrections through `retry`', async () => {
   const before = await readWorn(folder);
   expect(isCleared(before.record)).toBe(true);
-  await upgrade('0.11.0-worn', () => json('retry', '--jobs', '1'));
+  await upgrade('0.11.0-worn', async () => {
+    expect(await json('retry', '--jobs', '1')).not.toHaveProperty('lostApprovals');
+  });
   const after = await readWorn(folder);
   expect(after.ref.version).not.toBe(before.ref.version);
   expect(isCleared(after.record)).toBe(true);
@@ -28,12 +30,26 @@ it('keeps them when the words under them are misread or unread, and lets the cle
     return [isEdited ? scrambled(word) : word];
   });
   // The limit gives the record a new version, as an upgrade would.
-  await json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=998');
+  const report = await json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=998');
   const { record, text } = await readWorn(folder);
+  expect(report.lostApprovals).toMatchObject([{ id: record.id, name: 'worn.pdf' }]);
   expect(text).not.toMatch(/W..dl|excluded/);
   expect(record.review?.clearance).toBe('lapsed');
   await expectEditsHold(folder);
   await expectInkCovered(folder);
+});
+
+it('names a document that loses its approval in `retry`', async () => {
+  const changed = copyFrozen('0.11.0-worn');
+  changeCachedOcr(changed, (word) => [/^village/i.test(word.text) ? scrambled(word) : word]);
+  const { code, stderr } = await cliFor(changed, { MINUTEBOOK_OCR_MODELS: newFolder() }).run('retry', '--quiet');
+  const { record } = await readWorn(changed);
+  expect([code, isCleared(record)]).toEqual([0, false]);
+  expect(stderr.replaceAll(/\s+/gu, ' ')).toMatch(
+    new RegExp(
+      `worn.pdf is no longer approved .* new public words on page \\d.* corrections clear ${record.id.slice(0, 12)}`,
+    ),
+  );
 });
 
 it('keeps them with the second engine, whose reading lasts without its models until it is undone', async () => {

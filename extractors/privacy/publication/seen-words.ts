@@ -14,6 +14,7 @@ import { closedTextTest, isClosedDocument } from '../closures/closed-text.ts';
 import { isUncheckedDocument, uncheckedPages, unpublishedItems } from '../closures/unchecked.ts';
 import { labelledNumbersIn } from '../personal-numbers/labelled-numbers.ts';
 import { personalNumbersIn } from '../personal-numbers/personal-number-forms.ts';
+import { dividedLike, printedPieces } from './broken-words.ts';
 
 /** `outside`: in no item or fact of a document that withholds something. Public output shows little of such text. */
 const exposure = { public: 0, outside: 1, closed: 2 } as const;
@@ -24,6 +25,8 @@ interface ExposedWord extends TextWord {
   readonly page: number;
   readonly exposure: number;
 }
+
+type SeenWord = Omit<ExposedWord, keyof Span>;
 
 export function seenPages(record: MinutesRecord, layout: Layout): SeenPage[] {
   const header = headerFacts(record).map(({ evidence }) => evidence);
@@ -50,28 +53,59 @@ export function newlyPublic(
   );
   const all = exposedWords(record, layout, header, opened.length > 0);
   const repeated = new Set(layout.info.typeset?.repeatedWords);
+  const isRunningOnClosedPage = runningOnClosedPages(all, layout);
   const shown = all
     .filter((word) => word.exposure < exposure.closed && !repeated.has(word.key))
-    .map((word) => (openedAt(word).length > 0 ? { ...word, exposure: exposure.closed } : word));
+    .map((word) =>
+      openedAt(word).length > 0 || isRunningOnClosedPage(word) ? { ...word, exposure: exposure.closed } : word,
+    );
   const isPaged = layout.info.typeset?.revised !== 'reflowed' && seen.every(({ page }) => page !== null);
-  const seenOn = Map.groupBy(seen, ({ page }) => (isPaged ? page : null));
+  const onPages = <Word extends ExposedWord>(words: readonly Word[]): Word[] =>
+    words.map((word) => (isPaged ? word : { ...word, page: 0 }));
+  const before = seen.flatMap(({ page, words }) =>
+    words.split(' ').map((word) => storedWord(word, (isPaged && page) || 0)),
+  );
   const added = new Set<number>();
-  for (const [page, words] of Map.groupBy(shown, (word) => (isPaged ? word.page : null))) {
-    const before = (seenOn.get(page) ?? []).flatMap((each) => each.words.split(' '));
-    for (const max of Object.values(exposure)) {
-      const keys = before.flatMap((word) => {
-        const level = Math.max(0, prefixes.indexOf(word.charAt(0)));
-        return level > max ? [] : word.slice(Math.sign(level));
-      });
-      const now = words.filter((word) => word.exposure <= max);
-      for (const { start } of addedWords(keys, now)) added.add(start);
-    }
+  for (const max of Object.values(exposure)) {
+    const [earlier, now] = [
+      before.filter((word) => word.exposure <= max),
+      shown.filter((word) => word.exposure <= max),
+    ];
+    const changedPages = new Set(addedOnPages(earlier, onPages(now)).map(({ page }) => page));
+    if (changedPages.size === 0) continue;
+    const pieces = onPages(printedPieces(now, layout));
+    // The second half of a word may be on the next page.
+    for (const { page, wordStart } of addedOnPages(dividedLike(pieces, earlier), pieces))
+      if (changedPages.has(page) || changedPages.has(page - 1)) added.add(wordStart);
   }
   const runs: Span[][] = [[]];
   for (const word of all)
     if (added.has(word.start)) runs.at(-1)?.push(word);
     else if (runs.at(-1)?.length) runs.push([]);
   return runs.filter((run) => run.length > 0).map(hull);
+}
+
+function addedOnPages<Word extends ExposedWord>(earlier: readonly SeenWord[], now: readonly Word[]): Word[] {
+  const seenOn = Map.groupBy(earlier, ({ page }) => page);
+  return [...Map.groupBy(now, ({ page }) => page)].flatMap(([page, words]) =>
+    addedWords(seenOn.get(page)?.map(({ key }) => key) ?? [], words),
+  );
+}
+
+function storedWord(word: string, page: number): SeenWord {
+  const level = Math.max(0, prefixes.indexOf(word.charAt(0)));
+  return { key: word.slice(Math.sign(level)), page, exposure: level };
+}
+
+/**
+ * An earlier layout may have left a page's header, footer or number inside a closed item. The public PDF shows such a
+ * line only if it is also on an open page, so here it is enough that its words were on the page.
+ */
+function runningOnClosedPages(words: readonly ExposedWord[], layout: Layout): (word: ExposedWord) => boolean {
+  const closedPages = new Set(words.flatMap((word) => (word.exposure === exposure.closed ? word.page : [])));
+  const lines = layout.furniture.filter(({ kind }) => kind === 'running-line' || kind === 'page-number');
+  const runningAt = overlapIndex(lines.map(({ line }) => hull(line.words)));
+  return (word) => word.exposure === exposure.outside && closedPages.has(word.page) && runningAt(word).length > 0;
 }
 
 interface HeaderFact {

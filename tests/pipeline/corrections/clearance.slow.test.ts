@@ -136,6 +136,55 @@ describe.each(['clear', 'review'] as const)('a clearance by %s', (op) => {
   });
 });
 
+describe('a clearance under a new layout', () => {
+  const head = [...(pages[0] ?? []).slice(0, 4).flatMap((line) => [line, ''])];
+  /** Approves the first document, and gives the words of the second that this does not cover. */
+  async function newWords(before: string[][], after: string[][]) {
+    const first = documentOf(...before);
+    const changes = anchorEdits({ ...(await extractPages(first)), layout: layOut(first) }, [{ op: 'clear' }], null);
+    const data = correction.parse({ formatVersion: correctionVersion, author: 'Zelda', time: '', changes });
+    const inputs: DocumentInput[] = [{ number: 1, kind: 'correction', at: null, data }];
+    const { record, text } = await extractPages(documentOf(...after), undefined, undefined, undefined, inputs);
+    const added = record.review?.newText?.map(({ start, end }) => text.slice(start, end)) ?? [];
+    expect(isCleared(record)).toBe(added.length === 0);
+    return added;
+  }
+  const left = ['The joiner has sent an esti-', 'mate for the gate and the bench.'];
+  const right = ['members thought that too dear', 'and asked for another one.'];
+  const byRows = [[...head, left[0] ?? '', right[0] ?? '', left[1] ?? '', right[1] ?? '']];
+  const byColumns = [[...head, ...left, ...right]];
+
+  it('outlasts another order of the lines, which joins other halves of words', async () => {
+    expect([await newWords(byRows, byColumns), await newWords(byColumns, byRows)]).toEqual([[], []]);
+  });
+
+  it('still lapses for a broken word that is new', async () => {
+    const named = [[...head, ...left, ...right, 'So said Edith Pen-', 'hallow of the mill.']];
+    expect((await newWords(byRows, named)).join(' ')).toBe('So said Edith Pen- hallow of the mill');
+  });
+
+  it('outlasts the loss of a footer between the halves of a word', async () => {
+    const long = 'The joiner has been to see the gate and the bench by the pond, and has sent an esti-';
+    const [first, second] = [[...head, long], ['mate for the repair of both of them.']];
+    expect(await newWords([[...first, 'printed by the clerk'], second], [first, second])).toEqual([]);
+  });
+
+  it('outlasts a page header that is no longer taken for text of a closed item', async () => {
+    const header = ['Hollowbrook minute book', ''];
+    const closed = ['!2. Salary of the clerk', '', 'This item was taken in closed session.', ''];
+    const texts = [['The gate is broken.'], ['The bench is too.', '', ...closed], ['The salary rises to 900 pounds.']];
+    const withHeader = (place: (text: string[]) => string[]) =>
+      texts.map((text, at) => (at === 0 ? [...header, ...head, ...text] : place(text)));
+    const [inText, onTop] = [(text: string[]) => [...text, '', ...header], (text: string[]) => [...header, ...text]];
+    expect(
+      await newWords(
+        withHeader((text) => [...inText(text), text.join(' ')]),
+        withHeader(onTop),
+      ),
+    ).toEqual([]);
+  });
+});
+
 describe('an unchecked page', () => {
   it('is withheld from the public and from a model, and the other pages are not', async () => {
     const { record, view, json, text, layout } = (await openMeeting({ unchecked: 2 })).before;

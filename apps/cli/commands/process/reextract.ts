@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { documentsWhere, whereColumns } from '../../../../exports/selection/where.ts';
+import { watchApprovals } from '../../../../operations/approvals.ts';
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
 import type { RunResult } from '../../../../pipeline/intake/local/run.ts';
@@ -20,6 +21,7 @@ import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf, tell } from '../../exit.ts';
 import { type Interruption, listenForInterruption } from '../../interruption.ts';
+import { showLostApprovals } from '../../lost-approvals.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption } from '../../options.ts';
 import { upgradeProfiles } from '../../profile-upgrade.ts';
@@ -67,9 +69,16 @@ async function reextractDocuments(options: ReextractOptions, command: Command): 
   const profiles = await upgradeProfiles(store, options.apply === true, settings, interruption.signal);
   const selected = await selectOutdated(store, ids, buildWith(configurationOf(options)));
   const gathered = gather(settings);
+  const listLostApprovals = await watchApprovals(store, options.apply ? selected.chosen : []);
   const end = await extractAgain(options, settings, interruption, selected, profiles, gathered.add);
-  if (settings.json) printJson(gathered.report(options.apply === true, selected));
+  const lostApprovals = end.stop === null ? await listLostApprovals() : [];
+  if (settings.json)
+    printJson({
+      ...gathered.report(options.apply === true, selected),
+      ...(lostApprovals.length > 0 && { lostApprovals }),
+    });
   else if (!settings.quiet) print(gathered.summary(options.apply === true, selected));
+  showLostApprovals(lostApprovals);
   if (end.stop !== null) tell(end.stop, settings.json);
   const stopCode = end.stop && errorTable[end.stop.code].exitCode;
   process.exitCode = interruption.exitCode() ?? stopCode ?? exitCodeOf(end.outcomes, false);

@@ -1,6 +1,7 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { watchApprovals } from '../../../../operations/approvals.ts';
 import { optionsWithPaddle } from '../../../../pipeline/config/build.ts';
 import { buildWith } from '../../../../pipeline/config/current-build.ts';
 import { eachStored } from '../../../../pipeline/intake/local/entries.ts';
@@ -28,7 +29,8 @@ export function addRetry(program: Command): void {
     .description(
       'Processes the failed and unfinished documents in a store again, from the stored PDFs and with the options given ' +
         'here. It also updates records that an older version made with the same options, and those that lack ' +
-        'pages because of a time limit or a crash. With --limit or --code partial, it processes all partly read documents again.',
+        'pages because of a time limit or a crash. With --limit or --code partial, it processes all partly read documents again. ' +
+        'It names each document that loses its approval for publication.',
     )
     .addOption(storeOption())
     .addOption(new Option('--code <code>', 'only documents that failed with this code').argParser(codeFrom))
@@ -76,6 +78,7 @@ async function retry(options: RetryOptions, command: Command): Promise<void> {
     total: documents.length,
     entries: (intake) => eachStored(documents, intake),
     skipped: [],
+    lostApprovals: await watchApprovals(store, documents),
     strict: options.strict ?? false,
     besideResults: false,
   });

@@ -1,0 +1,14 @@
+// Tells the user which documents are no longer approved for publication after they were extracted again.
+import type { LostApproval } from '../../operations/approvals.ts';
+import { notice, oneLine } from './terminal.ts';
+import { shownDigits } from './views/report-view.ts';
+
+/** Also with --quiet, because the next `publish` takes these documents off the website. */
+export function showLostApprovals(lost: readonly LostApproval[] = []): void {
+  for (const { id, name, pages } of lost) {
+    const reason = pages.length > 0 ? `it has new public words on page ${pages.join(', ')}` : 'it has changed';
+    notice(
+      `${oneLine(name)} is no longer approved for publication, because ${reason}. Read it, and then approve it again: minutebook corrections clear ${id.slice(0, shownDigits)}`,
+    );
+  }
+}
