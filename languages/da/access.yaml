@@ -81,6 +81,7 @@ resumptions: [
   '(tilhørerne|offentligheden|pressen) (blev [igen] (lukket|kaldt) ind|fik (igen|atter) adgang|kom (ind igen|tilbage))',
   'lukkede (møde|del) [af mødet] [blev] (sluttede|afsluttet|ophævet)']
 expected: [forvent*, planlagt, kan, bagefter, efterfølgende]
+requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skulle, bør, burde, nægtede, hvorvidt, medmindre]
 closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
 publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']
 negatives: [nej, ikke, ej]

@@ -65,6 +65,7 @@ resumptions: [
   (zuhörer|zuschauer|gäste|presse) (werden|wurden|wird|wurde) wieder (zugelassen|hereingebeten|eingelassen),
   (nichtöffentliche|nicht öffentliche) (sitzung|teil) (endet|endete|(ist|wird|wurde) beendet)]
 expected: [voraussichtlich, geplant, vorgesehen, kann]
+requests: [bittet, bat, bitten, fordert, forderte, verlangt*, wünscht*, möchte*, wollte*, regt, regte, sollte*, ob]
 closedWords: [nichtöffentlich*, nicht öffentlich*, nicht-öffentlich*, nichtoeffentlich*, vertraulich*, geheim,
   geschlossen*, intern]
 publicWords: ['(öffentlich|öffentliche|öffentlicher|öffentlichen|öffentlichem|öffentliches) [sitzung|teil]']

@@ -130,6 +130,10 @@ resumptions: ['(resum*|reconven*|revert*) [back] [the meeting] (to|in|into|as) [
   (readmit|re-admit) the (press|public), doors (were|be) (reopened|re-opened)]
 expected: [expect*, intend*, intent*, plan, plans, planned, anticipat*,
   (may|might|can|could|must) (resume|reconvene|return|revert), once, thereafter, afterwards]
+requests: [ask, asks, asked, asking, request*, suggest*, urged, urges, demand*, wanted, wants, wished, wishes, hoped, hopes,
+  sought, tried, offered to, refused, declined, (is|are|was|were|due|scheduled|supposed|ready|about) to, should,
+  (expect*|intend*|intent*|plan|plans|planned|planning|promised) to, (may|might|can|could|must) (resume|reconvene|return),
+  (told|announced|informed|advised|said|stated|explained) … (reconvenes|resumes|returns), whether, unless]
 closedWords: ['(confidential|exempt|restricted|non-public|nonpublic) [information|content]', confidentiality, closed,
   private, in camera, in-camera, not public, secret, executive]
 publicWords: ['(public|open|unrestricted) [session|meeting|part]']

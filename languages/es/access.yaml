@@ -49,6 +49,7 @@ resumptions: [
   público (vuelve a entrar|volvió a entrar|regresa a la sala|es readmitido|fue readmitido),
   (reabren|reabrieron|abren de nuevo) las puertas]
 expected: [previst*, podrá, prevé]
+requests: [pide, pidió, piden, solicit*, sugiere, sugirió, exige, exigió, quiere, quería, desea, debería, se niega]
 closedWords: [confidencial*, reservad*, secret*, privad*, cerrad*, '[a] puerta cerrada', no públic*]
 publicWords: ['[sesión] (público|pública|abierta|abierto)']
 negatives: ['no']

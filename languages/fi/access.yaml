@@ -43,6 +43,7 @@ resumptions: [(julkinen|avoin) (kokous|istunto|osa|osuus) (jatkui|jatkuu|alkoi u
   kokous (muuttui|oli|on) (jälleen|taas) julki*, yleisö (palasi|päästettiin takaisin|kutsuttiin takaisin),
   ovet avataan, suljettu (kokous|istunto|osa|osuus) päättyi]
 expected: [tarkoitus, voidaan, arviolta]
+requests: [pyysi, pyytää, toivoi, toivoo, vaati, vaatii, halusi, haluaa, pitäisi, kieltäytyi]
 closedWords: [salainen, suljettu, luottamuksellinen, salassa pidettävä, ei julkinen, ei-julkinen]
 publicWords: ['(julkinen|avoin) [kokous|osa]']
 negatives: [ei]

@@ -56,6 +56,7 @@ resumptions: [
   'einde [van] [de|het] besloten (vergadering|zitting|deel|gedeelte)',
   (sluit|sloot|beëindigt) (de|het) besloten (vergadering|zitting|deel|gedeelte) en heropent]
 expected: [verwacht*, gepland, kan, na afloop]
+requests: [vraagt, vroeg, verzoekt, verzocht, wenst, wenste, wil, wilde, eist, eiste, zou, weigert, weigerde, tenzij]
 closedWords: [besloten, vertrouwelijk*, geheim*, niet openba*, niet-openba*]
 publicWords: ['(openbaar|openbare) [vergadering|zitting|deel|gedeelte]']
 negatives: [nee, neen, niet]

@@ -64,6 +64,7 @@ resumptions: [
   gjenåpnet møtet, (publikum|tilhørerne|pressen) (ble sluppet inn|slapp inn igjen|kom tilbake|fikk komme inn),
   '(lukkede|lukka) (møtet|delen) [ble|vart] (avsluttet|avslutta|hevet)']
 expected: [forvent*, planlagt, kan, vil, etterpå]
+requests: [ba, bad, ber om, anmod*, ønsk*, ynskte, oppfordr*, krevde, krever, ville, skulle, bør, burde, nektet, hvorvidt]
 closedWords: [lukket, lukka, lukkede, fortrolig*, konfidensiel*, unntatt offentlighet*, ikke offentlig*,
   ikkje offentleg*, gradert]
 publicWords: ['(åpen|åpent|åpne|ope|offentlig|offentlige|offentleg) [møte|del]']

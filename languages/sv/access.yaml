@@ -58,6 +58,7 @@ resumptions: [(öppna|offentliga) (sammanträdet|mötet|delen) (återupptogs|åt
   (allmänheten|åhörarna) (släpptes in|släpps in|fick komma in|återvände|kom tillbaka),
   (slutna|stängda) (sammanträdet|mötet|delen) (avslutades|avslutas)]
 expected: [förvänt*, planera*, kan, kommer att, efteråt]
+requests: [bad, begär*, önska*, uppmana*, krävde, kräver, ville, skulle, bör, borde, vägrade, huruvida]
 closedWords: [sluten, slutet, slutna, stängd, stängt, stängda, sekretess, sekretessbelag*, konfidentiel*, hemlig*,
   (ej|icke|inte) offentlig*]
 publicWords: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) [sammanträde|möte|del]']

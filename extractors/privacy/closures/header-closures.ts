@@ -13,7 +13,7 @@ import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { noteAround } from './other-meeting.ts';
-import { isDefeated, resumptionIn } from './session-end.ts';
+import { isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ScannedItem, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
@@ -91,8 +91,11 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
     const isPlaced = tagged !== null && (tagged.kind !== 'item-marker' || referencedItems(sentence, record).length > 0);
     const listed = signalOf(sentence, record.language, 'meta');
     const signal = listed ?? (isPlaced ? tagged : null);
-    if (findings.active?.scope === 'session' && resumptionIn(sentence, source.record.language) !== null) {
-      if (!isDefeated(text.slice(span.end, line.end).split(/(?<=\.) /u), record.language)) findings.reopen();
+    const resumption = findings.active?.scope === 'session' ? resumptionIn(sentence) : null;
+    const end = resumption ?? (signal?.kind === 'reopening' ? signal.at : null);
+    if (end !== null) {
+      const following = text.slice(span.end, line.end).split(/(?<=\.) /u);
+      if (!isEndInDoubt(sentence, end, following, record.language)) findings.reopen();
       continue;
     }
     if (signal === null || isColumnTitle(sentence, text.slice(line.start, line.end))) continue;

@@ -15,7 +15,7 @@ import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
-import { approvesClosedMinutes, isAttendanceRemark, isDefeated, isDenial, resumptionIn } from './session-end.ts';
+import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
@@ -80,9 +80,10 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     const closes = signal !== null && !isOpening(signal);
     mayBeClosed ||= closes;
     const isDocument = findings.active?.scope === 'document' || signal?.kind === 'whole-document';
-    const at = mayBeClosed && !isDocument ? resumptionIn(text, language) : null;
+    const at = mayBeClosed && !isDocument ? resumptionIn(text) : null;
     if (at === null && signal?.kind !== 'reopening') return signal;
-    if (isDefeated(texts.slice(index + 1, index + 1 + resultSentences), language)) return closes ? signal : null;
+    const following = texts.slice(index + 1, index + 1 + resultSentences);
+    if (isEndInDoubt(text, at ?? signal?.at ?? 0, following, language)) return withoutReopening(signal, mayBeClosed);
     return at === null || signal?.kind === 'reopening' ? signal : { kind: 'reopening', bare: !closes, at };
   };
   const title = withSessionEnd(listedTitle ?? tagged(entry.heading), 0);
@@ -136,6 +137,14 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     else findings.sessionEnds.delete(entry.item.id);
     previous = signal;
   }
+}
+
+/** What a sentence still says if the session may not have ended with it. */
+function withoutReopening(signal: Signal | null, mayBeClosed: boolean): Signal | null {
+  if (signal?.kind !== 'reopening') return signal && !isOpening(signal) ? signal : null;
+  if (mayBeClosed && signal.bare) return null;
+  // The sentence closes the meeting itself, or shows that it was closed in words that were not understood.
+  return { ...signal, kind: 'closing', bare: false };
 }
 
 /** As `signalOf`, but a closed session at another time closes no more than the item that reports it. */

@@ -7,7 +7,7 @@ import { detailWords } from '../../assemble/details/words.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import { clockTime } from './announcements.ts';
 
 /** Characters that leave room for a date, but not for business. */
@@ -25,23 +25,19 @@ const failures = perLexicon(({ language: { votes, decisions } }) =>
   ),
 );
 
+const successes = perLexicon(({ language: { votes } }) =>
+  listMatcher([...votes.verdicts, ...votes.beside].flatMap(([result, list]) => (result === 'pass' ? list : []))),
+);
+
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
 /** The offset of the statement, or null if there is none, or the sentence closes the meeting again. */
-export function resumptionIn(sentence: string, language: string): number | null {
+export function resumptionIn(sentence: string): number | null {
   const folded = fold(sentence);
   const matches = findPhrases(accessPhrases('resumptions'), folded);
   const has = (list: 'hypothetical' | 'expected' | 'later' | 'mentions' | 'negatives', text: string): boolean =>
     hasPhrase(accessPhrases(list), text);
-  if (matches.length === 0) return null;
-  // "… returned to open session at 8:40, and will not act": a later clause does not undo what has its time.
-  const [clause = ''] = folded.split(/[,;] /u, 1);
-  const hasHappened =
-    matches.some(({ end }) => clockTime.test(clause.slice(end))) &&
-    !hasPhrase(detailWords(lexiconFor(language)).motions, folded) &&
-    !hasPhrase(failures(lexiconFor(language)), folded);
-  const stated = hasHappened ? clause : folded;
-  if (has('hypothetical', stated) || has('expected', stated)) return null;
+  if (matches.length === 0 || has('hypothetical', folded) || has('expected', folded)) return null;
   const closings = findPhrases(accessPhrases('closing'), folded);
   const match = matches.find(({ end }) => closings.every((closing) => closing.end <= end));
   if (!match) return null;
@@ -53,12 +49,37 @@ export function resumptionIn(sentence: string, language: string): number | null 
   return isNegated || isPlan || has('later', rest) || has('mentions', rest) ? null : match.start;
 }
 
-/** True if the short sentences right after a motion to reopen say that it failed. */
-export function isDefeated(following: readonly string[], language: string): boolean {
-  const business = following.findIndex((sentence) => sentence.length > maxResultLength);
-  return following
-    .slice(0, business < 0 ? undefined : business)
-    .some((sentence) => hasPhrase(failures(lexiconFor(language)), fold(sentence)));
+/**
+ * Whether the session may have gone on despite the statement at the offset `at`. A motion holds unless it is said to
+ * fail. A request or a plan holds only if it is said to pass.
+ *
+ *   Quill moved to reconvene in open session. The motion died for lack of a second.
+ *   Quill asked to reconvene in open session.
+ */
+export function isEndInDoubt(sentence: string, at: number, following: readonly string[], language: string): boolean {
+  const lexicon = lexiconFor(language);
+  const { motions, moving } = detailWords(lexicon);
+  const [statement, later] = [fold(sentence), following.map(fold)];
+  const isShort = (text: string): boolean => text.length <= maxResultLength;
+  const hasFailure = (text: string): boolean => hasPhrase(failures(lexicon), text);
+  if (leading(later, isShort).some(hasFailure)) return true;
+
+  const precedes = (phrases: PhraseMatcher<unknown>): boolean =>
+    findPhrases(phrases, statement).some(({ start }) => start <= at);
+  const isRequest = precedes(accessPhrases('requests'));
+  if (!isRequest && !precedes(motions) && !precedes(moving)) return false;
+  const isOnMotion = (text: string): boolean => isShort(text) || hasPhrase(motions, text) || hasPhrase(moving, text);
+  for (const text of [statement, ...leading(later, isOnMotion)]) {
+    if (hasFailure(text) || hasPhrase(accessPhrases('hypothetical'), text)) return true;
+    if (hasPhrase(successes(lexicon), text)) return false;
+  }
+  return isRequest;
+}
+
+/** The sentences before the first one that fails the test. */
+function leading(sentences: readonly string[], test: (sentence: string) => boolean): readonly string[] {
+  const end = sentences.findIndex((sentence) => !test(sentence));
+  return end < 0 ? sentences : sentences.slice(0, end);
 }
 
 /** "Ann Lee left the meeting during the closed session.", where `at` is the offset of its last words. */

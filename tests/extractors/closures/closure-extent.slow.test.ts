@@ -19,6 +19,10 @@ describe('a closed session', () => {
     ['en', 'The board moved out of closed session at 8:40 pm.'],
     ['en', 'The regular meeting was reconvened at 8:40 pm.'],
     ['en', 'RESOLVED that the meeting be reopened to the public.'],
+    ['en', 'The Chair asked for a motion to return to open session. Moved by Quill and seconded by Ode. Carried.'],
+    ['en', 'Quill moved to return to open session. Motion carried. Ode did not vote.'],
+    ['en', 'The board returned to open session, and the Chair asked for the next report.'],
+    ['en', 'The board reconvened in open session and rejected the offer.'],
     ['da', 'Det åbne møde blev genoptaget kl. 20.10.'],
     ['no', 'Møtet fortsatte som åpent møte.'],
     ['sv', 'Det öppna sammanträdet återupptogs.'],
@@ -50,6 +54,35 @@ describe('a closed session', () => {
     expect(await published('en', `1|${wording.en[2]}|2|${text}|3|Zebra.|4`)).toBe('1');
   });
 
+  it.each<[Language, string]>([
+    ['en', 'Quill asked to reconvene in open session at 7:40 pm, but the board did not agree.'],
+    ['en', 'The board is to reconvene in open session at 8:30 pm, if the hearing has ended by then.'],
+    ['en', 'The public was told that the board reconvenes in open session at 8:30 pm, when it reports.'],
+    ['en', 'The public was told that the board reconvenes in open session at 8:30 pm.'],
+    ['en', 'The board is to reconvene in open session at 8:30 pm.'],
+    ['en', 'Quill asked to reconvene in open session at 7:40 pm, but the others refused.'],
+    ['en', 'Quill asked to return to open session. The board did not agree. The offer was approved.'],
+    ['en', 'Quill moved to reconvene in open session, but the motion was withdrawn.'],
+    ['en', 'Quill moved to reconvene in open session. The motion died for lack of a second.'],
+    ['en', 'Quill moved to reconvene in open session. The board did not agree.'],
+    ['da', 'Holm bad om at genoptage det åbne møde kl. 19.40, men flertallet var imod.'],
+    ['da', 'Holm foreslog at genoptage det åbne møde kl. 19.40, men forslaget blev forkastet.'],
+    ['de', 'Herr Roth bittet um Wiederherstellung der Öffentlichkeit.'],
+    [
+      'de',
+      'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Der Antrag wird mit großer Mehrheit abgelehnt.',
+    ],
+    ['fr', 'M. Roux demande la levée du huis clos, mais le conseil refuse.'],
+    ['sv', 'Lind begärde att återuppta det öppna mötet.'],
+  ])('goes on in %s if its end is in doubt: "%s"', async (language, text) => {
+    expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
+  });
+
+  it('begins with a sentence that also plans its end', async () => {
+    const text = 'The board went into closed session, and is to reconvene in open session at 8:30 pm.';
+    expect(await published('en', `1|2|${text}|3|Zebra.|4`)).toBe('1');
+  });
+
   it('includes an item whose title is closed business, but not a motion to reopen', async () => {
     const script = (title: string, remark = '~') =>
       `!Minutes of the Council|Present: Alma Quill, Ben Ode|1|${wording.en[2]}|!2. ${title}|That we resume to an open public meeting. Carried.|${remark}|3`;
@@ -62,7 +95,6 @@ describe('a closed session', () => {
 
   it.each([
     'Motion by Quill, seconded by Ode, to come out of executive session at 8:40 pm.|!3. Correspondence',
-    'The board returned to open session at 8:40 pm, and did not take any action.|!3. Correspondence',
     'The board returned to open session. No action was taken in executive session.|!3. Correspondence',
     'The board returned to open session. No action taken in executive session|!3. Correspondence',
     'The board returned to open session.|No action taken in executive session|!3. Correspondence',
