@@ -92,7 +92,9 @@ async function readUpright(clean: CleanPage, reader: PageReader, reading: Readin
   const slopes = slopesOf(clean.image, reading.resolution);
   if (isSideways(slopes)) {
     const turn = (await detectRotation(turned(clean.image, 90), reading)) === 0 ? 90 : 270;
-    return readTurned(clean, turn, slopes.down.degrees, reader, reading);
+    const sideways = await readTurned(clean, turn, slopes.down.degrees, reader, reading);
+    // The stems of a single line can be sharper than the line itself.
+    if (sideways.handwritten || sideways.needsTesseract || withoutSpecks(sideways.lines).length > 0) return sideways;
   }
   const first = await readTurned(clean, 0, slopes.across.degrees, reader, reading);
   const upsideDown =
