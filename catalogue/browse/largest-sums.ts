@@ -1,8 +1,10 @@
 // Lists the sums that nobody has confirmed, largest first. A few of them usually make most of a total.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
+import { defineAssumedCurrency } from '../links/currencies.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { amountsWithIds, listedAmount } from './spending.ts';
 
@@ -56,7 +58,7 @@ const allSums = `SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b
         iif(a.counted, 'counted', 'unknown') AS status, a.counted AND a.confirmed_by NOT NULL AS isConfirmed
       FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown
     UNION ALL SELECT id, item, value, currency, verbatim, '', page, text_start, text_end, 'counted', 1 FROM item_amounts WHERE counted
-    UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, z.default_currency), o.verbatim,
+    UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)), o.verbatim,
         replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0
       FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting) s
   JOIN items i ON i.id = s.item JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
@@ -68,6 +70,7 @@ const totalOf = (rows: readonly Pick<Row, 'value'>[]): number =>
 
 export function listLargest(db: DatabaseSync, query: z.infer<typeof largestQuery>): LargestSums {
   const { body = null, year = null, currency = null, limit } = query;
+  defineAssumedCurrency(db);
   const rows = rowsOf<Row>(db, allSums, body && currentBodyId(db, body), year, currency);
   const counted = rows.filter(({ status }) => status === 'counted');
   const open = rows.filter(({ isConfirmed }) => !isConfirmed);

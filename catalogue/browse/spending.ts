@@ -6,6 +6,7 @@ import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { sharedTerms } from '../facets/terms.ts';
 import { lineReader } from '../links/amount-lines.ts';
+import { defineAssumedCurrency } from '../links/currencies.ts';
 import { rules } from '../links/rules.ts';
 import { dayOrNull } from '../links/values.ts';
 import { aroundAmount } from '../look-alikes/wording.ts';
@@ -70,9 +71,10 @@ export function listSpending(db: DatabaseSync): SpendingYears {
 
 /** The currencies in which a sum is counted or can be checked, the most frequent first. */
 function currenciesInUse(db: DatabaseSync): (string | null)[] {
+  defineAssumedCurrency(db);
   const sql = `SELECT currency FROM (SELECT currency FROM decision_amounts WHERE counted OR unknown
       UNION ALL SELECT currency FROM amounts_without_decision WHERE counted
-      UNION ALL SELECT coalesce(o.currency, z.default_currency) FROM outside_sums o JOIN items i ON i.id = o.item
+      UNION ALL SELECT coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)) FROM outside_sums o JOIN items i ON i.id = o.item
         JOIN link_signatures z ON z.meeting = i.meeting) GROUP BY 1 ORDER BY count(*) DESC, 1`;
   return rowsOf<{ currency: string | null }>(db, sql).map(({ currency }) => currency);
 }
@@ -109,7 +111,7 @@ export const listedAmount = z.object({
   decisionTotal: z.number().describe('what is counted for its decision, in this currency'),
   kind: optionalText,
   confirmedBy: optionalText.describe('`person` or `model`'),
-  doubt: optionalText.describe('why other sums make it unknown'),
+  doubt: optionalText.describe('always null'),
   notPassed: z.boolean().describe('true if its decision was adopted, but no last reading is known to have passed it'),
   sameSum: z
     .object({ item: z.string(), date: optionalText })

@@ -4,7 +4,7 @@ import { adopted, ineffective, sqlList } from '../outcomes.ts';
 import { lineReader, openingReader } from './amount-lines.ts';
 import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { chequesAmong } from './cheques.ts';
-import { doubtfulGrants } from './doubtful-amounts.ts';
+import { writeCurrencies } from './currencies.ts';
 import { replacedPurchases } from './replaced-purchases.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
@@ -12,9 +12,8 @@ type Row = Record<string, SQLOutputValue>;
 
 /** Call it after the cases are written. A null scope stands for all meetings without one. */
 export function writeCounted(db: DatabaseSync, scope: string | null): void {
-  writeItemCurrencies(db, scope);
-  if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
   writeCurrencies(db, scope);
+  if (db.prepare('SELECT 1 FROM amounts LIMIT 1').get() === undefined) return;
   const rows = db
     .prepare(
       `SELECT a.*, x.item, x.text, x.operative, x.votes, nullif(a.text_start, x.text_start) AS own_start,
@@ -43,37 +42,16 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
     .filter((row) => row.is_price && !repeated.has(String(row.id)))
     .flatMap((row) => grantOf(row, items));
   for (const { id } of replacedPurchases(prices, openingReader(db))) repeated.set(id, 'undecided');
-  const doubts = doubtfulGrants(grants.filter(({ id }) => !repeated.has(id)));
-  const update = db.prepare('UPDATE amounts SET counted = ?, count_reason = ?, unknown = ?, doubt = ? WHERE id = ?');
+  const update = db.prepare('UPDATE amounts SET counted = ?, count_reason = ?, unknown = ? WHERE id = ?');
   for (const row of rows) {
-    const doubt = doubts.get(String(row.id)) ?? null;
-    const found = textOrNull(row.excluded) ?? (doubt ? 'not expenditure' : repeated.get(String(row.id)));
+    const found = textOrNull(row.excluded) ?? repeated.get(String(row.id));
     const isUndecided = found === 'undecided' && row.confirmed_by !== 'person';
     const exclusion = isUndecided ? 'not adopted' : found === 'undecided' ? undefined : found;
     const reason = exclusion ?? 'adopted expenditure';
-    const unknown = Number(row.is_grant ? isUndecided || doubt !== null : row.unknown);
-    if (row.count_reason !== reason || row.unknown !== unknown || row.doubt !== doubt)
-      update.run(Number(exclusion === undefined), reason, unknown, doubt, String(row.id));
+    const unknown = Number(row.is_grant ? isUndecided : row.unknown);
+    if (row.count_reason !== reason || row.unknown !== unknown)
+      update.run(Number(exclusion === undefined), reason, unknown, String(row.id));
   }
-}
-
-/** `decisions.amounts` keeps the printed currency, so that a default can be changed or taken back. */
-function writeCurrencies(db: DatabaseSync, scope: string | null): void {
-  db.prepare(
-    `UPDATE amounts SET currency = wanted.currency FROM (
-      SELECT x.id || '.m' || (printed.key + 1) AS id, z.default_currency AS currency
-        FROM meetings m CROSS JOIN link_signatures z ON z.meeting = m.id CROSS JOIN items i ON i.meeting = m.id
-        CROSS JOIN decisions x ON x.item = i.id CROSS JOIN json_each(x.amounts) printed
-        WHERE m.scope IS ? AND printed.value ->> 'currency' IS NULL) wanted
-      WHERE amounts.id = wanted.id AND amounts.currency IS NOT wanted.currency`,
-  ).run(scope);
-}
-
-function writeItemCurrencies(db: DatabaseSync, scope: string | null): void {
-  db.prepare(
-    `UPDATE item_amounts SET currency = z.default_currency FROM items i, meetings m, link_signatures z
-      WHERE printed_currency IS NULL AND i.id = item_amounts.item AND m.id = i.meeting AND z.meeting = m.id AND m.scope IS ?`,
-  ).run(scope);
 }
 
 function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
@@ -83,12 +61,8 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   const sum = `${row.value} ${row.currency}`;
   const offset = numberOrNull(row.own_start);
   const isApart = offset !== null && !wording.includes(String(row.verbatim));
-  const money = {
-    value: Number(row.value),
-    currency: textOrNull(row.currency),
-    isConfirmed: row.confirmed_by === 'person',
-  };
-  const details = { ...money, sum, wording, isOperative, isApart, isVoted: row.votes !== '[]', offset };
+  const isInTitle = item?.title.includes(String(row.verbatim)) ?? false;
+  const details = { sum, wording, isOperative, isApart, isInTitle, isVoted: row.votes !== '[]', offset };
   return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details }] : [];
 }
 

@@ -46,10 +46,6 @@ export interface Grant {
   readonly decision: string;
   /** Value and currency. */
   readonly sum: string;
-  readonly value: number;
-  readonly currency: string | null;
-  /** A person has said that it is expenditure. */
-  readonly isConfirmed: boolean;
   /** Where it is printed. Two decisions may refer to one list. */
   readonly offset: number | null;
   /** The words that state it: the decision's own, or else its operative text. */
@@ -57,6 +53,8 @@ export interface Grant {
   readonly isOperative: boolean;
   /** It is printed outside those words, as the row of a table is. */
   readonly isApart: boolean;
+  /** The title of its item states the same sum. */
+  readonly isInTitle: boolean;
   /** Its decision has a vote. */
   readonly isVoted: boolean;
 }
@@ -136,6 +134,8 @@ function isRestated(one: Grant, other: Grant): boolean {
   if (one.offset !== null && one.offset === other.offset) return true;
   if (one.item !== other.item) return false;
   if (one.isOperative !== other.isOperative || one.wording === other.wording) return true;
+  // A spoken "Move to approve" takes its sum from the title, and the clerk's summary of that motion states it.
+  if (one.isInTitle && one.isApart !== other.isApart) return true;
   if (one.isVoted && other.isVoted) return false;
   // A report may describe in its own words what the motion then grants.
   const isReport =

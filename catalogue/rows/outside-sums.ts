@@ -6,6 +6,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { decisionOn } from '../../extractors/assemble/details/amounts/verdicts.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
 import { type Money, moneyIn } from '../../extractors/parse/amounts/amounts.ts';
+import { assumedCurrency } from '../../extractors/parse/amounts/shared-signs.ts';
 import { isConfirmed } from '../../schemas/confirmation.ts';
 import type { Amount, Decision, Item, MinutesRecord } from '../../schemas/record.ts';
 import { mostFrequent } from '../links/frequency.ts';
@@ -37,7 +38,16 @@ export function outsideSumWriter(db: DatabaseSync): (record: MinutesRecord, text
       );
       if (!sum || isSettled(sum, item)) continue;
       const { value, currency, verbatim, page, start, end } = sum;
-      insert.run(idsOf(record).of(item.id), value, currency ?? usual, verbatim, lineOf(sum, text), page, start, end);
+      insert.run(
+        idsOf(record).of(item.id),
+        value,
+        currency ?? assumedCurrency(verbatim, usual),
+        verbatim,
+        lineOf(sum, text),
+        page,
+        start,
+        end,
+      );
     }
   };
 }

@@ -25,7 +25,8 @@ spending: [(for|at) a fee,
   task order, additional funding, expend]
 bids: [bid, offer, tender, bidder]
 sales: [sale of, for sale, to sell, offer to (purchase|buy), (high|highest|upset) (bid*|offer|tender), surplus (property|equipment)]
-unpaid: [claim* back, (temporary|improvement|anticipation|obligation|promissory) notes, interest cost,
+unpaid: [trade-in*, trade in, part exchange,
+  claim* back, (temporary|improvement|anticipation|obligation|promissory) notes, interest cost,
   'offer of (£|$|€)* … (grant|funding)',
   'for [the] receipt of … (grant|grants|funds|funding)', (award|awards|awarding) … financing,
   (lease-purchase|lease purchase|lease|loan) financing,

@@ -45,17 +45,9 @@ it('does not ask for what a person or a model has confirmed', async () => {
   expect(lines(file, 'SELECT total, confirmed_total FROM expenditure_totals')).toEqual(['1000 | 950']);
 });
 
-const usual = [100, 200, 300, 400, 500, 600, 700, 800];
-
-it.each([
-  ['far above the others', [...usual, 70_000], "0 | 1 | far above the body's other sums"],
-  ['far above the others, but confirmed', [...usual, [70_000, byPerson]], '1 | 0 | null'],
-  ['above too few others', [100, 200, 70_000], '1 | 0 | null'],
-  ['only the largest', [...usual, 9000], '1 | 0 | null'],
-] as const)('judges a sum that is %s', async (_, sums, expected) => {
-  expect(lines(await granting(...sums), 'SELECT counted, unknown, doubt FROM amounts ORDER BY value DESC')[0]).toBe(
-    expected,
-  );
+it('counts a sum that is far above the others', async () => {
+  const file = await granting(100, 200, 300, 400, 500, 600, 700, 800, 70_000);
+  expect(lines(file, 'SELECT counted, unknown, doubt FROM amounts WHERE value = 70000')).toEqual(['1 | 0 | null']);
 });
 
 it.each([

@@ -135,15 +135,14 @@ describe('expenditure', () => {
   });
 
   it.each([
-    ['a decision and the recommendation', { text: 'Godkendt.', operative }, 0],
-    ['two decisions in the same words', {}, 0],
-    ['two equal grants in different words', { text: 'Roklubben får 500 kr.' }, 1],
-  ])('in %s', async (_, second, unknown) => {
+    ['a decision and the recommendation', { text: 'Godkendt.', operative }, 500],
+    ['two decisions in the same words', {}, 500],
+    ['two grants to different recipients', { text: 'Roklubben får 500 kr.' }, 1000],
+  ])('in %s', async (_, second, total) => {
     const decisions = [granting(500), granting(500, { id: 'i1.d2', ...second })];
-    const file = await catalogueOf(meeting(council, '2023-01-10', item(1, 'Tilskud', { decisions })));
-    expect(
-      rowsOf(file, 'SELECT body_name, currency, total, unknown FROM expenditure_totals').map(Object.values),
-    ).toEqual([[council, 'DKK', 500, unknown]]);
+    expect(await totals(meeting(council, '2023-01-10', item(1, 'Tilskud', { decisions })))).toEqual([
+      [council, 'DKK', total],
+    ]);
   });
 
   it.each([

@@ -121,6 +121,13 @@ it('gives the currency only to sums without one', async () => {
   ]);
 });
 
+it('does not give the currency to a sum whose sign it does not use', async () => {
+  const archive = await archiveOf(...minutes('a', paying(900, null)), ...minutes('b', paying(20, 'GBP')));
+  await answer(archive, { ...elm, currency: 'GBP' });
+  await filing(archive);
+  expect(lines(archive.file, 'SELECT currency, value FROM amounts ORDER BY 2')).toEqual(['GBP | 20', 'null | 900']);
+});
+
 it('keeps the deliveries of two organizations apart, and saves a repeated one once', async () => {
   const archive = await archiveOf(...minutes('abc'));
   const save = (letters: string, { organization, body }: typeof elm) =>

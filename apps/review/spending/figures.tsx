@@ -62,9 +62,7 @@ export function CheckLargestLink({
 export function AmountNote({ amount, status }: { readonly amount: ListedAmount; readonly status: string }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const { notPassed, sameSum, kind, doubt } = amount;
-  const doubts: Readonly<Record<string, string>> = t.doubts;
-  if (doubt) return <small className="muted">{doubts[doubt]}</small>;
+  const { notPassed, sameSum, kind } = amount;
   if (notPassed) return <small className="muted">{status === 'unknown' ? t.undecided : t.notPassed}</small>;
   if (status === 'left-out' && kind === 'expenditure') return <small className="muted">{t.repeated}</small>;
   return (

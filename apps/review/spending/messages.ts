@@ -12,10 +12,6 @@ export const messages = defineMessages({
     confirmedShare: (share: string) => `A person or a model has confirmed ${share} of what is counted.`,
     checkLargest: 'Check the largest',
     checkBody: 'Check this body only',
-    doubts: {
-      'the item has this sum twice': 'The same sum is already counted under this item.',
-      "far above the body's other sums": 'This sum is far above the others of this body.',
-    },
     year: 'Year',
     decisions: 'Decisions',
     withAmounts: 'Meetings with amounts',
@@ -64,10 +60,6 @@ export const messages = defineMessages({
     confirmedShare: (share) => `En person eller en model har bekræftet ${share} af det, der er talt med.`,
     checkLargest: 'Kontrollér de største',
     checkBody: 'Kontrollér kun dette organ',
-    doubts: {
-      'the item has this sum twice': 'Samme beløb er allerede talt med under dette punkt.',
-      "far above the body's other sums": 'Beløbet er langt større end organets øvrige.',
-    },
     year: 'År',
     decisions: 'Beslutninger',
     withAmounts: 'Møder med beløb',

@@ -2,6 +2,7 @@
 
 import type { Segmented } from '../../outline/model.ts';
 import { moneyIn } from '../../parse/amounts/amounts.ts';
+import { assumedCurrency } from '../../parse/amounts/shared-signs.ts';
 import { dollarAddresses } from '../../text/international.ts';
 import { memoised } from '../../text/memoised.ts';
 import { cuesIn, detailWords } from './words.ts';
@@ -16,15 +17,15 @@ const minLead = 3;
 const known = new WeakMap<Segmented, string | null>();
 
 /** Null if the document does not show it. */
-export function localCurrency(segmented: Segmented): string | null {
+export function localCurrency(verbatim: string, segmented: Segmented): string | null {
   if (!known.has(segmented)) known.set(segmented, likeliest(segmented));
-  return known.get(segmented) ?? null;
+  return assumedCurrency(verbatim, known.get(segmented) ?? null);
 }
 
 /** The currency of a sum without a sign: that of all the others in the document, or else null. */
 export const onlyCurrency = memoised((segmented: Segmented): string | null => {
   const sums = moneyIn(segmented.layout.text, segmented.lexicon);
-  const [only = null, ...others] = new Set(sums.map(({ currency }) => currency ?? localCurrency(segmented)));
+  const [only = null, ...others] = new Set(sums.map((sum) => sum.currency ?? localCurrency(sum.verbatim, segmented)));
   return others.length === 0 ? only : null;
 });
 

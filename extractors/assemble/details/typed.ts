@@ -62,11 +62,11 @@ export function retypedAmounts(
     const index = list.findLastIndex((amount) => amount.value === value);
     return index >= 0 && (isPaired || count(list, value) > count(after, value)) ? list.splice(index, 1)[0] : undefined;
   });
-  for (const [i, { value, currency }] of added.entries()) {
+  for (const [i, { value, currency, verbatim }] of added.entries()) {
     const replaced = isPaired ? dropped[i] : undefined;
     const own = replaced && currency === removed[i]?.currency ? replaced.currency : currency;
     if (count(list, value) < (replaced ? count(after, value) : 1))
-      list.push({ ...replaced, value, currency: own ?? localCurrency(segmented) });
+      list.push({ ...replaced, value, currency: own ?? localCurrency(verbatim, segmented) });
   }
   return list;
 }

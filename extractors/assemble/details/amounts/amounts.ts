@@ -71,7 +71,7 @@ function amountOf(sum: Sum, place: Place): Amount {
   const { value, verbatim, hasSign } = sum;
   const amount: Amount = {
     value,
-    currency: sum.currency ?? (hasSign ? localCurrency(place.segmented) : onlyCurrency(place.segmented)),
+    currency: sum.currency ?? (hasSign ? localCurrency(verbatim, place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
     ...recordFields(sum),
     evidence: cite(place, sum, sum.isGiven ? modelAmountRule : 'amount'),
@@ -98,7 +98,7 @@ export function withTypedText(amounts: Amount[], { place, operative }: Reading):
       const cited = cite(place, printedAt(verbatim, place), 'amount');
       return {
         value,
-        currency: currency ?? localCurrency(place.segmented),
+        currency: currency ?? localCurrency(verbatim, place.segmented),
         verbatim,
         kind,
         confidence,

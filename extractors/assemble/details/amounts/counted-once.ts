@@ -5,7 +5,7 @@ import { labelReach, maxTax, partsOf } from './arithmetic.ts';
 import { isListed } from './lists.ts';
 import type { Reading } from './owners.ts';
 import { covered, doubted, isCounted, isPossible, isUncovered, likelihood, type Sum, standingFor } from './states.ts';
-import { isParallel } from './wording.ts';
+import { hasOtherRecipient, isParallel } from './wording.ts';
 
 const isReceived = ({ kind }: Sum): boolean => kind === 'income' || kind === 'fee';
 
@@ -25,13 +25,17 @@ export function wholeCoversBreakdown(sums: readonly Sum[]): Sum[] {
   return [...found.values()];
 }
 
-/** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless one sentence has both. */
+/** Equal rows of a list are separate payments. In prose, an equal sum is another mention, unless it has another recipient. */
 export function mentionCountsOnce(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
   return [...Map.groupBy(sums, ({ value }) => value).values()].flatMap((equal) => {
     const ranked = equal.toSorted((a, b) => Number(b.isOwn) - Number(a.isOwn) || likelihood(b) - likelihood(a));
     const kept = ranked.find((sum) => isListed(sum) && isPossible(sum)) ?? ranked[0];
     if (!kept) return [];
-    const mentions = equal.filter((sum) => isMention(sum, kept));
+    const stated = equal.filter((sum) => sum.isOwn && isCounted(sum));
+    const isSeparate = (sum: Sum): boolean =>
+      [sum, kept].every((each) => stated.includes(each)) &&
+      stated.every((other) => other === sum || hasOtherRecipient(sum, other, segmented));
+    const mentions = equal.filter((sum) => isMention(sum, kept) && !isSeparate(sum));
     const mayBeSecond = (sum: Sum): boolean =>
       (sum.sentence.start === kept.sentence.start || isParallel(sum, kept, segmented.folded)) &&
       sum.isOwn &&

@@ -15,7 +15,6 @@ import { oneOfferCounts } from './offer-tables.ts';
 import type { Reading } from './owners.ts';
 import { rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
 import { reportGivesPrice } from './reported-prices.ts';
-import { mentionsAgree, sentenceAddsOnlyList } from './rival-sums.ts';
 import { sameSentenceSameKind } from './same-sentences.ts';
 import type { Sum } from './states.ts';
 import {
@@ -39,7 +38,6 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   // Which of them may not be spent?
   tableNeedsApproval,
   wordsRuleOut,
-  mentionsAgree,
   newRateIsNoPayment,
   correctionIsNoPayment,
   bidInSaleIsIncome,
@@ -59,7 +57,6 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   statedSumCoversRows,
   totalMayCoverParts,
   statedSumPrevails,
-  sentenceAddsOnlyList,
 };
 
 export function afterSteps(first: readonly Sum[], reading: Reading): readonly Sum[] {

@@ -6,6 +6,7 @@ import { firstOffset, lastHeadingAt, sharedLength, withinLine } from '../../../a
 import { evidenceOf } from '../../../layout/evidence.ts';
 import type { Segmented } from '../../../outline/model.ts';
 import { figuresIn, type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
+import { assumedCurrency } from '../../../parse/amounts/shared-signs.ts';
 import { overlaps, placedIn, type Span } from '../../../text/span.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
 import { isAt, wordingOf } from './places.ts';
@@ -151,7 +152,7 @@ const byPlace = (one: Amount, other: Amount): number =>
 function amountOf({ value, currency, verbatim, ...span }: Money, segmented: Segmented): Amount {
   return {
     value,
-    currency: currency ?? onlyCurrency(segmented) ?? localCurrency(segmented),
+    currency: currency ?? assumedCurrency(verbatim, onlyCurrency(segmented)) ?? localCurrency(verbatim, segmented),
     verbatim,
     evidence: evidenceOf(segmented.layout, span, addedAmountRule),
   };

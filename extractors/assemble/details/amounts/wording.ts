@@ -76,15 +76,32 @@ export function withWording<T extends Span>(sums: readonly T[], segmented: Segme
   return worded;
 }
 
-/** "That a grant of £250 be made to the choir. That a grant of £250 be made to the band.": two payments in the same words. */
+/** The words of its sentence before a sum, without a list mark. */
+const leadOf = ({ sentence, start }: Span & Worded, folded: string): string =>
+  folded.slice(sentence.start, start).replace(/^\S{1,3}[.)] /u, '');
+
+/** Neither text begins with the other, apart from the punctuation at their ends. */
+function differ(...texts: [string, string]): boolean {
+  const [one = '', other = ''] = texts.map((text) => text.replace(/\P{L}{1,3}$/u, ''));
+  return !one.startsWith(other) && !other.startsWith(one);
+}
+
+/** "It was moved that £250 be paid to the choir. That £250 be paid to the band.": perhaps two payments. */
 export function isParallel(one: Span & Worded, other: Span & Worded, folded: string): boolean {
-  const before = ({ sentence, start }: Span & Worded): string =>
-    folded.slice(sentence.start, start).replace(/^\S{1,3}[.)] /u, '');
-  const after = ({ sentence, end }: Span & Worded): string =>
-    folded.slice(end, sentence.end).replace(/\P{L}{1,3}$/u, '');
-  const [short = '', long = ''] = [before(one), before(other)].sort((a, b) => a.length - b.length);
-  const isSameLead = wordCount(short) >= minLeadWords && long.endsWith(short);
-  return isSameLead && !after(one).startsWith(after(other)) && !after(other).startsWith(after(one));
+  const after = ({ sentence, end }: Span & Worded): string => folded.slice(end, sentence.end);
+  const [short = '', long = ''] = [leadOf(one, folded), leadOf(other, folded)].sort((a, b) => a.length - b.length);
+  return wordCount(short) >= minLeadWords && long.endsWith(short) && differ(after(one), after(other));
+}
+
+/** "£250 to the choir and £250 to the band", or two sentences that differ only after their sums: two payments. */
+export function hasOtherRecipient(one: Span & Worded, other: Span & Worded, { folded, lexicon }: Segmented): boolean {
+  const after = ({ clause, end }: Span & Worded): string => folded.slice(end, clause.end).trim();
+  if (after(one).split(' ', 1)[0] !== after(other).split(' ', 1)[0] || !differ(after(one), after(other))) return false;
+  if (one.sentence.start !== other.sentence.start)
+    return isParallel(one, other, folded) && leadOf(one, folded) === leadOf(other, folded);
+  const { clause, start } = one.start > other.start ? one : other;
+  const link = folded.slice(clause.start, start).replace(/^[,;]/u, '').trim();
+  return link === '' || lexicon.language.general.and.includes(link);
 }
 
 /** "£30 to £60", "£30-£60" */
