@@ -1,12 +1,8 @@
 // Stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
 
-import { withEstimatedBoxes } from '../../extractors/judgement/estimated-boxes.ts';
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
 import { isMostlySound } from '../../extractors/judgement/page-judgement.ts';
-import { scanLayer } from '../../extractors/judgement/scan-layer.ts';
-import { withoutTypedCopies } from '../../extractors/judgement/typed-copies.ts';
-import { type SpellingRules, withSpellingChecked } from '../../extractors/spelling/spelling.ts';
 import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
 import type { Configuration } from '../config/configuration.ts';
 import { ocrStages } from '../config/ocr-version.ts';
@@ -16,14 +12,12 @@ import { MinutebookError } from '../errors.ts';
 import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
 import { cachedOrNew, isCacheable, withScriptChecked } from '../ocr/cache.ts';
 import { checkedForCovers } from '../ocr/covers/earlier-pages.ts';
+import { markedUnchecked, mergedDocument } from '../ocr/merged-document.ts';
 import type { OcrPage, PageErrorCode } from '../ocr/ocr-page.ts';
-import { betterOf, pagesWithPoorLayer } from '../ocr/poor-layers.ts';
-import { hasMovedLayer } from '../ocr/postprocess/layer-places.ts';
-import { mergedPage } from '../ocr/postprocess/merged-page.ts';
+import { pagesWithPoorLayer } from '../ocr/poor-layers.ts';
 import { readPages, type Scan, type ScanReading } from '../ocr/read-pages.ts';
 import type { OcrRequest } from '../ocr/request.ts';
 import { rereadPagesOf } from '../ocr/rereadings.ts';
-import { wordListOf } from '../ocr/word-lists.ts';
 import type { Original } from '../store/originals/original.ts';
 import type { Carried, Context, Stage } from './stage.ts';
 
@@ -38,7 +32,7 @@ export const ocr: Stage<Carried<JudgedDocument>, Carried<ReadDocument>> = {
     const { judged, found } = reading
       ? await processPages(original, content, numbers, reading, context)
       : { judged: content, found: [] };
-    const document = merged(judged, found, reading, context, reread);
+    const document = mergedDocument(judged, found, reading, context, reread);
     if (document.pages.every(({ words }) => words.length === 0)) rejectUnread(found);
     if (reading) await storeReading(original.sha256, reading, found, context);
     return { original, content: document };
@@ -136,7 +130,7 @@ export async function forcedPage(
   const reading = await readingFor(original.sha256, context);
   const { judged, found } = await processPages(original, content, [number], reading, context);
   await storeReading(original.sha256, reading, found, context);
-  return merged(judged, found, reading, context).pages.find((page) => page.number === number);
+  return mergedDocument(judged, found, reading, context).pages.find((page) => page.number === number);
 }
 
 /** Inspects those of the pages that need it, then runs OCR on those that need that. */
@@ -204,13 +198,6 @@ async function inspect(
   };
 }
 
-/** Only the text layer of a scan can hold words that the page does not show. */
-function markedUnchecked(page: PageModel, cause: PageErrorCode | 'ocr-off' | null): PageModel {
-  if (scanLayer(page).length === 0 || (page.machineTranscription && !page.isReimported)) return page;
-  if (cause === 'ocr-off') return { ...page, unchecked: cause };
-  return { ...page, unchecked: cause === 'limit' ? 'too-large' : 'not-rendered' };
-}
-
 function requestFor(page: PageModel, { path }: Original, known: readonly Box[] = []): Omit<OcrRequest, 'languages'> {
   const erase = [...(page.redactionMarks ?? []), ...known];
   return { path, page: page.number, images: page.images.length, ...(erase.length > 0 && { erase }) };
@@ -256,49 +243,4 @@ function maxPixelsOf({ ocrLimits }: Configuration): number {
 
 function exceeds({ images }: PageModel, maxPixels: number): boolean {
   return images.some((image) => image.pixelWidth * image.pixelHeight > maxPixels);
-}
-
-function merged(
-  { document, judgements }: JudgedDocument,
-  found: readonly OcrPage[],
-  reading: ScanReading | null,
-  { configuration: { ocr }, isInspected }: Context,
-  reread: ReadonlyMap<number, OcrPage> = new Map(),
-): ReadDocument {
-  const byPage = new Map(found.map((page) => [page.page, page]));
-  const judged = new Map(judgements.map((judgement) => [judgement.page, judgement]));
-  const better = betterOf(document.pages);
-  const pages = document.pages.map((page) => {
-    if (ocr === 'never') return isInspected ? page : markedUnchecked(page, 'ocr-off');
-    const read = byPage.get(page.number) ?? null;
-    const judgement = judged.get(page.number) ?? null;
-    if (read && ocr === 'auto' && judgement?.reason === 'hidden-layer') return better(page, judgement, read);
-    const result = mergedPage(page, judgement, read, ocr === 'force');
-    // Where OCR fails, the layer that it should have replaced is read.
-    return result.failed !== null && !result.unchecked ? markedUnchecked(result, read?.failed ?? null) : result;
-  });
-  // Forced OCR also replaces the transcriptions of a file.
-  const dropsTranscription = ocr === 'force' && document.info.transcriptionInput !== undefined;
-  const noted = document.pages.map((before, i): PageModel => {
-    const again = reread.get(before.number);
-    const page = again ? mergedPage(before, judged.get(before.number) ?? null, again, true) : (pages[i] ?? before);
-    const source = again ?? byPage.get(page.number);
-    const isSecond = again
-      ? again.engine !== 'tesseract'
-      : source && !source.isFallback && reading?.engine === 'paddle';
-    return {
-      ...page,
-      ...(isSecond && { secondEngine: true }),
-      ...(source?.isFallback && page.ocrConfidence !== null && { fallbackEngine: true }),
-      ...((hasMovedLayer(before, page) || (dropsTranscription && !page.transcription)) && { placesChanged: true }),
-    };
-  });
-  const read = withoutTypedCopies(noted.map(withEstimatedBoxes));
-  // Kept pages are corrected as they were when they were checked.
-  const spellingOf = ({ number }: PageModel): SpellingRules => {
-    if ((reread.get(number) ?? byPage.get(number))?.engine) return 'words';
-    const stage = reread.has(number) ? ocrStages.withMarkers : (reading?.stage ?? ocrStages.current);
-    return stage === ocrStages.first ? 'none' : stage === ocrStages.withMarkers ? 'words and names' : 'words';
-  };
-  return { info: document.info, pages: withSpellingChecked(read, wordListOf, spellingOf) };
 }
