@@ -70,7 +70,7 @@ function spacesAround(part: NameWord, word: NameWord, name: PersonName | null, l
   const [before, after] = [printed.slice(0, place.from), printed.slice(place.to)];
   const first = before === '' ? null : certaintyBefore(before, printed.slice(place.from, place.to), name, language);
   if (before !== '' && first === null) return [];
-  const last = after === '' ? null : certaintyAfter(after, name, language);
+  const last = after === '' ? null : certaintyAfter(after, part, name, language);
   return [
     ...(first ? [{ at: start + place.from, certainty: first }] : []),
     ...(last ? [{ at: start + place.to, certainty: last }] : []),
@@ -103,11 +103,11 @@ function certaintyBefore(before: string, inner: string, name: PersonName | null,
   return name ? 'unlikely' : 'likely';
 }
 
-function certaintyAfter(after: string, name: PersonName | null, language: string): Certainty | null {
+function certaintyAfter(after: string, part: NameWord, name: PersonName | null, language: string): Certainty | null {
   const key = keyOf(after);
   if (/^\p{Lu}\p{Ll}/u.test(after)) return 'sure';
-  // One more letter is an ending or a misspelling, which the quote's own search finds.
-  if (key.length < minPartLength) return null;
+  // One more letter is an ending or a misspelling, which the quote's own search finds, unless it is a word: "a".
+  if (key.length < minPartLength) return part === name?.surname && isFunctionWord(after, language) ? 'likely' : null;
   const isEnding = name !== null && surnameEndings.has(key);
   if (!isFunctionWord(after, language)) return isEnding ? 'unlikely' : 'likely';
   if (key.length < minSureLength) return 'likely';
@@ -117,5 +117,8 @@ function certaintyAfter(after: string, name: PersonName | null, language: string
 const keyOf = (printed: string): string => normaliseName(printed).replaceAll(/\s/gu, '');
 
 function isFunctionWord(printed: string, language: string): boolean {
-  return lexiconsFor(language).some((lexicon) => nameWordsOf(lexicon).functionWords.has(printed.toLowerCase()));
+  const word = printed.toLowerCase();
+  return lexiconsFor(language).some(
+    (lexicon) => nameWordsOf(lexicon).functionWords.has(word) || lexicon.language.details.prepositions.includes(word),
+  );
 }

@@ -57,6 +57,7 @@ it.each([
   ['Julian Trimble', 'fromJulianTrimbleabout'],
   ['Julian Trimble', 'Julian Trimblecomplained'],
   ['Julian Trimble', 'Julian TrimbleThe'],
+  ['Julian Trimble', 'Julian Trimblea'],
   ['Julian Trimble', 'Julian A. Trimblewrote'],
   ['Julian Trimble', 'J. Trimblewrote'],
   ['Julian Trimble', 'Trimble, Julianwrote'],
@@ -73,6 +74,11 @@ it.each([
   ['has a weak heart', 'shehas a weak heartand'],
 ])('hides %j where a space is lost: %j', (quote, printed) => {
   expect(hidden(quote, `A letter: ${printed} the pond.`)).toEqual([printed]);
+});
+
+it('hides a name that has run into a word of one letter, but not a longer given name', () => {
+  expect(hidden('Jens Hansen', 'Vi hørte Jens Hanseni sagen.', 'da')).toEqual(['Jens Hanseni']);
+  expect(hidden('Ann Lee', 'We heard Anna Lee.')).toEqual([]);
 });
 
 it('hides the surname alone if the only full name has lost a space', () => {
