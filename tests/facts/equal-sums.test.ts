@@ -18,10 +18,13 @@ testFacts([
     ['It was resolved to grant £200 to the Scouts.\nIt was resolved to grant £200 to the Guides.', '400'],
     ['It was resolved to grant £200 to the Scouts and £200 to the Guides.', '400'],
     ['It was resolved to grant £200 to the Scouts, £200 to the Guides and £200 to the Choir.', '600'],
+    ['It was resolved to make a donation of £200 to the Scouts and a donation of £200 to the Guides.', '400'],
+    ['It was resolved to grant £200 to Age Concern, £200 to Samaritans.', '400'],
   ]),
   ...rows('one grant that is mentioned twice', total('en', 'Grants'), [
     ['It was resolved to grant £200 to the Scouts, the £200 to be spent on tents.', '200'],
     ['It was resolved to grant £200 to the Scouts and to send the £200 to their treasurer.', '200'],
+    ['It was resolved to pay £200 to the Scouts, £200 to come from reserves.', '200'],
     ['Lund moved to grant £200 to the Scouts. It was resolved to grant £200 to the First Scout Group.', '200'],
   ]),
   ...rows('equal grants whose sum is in the title', total('en', 'Grants of $500'), [
@@ -30,6 +33,7 @@ testFacts([
   ...rows('equal Danish grants', total('da', 'Tilskud'), [
     ['Bestyrelsen bevilgede 2.000 kr. til roklubben.\nBestyrelsen bevilgede 2.000 kr. til spejderne.', '4000'],
     ['Bestyrelsen bevilgede 2.000 kr. til roklubben og 2.000 kr. til spejderne.', '4000'],
+    ['Bestyrelsen bevilgede 2.000 kr. til roklubben, 2.000 kr. til koret og 2.000 kr. til spejderne.', '6000'],
   ]),
   ...rows(
     'a spoken motion and its summary',
