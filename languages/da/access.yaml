@@ -82,6 +82,8 @@ resumptions: [
   'lukkede (møde|del) [af mødet] [blev] (sluttede|afsluttet|ophævet)']
 expected: [forvent*, planlagt, kan, bagefter, efterfølgende]
 requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skulle, bør, burde, nægtede, hvorvidt, medmindre]
+granted: [efter (ønske|anmodning|opfordring), 'og dørene blev [herefter|igen] åbnet']
+objections: [men]
 closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
 publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']
 negatives: [nej, ikke, ej]

@@ -65,7 +65,10 @@ resumptions: [
   (zuhörer|zuschauer|gäste|presse) (werden|wurden|wird|wurde) wieder (zugelassen|hereingebeten|eingelassen),
   (nichtöffentliche|nicht öffentliche) (sitzung|teil) (endet|endete|(ist|wird|wurde) beendet)]
 expected: [voraussichtlich, geplant, vorgesehen, kann]
-requests: [bittet, bat, bitten, fordert, forderte, verlangt*, wünscht*, möchte*, wollte*, regt, regte, sollte*, ob]
+requests: [bittet, bat, bitten, fordert, forderte, verlangt*, wünscht*, möchte*, wollte*, regt, regte, sollte*, fragt, fragte,
+  wiederherstellung der öffentlichkeit … (abgelehnt|beantragt|gefordert|verlangt|geplant|vorgesehen)]
+granted: [auf (wunsch|bitten|verlangen), und (stellt|stellte) die öffentlichkeit]
+objections: [aber, jedoch]
 closedWords: [nichtöffentlich*, nicht öffentlich*, nicht-öffentlich*, nichtoeffentlich*, vertraulich*, geheim,
   geschlossen*, intern]
 publicWords: ['(öffentlich|öffentliche|öffentlicher|öffentlichen|öffentlichem|öffentliches) [sitzung|teil]']

@@ -133,7 +133,12 @@ expected: [expect*, intend*, intent*, plan, plans, planned, anticipat*,
 requests: [ask, asks, asked, asking, request*, suggest*, urged, urges, demand*, wanted, wants, wished, wishes, hoped, hopes,
   sought, tried, offered to, refused, declined, (is|are|was|were|due|scheduled|supposed|ready|about) to, should,
   (expect*|intend*|intent*|plan|plans|planned|planning|promised) to, (may|might|can|could|must) (resume|reconvene|return),
-  (told|announced|informed|advised|said|stated|explained) … (reconvenes|resumes|returns), whether, unless]
+  (told|announced|informed|advised|said|stated|explained) … (reconvenes|resumes|returns), whether, unless,
+  recommended that, called for … to, objected to, (voted|decided|argued|spoke) against, cannot, didn't, couldn't,
+  (reconvenes|resumes|returns) … (provided|providing)]
+granted: ['(at|on|upon) [the] request', asked back in, all (were|voted) in (favor|favour),
+  '(and|whereupon) [then] the (board|council|committee|commission|meeting|members) [then] (agreed|reconvened|returned|resumed)']
+objections: [but, however, out of order]
 closedWords: ['(confidential|exempt|restricted|non-public|nonpublic) [information|content]', confidentiality, closed,
   private, in camera, in-camera, not public, secret, executive]
 publicWords: ['(public|open|unrestricted) [session|meeting|part]']

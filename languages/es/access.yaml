@@ -50,6 +50,8 @@ resumptions: [
   (reabren|reabrieron|abren de nuevo) las puertas]
 expected: [previst*, podrá, prevé]
 requests: [pide, pidió, piden, solicit*, sugiere, sugirió, exige, exigió, quiere, quería, desea, debería, se niega]
+granted: [a solicitud]
+objections: [pero]
 closedWords: [confidencial*, reservad*, secret*, privad*, cerrad*, '[a] puerta cerrada', no públic*]
 publicWords: ['[sesión] (público|pública|abierta|abierto)']
 negatives: ['no']

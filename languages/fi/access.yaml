@@ -44,6 +44,8 @@ resumptions: [(julkinen|avoin) (kokous|istunto|osa|osuus) (jatkui|jatkuu|alkoi u
   ovet avataan, suljettu (kokous|istunto|osa|osuus) päättyi]
 expected: [tarkoitus, voidaan, arviolta]
 requests: [pyysi, pyytää, toivoi, toivoo, vaati, vaatii, halusi, haluaa, pitäisi, kieltäytyi]
+granted: []
+objections: [mutta]
 closedWords: [salainen, suljettu, luottamuksellinen, salassa pidettävä, ei julkinen, ei-julkinen]
 publicWords: ['(julkinen|avoin) [kokous|osa]']
 negatives: [ei]

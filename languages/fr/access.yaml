@@ -48,7 +48,10 @@ resumptions: [(reprend|reprenons|reprendre|reprennent|rouvre|réouverture de|rou
   public (est (de nouveau|à nouveau) admis|a été réadmis|regagne la salle|revient dans la salle|est invité à (revenir|rentrer)),
   portes sont rouvertes]
 expected: [prévu*, pourra, devrait]
-requests: [demand*, souhait*, réclam*, exige*, suggèr*, suggéré, veut, voulait, voudrait, refus*, doit, devait]
+requests: [demand*, souhait*, réclam*, exige*, suggèr*, suggéré, veut, voulait, voudrait, refus*, doit, devait,
+  (levée|fin|reprise) (du|de la) … (refusée|rejetée|demandée|prévue)]
+granted: [(à la|sur) demande]
+objections: [mais]
 closedWords: ['[à] (huis clos|huis-clos)', confidenti*, privé, privée, non publi*, secret, secrète]
 publicWords: ['[séance] (public|publique)']
 negatives: ['non']

@@ -57,6 +57,8 @@ resumptions: [
   (sluit|sloot|beëindigt) (de|het) besloten (vergadering|zitting|deel|gedeelte) en heropent]
 expected: [verwacht*, gepland, kan, na afloop]
 requests: [vraagt, vroeg, verzoekt, verzocht, wenst, wenste, wil, wilde, eist, eiste, zou, weigert, weigerde, tenzij]
+granted: [en heropent]
+objections: [maar]
 closedWords: [besloten, vertrouwelijk*, geheim*, niet openba*, niet-openba*]
 publicWords: ['(openbaar|openbare) [vergadering|zitting|deel|gedeelte]']
 negatives: [nee, neen, niet]

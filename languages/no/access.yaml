@@ -65,6 +65,8 @@ resumptions: [
   '(lukkede|lukka) (møtet|delen) [ble|vart] (avsluttet|avslutta|hevet)']
 expected: [forvent*, planlagt, kan, vil, etterpå]
 requests: [ba, bad, ber om, anmod*, ønsk*, ynskte, oppfordr*, krevde, krever, ville, skulle, bør, burde, nektet, hvorvidt]
+granted: [etter (ønske|anmodning|oppfordring)]
+objections: [men]
 closedWords: [lukket, lukka, lukkede, fortrolig*, konfidensiel*, unntatt offentlighet*, ikke offentlig*,
   ikkje offentleg*, gradert]
 publicWords: ['(åpen|åpent|åpne|ope|offentlig|offentlige|offentleg) [møte|del]']

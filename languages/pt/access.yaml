@@ -50,6 +50,8 @@ resumptions: [
   público (voltou a entrar|regressou à sala|voltou à sala|é readmitido), (portas foram reabertas|reabertas as portas)]
 expected: [previst*, poderá, prevê]
 requests: [pede, pediu, pedem, solicit*, sugere, sugeriu, exige, exigiu, requer, requereu, queria, deveria, recus*]
+granted: [(por|a) solicitação]
+objections: [mas]
 closedWords: [confidencia*, reservad*, sigilos*, secret*, privad*, fechad*, '[à] porta fechada', não públic*]
 publicWords: ['[sessão|reunião] (público|pública|aberta|aberto)']
 negatives: [não]

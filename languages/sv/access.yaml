@@ -59,6 +59,8 @@ resumptions: [(öppna|offentliga) (sammanträdet|mötet|delen) (återupptogs|åt
   (slutna|stängda) (sammanträdet|mötet|delen) (avslutades|avslutas)]
 expected: [förvänt*, planera*, kan, kommer att, efteråt]
 requests: [bad, begär*, önska*, uppmana*, krävde, kräver, ville, skulle, bör, borde, vägrade, huruvida]
+granted: [på (begäran|önskemål|uppmaning)]
+objections: [men]
 closedWords: [sluten, slutet, slutna, stängd, stängt, stängda, sekretess, sekretessbelag*, konfidentiel*, hemlig*,
   (ej|icke|inte) offentlig*]
 publicWords: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) [sammanträde|möte|del]']

@@ -54,12 +54,16 @@ export const accessWords = z.strictObject({
   exceptions: phrases,
   /** Further exceptions, which are no feature of the tagger: "no items were confidential". */
   denials: phrases,
-  /** Further statements that a closed session ends. Keep them narrow. This and the next twelve are no features of the tagger. */
+  /** Further statements that a closed session ends. Keep them narrow. This and the next fifteen are no features of the tagger. */
   resumptions: phrases,
   /** Words that make such a statement a plan, in addition to `hypothetical`. */
   expected: phrases,
   /** Words that, before any statement that a closed session ends, make it a request or an announcement. */
   requests: phrases,
+  /** Words which show that such a request was met: "at the request of". */
+  granted: phrases,
+  /** Words that put a motion to end the session in doubt, until it is said to pass: "but". */
+  objections: phrases,
   /** The closed option of a form or legend: "confidential". */
   closedWords: phrases,
   /** Its open option: "public". */

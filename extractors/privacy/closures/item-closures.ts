@@ -24,7 +24,7 @@ const metaSentences = 6;
 /** Maximum characters of a sentence that only reports a result: "Motion carried unanimously." */
 const resultLength = 32;
 /** Sentences after a motion in which its result is looked for. */
-const resultSentences = 3;
+const resultSentences = 12;
 
 const phrases = perLexicon(({ language }) => ({
   none: listMatcher(language.general.none),

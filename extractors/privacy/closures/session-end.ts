@@ -4,7 +4,7 @@
 //   The board moved out of closed session at 8:40 pm.
 
 import { detailWords } from '../../assemble/details/words.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
@@ -16,6 +16,8 @@ const maxDateLength = 40;
 const maxRemarkLength = 60;
 /** Characters of a sentence that only gives a time, a seconder or a result. */
 const maxResultLength = 32;
+/** Sentences after a statement that may give its result, whatever they are about. */
+const adjacentSentences = 3;
 
 const failures = perLexicon(({ language: { votes, decisions } }) =>
   listMatcher(
@@ -62,18 +64,39 @@ export function isEndInDoubt(sentence: string, at: number, following: readonly s
   const [statement, later] = [fold(sentence), following.map(fold)];
   const isShort = (text: string): boolean => text.length <= maxResultLength;
   const hasFailure = (text: string): boolean => hasPhrase(failures(lexicon), text);
-  if (leading(later, isShort).some(hasFailure)) return true;
+  if (leading(later.slice(0, adjacentSentences), isShort).some(hasFailure)) return true;
 
   const precedes = (phrases: PhraseMatcher<unknown>): boolean =>
     findPhrases(phrases, statement).some(({ start }) => start <= at);
-  const isRequest = precedes(accessPhrases('requests'));
-  if (!isRequest && !precedes(motions) && !precedes(moving)) return false;
-  const isOnMotion = (text: string): boolean => isShort(text) || hasPhrase(motions, text) || hasPhrase(moving, text);
-  for (const text of [statement, ...leading(later, isOnMotion)]) {
-    if (hasFailure(text) || hasPhrase(accessPhrases('hypothetical'), text)) return true;
-    if (hasPhrase(successes(lexicon), text)) return false;
+  const isRequest = precedes(accessPhrases('requests')) && !hasPhrase(accessPhrases('granted'), statement);
+  const isMotion = precedes(motions) || precedes(moving);
+  if (!isRequest && !isMotion) return false;
+  const isDenied = (text: string): boolean => hasPhrase(accessPhrases('hypothetical'), text);
+  if (hasFailure(statement) || isDenied(statement)) return true;
+  if (isMotion && statesSuccess(statement, lexicon)) return false;
+
+  const isResult = (text: string): boolean => isShort(text) || (isMotion && hasPhrase(motions, text));
+  const isMoved = (text: string): boolean => isMotion && hasPhrase(moving, text);
+  const adjacent = leading(later.slice(0, adjacentSentences), (text) => isResult(text) || isMoved(text));
+  let wasDenied = false;
+  for (const text of adjacent) {
+    if (hasFailure(text)) return true;
+    // After "The board did not agree", only the result of a motion can still be about this one.
+    if (statesSuccess(text, lexicon) && (!wasDenied || hasPhrase(motions, text))) return false;
+    wasDenied ||= isDenied(text);
   }
-  return isRequest;
+  if (wasDenied || isRequest || hasPhrase(accessPhrases('objections'), statement.slice(at))) return true;
+  // A debate or a roll call may come between the motion and its result.
+  const remote = leading(later.slice(adjacent.length), (text) => !isMoved(text)).filter(isResult);
+  return leading(remote, (text) => hasFailure(text) || !statesSuccess(text, lexicon)).some(hasFailure);
+}
+
+/** "The motion passed, with Lund not voting", but not "It was not approved". */
+function statesSuccess(folded: string, lexicon: Lexicon): boolean {
+  const denials = findPhrases(accessPhrases('hypothetical'), folded);
+  return [...findPhrases(successes(lexicon), folded), ...findPhrases(accessPhrases('granted'), folded)].some(
+    ({ end }) => denials.every(({ start }) => start >= end),
+  );
 }
 
 /** The sentences before the first one that fails the test. */
