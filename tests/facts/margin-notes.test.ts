@@ -1,5 +1,6 @@
 // A note in the margin, such as who is to act, is no part of the decision beside it.
 import { expect, it } from 'vitest';
+import { publicView } from '../../pipeline/public/view.ts';
 import { type Language, readPlaced } from './placed-minutes.ts';
 
 const report = [
@@ -35,7 +36,7 @@ it.each<[string, string[], string]>([
   ['an office', beside(['@530 Clerk']), 'Clerk'],
   ['a name beside the second line', beside([undefined, '@525 Cllr Skov']), 'Cllr Skov'],
   ['a label and initials', beside(['@525 Action: KS']), 'Action: KS'],
-  ['a note of two lines', beside(['@530 Cllr', '@530 Skov']), 'Cllr\nSkov'],
+  ['a note of two lines', beside(['@530 Cllr', '@530 Skov']), 'Cllr Skov'],
   ['initials beside the last line', beside([undefined, undefined, '@530 KS']), 'KS'],
   [
     'initials between two lines',
@@ -128,4 +129,31 @@ it.each([' ', '  '])('keeps an abbreviation that ends a long line after "%s"', a
 it('keeps a verdict in the margin as the decision', async () => {
   const lines = ['The scouts had asked for leave to put up their tents on the green during the last', 'week of July.'];
   expect((await decisionsIn(beside(['@520 Approved'], lines))).decisions?.join()).toContain('Approved');
+});
+
+it.each([[['@525 Not', '@525 Approved']], [['@525 NOT', '@525 CARRIED']]])(
+  'does not part the lines of the verdict %s',
+  async (notes) => {
+    const motion = resolution.map((line) => line.replace('resolved', 'proposed'));
+    const { record } = await readPlaced('en', ['#2. Hall', ...report, ...beside(notes, motion)].join('\n'));
+    expect(record.items.at(-1)?.decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
+  },
+);
+
+async function publicTitles(lines: readonly string[]) {
+  const { record } = await readPlaced('en', [...lines, '\n#3. Footpaths\nThe stile at the mill is broken.'].join('\n'));
+  return publicView(record).record?.items.map(({ title }) => title);
+}
+
+it.each([
+  ['in the margin', [], ['@520 Part II']],
+  ['of two lines', [], ['@520 Exempt', '@520 Items']],
+  ['below a head', ['@100 #Minute|@520 #Action'], ['@520 Part II']],
+])('withholds the item whose last paragraph has a closure marker %s', async (_, head, notes) => {
+  expect(await publicTitles(['#2. Hall', ...report, ...head, ...beside(notes)])).toEqual(['Minutes']);
+});
+
+it('ends no closed part with a note', async () => {
+  const lines = ['#PART II - EXEMPT ITEMS\n', '#2. Hall', ...report, ...beside(['@520 Open Session'])];
+  expect(await publicTitles(lines)).toEqual(['Minutes']);
 });

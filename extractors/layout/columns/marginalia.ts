@@ -137,6 +137,12 @@ function textBeside(note: Line, rows: readonly TextRow[], at: number): Line | un
   return [above?.text, below?.text].find((line) => isNear(line, 1));
 }
 
+/** The lines of a note stay together: "Approved" says the opposite without the "Not" above it. */
+function isDirectlyBelow(above: Line, { page, box, baseline, size }: Line): boolean {
+  const isInColumn = box[0] < right(above.box) && above.box[0] < right(box);
+  return page === above.page && isInColumn && baseline - above.baseline < t.cellPitchEm * size;
+}
+
 /** No line stands directly above it, as the first line of a label would. */
 function isAlone(rows: readonly Row[], at: number, note: Line): boolean {
   return rows
@@ -156,7 +162,14 @@ export function withNotes(block: Block, notesAt: ReadonlyMap<Line, readonly Marg
   const own = block.lines.flatMap((line) => notesAt.get(line) ?? []);
   const leads = ([note, text]: Marginal): boolean =>
     note.box[0] < text.box[0] && (text === block.lines[0] || !areInitials(note.text));
-  // A label in bold heads its paragraph.
-  const blockOf = (each: Marginal): Block => ({ ...block, lines: [each[0]], isNote: !(leads(each) && each[0].bold) });
-  return [...own.filter(leads).map(blockOf), block, ...own.filter((each) => !leads(each)).map(blockOf)];
+  const blocksOf = (isLeading: boolean): Block[] => {
+    const lines = own.filter((each) => leads(each) === isLeading).map(([note]) => note);
+    return runsOf(lines, isDirectlyBelow).map((note) => ({
+      ...block,
+      lines: note,
+      // A label in bold heads its paragraph.
+      isNote: !(isLeading && note[0]?.bold),
+    }));
+  };
+  return [...blocksOf(true), block, ...blocksOf(false)];
 }

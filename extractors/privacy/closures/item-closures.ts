@@ -14,6 +14,7 @@ import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
+import { marginNotesIn } from './margin-notes.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
 import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
@@ -46,6 +47,7 @@ interface Scan {
   readonly isMotion: boolean;
   /** Its sentences, except those that only open or close something. */
   readonly content: readonly Sentence[];
+  readonly isInMargin: (sentence: Sentence) => boolean;
 }
 
 export function scanItem(source: Source, entry: ItemText, findings: Findings): void {
@@ -110,7 +112,10 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     (sentence) =>
       sentence.span.start < entry.contentEnd && !sentence.signal?.bare && !(isMotion && isProcedure(sentence)),
   );
-  const scan = { source, entry, findings, isMotion, content };
+  const notes = marginNotesIn(source, entry.body);
+  const isInMargin = ({ span }: Sentence): boolean =>
+    notes.some(({ start, end }) => start <= span.start && span.end <= end);
+  const scan = { source, entry, findings, isMotion, content, isInMargin };
   const isUnused =
     content.length === 1 && wholeIn(phrases(lexicon).none, fold(content[0]?.text ?? '').replace(/\.$/u, '')) !== null;
   // A motion to reopen that has no title of its own is the first business of the open meeting.
@@ -186,6 +191,8 @@ function applySentence(scan: Scan, sentence: Sentence, signal: Signal): void {
     return;
   }
   if (!sentence.announcement) findings.add('item', sentence.span, referencedItems(sentence.text, source.record));
+  if (scan.isInMargin(sentence) && isBetweenItems(scan, sentence) && !scan.isMotion)
+    findings.add('item', sentence.span, [], [scan.entry.item.id]);
   if (sentence.announcement) applyAnnouncement(scan, sentence.span, sentence.announcement);
   else if (signal.kind === 'whole-document') findings.add('document', sentence.span);
   else if (signal.kind === 'closing' || signal.kind === 'closed-part') applyClosing(scan, sentence, signal);
@@ -228,7 +235,12 @@ function applyOpening(scan: Scan, sentence: Sentence, { kind }: Signal): void {
     kind === 'open-part'
       ? isLast(scan, sentence)
       : isOwnLine && isBetweenItems(scan, sentence) && entry.item.attachments.length === 0;
-  if (isHeading && (kind === 'open-part' || (findings.active?.scope ?? 'part') === 'part')) findings.reopen();
+  if (
+    isHeading &&
+    !scan.isInMargin(sentence) &&
+    (kind === 'open-part' || (findings.active?.scope ?? 'part') === 'part')
+  )
+    findings.reopen();
 }
 
 function applyClosing(scan: Scan, sentence: Sentence, { kind }: Signal): void {
@@ -255,9 +267,9 @@ function applyMarker(scan: Scan, sentence: Sentence, { kind, withdraws }: Signal
   const { span, text } = sentence;
   const next = source.items[source.items.indexOf(entry) + 1]?.item.id;
   const isSentence = /[.)]$/u.test(text);
-  const endsItem = scan.content.length > 1 && scan.content.at(-1) === sentence;
-  if (withdraws && scan.content.at(-1) === sentence && !isStatedOfItem(text))
-    findings.close('session', span).suspectedItems.push(entry.item.id);
+  const isFinal = scan.content.findLast((each) => each === sentence || !scan.isInMargin(each)) === sentence;
+  const endsItem = scan.content.length > 1 && isFinal;
+  if (withdraws && isFinal && !isStatedOfItem(text)) findings.close('session', span).suspectedItems.push(entry.item.id);
   else if (isBetweenItems(scan, sentence) && !isSentence) {
     // A marker between two items may belong to either. After the last item it may be the footer of the page.
     if (kind === 'item-marker') findings.add('item', span, [], next ? [entry.item.id, next] : [entry.item.id]);
