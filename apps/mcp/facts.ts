@@ -60,10 +60,14 @@ export const documentOf = (id: string): string => id.replace(/\..{0,100}/, '');
 export function facts(db: DatabaseSync, table: FactTable, condition: string, id: string): Row[] {
   const owner = owners[table];
   const own = scored.has(table) ? 'x.confidence' : 'NULL';
-  const confidence = owner ? `(SELECT confidence FROM ${owner}s WHERE id = x.${owner})` : own;
+  // A person can confirm an amount by itself.
+  const confirmers = [
+    ...(scored.has(table) || table === 'amounts' ? ['x.confirmed_by'] : []),
+    ...(owner ? [`(SELECT confirmed_by FROM ${owner}s WHERE id = x.${owner})`] : []),
+  ];
   const review = `SELECT CASE
     WHEN EXISTS (SELECT 1 FROM disputes WHERE document = ?2 AND fact = x.${owner ?? 'id'} AND NOT decided) THEN 'disputed'
-    WHEN review = 'reviewed' OR ${confidence} = 1 THEN review ELSE 'unreviewed' END FROM documents WHERE id = ?2`;
+    WHEN review = 'reviewed' OR 'person' IN (${confirmers.join()}) THEN review ELSE 'unreviewed' END FROM documents WHERE id = ?2`;
   const sql = `SELECT ${columns[table]}, (${review}) AS review, ${own} AS confidence FROM ${table} x WHERE ${condition}`;
   return select(db, `${sql} ORDER BY position`, id, documentOf(id));
 }
