@@ -90,16 +90,24 @@ export function cleaned(asDrawn: PlacedImage): CleanPage {
 
 async function readUpright(clean: CleanPage, reader: PageReader, reading: Reading): Promise<FirstReading> {
   const slopes = slopesOf(clean.image, reading.resolution);
-  if (isSideways(slopes)) {
-    const turn = (await detectRotation(turned(clean.image, 90), reading)) === 0 ? 90 : 270;
-    const sideways = await readTurned(clean, turn, slopes.down.degrees, reader, reading);
-    // The stems of a single line can be sharper than the line itself.
-    if (sideways.handwritten || sideways.needsTesseract || withoutSpecks(sideways.lines).length > 0) return sideways;
-  }
-  const first = await readTurned(clean, 0, slopes.across.degrees, reader, reading);
-  const upsideDown =
-    (first.isUnsure ?? mayBeUpsideDown(first.lines)) && (await detectRotation(clean.image, reading)) === 180;
-  return upsideDown ? readTurned(clean, 180, slopes.across.degrees, reader, reading) : first;
+  const readAcross = async (): Promise<FirstReading> => {
+    const first = await readTurned(clean, 0, slopes.across.degrees, reader, reading);
+    const upsideDown =
+      (first.isUnsure ?? mayBeUpsideDown(first.lines)) && (await detectRotation(clean.image, reading)) === 180;
+    return upsideDown ? readTurned(clean, 180, slopes.across.degrees, reader, reading) : first;
+  };
+  if (!isSideways(slopes)) return readAcross();
+  const turn = (await detectRotation(turned(clean.image, 90), reading)) === 0 ? 90 : 270;
+  const sideways = await readTurned(clean, turn, slopes.down.degrees, reader, reading);
+  if (hasText(sideways)) return sideways;
+  // The stems of a single line can be sharper than the line itself.
+  const across = await readAcross();
+  // Unread lines are only noticed, and read once more, where they lie level.
+  return hasText(across) ? across : sideways;
+}
+
+function hasText({ handwritten, needsTesseract, lines }: FirstReading): boolean {
+  return handwritten === true || needsTesseract !== undefined || withoutSpecks(lines).length > 0;
 }
 
 /** Returns a function that levels any image of the size of the upright page. */
