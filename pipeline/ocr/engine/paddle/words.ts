@@ -1,4 +1,5 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
+import { isFaint, traceIn } from '../../covers/tape.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
 import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
@@ -52,7 +53,7 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
     const group = groups.at(-1);
     const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
     const end = Math.min(strip.width, Math.ceil(character.x + reach * pitch));
-    if (group && !startsWord(character, group.characters, gap, pitch)) {
+    if (group && !startsWord(character, group.characters, gap, pitch, strip)) {
       group.characters.push(character);
       group.end = end;
       continue;
@@ -80,13 +81,33 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
 }
 
-function startsWord(character: ReadCharacter, before: readonly ReadCharacter[], gap: Gap, pitch: number): boolean {
+function startsWord(
+  character: ReadCharacter,
+  before: readonly ReadCharacter[],
+  gap: Gap,
+  pitch: number,
+  strip: GreyImage,
+): boolean {
   if (character.spaceBefore >= sureSpace) return true;
-  if (character.x - (before.at(-1)?.x ?? 0) <= pitch) return false;
+  const last = before.at(-1);
+  if (!last || character.x - last.x <= pitch) return false;
+  if (isEdgeOfTape([last, character], pitch, strip)) return true;
   const isInNumber = /\d[.,:]?\d$/u.test([...before.slice(-2), character].map(({ text }) => text).join(''));
   return missedSpaces[isInNumber ? 'number' : 'text'].some(
     ([width, probability]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= probability,
   );
+}
+
+/**
+ * Whether one of two letters is only a trace beside the other. On tinted paper the edge of correction tape fills the
+ * space, and a short covered word would go unnoticed as a part of its neighbour.
+ */
+function isEdgeOfTape(pair: readonly ReadCharacter[], pitch: number, strip: GreyImage): boolean {
+  if (!pair.every(({ text }) => /[\p{L}\p{N}]/u.test(text))) return false;
+  const contrasts = pair.map(
+    ({ x }) => traceIn(strip, [Math.round(x - pitch / 2), 0, Math.round(x + pitch / 2), strip.height]).most,
+  );
+  return isFaint(Math.min(...contrasts), Math.max(...contrasts));
 }
 
 /** That of its least likely letter or digit. Doubt between two kinds of dash or quotation mark does no harm. */

@@ -1,6 +1,8 @@
+import { loadImage } from '@napi-rs/canvas';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
-import { type GreyImage, turned } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { type GreyImage, greyOf, turned } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { coveredScan, tape } from '../covered-scans.ts';
 import { worn } from '../old-pages.ts';
 import { marked, type Stroke, typescripts, typewritten } from '../typescripts.ts';
 import { scanOf } from './scan-file.ts';
@@ -13,9 +15,9 @@ afterAll(async () => {
   await pool.close();
 });
 
-async function read(image: GreyImage, language: 'dan' | 'deu' = 'dan') {
+async function read(image: GreyImage, language: 'dan' | 'deu' = 'dan', dpi?: number) {
   const { words, failed } = await pool.recognise({
-    path: scanOf(image),
+    path: scanOf(image, dpi),
     page: 1,
     images: 1,
     languages: [language],
@@ -58,4 +60,23 @@ it.each([
 it('withholds a block under a dark marker, also on a page that lies on its side', async () => {
   const page = turned(marked(await typewritten(typescripts.dan), { rows: [2, 5], columns: [0, 38], grey: 110 }), 90);
   expect((await read(page)).withheld).toBe(typescripts.dan.slice(2, 6).join(' '));
+});
+
+it('keeps a short word under white tape on tinted paper apart from its neighbours, and withholds it', async () => {
+  const lines = [
+    'It was resolved that the gate be [not] bought.',
+    'A letter from [Ida] was read.',
+    'The fee of flat [17] was waived.',
+    'It was resolved that the bench be [not] painted.',
+  ];
+  const covered = lines.map((line) => [line, tape(0.1)] as const);
+  const sheet = { dpi: 200, paper: '#f4f1e8', face: 'serif' } as const;
+  const { canvas } = coveredScan(['Minutes of the Parish Council', ...covered], sheet);
+  const pen = canvas.getContext('2d');
+  pen.resetTransform();
+  pen.drawImage(await loadImage(canvas.toBuffer('image/jpeg', 70)), 0, 0);
+  expect(await read(greyOf(canvas.data(), canvas.width, canvas.height, 4), 'dan', sheet.dpi)).toEqual({
+    text: `Minutes of the Parish Council ${lines.join(' ').replace(/[[\]]/g, '')}`,
+    withheld: 'not Ida 17 not',
+  });
 });
