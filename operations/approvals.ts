@@ -18,13 +18,13 @@ export interface LostApproval {
 export async function watchApprovals(
   store: Store,
   files: readonly { readonly id: string }[],
-): Promise<() => Promise<LostApproval[]>> {
+): Promise<(hasStopped: boolean) => Promise<LostApproval[]>> {
   const approved = new Map<string, ReadonlyMap<string, boolean>>();
   for (const { id } of files) {
     const meetings = await editedMeetings(store, id);
     if (meetings.some(isCleared)) approved.set(id, new Map(meetings.map((record) => [record.id, isCleared(record)])));
   }
-  return async () => {
+  const list = async (): Promise<LostApproval[]> => {
     const lost: LostApproval[] = [];
     for (const [file, before] of approved)
       for (const record of await editedMeetings(store, file)) {
@@ -35,6 +35,8 @@ export async function watchApprovals(
       }
     return lost;
   };
+  // What stopped the run may keep the store from being read, and is reported itself.
+  return (hasStopped) => (hasStopped ? list().catch(() => []) : list());
 }
 
 /** The current records of a file that have inputs, as every approved one has. A damaged record is not public. */

@@ -28,7 +28,7 @@ export interface RunPlan extends Omit<RunOptions, keyof Controls> {
   readonly replacements?: readonly Replacement[];
   readonly returned?: readonly ReturnedFile[];
   /** Lists the meetings that were approved for publication before the run, and no longer are. */
-  readonly lostApprovals?: () => Promise<LostApproval[]>;
+  readonly lostApprovals?: (hasStopped: boolean) => Promise<LostApproval[]>;
   /** Runs the language model after the last document. */
   readonly assist?: ((outcomes: readonly Outcome[], signal: AbortSignal) => Promise<AssistReport>) | undefined;
   /** Saves whose minutes these are. An interrupted run does so when it is repeated. */
@@ -61,7 +61,7 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
       ? await currentOutcomes(await openStore(plan.store, { create: false }), result.outcomes)
       : result.outcomes;
   const { sources = [], skipped, aid, replacements = [], returned = [] } = plan;
-  const lostApprovals = (result.stop === null && (await plan.lostApprovals?.())) || [];
+  const lostApprovals = (await plan.lostApprovals?.(result.stop !== null)) ?? [];
   const separated = new Set(outcomes.flatMap(({ source }) => source.folder?.path ?? []));
   const { joined, notJoined } = Object.groupBy(joinedFolders(sources), ({ path }) =>
     separated.has(path) ? 'notJoined' : 'joined',

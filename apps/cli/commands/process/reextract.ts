@@ -71,7 +71,7 @@ async function reextractDocuments(options: ReextractOptions, command: Command): 
   const gathered = gather(settings);
   const listLostApprovals = await watchApprovals(store, options.apply ? selected.chosen : []);
   const end = await extractAgain(options, settings, interruption, selected, profiles, gathered.add);
-  const lostApprovals = end.stop === null ? await listLostApprovals() : [];
+  const lostApprovals = await listLostApprovals(end.stop !== null);
   if (settings.json)
     printJson({
       ...gathered.report(options.apply === true, selected),
