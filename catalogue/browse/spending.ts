@@ -82,6 +82,12 @@ function currenciesInUse(db: DatabaseSync): (string | null)[] {
 const status = z.enum(['counted', 'unknown', 'left-out']);
 export type AmountStatus = z.infer<typeof status>;
 
+export const amountSelection = z
+  .enum(['decisions', 'all'])
+  .optional()
+  .describe('`all` adds the sums that a person has counted or left out, but that belong to no decision');
+type AmountSelection = z.infer<typeof amountSelection>;
+
 export const amountsQuery = z.strictObject({
   body: typedText.optional().describe('id of a body; omit it for the meetings without one'),
   year: typedText.optional().describe('omit it for the meetings without a date'),
@@ -90,6 +96,7 @@ export const amountsQuery = z.strictObject({
   cursor: z.coerce.number().int().min(0).default(0).describe('`next` of the previous page'),
   limit: pageSize(100),
   unit: z.enum(['amount', 'decision']).optional().describe('what `limit` counts; default: amount'),
+  amounts: amountSelection,
 });
 
 export const listedAmount = z.object({
@@ -139,13 +146,14 @@ const listed = `SELECT x.*, x.amount AS id, x.body_id AS bodyId, x.meeting AS do
       FROM decision_amounts x JOIN amounts a ON a.id = x.amount WHERE x.counted OR x.outcome IN ${sqlList([...adopted, 'unknown'])}
     UNION ALL SELECT ${sharedColumns}, x.item, 'no-decision', '', NULL, NULL, 0, 'person', NULL, 1
       FROM amounts_without_decision x JOIN item_amounts a ON a.id = x.amount) x`;
+const selected = (amounts: AmountSelection): string => (amounts === 'all' ? 'true' : 'x.part = 0');
 const oldestFirst = 'ORDER BY x.date, x.meeting, x.part, x.printed_order';
 
 type AmountRow = Omit<ListedAmount, 'notPassed' | 'sameSum'> & Record<string, string | number | null>;
 
 export function listAmounts(db: DatabaseSync, query: z.infer<typeof amountsQuery>): AmountPage {
   const { body = null, year = null, cursor, limit, unit = 'amount' } = query;
-  const sql = `${listed} WHERE x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
+  const sql = `${listed} WHERE ${selected(query.amounts)} AND x.body_id IS ? AND substr(x.date, 1, 4) IS ? AND x.currency IS ? AND status = ? ${oldestFirst}`;
   const rows = rowsOf<AmountRow>(db, sql, body && currentBodyId(db, body), year, query.currency ?? null, query.status);
   const units = [...Map.groupBy(rows, (row) => row[unit]).values()];
   const end = cursor + limit;
@@ -195,9 +203,9 @@ const csvColumns =
   'date organization_name body_name number title status value currency line outcome text operative reviewed read_by file page id confirmed_by doubt';
 
 /** The amounts of all lists, after a row of column names. */
-export function amountTable(db: DatabaseSync): (string | number | null)[][] {
+export function amountTable(db: DatabaseSync, amounts: AmountSelection): (string | number | null)[][] {
   const columns = csvColumns.split(' ');
-  const rows = withLines(db, rowsOf<AmountRow>(db, `${listed} ${oldestFirst}`));
+  const rows = withLines(db, rowsOf<AmountRow>(db, `${listed} WHERE ${selected(amounts)} ${oldestFirst}`));
   return [columns, ...rows.map((row) => columns.map((column) => row[column] ?? null))];
 }
 

@@ -39,6 +39,18 @@ it('gives each row its own payee, and does not divide a table between pages', as
   });
 });
 
+it('lists a sum of no decision only on request', async () => {
+  const confirmed = { kind: 'correction' } as const;
+  const sum = { value: 70, currency: 'GBP', verbatim: '£70', kind: 'expenditure' as const, evidence: on(2), confirmed };
+  const record = inventedRecord({ name: 'counted', items: [item(1, 'Hall', { amounts: [sum] })] });
+  await reading(await catalogueOf(record), (db) => {
+    const query = { body: listSpending(db).years[0]?.bodyId, year: '2024', currency: 'GBP' };
+    const values = (more: object) =>
+      listAmounts(db, amountsQuery.parse({ ...query, ...more })).amounts.map(({ value }) => value);
+    expect([values({}), values({ amounts: 'all' })]).toEqual([[], [70]]);
+  });
+});
+
 it('counts the meetings that a model has read, also in a year without amounts', async () => {
   const answered = inventedRecord({ name: 'answered', date: '2025-01-06' });
   const model = { name: 'scripted', promptVersion: 1, requests: [], anchored: 1, dropped: 0 };

@@ -29,7 +29,7 @@ interface AmountListProps extends SpendingYears {
 export function AmountList({ filters, years, coverage, unread }: AmountListProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
-  const parameters = { ...filters, unit: 'decision' };
+  const parameters = { ...filters, unit: 'decision', amounts: 'all' };
   const query = useCataloguePages('/v1/spending/amounts', parameters, (page: AmountPage) => page.amounts);
   const [saved, setSaved] = useState<CorrectionState | null>(null);
   const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);

@@ -60,7 +60,11 @@ function Bodies(spending: SpendingYears): ReactNode {
               label={currencies.length > 1 ? `${t.checkLargest} (${currency ?? t.noCurrency})` : t.checkLargest}
             />
           ))}
-          <a className="button small" href={withQuery('/v1/spending.csv', useSpreadsheetLocale())} download>
+          <a
+            className="button small"
+            href={withQuery('/v1/spending.csv', { ...useSpreadsheetLocale(), amounts: 'all' })}
+            download
+          >
             {t.download}
           </a>
         </div>

@@ -14,6 +14,7 @@ import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/r
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import {
   amountPage,
+  amountSelection,
   amountsQuery,
   amountTable,
   listAmounts,
@@ -155,10 +156,12 @@ function startDownload(request: FastifyRequest, reply: FastifyReply, name: strin
 function addSpendingDownload(app: PlainApp, catalogue: LiveCatalogue): void {
   const summary = 'Download all counted, unknown and left-out amounts as CSV';
   const response = { 200: content('text/csv', z.string(), summary), ...errorResponses };
-  const schema = { summary, querystring: downloadQuery, response };
+  const querystring = downloadQuery.extend({ amounts: amountSelection });
+  const schema = { summary, querystring, response };
   app.get('/v1/spending.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
-    const rows = await catalogue.read(isPublicRequest(request), amountTable);
-    const csvLine = startDownload(request, reply, 'spending', downloadQuery.parse(request.query).locale);
+    const { amounts, locale } = querystring.parse(request.query);
+    const rows = await catalogue.read(isPublicRequest(request), (db) => amountTable(db, amounts));
+    const csvLine = startDownload(request, reply, 'spending', locale);
     return reply.send(byteOrderMark + rows.map(csvLine).join(''));
   });
 }
