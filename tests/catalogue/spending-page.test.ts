@@ -41,7 +41,15 @@ it('gives each row its own payee, and does not divide a table between pages', as
 
 it('lists a sum of no decision only on request', async () => {
   const confirmed = { kind: 'correction' } as const;
-  const sum = { value: 70, currency: 'GBP', verbatim: '£70', kind: 'expenditure' as const, evidence: on(2), confirmed };
+  const sum = {
+    value: 70,
+    currency: 'GBP',
+    verbatim: '£70',
+    kind: 'expenditure' as const,
+    evidence: on(2),
+    spent: true,
+    confirmed,
+  };
   const record = inventedRecord({ name: 'counted', items: [item(1, 'Hall', { amounts: [sum] })] });
   await reading(await catalogueOf(record), (db) => {
     const query = { body: listSpending(db).years[0]?.bodyId, year: '2024', currency: 'GBP' };
