@@ -53,7 +53,7 @@ export function addDoctor(program: Command): void {
         await findingOf('tagger', checkTagger),
         await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
-        await ofPaddle(options.ocrEngine),
+        await ofPaddle(options.ocrEngine === 'paddle' || (options.ocrEngine === 'auto' && hasPaddleModels())),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -178,8 +178,8 @@ function ofNativeOcr(required: boolean): Finding {
   }
 }
 
-/** The paddle engine is optional too. Where its models fail, `auto` reads with Tesseract. */
-async function ofPaddle(wanted: OcrEngine | 'auto'): Promise<Finding> {
+/** The paddle engine is optional too. */
+async function ofPaddle(required: boolean): Promise<Finding> {
   const finding = await findingOf('paddle OCR', async () => {
     requirePaddleModels();
     const build =
@@ -188,8 +188,7 @@ async function ofPaddle(wanted: OcrEngine | 'auto'): Promise<Finding> {
         : 'WebAssembly, which is slower; see "OCR models" in docs/installation.md';
     return `the models in ${modelsFolder()} match their checksums and read a test page, with ${build}`;
   });
-  if (wanted === 'paddle' || finding.verdict === 'good') return finding;
-  if (wanted === 'auto' && hasPaddleModels()) return { ...finding, verdict: 'poor' };
+  if (required || finding.verdict === 'good') return finding;
   return { ...finding, verdict: 'good', says: `not available (optional). ${finding.says}` };
 }
 

@@ -110,7 +110,7 @@ describe('the test of the models', () => {
       );
       return findings.find(({ subject }) => subject === 'paddle OCR')?.verdict;
     };
-    expect([await verdict('crashes'), await verdict('works')]).toEqual(['poor', 'good']);
+    expect([await verdict('crashes'), await verdict('works')]).toEqual(['bad', 'good']);
     const { stdout } = await run(models, 'works', 'extract', scan);
     expect(JSON.parse(stdout).extraction.coverage.secondEnginePages).toEqual([1]);
     expect(hub.requests).toEqual([]);
