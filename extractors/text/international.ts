@@ -53,6 +53,19 @@ export const companyWords: ReadonlySet<string> = new Set(
 /** Particles that stay inside a name although they are also common words. */
 export const commonParticles: ReadonlySet<string> = new Set(['van', 'von', 'de', 'der', 'da', 'dos', "d'"]);
 
+/** Signs of money that several currencies share, and the English names of those currencies. */
+export const sharedSigns: readonly (readonly [sign: RegExp, currencies: RegExp | null])[] = [
+  [/d[oó]ll?ar/iu, /dollar/iu],
+  [/pesos/iu, /peso/iu],
+  [/\$/u, /dollar|peso|escudo|córdoba/iu],
+  [/francs/iu, /franc/iu],
+  [/mark|mk\./iu, /mark/iu],
+  [/gulden|fl\./iu, /guilder|florin/iu],
+  // The thalers have no currency code.
+  [/[dt]h?aler|(?<!\p{L})(?:rb?d|spd|thlr)/iu, null],
+  [/\p{Sc}/u, null],
+];
+
 /** Postal addresses that show the currency of a "$". */
 export const dollarAddresses: Readonly<Record<string, RegExp>> = {
   USD: /\p{L}{3},? (?:A[KLRZ]|C[AOT]|D[CE]|FL|GA|HI|I[ADLN]|K[SY]|LA|M[ADEINOST]|N[CDEHJMVY]|O[HKR]|PA|RI|S[CD]|T[NX]|UT|V[AT]|W[AIVY])\.?,? {1,2}\d{5}(?!\d)/gu,

@@ -8,6 +8,7 @@ function lineIn(text: string): string {
   db.exec(`CREATE TABLE items AS SELECT 'i' AS id, 'm' AS meeting;
     CREATE TABLE decisions AS SELECT 'd' AS id, 'i' AS item;
     CREATE TABLE amounts AS SELECT 'a' AS id, 'd' AS decision, '£840.00' AS verbatim, ${text.indexOf('£840')} AS text_start;
+    CREATE TABLE item_amounts (id, item, text_start, verbatim);
     CREATE TABLE sections (item, text, text_start)`);
   db.prepare("INSERT INTO sections VALUES ('i', ?, 0)").run(text);
   const line = lineReader(db)('a');

@@ -47,7 +47,7 @@ it('lists a sum of no decision only on request', async () => {
     verbatim: '£70',
     kind: 'expenditure' as const,
     evidence: on(2),
-    spent: true,
+    spent: true as const,
     confirmed,
   };
   const record = inventedRecord({ name: 'counted', items: [item(1, 'Hall', { amounts: [sum] })] });
