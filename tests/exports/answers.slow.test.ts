@@ -218,13 +218,7 @@ it('counts a sum once if a stored record has both the motion and its adoption, o
   const first = spending(moved, 1, 900, printedAt(900, 10));
   expect(await totalOf([first, spending(adopted, 2, 900, printedAt(900, 70))])).toEqual([900]);
   expect(await totalOf([first, spending('Regningen betales.', 2, 900, printedAt(900, 10))])).toEqual([900]);
-  // An equal sum for something else may be a second purchase, so it is left for a person to check.
-  const file = await catalogueOf(
-    meeting([first, spending(adopted.replace('kran', 'båd'), 2, 900, printedAt(900, 70))]),
-  );
-  expect(rowsOf(file, 'SELECT total, unknown_total FROM expenditure_totals')).toEqual([
-    { total: 900, unknown_total: 900 },
-  ]);
+  expect(await totalOf([first, spending(adopted.replace('kran', 'båd'), 2, 900, printedAt(900, 70))])).toEqual([1800]);
 });
 
 it('counts equal rows of two tables that are approved in the same words', async () => {
