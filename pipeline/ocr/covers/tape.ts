@@ -2,7 +2,7 @@
 import type { PixelBounds } from '../engine/hocr.ts';
 import { quantile } from '../lines/text-lines.ts';
 import { type GreyImage, white } from '../preprocess/grey-image.ts';
-import { tape as t } from './thresholds.ts';
+import { tape as t, unreadPlaces } from './thresholds.ts';
 
 /** The contrasts in a part of a word, of 255. */
 export interface Trace {
@@ -23,7 +23,10 @@ export function usualContrast(page: GreyImage, words: readonly PixelBounds[]): n
 /** Also if only a stretch of it is faint, since an engine can join a covered word to its neighbour. */
 export function isTaped(page: GreyImage, bounds: PixelBounds, usual: number, usualHeight: number): boolean {
   const side = t.part * Math.min(usualHeight, bounds[3] - bounds[1]);
-  const faint = partsOf(page, bounds, side).map(({ most }) => isFaint(most, usual));
+  const parts = partsOf(page, bounds, side);
+  if (parts.every(({ most }) => isFaint(most, usual))) return true;
+  // The box of a text layer may reach from a word into the margin, where there is no trace of ink.
+  const faint = parts.map(({ most }) => most >= unreadPlaces.trace.least && isFaint(most, usual));
   const isStretch = (at: number): boolean => faint.slice(at, at + t.stretch).filter(Boolean).length === t.stretch;
   return 2 * faint.filter(Boolean).length > faint.length || faint.some((_, at) => isStretch(at));
 }
