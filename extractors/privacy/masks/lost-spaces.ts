@@ -108,6 +108,8 @@ function certaintyAfter(after: string, part: NameWord, name: PersonName | null, 
   if (/^\p{Lu}\p{Ll}/u.test(after)) return 'sure';
   // One more letter is an ending or a misspelling, which the quote's own search finds, unless it is a word: "a".
   if (key.length < minPartLength) return part === name?.surname && isFunctionWord(after, language) ? 'likely' : null;
+  // So is one more letter before a genitive: "Damms" for "Dam".
+  if (/^.s$/u.test(key) && !isFunctionWord(after, language)) return null;
   const isEnding = name !== null && surnameEndings.has(key);
   if (!isFunctionWord(after, language)) return isEnding ? 'unlikely' : 'likely';
   if (key.length < minSureLength) return 'likely';

@@ -40,10 +40,18 @@ export function matchesIn(source: Searchable, quote: string, language: string, i
     printed.some((other) => covers(other, match) && (other.isHidden || !match.isHidden));
   const glued = spacedMatchesIn(searchable(respaced.text), quote, language, isNamed)
     .flatMap(respaced.printedMatch)
-    .filter((match) => !isFound(match));
+    .filter((match) => !isFound(match))
+    // Several searches find the same place, and a person is asked about it once.
+    .filter((match, at, all) => at === all.findIndex((other) => isSameMatch(other, match)));
   const isReplaced = (match: Match): boolean =>
     !match.isHidden && glued.some((other) => other.isHidden && overlap(other, match) > 0);
   return [...printed.filter((match) => !isReplaced(match)), ...glued];
+}
+
+function isSameMatch(one: Match, other: Match): boolean {
+  return (
+    one.start === other.start && one.end === other.end && one.isHidden === other.isHidden && one.reason === other.reason
+  );
 }
 
 function spacedMatchesIn(source: Searchable, quote: string, language: string, isNamed: boolean): Match[] {

@@ -101,6 +101,12 @@ it.each([
   expect(hidden(quote, `A letter from ${printed} was read.`)).toEqual([]);
 });
 
+it('asks once about a name that has lost a space', () => {
+  expect(matchesIn(searchable('Ann Leewrote.'), 'Ann Lee', 'en')).toEqual([
+    { start: 0, end: 12, reason: 'other-form', isHidden: true },
+  ]);
+});
+
 it('asks about a longer surname', () => {
   expect(matchesIn(searchable('Ann Leeson wrote.'), 'Ann Lee', 'en')).toContainEqual({
     start: 0,
