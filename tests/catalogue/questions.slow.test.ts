@@ -105,10 +105,10 @@ describe('the example queries', () => {
   });
 });
 
-/** The town's minutes are read without doubts. */
-const doubts = ['documents_to_check', 'unknown_voters'];
+/** The town's minutes are read without doubts, and nobody has counted a sum. tests/upgrade/sums has such rows. */
+const empty = ['documents_to_check', 'unknown_voters', 'amounts_without_decision'];
 
-it.each(views.map(({ name }) => name).filter((name) => !doubts.includes(name)))('%s has rows', (name) => {
+it.each(views.map(({ name }) => name).filter((name) => !empty.includes(name)))('%s has rows', (name) => {
   expect(rowsOf(catalogue, `SELECT * FROM ${name}`).length).toBeGreaterThan(0);
 });
 

@@ -659,8 +659,8 @@
     - en: |-
         RESOLVED that a grant of £250 be made to the choir.
         RESOLVED that a grant of £250 be made to the band.
-      expenditure: "250"
-      unknownAmounts: "250"
+      expenditure: "250 | 250"
+      unknownAmounts: "-"
     - en: |-
         RESOLVED that a grant of £200 be made to the choir.
         RESOLVED that a grant of £300 be made to the band.
