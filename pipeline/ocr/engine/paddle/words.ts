@@ -1,5 +1,6 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
 import { isFaint, traceIn } from '../../covers/tape.ts';
+import { unreadPlaces } from '../../covers/thresholds.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
 import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
@@ -104,10 +105,13 @@ function startsWord(
  */
 function isEdgeOfTape(pair: readonly ReadCharacter[], pitch: number, strip: GreyImage): boolean {
   if (!pair.every(({ text }) => /[\p{L}\p{N}]/u.test(text))) return false;
-  const contrasts = pair.map(
-    ({ x }) => traceIn(strip, [Math.round(x - pitch / 2), 0, Math.round(x + pitch / 2), strip.height]).most,
-  );
-  return isFaint(Math.min(...contrasts), Math.max(...contrasts));
+  const contrasts = pair.map(({ text, x }) => {
+    // The position of a narrow letter can be beside its stem, on bare paper.
+    const side = (/[ijl]/u.test(text) ? 1 : 0.5) * pitch;
+    return traceIn(strip, [Math.round(x - side), 0, Math.round(x + side), strip.height]).most;
+  });
+  const faintest = Math.min(...contrasts);
+  return faintest >= unreadPlaces.trace.least && isFaint(faintest, Math.max(...contrasts));
 }
 
 /** That of its least likely letter or digit. Doubt between two kinds of dash or quotation mark does no harm. */
