@@ -53,7 +53,7 @@ it('offers the OCR models for poor pages, and lets a reviewer release words unde
   await page.goto(`/documents/${record.id}`);
   const row = page.getByText('under a marker or tape: meant to be hidden?');
   await row.click();
-  await page.getByText('If the marker is meant to hide these words').waitFor();
+  await page.getByText('If a marker or correction tape is meant to hide these words').waitFor();
   expect(await axeFindings(page, 'marker')).toEqual([]);
   await page.getByRole('button', { name: /^Dismiss/ }).click();
   await row.waitFor({ state: 'detached' });
