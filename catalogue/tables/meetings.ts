@@ -94,6 +94,19 @@ export const meetings = table({
 });
 export type MeetingRow = Row<typeof meetings>;
 
+export const meetingBodies = table({
+  name: 'meeting_bodies',
+  note: 'One body of one meeting. A [joint meeting](questions.md#joint-meetings) has a row for each of its bodies.',
+  columns: {
+    id: column('text', 'document id and position: `….b1`'),
+    meeting: owner('meetings', 'the meeting'),
+    body_id: owner('bodies', 'the body'),
+    position: column('integer', '1 for the body in `meetings.body_id`, then 2, 3, … for the others'),
+  },
+  indices: [],
+});
+export type MeetingBodyRow = Row<typeof meetingBodies>;
+
 export const people = table({
   name: 'people',
   note: 'One person in one council or committee. A name that could mean several people gets a row of its own.',

@@ -4,7 +4,7 @@ import { amounts, ballots, decisions, dissent, elections, itemAmounts, votes } f
 import { disputes, documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, passages, sections } from './items.ts';
-import { attendance, attendanceChanges, bodies, meetings, people } from './meetings.ts';
+import { attendance, attendanceChanges, bodies, meetingBodies, meetings, people } from './meetings.ts';
 import { officeTerms, roster } from './terms.ts';
 
 /** Tables derived from a single record. Their rows are added and deleted with the document. */
@@ -33,6 +33,6 @@ export const recordTables = [
 ] as const;
 
 /** The tables whose rows are found by comparing documents. */
-export const linkTables = [bodies, people, roster, officeTerms, cases] as const;
+export const linkTables = [bodies, meetingBodies, people, roster, officeTerms, cases] as const;
 
 export const tables: readonly Table[] = [...recordTables, ...linkTables];

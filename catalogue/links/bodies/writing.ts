@@ -1,7 +1,7 @@
 // Writes the bodies that changed, and links their meetings.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
-import { type BodyRow, bodies as bodiesTable } from '../../tables/meetings.ts';
+import { type BodyRow, bodies as bodiesTable, meetingBodies } from '../../tables/meetings.ts';
 import { byFrequency } from '../frequency.ts';
 import type { Body, Resolution } from './resolution.ts';
 
@@ -30,6 +30,8 @@ export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers
     if (hasMoved || hasNewAnswer) moved.push(old, placed);
   }
   replaceRows(db, bodiesTable, db.prepare('SELECT * FROM bodies').all(), bodies.map(bodyRow));
+  const rows = Array.from(bodyOf, ([meeting, { id }]) => ({ id: `${meeting}.b1`, meeting, body_id: id, position: 1 }));
+  replaceRows(db, meetingBodies, db.prepare('SELECT * FROM meeting_bodies').all(), rows);
   return moved;
 }
 
