@@ -15,7 +15,7 @@ import { confidenceOf, type Reading } from '../preprocess/orientation.ts';
 import { curveOf } from '../preprocess/restore.ts';
 import type { LevelPage, PageReader } from '../read-image.ts';
 import { binarised, type LevelReading, readAlone, readLeaders } from '../read-level.ts';
-import { withLettersChecked } from './accented-letters.ts';
+import { withLettersChecked } from './doubtful-letters.ts';
 import { logoLines } from './logos.ts';
 import { withLowQuotes } from './low-quotes.ts';
 import { modelsForScript } from './other-scripts.ts';

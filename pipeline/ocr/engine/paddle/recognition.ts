@@ -12,7 +12,7 @@ export interface ReadCharacter {
   readonly probability: number;
   /** The highest probability of a space between the previous character and this one. */
   readonly spaceBefore: number;
-  /** Other forms of the letter, such as å for a. */
+  /** Other forms of the letter, such as å for a, and a similar letter that is nearly as likely. */
   readonly variants: readonly Variant[];
 }
 
@@ -26,6 +26,8 @@ const compression = 0.75;
 const crowded = { characters: 0.62, probability: 0.85, stretch: 1.1 } as const;
 /** Less likely characters are ignored. */
 const minProbability = 0.001;
+/** In geometric fonts, only a small hook tells these letters apart. From this probability, the second choice is kept. */
+const similar = { letters: 'tf', probability: 0.1 } as const;
 /** Some 400 letters. It bounds time and memory; a longer line is compressed. */
 const maxInputWidth = 4_800;
 
@@ -70,7 +72,7 @@ function decoded(probabilities: Float32Array, alphabet: Alphabet, columnsPerStep
     spaceBefore = Math.max(spaceBefore, text === ' ' ? 1 : (row.at(-1) ?? 0));
     if (repeated) characters.push({ ...repeated, probability: Math.max(repeated.probability, probability) });
     else if (text.trim() !== '') {
-      const variants = others.filter((other) => isVariant(other.text, text));
+      const variants = others.filter((other) => isVariant(other, text));
       characters.push({ text, x: (step + 0.5) * columnsPerStep, probability, spaceBefore, variants });
       spaceBefore = 0;
     }
@@ -89,6 +91,8 @@ function likeliest(row: Float32Array, { classes }: Alphabet): Variant[] {
   return found.sort((one, other) => other.probability - one.probability);
 }
 
-function isVariant(one: string, other: string): boolean {
+function isVariant({ text: one, probability }: Variant, other: string): boolean {
+  if (one !== '' && [one, other].every((letter) => similar.letters.includes(letter)))
+    return probability >= similar.probability;
   return /[^ -~]/.test(one + other) && [...plainLetters(one)].some((letter) => plainLetters(other).includes(letter));
 }

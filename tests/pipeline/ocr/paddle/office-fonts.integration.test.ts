@@ -1,7 +1,7 @@
 // PP-OCR reads clean scans in common office fonts, and keeps their spaces.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
-import { geometricFont, officeFonts, officeMinutes, officePage, type Typesetting } from './office-pages.ts';
+import { officeFonts, officeMinutes, officePage, type Typesetting } from './office-pages.ts';
 import { scanOf } from './scan-file.ts';
 import { testModels } from './test-models.ts';
 
@@ -11,6 +11,8 @@ afterAll(async () => {
   vi.unstubAllEnvs();
   await pool.close();
 });
+
+const geometricFont = officeFonts['URW Gothic (Century Gothic)'];
 
 const settings = [
   [officeMinutes.dan, { dpi: 200 }],

@@ -16,10 +16,8 @@ export const officeFonts = {
   'Open Sans (Segoe UI)': ['truetype/open-sans/OpenSans-Regular.ttf', 'truetype/open-sans/OpenSans-Light.ttf'],
   Lato: ['truetype/lato/Lato-Regular.ttf', 'truetype/lato/Lato-Light.ttf'],
   Inter: ['opentype/inter/Inter-Regular.otf', 'opentype/inter/Inter-Light.otf'],
+  'URW Gothic (Century Gothic)': ['opentype/urw-base35/URWGothic-Book.otf'],
 } as const;
-
-/** Resembles Century Gothic. The model can take its t for an f, so it is just below the 99 percent of the others. */
-export const geometricFont = ['opentype/urw-base35/URWGothic-Book.otf'] as const;
 
 export interface Typesetting {
   /** Below /usr/share/fonts. */

@@ -1,6 +1,6 @@
-// Asks Tesseract for the words in which PP-OCR may have missed a letter of the page's language.
+// Asks Tesseract for the words in which PP-OCR may have missed a letter of the page's language, or is unsure of one.
 //
-//    PP-OCR: Søra   Ravehøj      Tesseract: Sørå   Rævehøj
+//    PP-OCR: Søra   Ravehøj   fil (or til)      Tesseract: Sørå   Rævehøj   til
 import { type HocrLine, type HocrWord, textOf } from '../engine/hocr.ts';
 import { plainLetters } from '../engine/paddle/alphabet.ts';
 import { readPatch } from '../ink/read-patch.ts';
@@ -23,9 +23,12 @@ export async function withLettersChecked(
   reading: Reading,
 ): Promise<readonly HocrLine[]> {
   const { languages } = reading;
-  if (![...oftenMissed, 'à', 'á'].some((letter) => hasLetter(letter, languages))) return lines;
+  const hasAccents = [...oftenMissed, 'à', 'á'].some((letter) => hasLetter(letter, languages));
   const doubted = lines
-    .flatMap(({ words }) => words.map((word) => ({ word, doubt: doubtOf(word, languages) })))
+    .flatMap(({ words }) =>
+      words.filter((word) => hasAccents || (languages.length > 0 && secondChoices(word).length > 0)),
+    )
+    .map((word) => ({ word, doubt: doubtOf(word, languages) }))
     .filter(({ word, doubt }) => doubt >= t.doubt || (/\p{L}{4}/u.test(word.text) && !isListed(word.text, languages)))
     .sort((one, other) => other.doubt - one.doubt);
   const checked = new Map<HocrWord, HocrWord>();
@@ -38,6 +41,11 @@ export async function withLettersChecked(
     if (better.text !== word.text) errors += 1;
   }
   return lines.map((line) => ({ ...line, words: line.words.map((word) => checked.get(word) ?? word) }));
+}
+
+/** The readings of PP-OCR that differ from its first in more than accents. */
+function secondChoices({ text, variants = [] }: HocrWord): string[] {
+  return variants.map((variant) => variant.text).filter((other) => !differInAccents(text, other));
 }
 
 /** From 0 to 1. */
@@ -62,7 +70,7 @@ function doubtOf({ text, variants = [] }: HocrWord, languages: Reading['language
   return Math.max(0, ...rivals.map(({ probability }) => Math.max(t.doubt, probability)));
 }
 
-/** Tesseract decides only about accents. An engine drops one more often than it adds one. */
+/** Tesseract decides only about accents and second choices. An engine drops an accent more often than it adds one. */
 function chosen(word: HocrWord, second: readonly HocrWord[], languages: Reading['languages']): HocrWord {
   const [own, other, confidence] = [lettersOf(word.text), lettersOf(textOf(second)), meanConfidence(second)];
   const [isOwnListed, isOtherListed] = [isListed(own, languages), isListed(other, languages)];
@@ -70,7 +78,8 @@ function chosen(word: HocrWord, second: readonly HocrWord[], languages: Reading[
     isOwnListed === isOtherListed
       ? confidence >= t.confidence && (isOtherListed || accentsIn(other) >= accentsIn(own))
       : isOtherListed;
-  if (!isLikelier || !differInAccents(own, other)) return word;
+  const isAlike = [word.text, ...secondChoices(word)].some((form) => differInAccents(lettersOf(form), other));
+  if (!isLikelier || !isAlike) return word;
   const cased = /^\p{Lu}/u.test(own) ? other.charAt(0).toUpperCase() + other.slice(1) : other;
   const text = own === cased || own === other.toUpperCase() ? word.text : word.text.replace(own, () => cased);
   return { ...word, text, confidence: Math.max(word.confidence, Math.round(100 * confidence) / 100) };
