@@ -46,13 +46,9 @@ export const detailSheets: readonly DetailSheet[] = [
       { ...column('Outcome', 'Udfald', 20), labels: outcomeLabels },
       ...placeColumns,
     ],
-    sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, a.reason, a.verbatim, a.text, a.outcome, i.case_number, a.page
-      FROM (SELECT x.item, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason) AS reason, a.verbatim,
-          concat_ws(char(10), x.text, x.operative) AS text, nullif(x.outcome, 'unknown') AS outcome, coalesce(a.page, x.page) AS page,
-          0 AS part, a.rowid AS printed_order FROM amounts a JOIN decisions x ON x.id = a.decision
-        UNION ALL SELECT a.item, a.value, a.currency, a.kind, m.preferred, NULL, a.verbatim, NULL, NULL, a.page, 1, a.rowid
-          FROM item_amounts a JOIN items i ON i.id = a.item JOIN meetings m ON m.id = i.meeting WHERE a.counted) a
-      JOIN items i ON i.id = a.item ORDER BY i.rowid, a.part, a.printed_order`,
+    sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, a.kind, a.counted, iif(a.unknown, 'unknown', a.count_reason),
+        a.verbatim, concat_ws(char(10), x.text, x.operative), nullif(x.outcome, 'unknown'), i.case_number, coalesce(a.page, x.page)
+      FROM amounts a JOIN decisions x ON x.id = a.decision JOIN items i ON i.id = x.item ORDER BY a.rowid`,
   },
   {
     en: 'Ballots',
@@ -75,6 +71,22 @@ export const detailSheets: readonly DetailSheet[] = [
       LEFT JOIN attendance a ON a.id = b.attendance LEFT JOIN people p ON p.id = b.person ORDER BY b.rowid`,
   },
 ];
+
+/** The sums that a person has counted in items without a decision. It follows the totals, and only if it has rows. */
+export const otherAmountsSheet: DetailSheet = {
+  en: 'Amounts without a decision',
+  da: 'Beløb uden beslutning',
+  columns: [
+    ...itemColumns,
+    column('Amount', 'Beløb'),
+    currency,
+    { ...column('In totals', 'Talt med'), labels: answers },
+    column('As printed', 'Som trykt', 16),
+    ...placeColumns,
+  ],
+  sql: `SELECT i.meeting, i.number, i.title, a.value, a.currency, m.preferred, a.verbatim, i.case_number, a.page
+    FROM item_amounts a JOIN items i ON i.id = a.item JOIN meetings m ON m.id = i.meeting WHERE a.counted ORDER BY a.rowid`,
+};
 
 export const totalsSheet: DetailSheet = {
   en: 'Totals',

@@ -8,7 +8,7 @@ import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-lab
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import { selectTables, type TableRow } from '../tabular/selected-tables.ts';
-import { type DetailSheet, detailSheets, totalsSheet } from './detail-sheets.ts';
+import { type DetailSheet, detailSheets, otherAmountsSheet, totalsSheet } from './detail-sheets.ts';
 import { filterButtons } from './filters.ts';
 import {
   answers,
@@ -86,21 +86,23 @@ export const workbook: ExportFormat = {
         const content = sheets.map((sheet, index) =>
           byMeeting(sheet, (id) => entries.get(id)?.rows[index]?.map((row) => withNames(id, row))),
         );
-        for (const sheet of detailSheets) {
+        const addDetails = (sheet: DetailSheet): void => {
           const rows = db.prepare(`${sheet.sql} LIMIT ${maxRows - rowCount + 1}`).all();
           if (rowCount + rows.length > maxRows) {
             onProblem?.(`The sheet ${sheet[language]} is left out. ${tooLarge}`);
-            continue;
+            return;
           }
           rowCount += rows.length;
           const groups = Map.groupBy(rows, ({ meeting }) => meeting);
           content.push(byMeeting(sheet, (id) => groups.get(id)?.map((row) => labelled(row, sheet, language))));
-        }
+        };
+        for (const sheet of detailSheets) addDetails(sheet);
         const totals = db
           .prepare(totalsSheet.sql)
           .all()
           .map((row) => labelled(row, totalsSheet, language));
         content.push(worksheet(totalsSheet, totals, language));
+        if (db.prepare(otherAmountsSheet.sql).get()) addDetails(otherAmountsSheet);
         await writeExcelFile(content, {
           fontFamily: 'Calibri',
           fontSize: 11,

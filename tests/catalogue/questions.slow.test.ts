@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
+import readExcelFile from 'read-excel-file/node';
 import { afterAll, describe, expect, it } from 'vitest';
 import { views } from '../../catalogue/tables/views.ts';
 import { minutebook } from '../apps/command.ts';
@@ -72,7 +73,7 @@ const answers: readonly (readonly unknown[][])[] = [
   [['2023-03-27', 'Ny svømmehal', 'A', 1, 1]],
   [
     ['Byrådet', 5 + 4 + 4, 1],
-    ['Teknisk Udvalg', 3 + 2, 0],
+    ['Teknisk Udvalg', 3 + 3, 0],
   ],
   [
     ['2023-03-06', 'Teknisk Udvalg', 'Indstillingen blev godkendt.', cyclePath],
@@ -105,11 +106,27 @@ describe('the example queries', () => {
   });
 });
 
-/** The town's minutes are read without doubts, and nobody has counted a sum. tests/upgrade/sums has such rows. */
-const empty = ['documents_to_check', 'unknown_voters', 'amounts_without_decision'];
+/** The town's minutes are read without doubts. */
+const doubts = ['documents_to_check', 'unknown_voters'];
 
-it.each(views.map(({ name }) => name).filter((name) => !empty.includes(name)))('%s has rows', (name) => {
+it.each(views.map(({ name }) => name).filter((name) => !doubts.includes(name)))('%s has rows', (name) => {
   expect(rowsOf(catalogue, `SELECT * FROM ${name}`).length).toBeGreaterThan(0);
+});
+
+it('lists a counted sum without a decision on a last sheet of the workbook, and not among the amounts', async () => {
+  const file = path.join(folder, 'town.xlsx');
+  await minutebook(['export', '--to', 'xlsx', '--out', file, '--store', store]);
+  const sheets = await readExcelFile(file);
+  expect(sheets.filter(({ data }) => data.flat().includes(12_000)).map(({ sheet }) => sheet)).toEqual([
+    'Totals',
+    'Amounts without a decision',
+  ]);
+  expect(
+    sheets
+      .at(-1)
+      ?.data.slice(1)
+      .map((row) => row.slice(0, 7)),
+  ).toEqual([['2024-02-05', 'Teknisk Udvalg', '3', 'Regning for snerydning', 12_000, 'DKK', 'Yes']]);
 });
 
 it.each([

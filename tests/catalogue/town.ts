@@ -1,5 +1,5 @@
 // Typesets the minutes of an invented town, written as text in fixtures/town, and imports them with the CLI.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -10,6 +10,8 @@ const sources = path.join(import.meta.dirname, '..', '..', 'fixtures', 'town');
 
 /** The one document that is marked as reviewed. */
 const reviewed = '2023-09-25-byraadet.pdf';
+/** The one sum that is counted by hand. Its item has no decision. */
+const counted = { name: '2024-02-05-teknisk-udvalg.pdf', quote: '12.000 kr.' };
 
 /** Returns the store, which is made in `folder` and has a catalogue. */
 export async function importTown(folder: string): Promise<string> {
@@ -26,13 +28,9 @@ export async function importTown(folder: string): Promise<string> {
     return stdout;
   };
   await run('import', pdfs, '--jobs', '1');
-  await run(
-    'corrections',
-    'review',
-    createHash('sha256')
-      .update(await readFile(path.join(pdfs, reviewed)))
-      .digest('hex'),
-  );
+  const idOf = async (name: string) => hash('sha256', await readFile(path.join(pdfs, name)));
+  await run('corrections', 'review', await idOf(reviewed));
+  await run('corrections', 'count', await idOf(counted.name), counted.quote);
   await run('catalogue');
   return store;
 }
