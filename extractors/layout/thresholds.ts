@@ -116,6 +116,8 @@ export const layoutThresholds = {
   /** A footer that no other page repeats has at most this many rows; small print is this far (em) below the text. */
   footerRows: 4,
   footerGapEm: 3,
+  /** A footer in smaller type than the text has at most this many rows. */
+  smallFooterRows: 7,
   /** A header or footer that restates the title begins this close to the edge (share of the height), this far from the text (em). */
   pageMargin: 0.07,
   marginGapEm: 2,

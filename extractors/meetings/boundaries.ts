@@ -1,7 +1,7 @@
 // Finds where the meetings of a volume start. Splitting one meeting is worse than joining two, so doubt means no split.
 import type { Position } from '../../schemas/edits/input.ts';
 import type { Layout, Line } from '../layout/model.ts';
-import { datesIn, isEmphasised, isIndex, isProse, isTitle, mentions, timeIn } from './cues.ts';
+import { datesIn, isEmphasised, isIndex, isProse, mentions } from './cues.ts';
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';
 import { hasProceedings } from './front-matter.ts';
 import { firstHeader, type Header, headerAt, isItemTitle } from './headers.ts';
@@ -12,8 +12,9 @@ import type { SplitModel } from './model/linear.ts';
 import { isWordedAlike, type LearnedHeader, learnedHeaders, minuteBookEntries, withFirst } from './openings.ts';
 import { boundaryAbove } from './position.ts';
 import { recurringOpenings } from './recurrence.ts';
-import { foldedText, keyOf, type RowText, rowTextOf, wordsOf } from './rows.ts';
+import { foldedText, keyOf, type RowText, rowTextOf } from './rows.ts';
 import { hasKnownTemplate, listsAttendees, type Signals, scoreOf, signalsOf } from './signals.ts';
+import { hasOwnTitlePage, isSecondSitting } from './sittings.ts';
 import { splitThresholds as t } from './thresholds.ts';
 import { wholeMinutes } from './whole-minutes.ts';
 
@@ -200,6 +201,7 @@ function startSignals(
 ): Signals | null {
   const kind = kindOf(header, current);
   if (!isLearned && kind === 'undated' && !(header.opensPage && hasKnownTemplate(text, header, earlier))) return null;
+  if (kind === 'sameDay' && hasOwnTitlePage(text, header, current)) return signalsOf(text, header, earlier, false);
   if (kind === 'sameDay' && !isSecondSitting(text, header, current)) return null;
   const signals = signalsOf(text, header, earlier, kind === 'newDate');
   const isStrong = scoreOf(signals) >= t.score[kind] && isPlausible(signals, kind);
@@ -260,27 +262,6 @@ function isAgendaOrIndex({ rows, lexicon }: RowText, { from, title }: Header, si
 function isAnnounced(text: RowText, { from, rows }: Header): boolean {
   const near = foldedText(text.rows.slice(from - 1, from + 1).filter((row) => !isProse(row) && !row.mayHaveYear));
   return mentions('next', near, text.lexicon) && !listsAttendees(text, rows);
-}
-
-/** Another meeting on the same day has its own attendance or opening, and another time or title. */
-function isSecondSitting(text: RowText, header: Header, current: Header): boolean {
-  const { rows, lexicon } = text;
-  const printed = foldedText(header.rows);
-  const isAttended = listsAttendees(text, header.rows);
-  if (!(isAttended || mentions('opened', printed, lexicon))) return false;
-  // A closed session is part of its meeting.
-  if (mentions('closedSession', printed, lexicon)) return false;
-  const titles = rows.slice(header.title, header.title + t.edgeRows).filter((row) => isTitle(row, undefined, lexicon));
-  const hasOtherTitle = titles.some((row) => !wordsOf(current.rows, lexicon).join(' ').includes(keyOf(text, row)));
-  const [time, other] = [timeIn(header.rows, lexicon), timeIn(current.rows, lexicon)];
-  const hasOtherTime = time === null || other === null ? null : time !== other;
-  if (
-    isAttended &&
-    listsAttendees(text, rows.slice(current.title, Math.min(header.from, current.title + t.openingRows)))
-  )
-    return hasOtherTime ?? hasOtherTitle;
-  const before = rows.slice(Math.max(current.title, header.from - t.closingRows), header.from);
-  return hasOtherTime === true && hasOtherTitle && mentions('adjourned', foldedText(before), lexicon);
 }
 
 /** A foreword, a covering letter or a summons: it names no attendees, and is not headed as dated minutes. */

@@ -49,6 +49,7 @@ export const cueMatcher = perLexicon((lexicon) => {
 
 const matchers = perLexicon((lexicon) => {
   const phrases = phrasesOf(lexicon);
+  const { general, meeting } = lexicon.language;
   return {
     minutes: listMatcher(phrases.minutes),
     titles: listMatcher([...phrases.minutes, ...phrases.meeting, ...phrases.body]),
@@ -61,6 +62,7 @@ const matchers = perLexicon((lexicon) => {
     signatures: listMatcher(phrases.signatures),
     appendix: listMatcher(phrases.appendix),
     closedSession: listMatcher(phrases.closedSession),
+    resumed: listMatcher([...general.continued, ...meeting.pauses]),
   };
 });
 

@@ -6,7 +6,7 @@ import { jaccardIndex } from '../text/similarity.ts';
 import { isEmphasised, isTitle } from './cues.ts';
 import { rowsAbove } from './model/opening-features.ts';
 import { cuesAt, hasCue, isBroken, isSigner, type RowDate } from './model/row-cues.ts';
-import { gapAbove, keyOf, type RowText } from './rows.ts';
+import { gapAbove, isInFooter, keyOf, type RowText } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 type Trigrams = ReadonlySet<string>;
@@ -21,7 +21,7 @@ export interface Formula {
 
 /** Null unless the row starts a paragraph, and has a date or names a meeting. */
 export function formulaAt(text: RowText, at: number): Formula | null {
-  if (!startsParagraph(text, at)) return null;
+  if (isInFooter(text, at) || !startsParagraph(text, at)) return null;
   const own = [at];
   // An opening sentence may run on over a page break.
   for (let i = at + 1; i < text.rows.length && own.length < t.formulaRows; i++)

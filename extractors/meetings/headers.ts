@@ -20,7 +20,7 @@ import {
 } from './cues.ts';
 import { frontMatterEnd } from './front-matter.ts';
 import { cuesAt, hasCue } from './model/row-cues.ts';
-import { foldedText, gapAbove, keyOf, type RowText, type TextRow } from './rows.ts';
+import { foldedText, gapAbove, isInFooter, keyOf, type RowText, type TextRow } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface Header {
@@ -40,7 +40,7 @@ export interface Header {
 export function headerAt(text: RowText, title: number, after: number, earlier: readonly Header[]): Header | null {
   const { rows, lexicon } = text;
   const row = rows[title];
-  if (!row) return null;
+  if (!row || isInFooter(text, title)) return null;
   const isHigh = title - row.pageStart <= t.letterheadRows;
   if (!isHigh && !(standsOut(rows, title) && mayBeDated(rows, title))) return null;
   if (!isTitle(row, rows[title + 1], lexicon) && !(title === row.pageStart && isKnownTitle(text, row, earlier)))
@@ -130,8 +130,23 @@ export function headerOf(text: RowText, from: number, title: number, limit: numb
   const end = below.findIndex((row, i) => i > 0 && isItemHeading(text, row));
   const own = rows.slice(from, title + (end < 0 ? below.length : end));
   const dates = [...datesIn(own.slice(title - from), lexicon), ...datesIn(own.slice(0, title - from), lexicon)];
+  // `Minutes of the continued meeting of 4 May⏎11 May` are those of the later day.
+  const heading = (dates[0] ?? '') < (dates[1] ?? '') ? headingOf(text, { from, title, rows: own }) : [];
+  if (mentions('resumed', heading[0]?.folded ?? '', lexicon) && datesIn(heading, lexicon).length === 2) dates.shift();
   const keys = rows.slice(from, title + 1).map((row) => keyOf(text, row));
   return { from, title, limit, rows: own, opensPage: rows[from]?.pageStart === from, dates, keys };
+}
+
+/** The rows of a header from its title on, before the first sentence or attendee. */
+export function headingOf(
+  { lexicon }: RowText,
+  { from, title, rows }: Pick<Header, 'from' | 'title' | 'rows'>,
+): TextRow[] {
+  const own = rows.slice(title - from, title - from + t.headerRows / 2);
+  const end = own.findIndex(
+    (row, i) => i > 0 && (isProse(row) || isAttendance(row, lexicon) || mentions('opened', row.folded, lexicon)),
+  );
+  return end < 0 ? own : own.slice(0, end);
 }
 
 function isKnownTitle(text: RowText, row: TextRow, earlier: readonly Header[]): boolean {

@@ -12,7 +12,7 @@ import type { SplitModel } from './model/linear.ts';
 import { rowsAbove } from './model/opening-features.ts';
 import { cuesAt, hasCue, isSignatureLine, isSigner } from './model/row-cues.ts';
 import { candidatesOf, chooseOpenings, type Opening, scoreRows } from './model/sequence.ts';
-import { gapAbove, keyOf, type RowText, wordsOf } from './rows.ts';
+import { gapAbove, isInFooter, keyOf, type RowText, wordsOf } from './rows.ts';
 import { splitThresholds as t } from './thresholds.ts';
 
 export interface LearnedHeader extends Header, Opening {
@@ -22,7 +22,8 @@ export interface LearnedHeader extends Header, Opening {
 
 /** The possible openings after the `first` header, in order. */
 export function learnedHeaders(text: RowText, first: Header, model: SplitModel): LearnedHeader[] {
-  const candidates = candidatesOf(text, first.from, scoreRows(text, first.from, model.opening));
+  const scored = scoreRows(text, first.from, model.opening).filter(({ row }) => !isInFooter(text, row));
+  const candidates = candidatesOf(text, first.from, scored);
   return chooseOpenings(text, candidates, model.sequence).flatMap(({ row, probability, isChosen }) => {
     if ((!isChosen && probability < t.faintOpening) || isSignatureLine(text, row)) return [];
     const start = afterSignatures(text, row, first);

@@ -122,3 +122,26 @@ export function gapAbove(rows: readonly TextRow[], at: number): number {
   if (!above || above.page !== line?.page || line.baseline < above.baseline) return Infinity;
   return (line.baseline - above.baseline) / Math.min(line.size, above.size);
 }
+
+const footers = new WeakMap<RowText, ReadonlySet<TextRow>>();
+
+/** Whether a row is in a running footer, where no meeting opens although it may name one with its date. */
+export function isInFooter(text: RowText, at: number): boolean {
+  const known = footers.get(text) ?? footersOf(text);
+  footers.set(text, known);
+  const row = text.rows[at];
+  return row !== undefined && known.has(row);
+}
+
+/** A formula that opens meetings may pass for a running line, but unlike a footer it differs from the next page's. */
+function footersOf({ rows }: RowText): Set<TextRow> {
+  const feet = [...Map.groupBy(rows, ({ pageStart }) => pageStart).values()].map((page) => {
+    const last = page.findLastIndex(({ isRunning }) => !isRunning);
+    return last < 0 ? [] : page.slice(last + 1);
+  });
+  const textsOf = (foot: readonly TextRow[] = []): string[] =>
+    foot.flatMap(({ lines }) => lines.flatMap(({ text }) => (/\p{L}/u.test(text) ? text : [])));
+  const isRepeated = (foot: readonly TextRow[], i: number): boolean =>
+    [...textsOf(feet[i - 1]), ...textsOf(feet[i + 1])].some((text) => textsOf(foot).includes(text));
+  return new Set(feet.filter(isRepeated).flat());
+}

@@ -3,12 +3,12 @@
 //   page 1   HARBOUR BOARD
 //            Minutes of the meeting on 4 May 2021
 //   page 2                     Harbour Board, 4 May 2021      ← in the margin, apart from the text
-import { mostCommon } from '../lines.ts';
 import type { FurnitureKind, Line } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 import { endsSentence } from '../transcriptions/transcriptions.ts';
 import type { PageRows } from './page-labels.ts';
+import { sizeOfText, smallFooter } from './small-footers.ts';
 
 /** Given the furniture found so far, returns the further header and footer lines. */
 export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Line, FurnitureKind>): Line[] {
@@ -21,8 +21,11 @@ export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Li
   return pages.flatMap((page) => {
     const rows = textRows(page);
     const header = page === first ? [] : inMargin(rows, ({ baseline }) => baseline / page.height);
+    // Further from the edge, a single small line may be a signature or a caption.
+    const block = smallFooter({ ...page, rows });
+    const small = block.length > 1 ? block : [];
     const footer = inMargin(rows.toReversed(), ({ baseline }) => 1 - baseline / page.height);
-    return [header, footer].filter(restates(title)).flatMap((own) => {
+    return [header, footer, small].filter(restates(title)).flatMap((own) => {
       const lines = own.flatMap((row) => row.lines);
       const larger = Math.max(...lines.map(({ size }) => size)) - textSize(rows.filter((row) => !own.includes(row)));
       // With narrow margins the text itself stands this close to the edge, but then it does so on the first page too.
@@ -65,9 +68,5 @@ function wordsOf(rows: readonly Row[]): string[] {
 }
 
 function textSize(rows: readonly Row[]): number {
-  return mostCommon(
-    rows.flatMap(({ lines }) => lines),
-    ({ size }) => size,
-    ({ text }) => text.length,
-  );
+  return sizeOfText(rows.flatMap(({ lines }) => lines));
 }
