@@ -81,9 +81,10 @@ resumptions: [
   '(tilhørerne|offentligheden|pressen) (blev [igen] (lukket|kaldt) ind|fik (igen|atter) adgang|kom (ind igen|tilbage))',
   'lukkede (møde|del) [af mødet] [blev] (sluttede|afsluttet|ophævet)']
 expected: [forvent*, planlagt, kan, bagefter, efterfølgende]
-requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skulle, bør, burde, nægtede, hvorvidt, medmindre]
+requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skulle, bør, burde, nægtede, hvorvidt, medmindre,
+  afviste, aldrig]
 granted: [efter (ønske|anmodning|opfordring), 'og dørene blev [herefter|igen] åbnet']
-objections: [men]
+reservations: [men, efter, så snart, 'om # minutter']
 closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
 publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']
 negatives: [nej, ikke, ej]

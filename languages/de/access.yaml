@@ -68,7 +68,7 @@ expected: [voraussichtlich, geplant, vorgesehen, kann]
 requests: [bittet, bat, bitten, fordert, forderte, verlangt*, wünscht*, möchte*, wollte*, regt, regte, sollte*, fragt, fragte,
   wiederherstellung der öffentlichkeit … (abgelehnt|beantragt|gefordert|verlangt|geplant|vorgesehen)]
 granted: [auf (wunsch|bitten|verlangen), und (stellt|stellte) die öffentlichkeit]
-objections: [aber, jedoch]
+reservations: [aber, jedoch, nach, im anschluss, 'in # minuten']
 closedWords: [nichtöffentlich*, nicht öffentlich*, nicht-öffentlich*, nichtoeffentlich*, vertraulich*, geheim,
   geschlossen*, intern]
 publicWords: ['(öffentlich|öffentliche|öffentlicher|öffentlichen|öffentlichem|öffentliches) [sitzung|teil]']

@@ -135,10 +135,13 @@ requests: [ask, asks, asked, asking, request*, suggest*, urged, urges, demand*, 
   (expect*|intend*|intent*|plan|plans|planned|planning|promised) to, (may|might|can|could|must) (resume|reconvene|return),
   (told|announced|informed|advised|said|stated|explained) … (reconvenes|resumes|returns), whether, unless,
   recommended that, called for … to, objected to, (voted|decided|argued|spoke) against, cannot, didn't, couldn't,
-  (reconvenes|resumes|returns) … (provided|providing)]
+  never, (reconvenes|resumes|returns) … (provided|providing)]
 granted: ['(at|on|upon) [the] request', asked back in, all (were|voted) in (favor|favour),
+  'moved [back] (to|in|into) [a|an|the] <open>', 'moved out of [the] <closed>',
   '(and|whereupon) [then] the (board|council|committee|commission|meeting|members) [then] (agreed|reconvened|returned|resumed)']
-objections: [but, however, out of order]
+reservations: [but, however, out of order, nobody, no one, after, following (the|a|an|item|completion|conclusion),
+  as soon as, (at|on|upon) (completion|conclusion|the (end|close|conclusion)) of,
+  'in (#|five|ten|fifteen|twenty|thirty) minutes']
 closedWords: ['(confidential|exempt|restricted|non-public|nonpublic) [information|content]', confidentiality, closed,
   private, in camera, in-camera, not public, secret, executive]
 publicWords: ['(public|open|unrestricted) [session|meeting|part]']

@@ -51,7 +51,7 @@ resumptions: [
 expected: [previst*, podrá, prevé]
 requests: [pide, pidió, piden, solicit*, sugiere, sugirió, exige, exigió, quiere, quería, desea, debería, se niega]
 granted: [a solicitud]
-objections: [pero]
+reservations: [pero, después, tras, en cuanto, una vez]
 closedWords: [confidencial*, reservad*, secret*, privad*, cerrad*, '[a] puerta cerrada', no públic*]
 publicWords: ['[sesión] (público|pública|abierta|abierto)']
 negatives: ['no']

@@ -45,7 +45,7 @@ resumptions: [(julkinen|avoin) (kokous|istunto|osa|osuus) (jatkui|jatkuu|alkoi u
 expected: [tarkoitus, voidaan, arviolta]
 requests: [pyysi, pyytää, toivoi, toivoo, vaati, vaatii, halusi, haluaa, pitäisi, kieltäytyi]
 granted: []
-objections: [mutta]
+reservations: [mutta, jälkeen, kuluttua]
 closedWords: [salainen, suljettu, luottamuksellinen, salassa pidettävä, ei julkinen, ei-julkinen]
 publicWords: ['(julkinen|avoin) [kokous|osa]']
 negatives: [ei]

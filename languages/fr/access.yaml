@@ -51,7 +51,7 @@ expected: [prévu*, pourra, devrait]
 requests: [demand*, souhait*, réclam*, exige*, suggèr*, suggéré, veut, voulait, voudrait, refus*, doit, devait,
   (levée|fin|reprise) (du|de la) … (refusée|rejetée|demandée|prévue)]
 granted: [(à la|sur) demande]
-objections: [mais]
+reservations: [mais, après, dès que, "à l'issue", 'dans # minutes']
 closedWords: ['[à] (huis clos|huis-clos)', confidenti*, privé, privée, non publi*, secret, secrète]
 publicWords: ['[séance] (public|publique)']
 negatives: ['non']

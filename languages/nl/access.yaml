@@ -58,7 +58,7 @@ resumptions: [
 expected: [verwacht*, gepland, kan, na afloop]
 requests: [vraagt, vroeg, verzoekt, verzocht, wenst, wenste, wil, wilde, eist, eiste, zou, weigert, weigerde, tenzij]
 granted: [en heropent]
-objections: [maar]
+reservations: [maar, na (de|het|een|afloop), zodra, 'over # minuten']
 closedWords: [besloten, vertrouwelijk*, geheim*, niet openba*, niet-openba*]
 publicWords: ['(openbaar|openbare) [vergadering|zitting|deel|gedeelte]']
 negatives: [nee, neen, niet]

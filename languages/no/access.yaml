@@ -64,9 +64,10 @@ resumptions: [
   gjenåpnet møtet, (publikum|tilhørerne|pressen) (ble sluppet inn|slapp inn igjen|kom tilbake|fikk komme inn),
   '(lukkede|lukka) (møtet|delen) [ble|vart] (avsluttet|avslutta|hevet)']
 expected: [forvent*, planlagt, kan, vil, etterpå]
-requests: [ba, bad, ber om, anmod*, ønsk*, ynskte, oppfordr*, krevde, krever, ville, skulle, bør, burde, nektet, hvorvidt]
+requests: [ba, bad, ber om, anmod*, ønsk*, ynskte, oppfordr*, krevde, krever, ville, skulle, bør, burde, nektet, hvorvidt,
+  avviste, aldri]
 granted: [etter (ønske|anmodning|oppfordring)]
-objections: [men]
+reservations: [men, etter, så snart, 'om # minutter']
 closedWords: [lukket, lukka, lukkede, fortrolig*, konfidensiel*, unntatt offentlighet*, ikke offentlig*,
   ikkje offentleg*, gradert]
 publicWords: ['(åpen|åpent|åpne|ope|offentlig|offentlige|offentleg) [møte|del]']

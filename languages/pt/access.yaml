@@ -51,7 +51,7 @@ resumptions: [
 expected: [previst*, poderá, prevê]
 requests: [pede, pediu, pedem, solicit*, sugere, sugeriu, exige, exigiu, requer, requereu, queria, deveria, recus*]
 granted: [(por|a) solicitação]
-objections: [mas]
+reservations: [mas, após, depois, logo que]
 closedWords: [confidencia*, reservad*, sigilos*, secret*, privad*, fechad*, '[à] porta fechada', não públic*]
 publicWords: ['[sessão|reunião] (público|pública|aberta|aberto)']
 negatives: [não]

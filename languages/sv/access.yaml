@@ -58,9 +58,10 @@ resumptions: [(öppna|offentliga) (sammanträdet|mötet|delen) (återupptogs|åt
   (allmänheten|åhörarna) (släpptes in|släpps in|fick komma in|återvände|kom tillbaka),
   (slutna|stängda) (sammanträdet|mötet|delen) (avslutades|avslutas)]
 expected: [förvänt*, planera*, kan, kommer att, efteråt]
-requests: [bad, begär*, önska*, uppmana*, krävde, kräver, ville, skulle, bör, borde, vägrade, huruvida]
+requests: [bad, begär*, önska*, uppmana*, krävde, kräver, ville, skulle, bör, borde, vägrade, huruvida,
+  avslog, aldrig]
 granted: [på (begäran|önskemål|uppmaning)]
-objections: [men]
+reservations: [men, efter, så snart, 'om # minuter']
 closedWords: [sluten, slutet, slutna, stängd, stängt, stängda, sekretess, sekretessbelag*, konfidentiel*, hemlig*,
   (ej|icke|inte) offentlig*]
 publicWords: ['(öppen|öppet|öppna|offentlig|offentligt|offentliga) [sammanträde|möte|del]']

@@ -62,8 +62,8 @@ export const accessWords = z.strictObject({
   requests: phrases,
   /** Words which show that such a request was met: "at the request of". */
   granted: phrases,
-  /** Words that put a motion to end the session in doubt, until it is said to pass: "but". */
-  objections: phrases,
+  /** Words that oppose or put off a motion or a decision to end the session: "but", "after". */
+  reservations: phrases,
   /** The closed option of a form or legend: "confidential". */
   closedWords: phrases,
   /** Its open option: "public". */

@@ -19,16 +19,24 @@ const maxResultLength = 32;
 /** Sentences after a statement that may give its result, whatever they are about. */
 const adjacentSentences = 3;
 
+const phrasesFor = (rows: readonly (readonly [string, readonly string[]])[], ...meanings: string[]): string[] =>
+  rows.flatMap(([meaning, list]) => (meanings.includes(meaning) ? list : []));
+
 const failures = perLexicon(({ language: { votes, decisions } }) =>
-  listMatcher(
-    [...votes.verdicts, ...votes.beside, ...decisions.outcomes].flatMap(([result, list]) =>
-      ['fail', 'rejected', 'withdrawn'].includes(result) ? list : [],
-    ),
-  ),
+  listMatcher(phrasesFor([...votes.verdicts, ...votes.beside, ...decisions.outcomes], 'fail', 'rejected', 'withdrawn')),
 );
 
 const successes = perLexicon(({ language: { votes } }) =>
-  listMatcher([...votes.verdicts, ...votes.beside].flatMap(([result, list]) => (result === 'pass' ? list : []))),
+  listMatcher(phrasesFor([...votes.verdicts, ...votes.beside], 'pass')),
+);
+
+/** Also the words of a decision without a vote. Within a motion, those may only say what it proposes. */
+const approvals = perLexicon(({ language: { votes, decisions } }) =>
+  listMatcher(phrasesFor([...votes.verdicts, ...votes.beside, ...decisions.outcomes], 'pass', 'adopted')),
+);
+
+const support = perLexicon(({ language: { votes } }) =>
+  listMatcher([...votes.seconderBefore, ...votes.seconderAfter, ...phrasesFor(votes.options, 'yes')]),
 );
 
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
@@ -52,17 +60,17 @@ export function resumptionIn(sentence: string): number | null {
 }
 
 /**
- * Whether the session may have gone on despite the statement at the offset `at`. A motion holds unless it is said to
- * fail. A request or a plan holds only if it is said to pass.
+ * Whether the session may have gone on despite the statement at the offset `at`. A request or a plan holds only if it
+ * is said to pass. So does a motion, unless only formalities follow it. Nothing holds that is put off.
  *
- *   Quill moved to reconvene in open session. The motion died for lack of a second.
  *   Quill asked to reconvene in open session.
+ *   Quill moved to reconvene in open session. The board voted against doing so.
+ *   The board agreed to reconvene in open session after the hearing.
  */
 export function isEndInDoubt(sentence: string, at: number, following: readonly string[], language: string): boolean {
   const lexicon = lexiconFor(language);
-  const { motions, moving } = detailWords(lexicon);
-  const [statement, later] = [fold(sentence), following.map(fold)];
-  const isShort = (text: string): boolean => text.length <= maxResultLength;
+  const { motions, moving, deciding } = detailWords(lexicon);
+  const [statement, later] = [fold(sentence), following.map(fold).filter((text) => text.trim() !== '')];
   const hasFailure = (text: string): boolean => hasPhrase(failures(lexicon), text);
   if (leading(later.slice(0, adjacentSentences), isShort).some(hasFailure)) return true;
 
@@ -70,33 +78,52 @@ export function isEndInDoubt(sentence: string, at: number, following: readonly s
     findPhrases(phrases, statement).some(({ start }) => start <= at);
   const isRequest = precedes(accessPhrases('requests')) && !hasPhrase(accessPhrases('granted'), statement);
   const isMotion = precedes(motions) || precedes(moving);
-  if (!isRequest && !isMotion) return false;
-  const isDenied = (text: string): boolean => hasPhrase(accessPhrases('hypothetical'), text);
-  if (hasFailure(statement) || isDenied(statement)) return true;
-  if (isMotion && statesSuccess(statement, lexicon)) return false;
-
-  const isResult = (text: string): boolean => isShort(text) || (isMotion && hasPhrase(motions, text));
-  const isMoved = (text: string): boolean => isMotion && hasPhrase(moving, text);
-  const adjacent = leading(later.slice(0, adjacentSentences), (text) => isResult(text) || isMoved(text));
-  let wasDenied = false;
-  for (const text of adjacent) {
-    if (hasFailure(text)) return true;
-    // After "The board did not agree", only the result of a motion can still be about this one.
-    if (statesSuccess(text, lexicon) && (!wasDenied || hasPhrase(motions, text))) return false;
-    wasDenied ||= isDenied(text);
-  }
-  if (wasDenied || isRequest || hasPhrase(accessPhrases('objections'), statement.slice(at))) return true;
-  // A debate or a roll call may come between the motion and its result.
-  const remote = leading(later.slice(adjacent.length), (text) => !isMoved(text)).filter(isResult);
-  return leading(remote, (text) => hasFailure(text) || !statesSuccess(text, lexicon)).some(hasFailure);
+  const hasReservation = hasPhrase(accessPhrases('reservations'), statement.slice(at));
+  if (!isRequest && !isMotion) return hasReservation && precedes(deciding);
+  if (hasReservation || hasFailure(statement) || hasPhrase(accessPhrases('hypothetical'), statement)) return true;
+  if (isMotion && successIn(statement, successes(lexicon)) !== null) return false;
+  const result = resultIn(later, isMotion, lexicon);
+  return result === 'doubtful' || (result === 'unstated' && isRequest);
 }
 
-/** "The motion passed, with Lund not voting", but not "It was not approved". */
-function statesSuccess(folded: string, lexicon: Lexicon): boolean {
+/** What the sentences after a motion or a request say of it. */
+function resultIn(later: readonly string[], isMotion: boolean, lexicon: Lexicon): 'pass' | 'doubtful' | 'unstated' {
+  const { motions, moving, opposing } = detailWords(lexicon);
+  let isInterrupted = false;
+  for (const text of later) {
+    const isMoved = hasPhrase(moving, text);
+    const namesMotion = isMotion && hasPhrase(motions, text);
+    const isFormal = isMotion && (isMoved || isFormality(text, lexicon));
+    if (isInterrupted && isMoved) break;
+    const isResult = isShort(text) || namesMotion || isFormal;
+    if (isResult && hasPhrase(failures(lexicon), text)) return 'doubtful';
+    const success = isResult ? successIn(text, approvals(lexicon)) : null;
+    const objections = [accessPhrases('hypothetical'), accessPhrases('reservations'), ...(isFormal ? [] : [opposing])];
+    isInterrupted ||= objections.some((phrases) => hasPhrase(phrases, text));
+    // After a debate or a refusal, "The offer was approved" is about something else, unlike "Carried".
+    if (success !== null && (!isInterrupted || namesMotion || success === 0)) return 'pass';
+    isInterrupted ||= !isFormal;
+  }
+  return isInterrupted ? 'doubtful' : 'unstated';
+}
+
+/** "Seconded by Ode.", "Ayes: Quill, Ode.", "Vote 5-0.", "All in favor." */
+function isFormality(folded: string, lexicon: Lexicon): boolean {
+  if (/^[\p{L} -]{2,24}:/u.test(folded)) return true;
+  return isShort(folded) && (/\d/u.test(folded) || hasPhrase(support(lexicon), folded));
+}
+
+function isShort(sentence: string): boolean {
+  return sentence.length <= maxResultLength;
+}
+
+/** The offset of the first phrase that no denial precedes: "The motion passed, with Lund not voting". */
+function successIn(folded: string, phrases: PhraseMatcher<unknown>): number | null {
   const denials = findPhrases(accessPhrases('hypothetical'), folded);
-  return [...findPhrases(successes(lexicon), folded), ...findPhrases(accessPhrases('granted'), folded)].some(
-    ({ end }) => denials.every(({ start }) => start >= end),
+  const starts = [...findPhrases(phrases, folded), ...findPhrases(accessPhrases('granted'), folded)].flatMap(
+    ({ start, end }) => (denials.every((denial) => denial.start >= end) ? start : []),
   );
+  return starts.length > 0 ? Math.min(...starts) : null;
 }
 
 /** The sentences before the first one that fails the test. */

@@ -1,0 +1,87 @@
+// Motions and decisions to end a closed session.
+import { expect, it } from 'vitest';
+import { type Language, wording } from './closure-pages.ts';
+import { published } from './published.ts';
+
+it.each<[Language, string]>([
+  ['en', 'The board agreed to reconvene in open session at 8:30, after the hearing.'],
+  ['en', 'Quill moved to return to open session. The board voted against doing so.'],
+  ['en', 'Quill moved to return to open session; the board voted against doing so.'],
+  ['en', 'Quill moved to return to open session, and the board voted against doing so.'],
+  ['en', 'Quill moved to return to open session. The board refused. The offer was approved.'],
+  ['en', 'Quill moved to return to open session. There was no seconder.'],
+  ['en', 'Quill moved to return to open session. No second.'],
+  ['en', 'Quill moved to return to open session. The Chair ruled that the hearing must be finished first.'],
+  ['en', 'Quill moved to return to open session. The vote was tied.'],
+  ['en', 'Quill moved to return to open session. The others objected. Ode moved to accept the offer. Motion carried.'],
+  ['en', 'Motion by Quill to return to open session following the hearing. Motion carried.'],
+  ['en', 'The board voted to reconvene in open session in 20 minutes.'],
+  ['en', 'RESOLVED that the meeting be reopened to the public at the conclusion of item 3.'],
+  ['en', 'The board decided against a return to open session.'],
+  ['en', 'The board never returned to open session.'],
+  ['en', 'Quill proposed a return to open session. Nobody agreed.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. Flertallet var imod.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. Det ville de øvrige medlemmer ikke være med til.'],
+  ['da', 'Byrådet besluttede at genoptage det åbne møde efter høringen.'],
+  ['da', 'Det blev vedtaget, at dørene åbnes efter punkt 3.'],
+  ['da', 'Byrådet afviste at genoptage det åbne møde.'],
+  ['de', 'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Der Rat stimmt dagegen.'],
+  ['de', 'Der Rat beschließt die Wiederherstellung der Öffentlichkeit nach der Anhörung.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Le conseil vote contre.'],
+  ['fr', "Le conseil décide de lever le huis clos après l'audition."],
+  ['es', 'Se acuerda reanudar la sesión pública después de la audiencia.'],
+  ['es', 'El Sr. Ruiz propone reanudar la sesión pública. El pleno vota en contra.'],
+  ['sv', 'Lind föreslog att återuppta det öppna mötet. Nämnden röstade emot.'],
+  ['sv', 'Nämnden beslutade att återuppta det öppna mötet efter förhöret.'],
+  ['no', 'Berg foreslo å gjenoppta det åpne møtet. Flertallet stemte imot.'],
+  ['nl', 'De raad besluit tot heropening van de openbare vergadering na de hoorzitting.'],
+  ['pt', 'Foi deliberado retomar a sessão pública após a audição.'],
+  ['fi', 'Päätettiin, että kokous jatkuu julkisena kuulemisen jälkeen.'],
+  ['en', 'The board moved back into closed session, and is to reconvene in open session at 8:30 pm.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. Rådet stemte enstemmigt imod.'],
+])('keeps the session closed in %s after "%s"', async (language, text) => {
+  expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
+});
+
+it.each<[Language, string]>([
+  ['en', 'The board agreed to reconvene in open session at 8:30.'],
+  ['en', 'The board voted to return to open session. The Chair thanked the public for waiting.'],
+  ['en', 'The board reconvened in open session at 8:30, after the hearing.'],
+  ['en', 'After the hearing the board voted to return to open session.'],
+  ['en', 'The board voted to return to open session and rejected the offer.'],
+  ['en', 'Motion by Quill to return to open session at 8:40 pm. Seconded by Ode.'],
+  ['en', 'Motion by Quill to return to open session. All in favor.'],
+  ['en', 'Motion by Quill to return to open session. Second by Ode. All ayes.'],
+  ['en', 'Motion by Quill to return to open session. Vote: 5-0.'],
+  ['en', 'Motion by Quill to return to open session. Roll call vote: Quill aye, Ode aye, Lund aye, Roth aye.'],
+  ['en', 'Motion by Quill to return to open session. Ayes: Quill, Ode. Nays: None.'],
+  [
+    'en',
+    'Quill moved, seconded by Ode to return from Executive Session at 8:53pm. AYES: Quill, Ode, Lund, and Roth NOES: None ABSENT: None CARRIED 6/0.',
+  ],
+  ['en', 'Quill moved to return to open session. Ode said that the hearing was over. Motion carried.'],
+  ['en', 'Quill moved to return to open session. Ode said that the hearing was over. Carried.'],
+  ['en', 'Quill moved to return to open session. Ode seconded the motion, which passed unanimously.'],
+  [
+    'en',
+    'On motion by Quill, seconded by Ode, the board returned to open session. The Chair thanked the public for waiting.',
+  ],
+  ['en', 'The board moved back into open session at 8:40 pm. The Chair thanked the public for waiting.'],
+  ['en', 'The board moved out of closed session at 8:40 pm. The Chair thanked the public for waiting.'],
+  ['en', 'Motion by Quill, seconded by Ode, to return to open session. The board returned to open session at 8:40 pm.'],
+  ['en', 'That we resume to an open public meeting. Time: 8:34 p.m. Carried.'],
+  ['en', 'The board returned to open session. Motion carried.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. Forslaget blev vedtaget.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. Godkendt.'],
+  ['da', 'Byrådet besluttede at genoptage det åbne møde.'],
+  ['da', 'Dørene blev åbnet igen efter høringen.'],
+  ['de', 'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Der Antrag wird angenommen.'],
+  ['de', 'Die Öffentlichkeit wird nach der Anhörung wiederhergestellt.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Adopté.'],
+  ['fr', 'Il est proposé par M. Roux et résolu de lever le huis clos.'],
+  ['sv', 'Lind föreslog att återuppta det öppna mötet. Nämnden biföll förslaget.'],
+  ['es', 'El Sr. Ruiz propone reanudar la sesión pública. Se aprueba.'],
+  ['pt', 'Foi deliberado retomar a sessão pública na sala de sessões.'],
+])('ends the session in %s with "%s"', async (language, text) => {
+  expect(await published(language, `1|${wording[language][2]}|2|Zebra.|${text}|3|4`)).toBe('134');
+});
