@@ -7,7 +7,7 @@ import { nameParticles, surnameEndings } from '../../text/international.ts';
 import { normaliseName } from '../../text/normalisation.ts';
 import { wholeWords } from './occurrences.ts';
 import { isTitle, type Match, type PersonName, personNameOf, type WordedText } from './person-names.ts';
-import { contracted, lexiconsFor, type NameWord, nameWordsIn } from './spellings.ts';
+import { contracted, inflectedKeys, lexiconsFor, type NameWord, nameWordsIn } from './spellings.ts';
 
 /** A shorter function word is also an ending: "Hansen" is not "Hans en". */
 const minSureLength = 3;
@@ -36,7 +36,11 @@ export function withLostSpaces(source: WordedText, quote: string, language: stri
   const parts = words.filter(
     ({ key }, i) => key >= 'a' && key.length >= minPartLength && (name || i === 0 || i === words.length - 1),
   );
-  const found = source.words.flatMap((word) => parts.flatMap((part) => spacesAround(part, word, name, language)));
+  const stems = name ? changedStems(name.surname, language) : [];
+  const found = source.words.flatMap((word) => {
+    const stem = stems.find(({ key }) => word.key.includes(key));
+    return (stem ? [...parts, stem] : parts).flatMap((part) => spacesAround(part, word, name, language));
+  });
   const spaces = [...Map.groupBy(found, ({ at }) => at).values()]
     .flatMap((same) => same.find(({ certainty }) => certainty === 'sure') ?? same.slice(0, 1))
     .sort((a, b) => a.at - b.at);
@@ -57,6 +61,14 @@ export function withLostSpaces(source: WordedText, quote: string, language: stri
       return [{ ...printed, reason: match.reason ?? 'other-form' }];
     },
   };
+}
+
+/** The cases of a surname that do not contain it, the longest first: "Virtasen" for "Virtanen". */
+function changedStems(surname: NameWord, language: string): NameWord[] {
+  return inflectedKeys(surname, language)
+    .filter((key) => key.length >= minPartLength && !key.startsWith(surname.key))
+    .sort((one, other) => other.length - one.length)
+    .map((key) => ({ ...surname, key }));
 }
 
 /** The spaces that would make a word of its own of `part`, where it lies inside `word`. */
@@ -109,7 +121,7 @@ function certaintyAfter(after: string, part: NameWord, name: PersonName | null, 
   // One more letter is an ending or a misspelling, which the quote's own search finds, unless it is a word: "a".
   if (key.length < minPartLength) return part === name?.surname && isFunctionWord(after, language) ? 'likely' : null;
   // So is one more letter before a genitive: "Damms" for "Dam".
-  if (/^.s$/u.test(key) && !isFunctionWord(after, language)) return null;
+  if (name && /^.s$/u.test(key) && !isFunctionWord(after, language)) return null;
   const isEnding = name !== null && surnameEndings.has(key);
   if (!isFunctionWord(after, language)) return isEnding ? 'unlikely' : 'likely';
   if (key.length < minSureLength) return 'likely';

@@ -51,9 +51,14 @@ export function inflectionTest(base: NameWord, language: string): (word: NameWor
   return (word) => {
     if (isSameWord(base, word)) return true;
     if (word.key[0] !== base.key[0] || (base.isCapitalised && !word.isCapitalised) || base.key < 'a') return false;
-    forms ??= lexiconsFor(language).flatMap((lexicon) => inflected(base.key, lexicon));
+    forms ??= inflectedKeys(base, language);
     return forms.some((key) => key.slice(-1) === word.key.slice(-1) && isSameWord({ ...base, key }, word));
   };
+}
+
+/** The keys of the word's other cases. */
+export function inflectedKeys({ key }: NameWord, language: string): string[] {
+  return lexiconsFor(language).flatMap((lexicon) => inflected(key, lexicon));
 }
 
 function inflected(key: string, { language: { access } }: Lexicon): string[] {

@@ -71,6 +71,7 @@ it.each([
   ['Trimble', 'byTrimble'],
   ['Trimble', 'Trimblewas'],
   ['14 Mill Lane', '14 Mill Lanewhich'],
+  ['14 Mill Lane', '14 Mill Lanevs'],
   ['has a weak heart', 'shehas a weak heartand'],
 ])('hides %j where a space is lost: %j', (quote, printed) => {
   expect(hidden(quote, `A letter: ${printed} the pond.`)).toEqual([printed]);
@@ -79,6 +80,19 @@ it.each([
 it('hides a name that has run into a word of one letter, but not a longer given name', () => {
   expect(hidden('Jens Hansen', 'Vi hørte Jens Hanseni sagen.', 'da')).toEqual(['Jens Hanseni']);
   expect(hidden('Ann Lee', 'We heard Anna Lee.')).toEqual([]);
+});
+
+it.each([
+  ['da', 'Jens Hansen', 'Jens Hansensbrev'],
+  ['fi', 'Aino Virtanen', 'Aino Virtasenkirje'],
+  ['fi', 'Aino Virtanen', 'Aino Virtaselleon'],
+  ['fi', 'Eero Lahti', 'Eero Lahdenhakemus'],
+])('hides an inflected name that has lost a space, in %s: %j as %j', (language, quote, printed) => {
+  expect(hidden(quote, `ja ${printed} ja`, language)).toEqual([printed]);
+});
+
+it('hides no other word that begins like an inflected surname', () => {
+  expect(hidden('Eero Lahti', 'Eero Lahti asuu osoitteessa Lahdentie 4.', 'fi')).toEqual(['Eero Lahti']);
 });
 
 it('hides the surname alone if the only full name has lost a space', () => {
