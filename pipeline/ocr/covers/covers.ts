@@ -16,9 +16,10 @@ export function coversOn(scan: PlacedImage, boxes: readonly Box[]): Covers {
   return { words: coveredWords(print), places: places.map((bounds) => boxOfPixels(scan, ...bounds)) };
 }
 
-/** The indices of the covered words. */
-export function coveredWords({ page, words, contrast, height }: Print): number[] {
+/** The indices of the covered words. `bareCounts` is for words that may have been painted over after they were read. */
+export function coveredWords(print: Print, bareCounts = false): number[] {
+  const { page, words, height } = print;
   const isCovered = (word: PixelBounds): boolean =>
-    word[2] > word[0] && word[3] > word[1] && (isTaped(page, word, contrast, height) || isStreaked(page, word, height));
+    word[2] > word[0] && word[3] > word[1] && (isTaped(print, word, bareCounts) || isStreaked(page, word, height));
   return words.flatMap((word, index) => (isCovered(word) ? index : []));
 }

@@ -3,6 +3,7 @@ import type { LayerWord } from '../../../extractors/judgement/inspection.ts';
 import type { Box } from '../../../schemas/pages.ts';
 import { coveredWords } from '../covers/covers.ts';
 import { printOf } from '../covers/print.ts';
+import { reachesIntoMargin } from '../covers/tape.ts';
 import { cropped, type GreyImage, turned, white } from '../preprocess/grey-image.ts';
 import { isUnder, withoutMarkers } from '../preprocess/markers.ts';
 import { type PlacedImage, pixelsOfBox, resolutionOf, turnedWithPage } from '../render/placed-image.ts';
@@ -39,7 +40,7 @@ export function markedWords(placed: PlacedImage, words: readonly LayerWord[]): {
     ({ box }): Box => (isSideways ? [placed.pageHeight - box[1] - box[3], box[0], box[3], box[2]] : box),
   );
   const print = printOf(turnedWithPage(placed, isSideways ? 90 : 0), boxes);
-  const covered = new Set(coveredWords(print).map((index) => level[index]));
+  const covered = new Set(coveredWords(print, !reachesIntoMargin(print)).map((index) => level[index]));
   const isMarked = (word: LayerWord): boolean =>
     covered.has(word) || (doubtful !== null && isUnder(doubtful, pixelsOfBox(placed, word.box)));
   return { markedWords: words.flatMap((word, index) => (isMarked(word) ? index : [])) };

@@ -1,6 +1,8 @@
 // Tape, streaky markers and their harmless look-alikes, with the true boxes of the words in place of an engine.
 import { describe, expect, it } from 'vitest';
 import { coversOn } from '../../../pipeline/ocr/covers/covers.ts';
+import { markedWords } from '../../../pipeline/ocr/inspect/erased-words.ts';
+import type { Box } from '../../../schemas/pages.ts';
 import { type Cover, coveredScan, film, type Sheet, streaky, tape } from './covered-scans.ts';
 
 const hiding: Record<string, Cover> = {
@@ -54,4 +56,29 @@ describe.each<Sheet>([{ dpi: 300 }, { dpi: 200, paper: '#ddd', face: 'serif' }])
 it('leaves heavy capitals alone', () => {
   const { placed, words } = coveredScan(['MINUTES OF THE ANNUAL MEETING', 'ZONING BOARD, NEW WING'], { face: 'bold' });
   expect(coversOn(placed, boxesOf(words))).toEqual({ words: [], places: [] });
+});
+
+describe('a text layer', () => {
+  const plain = ['Minutes of the Parish Council', 'Members thanked the caretaker.', 'Nothing else was discussed.'];
+  function marked(lines: Parameters<typeof coveredScan>[0], shift = 0) {
+    const { placed, words } = coveredScan(lines, { dpi: 150 });
+    const layer = words.map(({ box: [left, top, width, height] }) => ({
+      box: [left + shift, top, width, height] as Box,
+      sideways: false,
+      hasLetters: true,
+    }));
+    return markedWords(placed, layer).markedWords?.map((index) => words[index]?.text);
+  }
+
+  it.each([
+    ["We read [Kathleen]'s letter.", "Kathleen's"],
+    ['[Trimble]s have written again.', 'Trimbles'],
+    ['A letter came from Y[ardley]', 'Yardley'],
+  ])('has a covered word if white paint leaves only an end of it: %s', (line, word) => {
+    expect(marked([...plain, [line, tape(0)]])).toEqual([word]);
+  });
+
+  it.each([-24, 24])('has none if it lies %i points beside its ink', (shift) => {
+    expect(marked(plain, shift)).toEqual([]);
+  });
 });
