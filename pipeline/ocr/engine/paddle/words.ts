@@ -106,9 +106,9 @@ function startsWord(
 function isEdgeOfTape(pair: readonly ReadCharacter[], pitch: number, strip: GreyImage): boolean {
   if (!pair.every(({ text }) => /[\p{L}\p{N}]/u.test(text))) return false;
   const contrasts = pair.map(({ text, x }) => {
-    // The position of a narrow letter can be beside its stem, on bare paper.
-    const side = (/[ijl]/u.test(text) ? 1 : 0.5) * pitch;
-    return traceIn(strip, [Math.round(x - side), 0, Math.round(x + side), strip.height]).most;
+    // The position of a narrow letter can be to the right of its stem, on bare paper.
+    const left = (/[ijlI1]/u.test(text) ? 0.9 : 0.5) * pitch;
+    return traceIn(strip, [Math.round(x - left), 0, Math.round(x + pitch / 2), strip.height]).most;
   });
   const faintest = Math.min(...contrasts);
   return faintest >= unreadPlaces.trace.least && isFaint(faintest, Math.max(...contrasts));

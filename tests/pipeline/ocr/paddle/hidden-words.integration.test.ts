@@ -62,13 +62,18 @@ it('withholds a block under a dark marker, also on a page that lies on its side'
   expect((await read(page)).withheld).toBe(typescripts.dan.slice(2, 6).join(' '));
 });
 
-it('keeps a short word under white tape on tinted paper apart from its neighbours, and withholds it', async () => {
-  const lines = [
-    'It was resolved that the gate be [not] bought.',
-    'A letter from [Ida] was read.',
-    'The fee of flat [17] was waived.',
-    'It was resolved that the bench be [not] painted.',
-  ];
+it.each([
+  [
+    'not Ida 17 not',
+    [
+      'It was resolved that the gate be [not] bought.',
+      'A letter from [Ida] was read.',
+      'The fee of flat [17] was waived.',
+      'It was resolved that the bench be [not] painted.',
+    ],
+  ],
+  ['Ali Emil', ['A letter from [Ali] was read.', 'A card from [Emil] bore no date.']],
+])('keeps the short words "%s" under white tape on tinted paper apart, and withholds them', async (withheld, lines) => {
   const covered = lines.map((line) => [line, tape(0.1)] as const);
   const sheet = { dpi: 200, paper: '#f4f1e8', face: 'serif' } as const;
   const { canvas } = coveredScan(['Minutes of the Parish Council', ...covered], sheet);
@@ -77,6 +82,6 @@ it('keeps a short word under white tape on tinted paper apart from its neighbour
   pen.drawImage(await loadImage(canvas.toBuffer('image/jpeg', 70)), 0, 0);
   expect(await read(greyOf(canvas.data(), canvas.width, canvas.height, 4), 'dan', sheet.dpi)).toEqual({
     text: `Minutes of the Parish Council ${lines.join(' ').replace(/[[\]]/g, '')}`,
-    withheld: 'not Ida 17 not',
+    withheld,
   });
 });
