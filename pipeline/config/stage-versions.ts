@@ -19,9 +19,9 @@ const versions = {
   segment: '22',
   extract: '27',
   tag: `25 ${checksums['network.onnx']}`,
-  annotate: '21',
+  annotate: '22',
   assemble: '20',
-  validate: '18',
+  validate: '19',
   emit: '4',
 };
 
