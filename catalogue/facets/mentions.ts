@@ -43,20 +43,26 @@ const organizationNoun = / (?:Council|Board|Committee|Commission|Authority|Agenc
 const placeNoun =
   / (?:Street|St|Road|Rd|Avenue|Ave|Boulevard|Blvd|Lane|Drive|Trail|Highway|Square|Bridge|Park|Creek|River|Lake|Beach|County|Township)$/i;
 
-const classify = memoised((run): (readonly [Kind, string])[] => {
-  const name = run.replace(titled, '').replaceAll(edges, '');
+type Mention = readonly [Kind, string];
+
+const classify = memoised((run) => classifyName(run.replace(titled, '').replaceAll(edges, '')));
+
+const classifyName = memoised((name): Mention[] => {
   if (/^(?:Inc|Ltd|LLC|Co|Corp|Dept)$/i.test(name) || termsOf(name, 'en').length === 0) return [];
+  if (organizationNoun.test(name)) return [['organizations', name]];
   // Loaded on first use: it is slow to load, and only English needs it.
   const nlp: typeof compromise = require('compromise');
   const phrase = nlp(name);
-  const ends = (part: string): boolean => part !== '' && name.endsWith(part);
+  // Reading the tags of the last word takes far less time than a search by compromise.
+  const last = phrase.termList().findLast(({ text }) => text !== '');
+  const endsAs = (...tags: string[]): boolean => tags.some((tag) => last?.tags?.has(tag));
   // compromise relies on capitalisation, which says nothing in an uppercase heading.
   const isHeading = name.includes(' ') && name === name.toUpperCase();
-  if (organizationNoun.test(name) || (!isHeading && ends(phrase.organizations().last().text())))
-    return [['organizations', name]];
-  if (ends(phrase.places().last().text()))
-    return placeNoun.test(name) || phrase.has('(#City|#Region|#Country)$') ? [['places', name]] : [];
-  const person = phrase.people().first().text();
+  if (!isHeading && endsAs('Organization')) return [['organizations', name]];
+  if (endsAs('Place', 'Address'))
+    return placeNoun.test(name) || endsAs('City', 'Region', 'Country') ? [['places', name]] : [];
   // A single word is too often a month, a verb or half a name.
-  return !isHeading && person.includes(' ') && ends(person) && !placeNoun.test(name) ? [['people', person]] : [];
+  if (isHeading || !name.includes(' ') || !endsAs('Person') || placeNoun.test(name)) return [];
+  const person = phrase.people().first().text();
+  return person.includes(' ') && name.endsWith(person) ? [['people', person]] : [];
 });

@@ -11,9 +11,11 @@ const names: ReadonlyMap<string, string> = new Map(
   settingsByCode.flatMap(({ code, search }) => (search.stemmer === undefined ? [] : [[code, search.stemmer]])),
 );
 
-const stemmerOf = memoised((language): ((word: string) => string) =>
-  names.has(language) ? load(`@orama/stemmers/${names.get(language)}`).stemmer : (word) => word,
-);
+const stemmerOf = memoised((language): ((word: string) => string) => {
+  if (!names.has(language)) return (word) => word;
+  const { stemmer } = load(`@orama/stemmers/${names.get(language)}`);
+  return memoised((word): string => (/\p{N}/u.test(word) ? word : stemmer(word)));
+});
 
 /** The URL of a language's stemmer as a module that browsers can load. */
 export function stemmerModule(language: string): URL | null {
@@ -29,5 +31,5 @@ export const stemmedLanguages: readonly string[] = [...names.keys()];
 
 /** The stem of a folded word; the word itself where the language has none, and for numbers. */
 export function stemOf(word: string, language: string): string {
-  return /\p{N}/u.test(word) ? word : stemmerOf(language)(word);
+  return stemmerOf(language)(word);
 }

@@ -1,11 +1,15 @@
 // The other ways to type the words of a text, which are indexed with it: "email" for "e-mail", "RDC" for "R.D.C.".
+import { memoised } from '../memoised.ts';
 import { foldWord, type Token, wordsOf } from './folding.ts';
 import { halvesOf } from './lost-hyphens.ts';
 
 const hyphen = String.raw`[-\u2010\u2011]`;
 
+/** The first character of each joiner. Testing it first spares trying all of them after every letter. */
+const joinerStart = String.raw`(?=[-\u2010\u2011.*:_·/'’\p{Cf}])`;
+
 /** What people may type or leave out inside a word. Nothing joins two numbers. */
-const joiner = `(?:${[
+const joiner = `${joinerStart}(?:${[
   String.raw`(?<=[\p{L}\p{M}])${hyphen}|(?<=\p{N})${hyphen}(?=\p{L})`,
   // Invisible characters, such as a zero-width space.
   String.raw`\p{Cf}`,
@@ -30,22 +34,34 @@ export const withoutJoiners = (text: string): string => text.replaceAll(joinedPa
 
 const hyphenPattern = new RegExp(hyphen, 'u');
 
+/** "Wi-Fi-netværk" is also found by "wifi". */
+const joinedForms = memoised((printed): readonly string[] => {
+  const parts = printed.split(hyphenPattern);
+  const pairs = parts.slice(1).map((second, at) => parts[at] + second);
+  return [...new Set([printed, ...pairs.filter((pair) => /\p{L}/u.test(pair))].map(lettersOf))];
+});
+
+type Variation = readonly [pattern: RegExp, formsOf: (printed: string) => readonly string[]];
+
+const joined: Variation = [joinedPattern, joinedForms];
+const halved: Variation = [/\b[A-Za-z][a-z]{5,29}\b/g, halvesOf];
+const variationsIn = (language: string): Variation[] => (language === 'en' ? [joined, halved] : [joined]);
+
 /** Each has the offsets of the whole printed word. */
 export function variantsOf(text: string, language: string): Token[] {
-  const tokens = (pattern: RegExp, formsOf: (printed: string) => readonly string[]): Token[] =>
+  return variationsIn(language).flatMap(([pattern, formsOf]) =>
     [...text.matchAll(pattern)].flatMap(({ 0: printed, index }) =>
       formsOf(printed).map((word) => ({ word: foldWord(word, language), start: index, end: index + printed.length })),
-    );
-  const joined = tokens(joinedPattern, (printed) => {
-    // "Wi-Fi-netværk" is also found by "wifi".
-    const parts = printed.split(hyphenPattern);
-    const pairs = parts.slice(1).map((second, at) => parts[at] + second);
-    return [...new Set([printed, ...pairs.filter((pair) => /\p{L}/u.test(pair))].map(lettersOf))];
-  });
-  return language === 'en' ? [...joined, ...tokens(/\b[A-Za-z][a-z]{5,29}\b/g, halvesOf)] : joined;
+    ),
+  );
 }
+
+const folderOf = memoised((language) => memoised((word) => foldWord(word, language)));
 
 /** The variants come last, so that they interrupt no phrase. */
 export function indexedWords(text: string, language: string): string[] {
-  return [...wordsOf(text, language), ...variantsOf(text, language).map(({ word }) => word)];
+  const [words, fold] = [wordsOf(text, language), folderOf(language)];
+  for (const [pattern, formsOf] of variationsIn(language))
+    for (const printed of text.match(pattern) ?? []) for (const form of formsOf(printed)) words.push(fold(form));
+  return words;
 }
