@@ -84,8 +84,8 @@ export async function writeChanges(
   const index = openSearchIndex(db);
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
   const stale = db
-    .prepare('SELECT scope, body_id, date FROM meetings WHERE ? OR id IN (SELECT value FROM json_each(?))')
-    .all(Number(changes.editsChanged), JSON.stringify(outgoing));
+    .prepare('SELECT scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
+    .all(JSON.stringify(outgoing));
   const remove = db.prepare('DELETE FROM documents WHERE id = ?');
   for (const id of outgoing) {
     index.removeDocument(id);

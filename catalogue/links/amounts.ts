@@ -5,7 +5,8 @@ import { restates } from '../../extractors/parse/decisions/restatement.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import { sharedTerms, termsOf } from '../facets/terms.ts';
 import { rules } from './rules.ts';
-import { type Titled, titleIndex, titleMatch } from './titles.ts';
+import { titleIndex } from './title-index.ts';
+import { type Titled, titleMatch } from './titles.ts';
 
 /** The values of `amounts.count_reason`. */
 export type CountReason =

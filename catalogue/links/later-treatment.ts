@@ -1,9 +1,11 @@
 // Finds the item in which a postponed, referred or recommended matter is taken up again, or a measure is read again.
 import { termsOf } from '../facets/terms.ts';
+import { memoised } from '../memoised.ts';
 import { type ItemLink, numberKey, unrevisedKey } from './cases.ts';
 import { bodyKey, containsWords, type Found } from './item-references.ts';
 import { rules } from './rules.ts';
-import { areRelated, measureOf, overlapsTitle, splitAtBody, type Titled, titleIndex, titleMatch } from './titles.ts';
+import { titleIndex } from './title-index.ts';
+import { areRelated, measureOf, overlapsTitle, splitAtBody, type Titled, titleMatch } from './titles.ts';
 
 export interface Treatment extends Titled {
   readonly id: string;
@@ -46,13 +48,15 @@ export function treatmentFinder(
   minutes: Minutes,
 ): (item: Treatment, route?: Route) => Next | undefined {
   const dated = items.filter(({ day }) => day !== null);
-  const byId = new Map(dated.map((item) => [item.id, item]));
-  const keys = new Map(dated.map((item) => [item, item.caseNumber === null ? null : numberKey(item.caseNumber)]));
-  const byNumber = Map.groupBy(dated, (item) => keys.get(item));
+  const keys = new Map(
+    dated.filter(({ caseNumber }) => caseNumber !== null).map((item) => [item, numberKey(item.caseNumber ?? '')]),
+  );
+  const byNumber = Map.groupBy(keys.keys(), (item) => keys.get(item));
   const linked = Map.groupBy(
     links.flatMap(({ from, to }) => [[from, to] as const, [to, from] as const]),
     ([from]) => from,
   );
+  const byId = new Map(dated.filter(({ id }) => linked.has(id)).map((item) => [item.id, item]));
   const withTitle = titleIndex(dated);
   const withReference = referenceIndex(dated);
   const withReport = reportIndex(dated);
@@ -127,13 +131,16 @@ export function treatmentFinder(
 function reportIndex(
   items: readonly Treatment[],
 ): (item: Treatment, route: Route, isPossible: (other: Treatment) => boolean) => Treatment[] {
-  const reports = items.map((other) => ({ other, subject: splitAtBody(other) })).filter(({ subject }) => subject.body);
+  const reports = items
+    .filter(({ title }) => /[-–—:]\s/u.test(title))
+    .map((other) => ({ other, subject: splitAtBody(other) }))
+    .filter(({ subject }) => subject.body);
   return (item, { wording }, isPossible) => {
     const own = splitAtBody(item);
     if (reports.length === 0 || termsOf(own.title, own.language).length < rules.specificTitle) return [];
     const recipients = bodyKey(wording, item.language);
-    return reports.flatMap(({ other, subject }) => {
-      if (!isPossible(other)) return [];
+    const possible = reports.filter(({ other }) => isPossible(other));
+    return possible.flatMap(({ other, subject }) => {
       const isRecipient = (): boolean => containsWords(recipients, bodyKey(subject.body, item.language));
       const isSame =
         titleMatch(own, subject) > 0 ? own.body === '' || isRecipient() : overlapsTitle(own, subject) && isRecipient();
@@ -147,18 +154,40 @@ function reportIndex(
  * revision, or a long one in the margin. Unlike a case number, none of them proves a link by itself.
  */
 function referenceIndex(items: readonly Treatment[]): (item: Treatment) => Treatment[] {
-  const referencesOf = (item: Treatment): string[] => {
+  const numbersOf = (item: Treatment): string[] => {
     const inMargin = /\d{5}|\d\d[-/]\d{3}|\d{3}\/\d\d/u.test(item.number ?? '') ? item.number : null;
-    const keys = [item.caseNumber, inMargin].flatMap((number) => numberKey(number ?? '') ?? []);
-    return [...keys.map(unrevisedKey), (/\d\d/u.test(item.title) && measureOf(item)) || []].flat();
+    if (item.caseNumber === null && inMargin === null) return [];
+    return [item.caseNumber, inMargin].flatMap((number) => numberKey(number ?? '') ?? []).map(unrevisedKey);
   };
-  let index: Map<string, { item: Treatment }[]> | undefined;
+  const withNumber = lazyIndex(items, numbersOf);
+  // Finding the measure of every title would be slow, so only those with the same digits are examined.
+  const withDigits = lazyIndex(items, ({ title }) => digitRuns(title));
+  const withMeasure = memoised((measure) => {
+    const [rarest = []] = digitRuns(measure)
+      .map(withDigits)
+      .sort((one, other) => one.length - other.length);
+    return rarest.filter((other) => /\d\d/u.test(other.title) && measureOf(other) === measure);
+  });
   return (item) => {
-    index ??= Map.groupBy(
-      items.flatMap((each) => referencesOf(each).map((reference) => ({ reference, item: each }))),
-      ({ reference }) => reference,
-    );
-    return referencesOf(item).flatMap((reference) => index?.get(reference)?.map((entry) => entry.item) ?? []);
+    const measure = /\d\d/u.test(item.title) ? measureOf(item) : null;
+    return [...numbersOf(item).flatMap(withNumber), ...(measure === null ? [] : withMeasure(measure))];
+  };
+}
+
+const digitRuns = (text: string): string[] => text.match(/\d+/gu) ?? [];
+
+/** Returns a search for the items that have a key. The index is built on first use. */
+function lazyIndex(
+  items: readonly Treatment[],
+  keysOf: (item: Treatment) => readonly string[],
+): (key: string) => readonly Treatment[] {
+  let index: Map<string, Treatment[]> | undefined;
+  return (wanted) => {
+    if (index === undefined) {
+      index = new Map();
+      for (const item of items) for (const key of keysOf(item)) if (!index.get(key)?.push(item)) index.set(key, [item]);
+    }
+    return index.get(wanted) ?? [];
   };
 }
 

@@ -6,6 +6,7 @@ import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { editBodies, editsOfSpellings } from './edits/bodies.ts';
+import { reachOfChangedEdits } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { linkAcrossBodies, writePeople } from './people/writing.ts';
@@ -16,28 +17,49 @@ import { writeVersions } from './version-writing.ts';
 
 /**
  * Links depend only on the documents and the edits, never on the order or number of updates. `stale` lists where
- * meetings were deleted; new and moved meetings are detected here.
+ * meetings were deleted; new and moved meetings, and changed edits, are detected here.
  */
 export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: readonly Placement[] = []): void {
   const redated = writeDates(db);
+  const bodiesBefore = bodyRows(db);
   const resolution = resolveBodies(readSignatures(db), editsOfSpellings(edits));
-  const affected = [...stale, ...redated, ...writeBodies(db, editBodies(resolution, edits))];
-  const distinct = (column: string): string[] =>
-    [...new Set(affected.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
-  unlinkMoved(db, distinct('id'));
-  writeVersions(db, affected);
+  const moved = [...stale, ...redated, ...writeBodies(db, editBodies(resolution, edits))];
+  unlinkMoved(db, distinct(moved, 'id'));
+  writeVersions(db, moved);
+  const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
+  const edited = reachOfChangedEdits(db, edits);
+  relinkPeople(db, [...moved, ...renamed, ...edited.people], edits);
+  relinkBusiness(db, [...moved, ...renamed, ...edited.matters], edits);
+}
+
+const distinct = (places: readonly Placement[], column: string): string[] =>
+  [...new Set(places.flatMap((row) => textOrNull(row[column]) ?? []))].sort();
+
+/** Each as JSON, with the columns of a `Placement` and all that later steps read of a body. */
+function bodyRows(db: DatabaseSync): Set<string> {
+  const rows = db.prepare('SELECT * FROM bodies').all();
+  return new Set(rows.map(({ id, ...columns }) => JSON.stringify({ ...columns, body_id: id })));
+}
+
+function relinkPeople(db: DatabaseSync, affected: readonly Placement[], edits: readonly LinkEdit[]): void {
   const bodiless = db.prepare(
     'SELECT id FROM meetings WHERE +body_id IS NULL AND id IN (SELECT value FROM json_each(?))',
   );
   const groups = [
-    ...distinct('body_id').map((id) => ({ body_id: id, only_meeting: null })),
-    ...bodiless.all(JSON.stringify(distinct('id'))).map(({ id }) => ({ body_id: null, only_meeting: String(id) })),
+    ...distinct(affected, 'body_id').map((id) => ({ body_id: id, only_meeting: null })),
+    ...bodiless
+      .all(JSON.stringify(distinct(affected, 'id')))
+      .map(({ id }) => ({ body_id: null, only_meeting: String(id) })),
   ];
   for (const group of groups) writePeople(db, group, edits);
-  writeOffices(db, groups, distinct('scope'), edits);
-  const matters = itemEdits(db, edits);
-  for (const scope of distinct('scope')) {
-    linkAcrossBodies(db, scope);
+  writeOffices(db, groups, distinct(affected, 'scope'), edits);
+  for (const scope of distinct(affected, 'scope')) linkAcrossBodies(db, scope);
+}
+
+/** Cases, and the sums that depend on them. */
+function relinkBusiness(db: DatabaseSync, affected: readonly Placement[], edits: readonly LinkEdit[]): void {
+  const matters = affected.length === 0 ? [] : itemEdits(db, edits);
+  for (const scope of distinct(affected, 'scope')) {
     writeCases(db, scope, matters);
     writeCounted(db, scope);
   }

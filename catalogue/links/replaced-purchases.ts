@@ -25,10 +25,18 @@ export function replacedPurchases(prices: readonly Grant[], openingOf: (item: st
       quoted.includes(priceOf(earlier)) ||
       (isReplacement && (earlier.item === item || titleMatch(earlier.item, item) > 0));
     const similarity = (earlier: Grant): number => sharedTerms(earlier.wording, wording, item.language);
-    const candidates = stated.slice(0, at).filter((earlier) => mayReplace(later, earlier) && isMeant(earlier));
+    const candidates = recent(stated, at).filter((earlier) => mayReplace(later, earlier) && isMeant(earlier));
     const best = candidates.toSorted((a, b) => similarity(a) - similarity(b)).at(-1);
     return best && similarity(best) >= rules.samePurchase ? best : [];
   });
+}
+
+/** The prices before the one at `end` that are not too old to be replaced by it. */
+function recent(prices: readonly Grant[], end: number): Grant[] {
+  const first = Number(prices[end]?.item.day) - rules.proposalDays;
+  let start = end;
+  while (start > 0 && Number(prices[start - 1]?.item.day) >= first) start -= 1;
+  return prices.slice(start, end);
 }
 
 const priceOf = ({ sum }: Grant): number => Number.parseFloat(sum);

@@ -35,18 +35,24 @@ const brackets = /\([^()]{0,200}\)?|\[[^[\]]{0,200}\]/gu;
 
 const measuresIn = memoised((language) => listMatcher(wordList('measures', language)));
 
-const subjectsIn = memoised((language) => {
-  const folded = (words: readonly string[]): Set<string> => new Set(words.map((word) => foldWord(word, language)));
-  const resumed = folded(wordList('resumed', language));
-  const ignored = resumed.union(folded(stopWordsOf(language)));
-  const procedural = folded(wordList('procedural', language));
-  const endings = ['', ...folded(wordList('verbalEndings', language))];
-  const wordOf = memoised((word): Word => {
+const formsIn = memoised((language) => {
+  const endings = ['', ...new Set(wordList('verbalEndings', language).map((ending) => foldWord(ending, language)))];
+  return memoised((word): Word => {
     const roots = endings
       .filter((ending) => word.endsWith(ending) && word.length - ending.length >= minRoot + Number(ending.length === 2))
       .map((ending) => word.slice(0, word.length - ending.length));
     return /\d/u.test(word) ? [word] : [...new Set([stemOf(word, language), ...roots])];
   });
+});
+
+/** Takes a folded word. */
+export const formsOf = (word: string, language: string): Word => formsIn(language)(word);
+
+const subjectsIn = memoised((language) => {
+  const folded = (words: readonly string[]): Set<string> => new Set(words.map((word) => foldWord(word, language)));
+  const resumed = folded(wordList('resumed', language));
+  const ignored = resumed.union(folded(stopWordsOf(language)));
+  const procedural = folded(wordList('procedural', language));
   const isListed = (word: string): boolean => resumed.has(word) || procedural.has(word);
   /** A note says where the matter comes from. Outside brackets, it has only a date and words such as "meeting". */
   const withoutNote = (part: string): string => {
@@ -67,21 +73,22 @@ const subjectsIn = memoised((language) => {
     const specific = words.filter((word) => !procedural.has(word));
     // One word alone, such as "Budget", recurs with new matters.
     const kept = specific.length >= rules.specificTitle ? specific : words;
-    return [...new Map(kept.map(wordOf).map((word) => [word[0], word])).values()];
+    return [...new Map(kept.map(formsIn(language)).map((word) => [word[0], word])).values()];
   };
-  return (title: string): Subject => {
+  return memoised((title): Subject => {
     const text = readingsIn(fold(title), language)
       .reduceRight((rest, { start, end }) => rest.slice(0, start) + rest.slice(end), title)
       .split(/(?=[([])|(?<=[)\]:;])|\s[-–—]\s/u)
       .map(withoutNote)
       .join(' ');
-    return { words: wordsIn(text), core: wordsIn(text.replaceAll(brackets, ' ')).length };
-  };
+    const [words, plain] = [wordsIn(text), text.replaceAll(brackets, ' ')];
+    return { words, core: (plain === text ? words : wordsIn(plain)).length };
+  });
 });
 
 const subjects = new WeakMap<Titled, Subject>();
 
-function subjectOf(item: Titled): Subject {
+export function subjectOf(item: Titled): Subject {
   const subject = subjects.get(item) ?? subjectsIn(item.language)(item.title);
   subjects.set(item, subject);
   return subject;
@@ -129,7 +136,7 @@ export function overlapsTitle(one: Titled, other: Titled): boolean {
 /** Splits "Harbour Committee – Mooring fees". `body` is empty if the title does not open with the name of one. */
 export function splitAtBody({ title, language }: Titled): Titled & { readonly body: string } {
   const [, body = '', rest = ''] = /^(.{3,80}?)(?:\s[-–—]|:)\s(.+)$/u.exec(title) ?? [];
-  return namesBody(body) ? { body, title: rest, language } : { body: '', title, language };
+  return body !== '' && namesBody(body) ? { body, title: rest, language } : { body: '', title, language };
 }
 
 /** `ordinance 2024-07` for "Adoption of Ordinance No. 2024-07". A shorter number, or a year, may recur. */
@@ -139,29 +146,4 @@ export function measureOf({ title, language }: Titled): string | null {
   const [, number = ''] =
     /^[\s.]{0,2}(?:\p{L}{1,6}[.°º]{0,2}\s?|#\s?)??(\p{L}{0,3}-?\d[\d./-]{1,12}\d)/u.exec(text.slice(label?.end)) ?? [];
   return label && number !== '' && !/^(?:19|20)\d\d$/u.test(number) ? `${text.charAt(label.start)} ${number}` : null;
-}
-
-/** Returns a search for the items whose title matches, in their given order. The index is built on first use. */
-export function titleIndex<Item extends Titled>(items: readonly Item[]): (item: Titled) => Item[] {
-  let byWord: Map<string, number[]> | undefined;
-  return (item) => {
-    const index = byWord ?? wordIndex(items);
-    byWord = index;
-    const { words, core } = subjectOf(item);
-    const lists = words.map((word) => word.map((form) => index.get(form) ?? []));
-    const sizeOf = (found: readonly number[][]): number => found.reduce((sum, { length }) => sum + length, 0);
-    // A match has most of the words, so it has one of the rarest.
-    const rarest = lists
-      .sort((one, other) => sizeOf(one) - sizeOf(other))
-      .slice(0, lists.length - Math.ceil(core * rules.sameTitle) + 1);
-    const found = [...new Set(rarest.flat(2))].sort((one, other) => one - other).flatMap((at) => items[at] ?? []);
-    return found.filter((other) => titleMatch(item, other) > 0);
-  };
-}
-
-function wordIndex(items: readonly Titled[]): Map<string, number[]> {
-  const index = new Map<string, number[]>();
-  for (const [at, item] of items.entries())
-    for (const key of subjectOf(item).words.flat()) if (!index.get(key)?.push(at)) index.set(key, [at]);
-  return index;
 }

@@ -5,7 +5,7 @@ import { linkedByUser, pending, settledByUser, sqlList } from '../outcomes.ts';
 import type { ItemLink } from './cases.ts';
 import { itemOf } from './edits/items.ts';
 import type { LinkEdit } from './edits/repository.ts';
-import { bodyKey, containsWords } from './item-references.ts';
+import { bodyKey } from './item-references.ts';
 import { type Next, type Treatment, treatmentFinder } from './later-treatment.ts';
 import { textOrNull } from './values.ts';
 
@@ -45,12 +45,13 @@ export function writeTreatments(
   });
   const edited = editedLinks(items, edits);
   const given = new Map<string, Next>(edited.map(({ from, to, reason }) => [from, { item: to, reason }]));
+  const settled = new Set(edits.flatMap((ids) => (ids.length === 1 ? ids : [])));
   const found = items.flatMap((item) => {
     const row = pendingRows.get(item.id);
     const wording = textOrNull(row?.recipients) ?? '';
     const bodies = bodiesIn(wording, item.language).filter((id) => id !== item.bodyId);
     const next = given.get(item.id) ?? find(item, row && { isPostponed: row.postponed === 1, bodies, wording });
-    const isSettled = !next?.item && edits.some(([id, other]) => id === item.id && other === undefined);
+    const isSettled = !next?.item && settled.has(item.id);
     return isSettled ? { from: item.id, item: null, reason: settledByUser } : next ? { from: item.id, ...next } : [];
   });
   writeNextItems(db, scope, new Map(found.map((next) => [next.from, next])));
@@ -62,8 +63,10 @@ export function writeTreatments(
 
 /** Each leads from the earlier item to the later one, whichever the user named first. */
 function editedLinks(items: readonly Treatment[], edits: readonly ItemEdit[]): ItemLink[] {
+  const named = new Set(edits.flat());
+  const edited = items.filter(({ id }) => named.has(id));
   return edits.flatMap((ids) => {
-    const [from, to] = items.filter(({ id }) => ids.includes(id));
+    const [from, to] = edited.filter(({ id }) => ids.includes(id));
     return from && to ? { from: from.id, to: to.id, reason: linkedByUser, joinsCases: true } : [];
   });
 }
@@ -96,7 +99,7 @@ function jointMeetings(db: DatabaseSync, scope: string, bodiesIn: BodyFinder): M
   );
 }
 
-type BodyFinder = (text: string, language: string) => string[];
+type BodyFinder = (text: string, language: string) => readonly string[];
 
 /** Returns a search for the bodies of a scope that a text names. */
 function bodyFinder(db: DatabaseSync, scope: string): BodyFinder {
@@ -104,12 +107,14 @@ function bodyFinder(db: DatabaseSync, scope: string): BodyFinder {
     .prepare('SELECT b.id, n.value AS name FROM bodies b JOIN json_each(b.names) n WHERE b.scope = ?')
     .all(scope);
   const keysIn = memoised((language) =>
-    bodies.map(({ id, name }) => ({ id: String(id), key: bodyKey(String(name), language) })),
+    bodies.map(({ id, name }) => ({ id: String(id), key: bodyKey(String(name), language).split(' ') })),
   );
   const keyOf = memoised((language) => memoised((word) => bodyKey(word, language)));
-  return (text, language) => {
-    if (text === '') return [];
-    const words = text.split(/\s/).map(keyOf(language)).join(' ');
-    return keysIn(language).flatMap(({ id, key }) => (containsWords(words, key) ? id : []));
-  };
+  const finderFor = memoised((language) =>
+    memoised((text) => {
+      const words = new Set(text.split(/\s/).map(keyOf(language)).join(' ').split(' '));
+      return keysIn(language).flatMap(({ id, key }) => (key[0] && key.every((word) => words.has(word)) ? id : []));
+    }),
+  );
+  return (text, language) => (text === '' ? [] : finderFor(language)(text));
 }

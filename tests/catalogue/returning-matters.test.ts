@@ -8,7 +8,7 @@ import { matterEditFor } from '../../catalogue/links/edits/items.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { readingOf } from '../../catalogue/links/readings.ts';
-import { titleIndex } from '../../catalogue/links/titles.ts';
+import { titleIndex } from '../../catalogue/links/title-index.ts';
 import type { Item, MinutesRecord, Outcome } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';

@@ -40,7 +40,7 @@ export async function updateCache(
   const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== keyOf(edits);
   if (outgoing.length === 0 && !editsChanged) return;
   await inTransaction(db, async () => {
-    const stale = deleteFiles(db, outgoing, editsChanged);
+    const stale = deleteFiles(db, outgoing);
     const write = verdictWriter(db);
     const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?)');
     await judgeFiles(run, incoming, criteria, (file, verdicts) => {
@@ -48,18 +48,17 @@ export async function updateCache(
       addFile.run(file.id, verdicts.some(({ message }) => message !== undefined) ? '' : fingerprintOf(file));
       for (const verdict of verdicts) write(file, verdict);
     });
+    run.announce?.('links', incoming.length);
     relink(db, edits, stale);
     db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(keyOf(edits));
   });
 }
 
 /** Returns the places whose links must be recomputed. */
-function deleteFiles(db: DatabaseSync, files: readonly string[], relinkAll: boolean): Placement[] {
+function deleteFiles(db: DatabaseSync, files: readonly string[]): Placement[] {
   const ids = JSON.stringify(files);
   const documents = 'SELECT id FROM site_documents WHERE file IN (SELECT value FROM json_each(?))';
-  const stale = db
-    .prepare(`SELECT scope, body_id, date FROM meetings WHERE ? OR id IN (${documents})`)
-    .all(Number(relinkAll), ids);
+  const stale = db.prepare(`SELECT scope, body_id, date FROM meetings WHERE id IN (${documents})`).all(ids);
   db.prepare(`DELETE FROM documents WHERE id IN (${documents})`).run(ids);
   db.prepare('DELETE FROM site_files WHERE id IN (SELECT value FROM json_each(?))').run(ids);
   return stale;
