@@ -27,6 +27,6 @@ export async function saveDefaults(
   if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
   if (found.result === null) return false;
   await appendEdit(store, found.result);
-  await updateCatalogue({ store, file });
+  await updateCatalogue({ store, file, only: [] });
   return true;
 }

@@ -1,7 +1,6 @@
 // Updates and opens the catalogue for a command.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { SingleBar } from 'cli-progress';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
 import type { ReadCatalogue } from '../../catalogue/database.ts';
@@ -9,9 +8,10 @@ import { openForReading } from '../../catalogue/database.ts';
 import { catalogueFault } from '../../catalogue/faults.ts';
 import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
-import { type Update, updateCatalogue } from '../../catalogue/update.ts';
+import { type Update, type UpdateOptions, updateCatalogue } from '../../catalogue/update.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
+import { withCatalogueProgress } from './catalogue-progress.ts';
 import { boundaryOf } from './masks/inheritance.ts';
 import { storeOption } from './options.ts';
 import { settingsOf } from './settings.ts';
@@ -43,7 +43,7 @@ export const catalogueOption = (): Option =>
 /** The catalogue as a file, up to date unless the user does not want to wait for that. */
 export async function catalogueFile(options: CatalogueOptions, self: Command): Promise<string> {
   const file = options.update ? null : await existing(options);
-  return file ?? (await update(options, self, false)).file;
+  return file ?? (await update(options, self)).file;
 }
 
 /** Opens the catalogue for reading, hands it over, and closes it. */
@@ -94,23 +94,18 @@ export interface TimedUpdate extends Update {
 export async function update(
   { store: address, catalogue, public: isPublic = false }: Omit<CatalogueOptions, 'update'>,
   self: Command,
-  rebuild: boolean,
+  scope: Pick<UpdateOptions, 'rebuild' | 'only'> = {},
 ): Promise<TimedUpdate> {
   const store = await openStore(address, { create: false });
-  const { quiet } = settingsOf(self);
+  const settings = settingsOf(self);
   const file = catalogueFileOf(store, catalogue ?? null);
-  const publicStore = isPublic ? await boundaryOf(store, catalogue)() : undefined;
+  const publicStore = isPublic ? await boundaryOf(store, settings, catalogue)() : undefined;
   const started = performance.now();
-  const progress = startBar(quiet);
-  const updated = await updateCatalogue({
-    store,
-    file: isPublic ? publicCatalogueFile(file) : file,
-    public: publicStore?.checked,
-    rebuild,
-    onProgress: progress.show,
-  }).finally(progress.end);
+  const options = { store, file: isPublic ? publicCatalogueFile(file) : file, public: publicStore?.checked, ...scope };
+  const updated = await withCatalogueProgress(settings, (onProgress) => updateCatalogue({ ...options, onProgress }));
   const seconds = (performance.now() - started) / 1000;
-  if (!quiet && updated.added + updated.changed + updated.removed > 0) notice(pc.dim(sentenceOf(updated, seconds)));
+  if (!settings.quiet && updated.added + updated.changed + updated.removed > 0)
+    notice(pc.dim(sentenceOf(updated, seconds)));
   return { ...updated, seconds };
 }
 
@@ -122,28 +117,4 @@ function sentenceOf({ file, built, added, changed, removed }: Update, seconds: n
   ];
   const what = parts.filter((part) => part !== null).join(', ');
   return `Catalogue ${printable(file)} ${built ? 'built' : 'updated'}: ${what} in ${seconds.toFixed(1)} s.`;
-}
-
-/** Updates of fewer documents are over before a bar could be read. */
-const barFrom = 50;
-
-function startBar(quiet: boolean) {
-  const bar = new SingleBar({
-    format: 'catalogue {bar} {value}/{total}',
-    clearOnComplete: true,
-    hideCursor: true,
-    stream: process.stderr,
-  });
-  let isShown = false;
-  return {
-    show(done: number, total: number): void {
-      if (quiet || total < barFrom || !process.stderr.isTTY) return;
-      if (!isShown) bar.start(total, 0);
-      isShown = true;
-      bar.update(done);
-    },
-    end(): void {
-      if (isShown) bar.stop();
-    },
-  };
 }

@@ -16,17 +16,17 @@ export interface Counting {
 export function startCounting(
   total: number,
   { quiet }: Pick<Settings, 'quiet'>,
-  signal: AbortSignal,
+  signal?: AbortSignal,
   suffix: () => string = () => '',
   unit = 'document',
 ): Counting {
   if (quiet || total < 2) return { add: () => undefined, end: () => undefined };
   const counting = process.stderr.isTTY ? countingBar(total, suffix, unit) : countingLines(total, suffix, unit);
-  signal.addEventListener('abort', counting.end);
+  signal?.addEventListener('abort', counting.end);
   return {
     add: counting.add,
     end() {
-      signal.removeEventListener('abort', counting.end);
+      signal?.removeEventListener('abort', counting.end);
       counting.end();
     },
   };

@@ -63,7 +63,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const isFinished = end.stop === null && !interruption.signal.aborted;
   const checked = run.checkUp && isFinished && !settings.quiet ? run.store : null;
   const checkUp = checked !== null &&
-    settings.json && { checkUp: await checkUpAfterImport(checked, end.outcomes, interruption.signal) };
+    settings.json && { checkUp: await checkUpAfterImport(checked, end.outcomes, settings, interruption.signal) };
   show({ ...end, report: { ...end.report, ...checkUp } }, run);
   for (const line of skipWarnings(run.skipped)) notice(line);
   const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
@@ -81,7 +81,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
     await writeReport(run.reportFile, rowsOfRun(run.sources ?? [], end.outcomes), run.skipped, store);
   }
-  if (checked !== null && !settings.json) await showCheckUp(checked, end, interruption.signal);
+  if (checked !== null && !settings.json) await showCheckUp(checked, end, settings, interruption.signal);
   if (checked !== null) await warnOfIgnoredWeights(checked, settings);
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
@@ -91,8 +91,13 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
 }
 
-async function showCheckUp(store: string, { outcomes }: RunResult, signal: AbortSignal): Promise<void> {
-  const checkUp = await checkUpAfterImport(store, outcomes, signal);
+async function showCheckUp(
+  store: string,
+  { outcomes }: RunResult,
+  settings: Settings,
+  signal: AbortSignal,
+): Promise<void> {
+  const checkUp = await checkUpAfterImport(store, outcomes, settings, signal);
   if (checkUp === null) print(`\nTo check the whole archive: ${commandText([], { store })}`);
   else if (checkUp.meetings > 0) print(`\n${checkUpText(checkUp, { store })}`);
 }

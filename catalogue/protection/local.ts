@@ -13,7 +13,7 @@ import type { Inheritance } from './inherit.ts';
 interface LocalOptions {
   /** The full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
-  /** Replaces the update of that catalogue, for a process that must not wait for SQLite. */
+  /** Replaces the update of that catalogue, for a process that shows its progress or must not wait for SQLite. */
   readonly update?: (file: string) => Promise<unknown>;
   readonly onInherited?: (inheritance: Inheritance) => void;
 }

@@ -67,6 +67,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const matters = await addMatterPages(site);
   await addMeetingPages(site, { pdfPages: pdfs.pages, people }, run.startStep('pages', archive.meetings.length));
   await addListPages(site, matters);
+  run.announce?.('downloads', archive.meetings.length);
   await addDownloads(site);
   await addSearchIndex(site, run, pagefind, pdfs.pages);
   folder.add('assets', [searchPage(site), ...assets(logo)]);
@@ -78,6 +79,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
 
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
+  run.announce?.('commit', archive.meetings.length);
   const changes = folder.commit(given.sort());
   dropWaitingPdfs(db);
   const texts = withheld.length > 0 && { withheldTexts: withheld };

@@ -19,12 +19,20 @@ import { orCorruption } from '../system-errors.ts';
 import type { Archive } from './corrections/save.ts';
 import { rebuildExtracted } from './metadata.ts';
 
+/** Takes the number of files to search, and returns a function to call after each. */
+type OnStart = (files: number) => () => void;
+
 /** Resolves once the records are current. Repeating the call finishes an interrupted one. */
-export async function addArchiveMask(archive: Archive, quote: string, author: string): Promise<ArchiveMaskUpdate> {
+export async function addArchiveMask(
+  archive: Archive,
+  quote: string,
+  author: string,
+  onStart?: OnStart,
+): Promise<ArchiveMaskUpdate> {
   const { store } = archive;
   const mask = await putArchiveMask(store, quote, author);
   const documents: ArchiveMaskUpdate['documents'] = [];
-  const failed = await eachFile(store, async (fileId, meetings) => {
+  const failed = await eachFile(store, onStart, async (fileId, meetings) => {
     let copy = copyOf(mask, await readInputs(store, fileId));
     if (!copy && (await mayHave(store, meetings, mask))) await appendCopy(store, fileId, mask);
     // A job that is running may have read the masks before this one was added. A new input makes it start again.
@@ -45,12 +53,17 @@ export async function addArchiveMask(archive: Archive, quote: string, author: st
 }
 
 /** By id or words. The mask stays listed until every copy is undone. Throws `bad_args` if there is none. */
-export async function removeArchiveMask(archive: Archive, subject: string, author: string): Promise<ArchiveMaskUpdate> {
+export async function removeArchiveMask(
+  archive: Archive,
+  subject: string,
+  author: string,
+  onStart?: OnStart,
+): Promise<ArchiveMaskUpdate> {
   const { store } = archive;
   const masks = await readArchiveMasks(store);
   const mask = masks.find(({ id, quote }) => id === subject || textKey(quote) === textKey(subject));
   if (!mask) throw new MinutebookError('bad_args', `${JSON.stringify(subject)} is not masked in the whole archive.`);
-  const failed = await eachFile(store, async (fileId) => {
+  const failed = await eachFile(store, onStart, async (fileId) => {
     const copies = correctionLog(await readInputs(store, fileId)).filter((entry) => isFrom(mask, entry));
     if (copies.length === 0) return;
     for (const { number } of copies)
@@ -69,14 +82,19 @@ export async function removeArchiveMask(archive: Archive, subject: string, autho
 /** Goes on after a file that fails, and returns those. */
 async function eachFile(
   store: Store,
+  onStart: OnStart | undefined,
   update: (fileId: string, meetings: readonly DocumentState[]) => Promise<void>,
 ): Promise<ArchiveMaskUpdate['failed']> {
   const failed: ArchiveMaskUpdate['failed'] = [];
-  for (const [id, meetings] of Map.groupBy(await Array.fromAsync(listDocuments(store)), ({ fileId }) => fileId))
+  const files = Map.groupBy(await Array.fromAsync(listDocuments(store)), ({ fileId }) => fileId);
+  const advance = onStart?.(files.size);
+  for (const [id, meetings] of files) {
     await update(id, meetings).catch((error: unknown) => {
       if (!(error instanceof MinutebookError)) throw error;
       failed.push({ id, message: error.message });
     });
+    advance?.();
+  }
   return failed;
 }
 

@@ -1,11 +1,11 @@
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { checkUpAfterImport } from '../../apps/cli/check-up/after-import.ts';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
+import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
 import { checkUpOf, findDoubt } from '../../catalogue/check-up/check-up.ts';
 import { dismiss, readDismissals } from '../../catalogue/check-up/dismissals.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
-import { temporaryCheckUp } from '../../catalogue/check-up/temporary.ts';
 import { summaryText } from '../../catalogue/check-up/wording.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
@@ -250,12 +250,20 @@ describe('the check-up in the terminal', () => {
 describe('the check-up after an import', () => {
   it('equals that of the catalogue, and leaves a large store unread', async () => {
     const { store, check } = await archiveOf(...series({ organization: null }));
-    const { signal } = new AbortController();
-    expect(await temporaryCheckUp(store, 9, signal)).toEqual(await check());
-    expect(await temporaryCheckUp({ ...store, get: () => Promise.reject(new Error('read')) }, 8, signal)).toBeNull();
+    const onProgress = () => undefined;
+    vi.stubEnv('XDG_CACHE_HOME', testFolder());
+    expect(await updatedCheckUp(store, 9, onProgress)).toEqual(await check());
+    expect(await updatedCheckUp({ ...store, get: () => Promise.reject(new Error('read')) }, 8, onProgress)).toBeNull();
   });
 
   it('is left out if it fails', async () => {
-    expect(await checkUpAfterImport(path.join(testFolder(), 'gone'), [], new AbortController().signal)).toBeNull();
+    expect(
+      await checkUpAfterImport(
+        path.join(testFolder(), 'gone'),
+        [],
+        { quiet: false, json: false },
+        new AbortController().signal,
+      ),
+    ).toBeNull();
   });
 });

@@ -1,16 +1,19 @@
-// Runs the check-up for the summary of an import, if that takes little time compared with the import.
+// Updates the catalogue and runs the check-up after an import, if that takes little time compared with the import.
 import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import { withCatalogueProgress } from '../catalogue-progress.ts';
+import type { Settings } from '../settings.ts';
 
 /** The store may hold `perNew` documents for each new one and `max` in all. A folder may always hold `folder`. */
-const documentLimits = { perNew: 3, folder: 50, max: 5_000 } as const;
+const documentLimits = { perNew: 3, folder: 50, max: 20_000 } as const;
 
 /** Null if the store is too large, or if the check-up fails: the import has succeeded all the same. */
 export async function checkUpAfterImport(
   address: string,
   outcomes: readonly Outcome[],
+  settings: Pick<Settings, 'quiet' | 'json'>,
   signal: AbortSignal,
 ): Promise<CheckUp | null> {
   const added = outcomes
@@ -20,8 +23,14 @@ export async function checkUpAfterImport(
   const limit = Math.min(max, Math.max(perNew * added, isS3Address(address) ? 0 : folder));
   if (limit === 0) return null;
   try {
-    const { temporaryCheckUp } = await import('../../../catalogue/check-up/temporary.ts');
-    return await temporaryCheckUp(await openStore(address, { create: false }), limit, signal);
+    const { updatedCheckUp } = await import('../../../catalogue/check-up/after-import.ts');
+    const store = await openStore(address, { create: false });
+    return await withCatalogueProgress(settings, (show) =>
+      updatedCheckUp(store, limit, (done, total) => {
+        signal.throwIfAborted();
+        show(done, total);
+      }),
+    );
   } catch {
     return null;
   }

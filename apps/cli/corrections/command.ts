@@ -241,7 +241,8 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   });
   if (request.edits.some(({ op }) => op === 'clear' || op === 'review') && isCleared(record))
     await warnOfUndecided(store, { ...state, record });
-  if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await reportInheritance(store);
+  if (request.edits.some(({ op }) => op === 'mask' || op === 'close'))
+    await reportInheritance(store, settingsOf(command));
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
   const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);

@@ -4,19 +4,22 @@ import type { Command } from 'commander';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { addArchiveMask, removeArchiveMask } from '../../../pipeline/review/archive-masks.ts';
 import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
-import type { Archive } from '../../../pipeline/review/corrections/save.ts';
 import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
 import { storeOf } from '../corrections/reports.ts';
+import { type Counting, startCounting } from '../counting.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { settingsOf } from '../settings.ts';
-import { counted, oneLine, print, printJson } from '../terminal.ts';
+import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';
 import { decide, doubtsHint, listDoubts } from './doubts.ts';
 import { reportInheritance } from './inheritance.ts';
 import { listMarkers } from './markers.ts';
+
+/** A search of fewer files is not announced. */
+const minAnnounced = 50;
 
 export function addMasks(program: Command): void {
   const command = program
@@ -95,18 +98,25 @@ function addedText({ documents }: ArchiveMaskUpdate): string {
 async function update(
   command: Command,
   names: readonly string[],
-  change: (archive: Archive, name: string, author: string) => Promise<ArchiveMaskUpdate>,
+  change: typeof addArchiveMask,
   describe: (update: ArchiveMaskUpdate) => string,
 ): Promise<void> {
   const store = await storeOf(command);
   const rebuilder = openRebuilder({ store, address: store.place });
   const author = localAuthor(command.opts().author);
-  const updates = await Array.fromAsync(names, (name) => change({ store, rebuilder }, name, author)).finally(
-    rebuilder.close,
-  );
-  if (change === addArchiveMask) await reportInheritance(store);
+  const settings = settingsOf(command);
+  let counting: Counting | undefined;
+  const onStart = (files: number): Counting['add'] => {
+    if (!settings.quiet && !settings.json && files >= minAnnounced) notice(`Searching ${counted(files, 'file')} …`);
+    counting = startCounting(files, settings, undefined, undefined, 'file');
+    return counting.add;
+  };
+  const updates = await Array.fromAsync(names, (name) =>
+    change({ store, rebuilder }, name, author, onStart).finally(() => counting?.end()),
+  ).finally(rebuilder.close);
+  if (change === addArchiveMask) await reportInheritance(store, settings);
   const failed = updates.flatMap((each) => each.failed);
-  if (settingsOf(command).json) printJson(updates);
+  if (settings.json) printJson(updates);
   else if (failed.length === 0)
     print(updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim()).join('\n') || 'Nothing to do.');
   if (failed.length > 0)

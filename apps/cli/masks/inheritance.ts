@@ -8,25 +8,31 @@ import type { Protect } from '../../../pipeline/public/protected-store.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { inputNumber } from '../../../pipeline/store/records/history.ts';
 import { allHistoryObjects } from '../../../pipeline/store/records/history-listing.ts';
+import { withCatalogueProgress } from '../catalogue-progress.ts';
+import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 
 /** The boundary of a command. It is loaded at its first use, because an import seldom needs it. */
-export function boundaryOf(store: Store, catalogue?: string): Protect {
+export function boundaryOf(store: Store, settings: Settings, catalogue?: string): Protect {
   let protect: Protect | undefined;
   return async (id) => {
     const { localBoundary } = await import('../../../catalogue/protection/local.ts');
-    protect ??= localBoundary(store, { catalogue, onInherited: tell });
+    const { updateCatalogue } = await import('../../../catalogue/update.ts');
+    const update = (file: string): Promise<unknown> =>
+      withCatalogueProgress(settings, (onProgress) => updateCatalogue({ store, file, onProgress }));
+    protect ??= localBoundary(store, { catalogue, update, onInherited: tell });
     return protect(id);
   };
 }
 
 /** Inherits early, so that the user learns of it from the command that caused it. No output depends on this. */
-export async function reportInheritance(store: Store): Promise<void> {
+export async function reportInheritance(store: Store, settings: Settings): Promise<void> {
   const hides = async ({ key }: { key: string }): Promise<boolean> =>
     inputNumber(key) > 0 && /"op":"(?:mask|close)"/.test(Buffer.from((await store.get(key)) ?? []).toString());
   try {
-    if (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) await boundaryOf(store)();
+    if (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 }))
+      await boundaryOf(store, settings)();
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
     notice(

@@ -17,6 +17,8 @@ import {
 } from '../../../pipeline/store/records/repository.ts';
 import { baseVersion, isOutdated, optionsOf } from '../../../pipeline/store/records/versions.ts';
 
+export type UncountedStep = 'links' | 'downloads' | 'commit';
+
 export interface Run {
   readonly store: ProtectedStore;
   /** What the store was opened with. */
@@ -27,6 +29,8 @@ export interface Run {
   readonly signal: AbortSignal;
   /** Announces a step, and returns a function to call after each of its `total` units. */
   startStep(step: 'read' | 'pdf' | 'pages' | 'search', total: number): () => void;
+  /** Announces a step that has no units to count. `total` is the number of documents that it works on. */
+  announce?(step: UncountedStep, total: number): void;
 }
 
 export interface StoredFile {

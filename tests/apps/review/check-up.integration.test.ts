@@ -26,7 +26,7 @@ it('lists doubts after an import, and settles each with one action', async () =>
   const imported = await run('import', folder);
   expect(imported.code).toBe(0);
   expect(imported.stdout).toMatch(/The archive has 1 organisation, 1 body, 7 meetings in 2024, \d members\./);
-  expect(fs.readdirSync(store)).not.toContain('catalogue.sqlite');
+  expect(await json('catalogue')).toMatchObject({ built: false, added: 0, changed: 0 });
   const { checkUp } = JSON.parse((await run('import', folder, '--json')).stdout);
   expect(await json('import', folder)).not.toHaveProperty('checkUp');
   expect(await json('check-up')).toEqual(checkUp);

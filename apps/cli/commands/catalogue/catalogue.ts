@@ -31,9 +31,10 @@ export function addCatalogue(program: Command): void {
     .addOption(catalogueOption())
     .option('--rebuild', 'rebuild from scratch')
     .action(async (options: CommandOptions, self: Command) => {
-      const updated = await update(options, self, options.rebuild ?? false);
+      const { rebuild = false } = options;
+      const updated = await update(options, self, { rebuild });
       if (existsSync(publicCatalogueFile(updated.file)))
-        await update({ ...options, public: true }, self, options.rebuild ?? false).catch((error: unknown) => {
+        await update({ ...options, public: true }, self, { rebuild }).catch((error: unknown) => {
           if (!(error instanceof MinutebookError)) throw error;
           rmSync(publicCatalogueFile(updated.file), { force: true });
           notice(`The public catalogue was deleted, because it cannot be updated. ${printable(error.message)}`);

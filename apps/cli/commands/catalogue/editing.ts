@@ -130,7 +130,8 @@ async function save(editOf: (db: DatabaseSync) => NewEdit, self: Command): Promi
 }
 
 export async function finish(edit: Pick<NewEdit, 'subject' | 'action'>, message: string, self: Command): Promise<void> {
-  await update(self.opts<Options>(), self, false);
+  // An edit changes no document, so the store need not be listed again.
+  await update(self.opts<Options>(), self, { only: [] });
   const { json, quiet } = settingsOf(self);
   if (json) printJson({ subject: edit.subject, action: edit.action });
   else if (!quiet) print(message);

@@ -144,7 +144,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
     };
     const order = {
       store,
-      protect: boundaryOf(store, options.catalogue),
+      protect: boundaryOf(store, settings, options.catalogue),
       catalogue: options.catalogue,
       format,
       selection,

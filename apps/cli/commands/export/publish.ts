@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { Run } from '../../../../exports/site/documents/sources.ts';
+import type { Run, UncountedStep } from '../../../../exports/site/documents/sources.ts';
 import {
   type PublishReport,
   type ReportedDocument,
@@ -32,6 +32,12 @@ const steps: Readonly<Record<Parameters<Run['startStep']>[0], string>> = {
   pdf: 'Rebuilding PDFs',
   pages: 'Updating pages',
   search: 'Building the search index',
+};
+
+const uncountedSteps: Readonly<Record<UncountedStep, string>> = {
+  links: 'Linking bodies, people and cases',
+  downloads: 'Writing the downloads',
+  commit: 'Moving the files into place',
 };
 
 const unreviewedRisk =
@@ -88,7 +94,7 @@ async function publish(
   const settings = settingsOf(command);
   const store = await openStore(address, { create: false });
   if (options.unreviewed) notice(`${pc.yellow('warning')} ${unreviewedRisk}`);
-  const publicStore = await boundaryOf(store)();
+  const publicStore = await boundaryOf(store, settings)();
   keepHeapSmall();
   const { signal, exitCode } = listenForInterruption('Stopping. The site stays as it was.');
   let counting: Counting | undefined;
@@ -98,8 +104,12 @@ async function publish(
     counting = startCounting(total, settings, signal);
     return counting.add;
   };
+  const announce: Run['announce'] = (step, total) => {
+    counting?.end();
+    if (!settings.quiet && total >= minAnnounced) notice(`${uncountedSteps[step]} …`);
+  };
   try {
-    const run = { store: publicStore, address, jobs: settings.jobs, signal, startStep };
+    const run = { store: publicStore, address, jobs: settings.jobs, signal, startStep, announce };
     const report = await publishSite(run, out, options).finally(() => counting?.end());
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,

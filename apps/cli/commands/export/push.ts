@@ -97,7 +97,7 @@ async function push(options: PushOptions, command: Command): Promise<void> {
     index: openIndex(address, withBackoff(policy, onRetry)),
     onlyPublic: !options.all,
     onlyCleared: options.cleared === true,
-    protect: boundaryOf(store),
+    protect: boundaryOf(store, settings),
     reset: options.reset ?? false,
     signal,
     startProgress: (changes) => startCounting(changes, settings, signal),

@@ -109,5 +109,5 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   if (Number(process.exitCode) >= signalExitCodes || isS3Address(address)) return;
   // The run has reported it already if the store cannot be opened.
   const store = await openStore(address, { create: false }).catch(() => null);
-  if (store !== null) await reportInheritance(store);
+  if (store !== null) await reportInheritance(store, settings);
 }

@@ -60,7 +60,7 @@ async function remove(ids: string[], options: RemoveOptions, command: Command): 
   for (const version of await cataloguedVersions(store, fileIds, options.catalogue)) warnOfVersion(version, 'removed');
   const asks = !dryRun && !yes && plans.length > 0 && process.stdin.isTTY;
   if (asks && !(await confirm(listing))) throw new MinutebookError('bad_args', 'Cancelled. Nothing was removed.');
-  const protect = boundaryOf(store, options.catalogue);
+  const protect = boundaryOf(store, settingsOf(command), options.catalogue);
   if (!dryRun) await removeFiles(store, plans, { ...options, wholeFile: options.wholeFile || asks }, protect);
   const copies = await catalogueCopies(store, options.catalogue);
   for (const name of copies)
