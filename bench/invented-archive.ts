@@ -1,8 +1,9 @@
-// A seed and a number of items into a store of invented records, made when they are asked for.
+// Invents the minutes of one town for benchmarks: with sums, returning matters, joint meetings and misread names.
+import fs from 'node:fs';
+import path from 'node:path';
 import { type Chance, chanceOf } from '../fixtures/chance.ts';
-import { keys, partsOfKey } from '../pipeline/store/objects/keys.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import type { Item, MinutesRecord } from '../schemas/record.ts';
+import { keys } from '../pipeline/store/objects/keys.ts';
+import type { Amount, Item, MinutesRecord } from '../schemas/record.ts';
 import {
   ballot,
   decision,
@@ -16,9 +17,16 @@ import {
 } from '../tests/catalogue/invented.ts';
 
 /** As real minutes have: a few short items and some long ones. */
-export const itemsPerMeeting = 12;
-const members = 15;
-const bodies = 40;
+const itemsPerMeeting = 12;
+const standingTitles = ['Godkendelse af dagsorden', 'Meddelelser'];
+const members = 9;
+/** The council holds every third meeting, and the committees share the others. */
+const committees = 20;
+/** A larger archive covers more years, up to 36. */
+const [daysApart, maxDays] = [4, 13_001];
+/** One member of each body is replaced after so many days. */
+const turnoverDays = 240;
+const shares = { joint: 0.05, misreadBody: 0.03, misreadName: 0.03, sum: 0.25, returning: 0.3, doubtful: 0.1 } as const;
 
 /** Words that occur, the frequent ones far more often than the rare: every text of people is so (Zipf). */
 const dictionary = 40_000;
@@ -46,66 +54,90 @@ function drawnWord(chance: Chance): string {
 const sentence = (chance: Chance, least: number, most: number): string =>
   Array.from({ length: chance.int(least, most) }, () => drawnWord(chance)).join(' ');
 
-function inventedItem(number: number, chance: Chance, names: readonly string[]): Item {
-  const caseNumber = `${chance.int(1, 99)}.01.00-P20-${chance.int(1, 60)}-23`;
-  const outcome = chance.pick(['adopted', 'adopted', 'adopted', 'rejected', 'postponed', 'noted'] as const);
-  const ballots = chance.maybe(0.1) ? names.map((name, at) => ballot(name, `p${at + 1}`, 'yes')) : [];
-  return item(number, sentence(chance, 3, 9), {
-    caseNumber: chance.maybe(0.5) ? caseNumber : null,
-    sections: [section(sentence(chance, 20, 160)), section(sentence(chance, 5, 40), { role: 'recommendation' })],
-    decisions: [decision(number, sentence(chance, 2, 25), { outcome })],
-    votes: ballots.length > 0 ? [vote(number, ballots)] : [],
+const capitalised = (word = ''): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+const bodyOf = (seed: number): number => (seed % 3 === 0 ? 0 : 1 + (seed % committees));
+const bodyName = (body: number): string => (body === 0 ? 'Byrådet' : `${capitalised(words[body + 100])}udvalget`);
+
+/** One letter is read as another. */
+function misread(name: string, chance: Chance): string {
+  const at = chance.int(1, name.length - 1);
+  return name.slice(0, at) + chance.pick([...'cinl']) + name.slice(at + 1);
+}
+
+/** Some members of each committee also sit on the council. */
+function membersOf(body: number, day: number): string[] {
+  return Array.from({ length: members }, (_, seat) => {
+    const term = Math.floor((day / turnoverDays + seat) / members);
+    const number = ((seat < 3 ? 0 : body) * members + seat) * 10 + term;
+    return `${capitalised(words[300 + (number % 97)])} ${capitalised(words[900 + number])}`;
   });
 }
 
+/** The title is that of one item of one meeting, so that a later meeting can take it up. */
+const titleOf = (seed: number, number: number): string => sentence(chanceOf(seed).fork(`title ${number}`), 3, 9);
+
+function inventedAmount(chance: Chance): Amount {
+  const value = chance.int(1, 400) * 2_500;
+  const currency = chance.maybe(0.8) ? 'DKK' : null;
+  const confidence = chance.maybe(shares.doubtful) ? 0.5 : 0.9;
+  return { value, currency, verbatim: `${value} kr.`, kind: 'expenditure', confidence };
+}
+
+function inventedItem(seed: number, number: number, chance: Chance, names: readonly string[]): Item {
+  const earlier = seed - 3 * committees;
+  const title = standingTitles[number - 1] ?? titleOf(chance.maybe(shares.returning) ? earlier : seed, number);
+  const outcome = chance.pick(['adopted', 'adopted', 'adopted', 'rejected', 'postponed', 'noted'] as const);
+  const amounts = chance.maybe(shares.sum) ? [inventedAmount(chance)] : [];
+  const text = [sentence(chance, 2, 25), ...amounts.map(({ verbatim }) => verbatim)].join(' ');
+  const confidence = chance.maybe(shares.doubtful) ? 0.4 : 0.9;
+  const ballots = chance.maybe(0.1) ? names.map((name, at) => ballot(name, `p${at + 1}`, 'yes')) : [];
+  const mover = chance.pick(names).split(' ').at(-1) ?? null;
+  return item(number, title, {
+    caseNumber: chance.maybe(0.3) ? `${chance.int(1, 20)}.01.00-P20-${chance.int(1, 20)}-${seed >> 7}` : null,
+    sections: [section(sentence(chance, 20, 160)), section(sentence(chance, 5, 40), { role: 'recommendation' })],
+    decisions: [decision(number, text, { outcome, amounts, confidence })],
+    votes: chance.maybe(0.4) || ballots.length > 0 ? [vote(number, ballots, { mover })] : [],
+  });
+}
+
+/** A seed gives the same meeting in an archive of any size. */
 export function inventedMeeting(seed: number): MinutesRecord {
   const chance = chanceOf(seed);
-  const body = seed % bodies;
-  const names = Array.from({ length: members }, (_, at) => `${words[at + 300]} ${words[body * members + at + 900]}`);
-  const record = inventedRecord({
+  const [body, day] = [bodyOf(seed), (seed * daysApart) % maxDays];
+  const names = membersOf(body, day).map((name) => (chance.maybe(shares.misreadName) ? misread(name, chance) : name));
+  const isJoint = chance.maybe(shares.joint);
+  const printed = isJoint ? `${bodyName(body)} og ${bodyName(bodyOf(seed + chance.int(1, 2)))}` : bodyName(body);
+  const { file, meeting, extraction, ...record } = inventedRecord({
     name: `meeting ${seed}`,
-    organization: `${words[body % 8]} Kommune`,
-    body: `${words[body + 100]} udvalg`,
-    date: `${chance.int(1990, 2025)}-${String(chance.int(1, 12)).padStart(2, '0')}-${String(chance.int(1, 28)).padStart(2, '0')}`,
-    attendance: names.map((name, at) => person(at + 1, name, { party: 'ABC'.charAt(at % 3) })),
-    items: Array.from({ length: itemsPerMeeting }, (_, at) => inventedItem(at + 1, chance, names)),
+    body: chance.maybe(shares.misreadBody) ? misread(printed, chance) : printed,
+    date: new Date(Date.UTC(1990, 0, 1 + day)).toISOString().slice(0, 10),
+    attendance: names.map((name, at) => person(at + 1, name, { role: at === 3 ? 'chair' : 'member' })),
+    items: Array.from({ length: itemsPerMeeting }, (_, at) => inventedItem(seed, at + 1, chance, names)),
   });
-  return { ...record, extraction: { ...record.extraction, textSha256: sha256(textOf(seed)) } };
+  return {
+    ...record,
+    closures: [],
+    file: { ...file, path: `${bodyName(body)}/${file.name}` },
+    meeting: { ...meeting, classification: isJoint ? 'joint' : meeting.classification },
+    extraction: { ...extraction, textSha256: sha256(textOf(record.id)) },
+  };
 }
 
 /** The canonical text has only a header, as the items point into no real text. */
-const textOf = (seed: number): string => sentence(chanceOf(seed), 60, 100);
+const textOf = (id: string): string => sentence(chanceOf(0).fork(id), 60, 100);
 
-/** A store of so many items. It only reads, and makes each record anew. */
-export function inventedArchive(items: number): Store {
-  const seeds = new Map(
-    Array.from({ length: Math.ceil(items / itemsPerMeeting) }, (_, seed) => [sha256(`meeting ${seed}`), seed] as const),
-  );
-  const ids = [...seeds.keys()].sort();
-  const refused = async (): Promise<never> => {
-    throw new Error('The invented archive cannot be written.');
-  };
-  return {
-    place: 'an invented archive',
-    putIfAbsent: refused,
-    delete: refused,
-    append: refused,
-    redact: refused,
-    open: refused,
-    stat: refused,
-    filePath: () => null,
-    async get(key) {
-      const seed = seeds.get(partsOfKey(key)?.id ?? '');
-      if (seed === undefined) return null;
-      return Buffer.from(key.startsWith('records/') ? JSON.stringify(inventedMeeting(seed)) : textOf(seed));
-    },
-    async *list(prefix) {
-      for (const id of ids) {
-        if (prefix === 'originals/') yield { key: keys.original(id), size: 1000 };
-        if (prefix === 'records/') yield { key: keys.record(id, inventedVersion), size: 1000 };
-      }
-    },
-  };
+/** Writes a record into the folder of a store, or replaces it. The store's own methods would flush each file. */
+export function putRecord(folder: string, record: MinutesRecord, version = inventedVersion): void {
+  const objects = [
+    [keys.original(record.id), '%PDF-1.7'],
+    [keys.text(record.id, version), textOf(record.id)],
+    [keys.record(record.id, version), JSON.stringify(record)],
+  ] as const;
+  for (const [key, content] of objects) {
+    fs.mkdirSync(path.dirname(path.join(folder, key)), { recursive: true });
+    fs.writeFileSync(path.join(folder, key), content);
+  }
 }
 
 /** Questions as people ask them: one or two words, some rare and some frequent, beginnings, phrases. */

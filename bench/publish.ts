@@ -13,23 +13,10 @@ import { parseArgs } from 'node:util';
 import { currentVersion } from '../exports/site/documents/sources.ts';
 import { packageRoot } from '../pipeline/config/installation.ts';
 import { openFolderStore } from '../pipeline/store/objects/folder.ts';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
 import { childCpuSeconds, childMemory } from './child-processes.ts';
-import { inventedMeeting } from './invented-archive.ts';
+import { inventedMeeting, putRecord } from './invented-archive.ts';
 
 const { values } = parseArgs({ options: { meetings: { type: 'string', multiple: true, default: ['1000', '10000'] } } });
-
-function meetingOf(seed: number): MinutesRecord {
-  const record = inventedMeeting(seed);
-  return { ...record, closures: [], meeting: { ...record.meeting, organization: 'Klithede Kommune' } };
-}
-
-function put(store: string, record: MinutesRecord): void {
-  const file = path.join(store, keys.record(record.id, currentVersion));
-  fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(file, JSON.stringify(record));
-}
 
 /** Time and memory include Pagefind. */
 async function measure(label: string, store: string, out: string): Promise<void> {
@@ -55,10 +42,11 @@ for (const count of values.meetings.map(Number)) {
   using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), 'minutebook-bench-'));
   const [store, out] = [path.join(folder.path, 'store'), path.join(folder.path, 'site')];
   await openFolderStore(store, { create: true });
-  for (let seed = 0; seed < count; seed++) put(store, meetingOf(seed));
+  for (let seed = 0; seed < count; seed++) putRecord(store, inventedMeeting(seed), currentVersion);
   await measure('full run', store, out);
   await measure('no change', store, out);
-  const record = meetingOf(0);
-  put(store, { ...record, items: record.items.map((item) => ({ ...item, title: `${item.title}, corrected` })) });
+  const record = inventedMeeting(0);
+  const items = record.items.map((item) => ({ ...item, title: `${item.title}, corrected` }));
+  putRecord(store, { ...record, items }, currentVersion);
   await measure('one correction', store, out);
 }

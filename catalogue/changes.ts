@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
+import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
@@ -112,6 +113,7 @@ export async function writeChanges(
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
+  const writePoorPages = poorPageWriter(db);
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
@@ -124,6 +126,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
     fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
     if (record !== undefined && rows === found) {
+      writePoorPages(record);
       writeSignature(record);
       writeDateEvidence(record, rows);
       writePresiding(record, rows);

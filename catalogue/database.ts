@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
+import { poorPagesDefinition } from './browse/poor-pages.ts';
 import { limits } from './limits.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
@@ -103,6 +104,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...dateDefinitions,
     presidingDefinition,
     outsideSumsDefinition,
+    poorPagesDefinition,
     filterTextTable,
   ])
     db.exec(statement);

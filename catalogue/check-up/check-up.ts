@@ -9,6 +9,7 @@ import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
 import { findOffer } from '../look-alikes/offers.ts';
+import { portable } from '../portable.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { readDismissals } from './dismissals.ts';
@@ -25,7 +26,7 @@ const listed = { total: 6, ofKind: 2, recurring: 3 } as const;
 export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
   const dismissed = await readDismissals(store);
   const { length } = (await findOffer(store, read)).lookAlikes;
-  return { ...(await read((db) => checkUpOf(db, dismissed, all))), ...(length > 0 && { lookAlikes: length }) };
+  return { ...(await read(portable(checkUpOf, dismissed, all))), ...(length > 0 && { lookAlikes: length }) };
 }
 
 /** With `all`, it lists every doubt, also the dismissed ones. */

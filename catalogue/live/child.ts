@@ -5,7 +5,7 @@ import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { type UpdateOptions, updateCatalogue } from '../update.ts';
-import { followRunLogs, scanStore } from './detection.ts';
+import { followEdits, followRunLogs, scanStore } from './detection.ts';
 
 export interface IndexerSettings {
   /** The store's address. */
@@ -75,7 +75,7 @@ async function openUpdater({ address, file }: IndexerSettings): Promise<Updater>
     const only = pending === null || pending.size > maxLookups ? undefined : [...pending];
     pending = new Set();
     const onProgress = (done: number, total: number): void => {
-      if (done % progressStep === 0) emit({ done, total });
+      if (done % progressStep === 0 || (done === total && total > progressStep)) emit({ done, total });
     };
     await updateCatalogue({ store, file, only, onProgress });
     emit(null);
@@ -89,6 +89,7 @@ async function openUpdater({ address, file }: IndexerSettings): Promise<Updater>
     },
     detectors: [
       throttled(await followRunLogs(store), pauses.logs),
+      throttled(await followEdits(store), pauses.logs),
       throttled(() => scanStore(store, file), pauses.scan),
     ],
   };

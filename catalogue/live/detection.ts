@@ -1,7 +1,8 @@
 // Finds the documents that other processes have changed in a store.
 import path from 'node:path';
+import { editedSince } from '../../pipeline/store/edits/recent.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readRecord } from '../../pipeline/store/records/repository.ts';
+import { documentState, readRecord } from '../../pipeline/store/records/repository.ts';
 import { eventsOfRun } from '../../pipeline/store/records/run-log.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import { changesFor, sourcesOf } from '../changes.ts';
@@ -25,6 +26,21 @@ export async function scanStore(store: Store, file: string): Promise<string[] | 
   for (const { id, record } of changed)
     if (damaged.has(id) && !((await orCorruption(readRecord(store, record))) instanceof Error)) damaged.delete(id);
   return [...[...added, ...changed].map(({ id }) => id).filter((id) => !damaged.has(id)), ...removed];
+}
+
+/** Returns a function that gives the files that were corrected since its last call, once their records have followed. */
+export async function followEdits(store: Store): Promise<() => Promise<string[] | null>> {
+  let { last } = await editedSince(store, -1);
+  let waiting: string[] = [];
+  return async () => {
+    const recent = await editedSince(store, last);
+    last = recent.last;
+    if (recent.files === null) return null;
+    const files = [...new Set([...waiting, ...recent.files])];
+    const states = await Promise.all(files.map((id) => documentState(store, id)));
+    waiting = states.flatMap(({ id, unapplied }) => (unapplied > 0 ? id : []));
+    return files.filter((id) => !waiting.includes(id));
+  };
 }
 
 /**

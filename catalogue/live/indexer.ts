@@ -13,6 +13,8 @@ export interface Indexer {
   /** `isAwaited` makes `caughtUp` wait for this update. Every update also applies the edits of bodies and people. */
   update(ids: readonly string[] | null, isAwaited: boolean): void;
   poll(): void;
+  /** True until the initial update and those that were asked for are committed, or have failed. */
+  isUpdating(): boolean;
   /** True once the initial update and the awaited ones are committed; false after a timeout or a failure. */
   caughtUp(milliseconds: number): Promise<boolean>;
   close(): Promise<unknown>;
@@ -64,16 +66,23 @@ export function startIndexer(settings: IndexerSettings): Indexer {
     indexer.progress = progress;
   };
   void child.exited.then(fail);
+  let unfinished = 0;
+  const tracked = async (call: Promise<void>): Promise<void> => {
+    unfinished += 1;
+    await call.catch(fail);
+    unfinished -= 1;
+  };
   // Updates are committed in order, so the latest stands for all.
-  let awaited = child.call('start', settings, { onEvent }).catch(fail);
+  let awaited = tracked(child.call('start', settings, { onEvent }));
   const indexer: Indexer = {
     progress: null,
     failure: null,
     update(ids, isAwaited) {
-      const committed = child.call('update', ids, { onEvent }).catch(fail);
+      const committed = tracked(child.call('update', ids, { onEvent }));
       if (isAwaited) awaited = committed;
     },
     poll: () => void child.call('poll', null, { onEvent }).catch(fail),
+    isUpdating: () => unfinished > 0,
     caughtUp: (milliseconds) =>
       Promise.race([awaited.then(() => indexer.failure === null), setTimeout(milliseconds, false, { ref: false })]),
     close: () => child.kill(),

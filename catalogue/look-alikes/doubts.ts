@@ -1,6 +1,8 @@
 // Finds the wordings that are in doubt in many meetings. Settling one example offers the others as its look-alikes.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
+import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
+import { sureKind } from '../../schemas/decision.ts';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { isInDoubt } from './matching.ts';
@@ -25,7 +27,9 @@ export function recurringDoubts(db: DatabaseSync): RecurringDoubt[] {
   const ofFacts = scopes.flatMap(({ scope }) => {
     const places = placesIn(db, scope);
     return (['decision', 'amount', 'heading', 'attachment'] as const).flatMap((role) => {
-      const doubtful = places.facts(role).filter((place) => isInDoubt(place) && !reviewed.has(place.document));
+      const doubtful = places
+        .unsureFacts(role, role === 'amount' ? sureKind : lowConfidence)
+        .filter((place) => isInDoubt(place) && !reviewed.has(place.document));
       const groups = Map.groupBy(doubtful, ({ wording, before }) => JSON.stringify([scope, role, wording, before]));
       return [...groups].flatMap(([key, group]): RecurringDoubt[] => {
         const [first] = group.sort((a, b) => a.document.localeCompare(b.document) || a.start - b.start);

@@ -10,6 +10,7 @@ import { readDismissals } from '../check-up/dismissals.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { memoised } from '../memoised.ts';
+import { portable } from '../portable.ts';
 import { asFactChange, type Example, examplesOf, factChanges, quoteOf } from './examples.ts';
 import { batchesIn, type Logs, readLogs } from './logs.ts';
 import { type Match, matchesOf } from './matching.ts';
@@ -22,7 +23,7 @@ type Meeting = Pick<LookAlike, 'name' | 'date' | 'textSha256'> & { id: string; s
 export async function findOffer(store: Store, read: ReadCatalogue, source?: BatchMark['source']): Promise<Offer> {
   const logs = await readLogs(store, read);
   const declined = await readDismissals(store);
-  return read((db) => (source ? offerOf(db, logs, source, declined) : remainingOffer(db, logs, declined)));
+  return read(source ? portable(offerOf, logs, source, declined) : portable(remainingOffer, logs, declined));
 }
 
 const bySureness = (a: LookAlike, b: LookAlike): number => Number(b.sure) - Number(a.sure);
@@ -30,7 +31,7 @@ const bySureness = (a: LookAlike, b: LookAlike): number => Number(b.sure) - Numb
 const ownCorrections = (log: readonly LoggedCorrection[] = []): LoggedCorrection[] =>
   log.filter(({ undone, batch }) => !undone && !batch);
 
-function offerOf(
+export function offerOf(
   db: DatabaseSync,
   logs: Logs,
   asked: NonNullable<BatchMark['source']>,
@@ -53,7 +54,7 @@ function offerOf(
   };
 }
 
-function remainingOffer(db: DatabaseSync, logs: Logs, declined: ReadonlySet<string>): Offer {
+export function remainingOffer(db: DatabaseSync, logs: Logs, declined: ReadonlySet<string>): Offer {
   const batches = batchesIn(logs);
   const copied = new Set(batches.map(({ source }) => `${source?.document} ${source?.number}`));
   const examples = [...logs].flatMap(([document, log]) =>

@@ -26,6 +26,8 @@ export interface Places {
   wordingOf(text: string, document: string, role: string): string;
   languageOf(document: string): string;
   facts(role: string): readonly Place[];
+  /** Those that have a lower confidence than this, or an unknown outcome. The others are not loaded. */
+  unsureFacts(role: string, confidence: number): readonly Place[];
   byWording(role: string): ReadonlyMap<string, readonly Place[]>;
   byDocument(role: string): ReadonlyMap<string, readonly Place[]>;
   /** The text of a meeting at its own offsets. Headings and closed items are blank. */
@@ -89,12 +91,13 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
     const { language, names } = meetingOf(document);
     return role === 'attendee' ? wordsOf(text).join(' ') : wordingOf(text, language, names);
   };
-  const facts = memoised((role): Place[] => {
+  const factsWhere = (role: string, condition: string): Place[] => {
     const end = role === 'decision' || role === 'vote' ? `places ->> '$[#-1].end'` : 'text_end';
     const columns = `id AS fact, document, heading AS title, printed AS text, read_values, setting, confidence, confirmed_by,
       text_start AS start, ${end} AS end, ${role === 'amount' ? 'verbatim' : 'NULL'} AS verbatim,
       ${role === 'decision' ? 'operative' : 'NULL'} AS operative`;
-    return select<FactRow>(columns, queries[role] ?? '').flatMap(({ read_values, verbatim, confirmed_by, ...row }) => {
+    const query = `SELECT * FROM (${queries[role]}) WHERE ${condition}`;
+    return select<FactRow>(columns, query).flatMap(({ read_values, verbatim, confirmed_by, ...row }) => {
       if (row.start === null) return [];
       const text = verbatim === null ? row.text : aroundAmount(row.text, verbatim);
       return {
@@ -105,11 +108,14 @@ export function placesIn(db: DatabaseSync, scope: string | null): Places {
         wording: wording(text, row.document, role),
       };
     });
-  });
+  };
+  const facts = memoised((role) => factsWhere(role, 'true'));
   const byDocument = memoised((role) => Map.groupBy(facts(role), ({ document }) => document));
   let texts: (Pick<Place, 'document' | 'title' | 'setting' | 'text' | 'start'> & { folded: string })[] | undefined;
   return {
     facts,
+    unsureFacts: (role, confidence) =>
+      factsWhere(role, `confidence < ${confidence}${role === 'decision' ? " OR outcome = 'unknown'" : ''}`),
     byDocument,
     textOf: memoised((id) =>
       rowsOf<Place>(db, `${textQuery} WHERE document = ? ORDER BY start`, id).reduce(

@@ -29,6 +29,7 @@ export const programs = {
   'pdf-writer': 'pipeline/public/pdf-writer/sandboxed/child.ts',
   query: 'catalogue/query/child.ts',
   indexer: 'catalogue/live/child.ts',
+  'catalogue-reader': 'catalogue/live/reader-child.ts',
 } as const;
 
 /** The file to start for a program: source starts source, and the bundle starts the bundle. */

@@ -9,11 +9,12 @@ import { useMessages } from './language.tsx';
 import { messages } from './messages.ts';
 import { queryClient } from './query-client.ts';
 
-const pollMilliseconds = 1_000;
+const pollMilliseconds = { usual: 1_000, behind: 300 };
 /** The revision that the lists show. */
 let shownRevision: string | null = null;
 
-async function poll(): Promise<CatalogueStatus> {
+/** `isBehind` lasts from a change until the lists that show it are requested. */
+async function poll(): Promise<CatalogueStatus & { readonly isBehind: boolean }> {
   const status = await api<CatalogueStatus>('/v1/catalogue');
   const lists = { queryKey: ['catalogue'] };
   // A request in flight may predate the change. Cancelling it could starve a slow list, so the next poll tries again.
@@ -21,7 +22,7 @@ async function poll(): Promise<CatalogueStatus> {
     shownRevision = status.revision;
     void queryClient.invalidateQueries(lists);
   }
-  return status;
+  return { ...status, isBehind: status.updating || (shownRevision !== null && status.revision !== shownRevision) };
 }
 
 export function CatalogueMonitor(): ReactNode {
@@ -30,7 +31,7 @@ export function CatalogueMonitor(): ReactNode {
   const { data, error } = useQuery({
     queryKey: ['catalogue-status'],
     queryFn: poll,
-    refetchInterval: pollMilliseconds,
+    refetchInterval: ({ state }) => (state.data?.isBehind ? pollMilliseconds.behind : pollMilliseconds.usual),
   });
   if (error)
     return (
@@ -44,7 +45,14 @@ export function CatalogueMonitor(): ReactNode {
         {t.stale}
       </Badge>
     );
-  if (!data?.progress) return null;
+  if (!data?.progress)
+    return (
+      data?.isBehind && (
+        <Badge tone="info" role="status">
+          {t.updating}
+        </Badge>
+      )
+    );
   return (
     <Badge tone="info">
       {t.indexing} {format.percent(data.progress.done / data.progress.total)}

@@ -7,6 +7,11 @@ function onError(error: Error): void {
   if (error instanceof ApiError && error.status === 401) void queryClient.invalidateQueries({ queryKey: ['session'] });
 }
 
+/** The header says at once if the lists lag behind what was saved. */
+function onSuccess(): void {
+  void queryClient.invalidateQueries({ queryKey: ['catalogue-status'] });
+}
+
 function retry(failures: number, error: Error): boolean {
   return isIndexing(error) || (failures === 0 && error instanceof ApiError && error.isTransient);
 }
@@ -14,7 +19,7 @@ function retry(failures: number, error: Error): boolean {
 /** Queries whose key starts with `catalogue` are refetched when the catalogue changes. */
 export const queryClient: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError }),
-  mutationCache: new MutationCache({ onError }),
+  mutationCache: new MutationCache({ onError, onSuccess }),
   // A server on loopback is reachable even when the browser is offline.
   defaultOptions: {
     queries: { networkMode: 'always', retry, retryDelay: 1_000 },

@@ -4,7 +4,8 @@ import * as z from 'zod';
 import { recurrences, recurrencesOf, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
 import { documentPage, documentsQuery, meetingDates, meetingDatesOf } from '../../../catalogue/browse/documents.ts';
 import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
-import { type Overview, overview, overviewOf } from '../../../catalogue/browse/overview.ts';
+import { overview, overviewOf } from '../../../catalogue/browse/overview.ts';
+import { portable } from '../../../catalogue/portable.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
@@ -61,26 +62,14 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     },
     async (request, reply) => reply.code(200).send(await catalogue.status(isPublicRequest(request))),
   );
-  addOverview(app, context);
-  addRetry(app, context);
-}
-
-/** Counting takes longer in a larger archive, so the result is cached until the catalogue changes. */
-function addOverview(app: App, { catalogue }: ServerContext): void {
-  const cache = new Map<boolean, { readonly revision: string | null; readonly counts: Overview }>();
-  const schema = {
+  const counts = {
     summary: 'Count documents, and meetings per body and year',
     response: { 200: overview, ...errorResponses },
   };
-  app.get('/v1/overview', { config, schema }, async (request, reply) => {
-    const isPublic = isPublicRequest(request);
-    const entry = await catalogue.read(isPublic, (db, revision) => {
-      const cached = cache.get(isPublic);
-      return cached?.revision === revision ? cached : { revision, counts: overviewOf(db, isPublic) };
-    });
-    cache.set(isPublic, entry);
-    return reply.code(200).send(entry.counts);
-  });
+  app.get('/v1/overview', { config, schema: counts }, (request) =>
+    catalogue.read(isPublicRequest(request), portable(overviewOf, isPublicRequest(request))),
+  );
+  addRetry(app, context);
 }
 
 function addRetry(app: App, { store, rebuilder, configuration }: ServerContext): void {

@@ -4,6 +4,7 @@ import { checkUpOfStore, findDoubt, isRecurringDoubt } from '../../../catalogue/
 import { dismiss } from '../../../catalogue/check-up/dismissals.ts';
 import { checkUp } from '../../../catalogue/check-up/schema.ts';
 import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
+import { portable } from '../../../catalogue/portable.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
@@ -39,11 +40,13 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
     },
     async (request, reply) => {
       const { params, body } = request;
-      const settlement = await catalogue.read(false, (db) => {
-        if (body.action === 'dismiss' && isRecurringDoubt(db, params.id)) return null;
-        const doubt = findDoubt(db, params.id);
-        return body.action === 'settle' ? settlementOf(db, doubt, body.answer) : null;
-      });
+      const isRecurring =
+        body.action === 'dismiss' && (await catalogue.read(false, portable(isRecurringDoubt, params.id)));
+      const doubt = isRecurring ? null : await catalogue.read(false, portable(findDoubt, params.id));
+      const settlement =
+        doubt && body.action === 'settle'
+          ? await catalogue.read(false, portable(settlementOf, doubt, body.answer))
+          : null;
       if (settlement === null) await dismiss(store, params.id);
       else await saveSettlement(settlement, { store, rebuilder, author: authorOf(request) });
       if (settlement?.edits.length) catalogue.changed(null);

@@ -5,6 +5,7 @@ import { editFor } from '../../../catalogue/links/edits/requests.ts';
 import { rosterEditFor } from '../../../catalogue/links/edits/roster-requests.ts';
 import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import { otherVersion, otherVersions } from '../../../catalogue/links/other-versions.ts';
+import { portable } from '../../../catalogue/portable.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
@@ -82,7 +83,7 @@ function addRosterRoutes(app: App, { store, catalogue }: ServerContext): void {
     if (body.action === 'undo') await undoEdit(store, 'roster', body.number);
     else {
       const request = { ...body, to: body.action === 'remove' ? undefined : (body.to ?? undefined) };
-      await appendEdit(store, await catalogue.read(false, (db) => rosterEditFor(db, request)));
+      await appendEdit(store, await catalogue.read(false, portable(rosterEditFor, request)));
     }
     catalogue.changed(null);
     return reply.code(200).send(await state());
@@ -110,7 +111,7 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     },
     async ({ params: { subject }, body }, reply) => {
       if (body.action === 'undo') await undoEdit(store, subject, body.number);
-      else await appendEdit(store, await catalogue.read(false, (db) => editFor(db, { ...body, subject })));
+      else await appendEdit(store, await catalogue.read(false, portable(editFor, { ...body, subject })));
       catalogue.changed(null);
       return reply.code(200).send(await stateOf(subject));
     },

@@ -3,7 +3,8 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
-import { readSnapshot, revisionOf } from '../../../catalogue/live/snapshot.ts';
+import { openReaders } from '../../../catalogue/live/readers.ts';
+import { revisionOf } from '../../../catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary, publicCatalogueFile } from '../../../catalogue/location.ts';
 import { openBoundary } from '../../../catalogue/protection/boundary.ts';
 import type { Protect } from '../../../pipeline/public/protected-store.ts';
@@ -15,13 +16,14 @@ import { openPublicCatalogue } from './public-catalogue.ts';
 export const catalogueStatus = z.strictObject({
   revision: z.string().nullable().describe('changes whenever the catalogue does; null until it is built'),
   progress: z.strictObject({ done: z.int(), total: z.int() }).nullable().describe('of a large update, in documents'),
+  updating: z.boolean().describe('true while lists may lack a change that has been saved'),
   error: z.string().nullable().describe('why the catalogue is not being updated'),
 });
 export type CatalogueStatus = z.infer<typeof catalogueStatus>;
 
 export interface LiveCatalogue {
-  /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`. */
-  read<Result>(isPublic: boolean, use: (db: DatabaseSync, revision: string | null) => Result): Promise<Result>;
+  /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`, and a slow query as `portable`. */
+  read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
   /** Waits until the full catalogue has every reported change, also those in the background. */
   caughtUp(): Promise<void>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
@@ -60,6 +62,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
   let changedAt = 0;
   let hasBackgroundChanges = false;
   let isClosed = false;
+  const readers = openReaders();
   const fileOf = (isPublic: boolean): string => {
     location ??= catalogueFileOrTemporary(archive.store, named);
     return isPublic ? publicCatalogueFile(location) : location;
@@ -82,7 +85,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
   }
   const read: LiveCatalogue['read'] = async (isPublic, run) => {
     const file = fileOf(isPublic);
-    const snapshot = () => readSnapshot(file, isPublic, (db) => run(db, revisionOf(file)));
+    const snapshot = () => readers.read(file, isPublic, run);
     if (isPublic) {
       // An outdated public catalogue may hold text that has been closed since, so it is never served.
       const { promise: tooLong, reject } = Promise.withResolvers<never>();
@@ -113,12 +116,14 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     protectAll: () => update(null, waits.listing).then(() => protect()),
     caughtUp: () => update([]),
     async status(isPublic) {
-      const { progress, failure } = runningIndexer();
+      const { progress, failure, isUpdating } = runningIndexer();
       if (isPublic) publicCatalogue.update(fileOf(true)).catch(() => undefined);
       const own = isPublic ? publicCatalogue.status() : null;
       return {
         revision: revisionOf(fileOf(isPublic)),
         progress: progress ?? own?.progress ?? null,
+        // A public request waits for every change.
+        updating: !isPublic && isUpdating(),
         error: failure?.error.message ?? own?.error ?? null,
       };
     },
@@ -131,7 +136,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     async close() {
       isClosed = true;
       clearInterval(timer);
-      await Promise.all([indexer?.close(), publicCatalogue.close()]);
+      await Promise.all([indexer?.close(), publicCatalogue.close(), readers.close()]);
     },
   };
 }

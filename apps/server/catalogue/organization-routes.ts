@@ -4,6 +4,7 @@ import { editForAnswer, editForSeries, seriesOf } from '../../../catalogue/links
 import { isConfirmed, listProposals, proposal } from '../../../catalogue/links/edits/proposals.ts';
 import { appendEdit, readEdits } from '../../../catalogue/links/edits/repository.ts';
 import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
+import { portable } from '../../../catalogue/portable.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
@@ -68,7 +69,7 @@ export function addOrganizationRoutes(app: App, { store, catalogue }: ServerCont
     },
     async (_, reply) => {
       const edits = await readEdits(store);
-      const proposals = await catalogue.read(false, (db) => listProposals(db, edits));
+      const proposals = await catalogue.read(false, portable(listProposals, edits));
       return reply
         .code(200)
         .send({ latest: edits.findLast((edit) => edit.subject === 'organization') ?? null, proposals });

@@ -1,6 +1,7 @@
 // Defines a GET route that queries the catalogue. The choice of the public catalogue is made here, for all of them.
 import type { DatabaseSync } from 'node:sqlite';
 import type * as z from 'zod';
+import { portable } from '../../../catalogue/portable.ts';
 import type { App } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
@@ -15,7 +16,7 @@ interface QueryRoute<Query, Result> {
   readonly hasPublicView: boolean;
   /** Waits for every saved change, however long the catalogue takes to include it. */
   readonly mustBeCurrent?: true;
-  /** Null gives 404. */
+  /** Null gives 404. If it takes longer in a larger archive, list it in `catalogue/live/slow-queries.ts`. */
   run(db: DatabaseSync, query: Query): Result | null;
 }
 
@@ -33,7 +34,7 @@ export function addQueryRoute<Query, Result>(
     },
     async (request) => {
       if (route.mustBeCurrent) await catalogue.caughtUp();
-      const result = await catalogue.read(isPublicRequest(request), (db) => run(db, query.parse(request.query)));
+      const result = await catalogue.read(isPublicRequest(request), portable(run, query.parse(request.query)));
       if (result === null) throw new HttpError('not_found', 'Nothing in the catalogue has this id.');
       return result;
     },

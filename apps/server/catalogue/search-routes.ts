@@ -22,6 +22,7 @@ import {
   spendingYears,
 } from '../../../catalogue/browse/spending.ts';
 import { givenOrganization } from '../../../catalogue/links/edits/subjects.ts';
+import { portable } from '../../../catalogue/portable.ts';
 import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
 import { byteOrderMark, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
 import { resultCells, resultColumns } from '../../../exports/result-lines.ts';
@@ -160,7 +161,7 @@ function addSpendingDownload(app: PlainApp, catalogue: LiveCatalogue): void {
   const schema = { summary, querystring, response };
   app.get('/v1/spending.csv', { config: { scope: 'read', hasPublicView: true }, schema }, async (request, reply) => {
     const { amounts, locale } = querystring.parse(request.query);
-    const rows = await catalogue.read(isPublicRequest(request), (db) => amountTable(db, amounts));
+    const rows = await catalogue.read(isPublicRequest(request), portable(amountTable, amounts));
     const csvLine = startDownload(request, reply, 'spending', locale);
     return reply.send(byteOrderMark + rows.map(csvLine).join(''));
   });
@@ -176,7 +177,7 @@ function addDownload(app: PlainApp, catalogue: LiveCatalogue): void {
     async (request, reply) => {
       const isPublic = isPublicRequest(request);
       const { locale, ...query } = querystring.parse(request.query);
-      const items = await catalogue.read(isPublic, (db) => matchingItems(db, query, -1));
+      const items = await catalogue.read(isPublic, portable(matchingItems, query, -1));
       const csvLine = startDownload(request, reply, 'search', locale);
       return reply.send(Readable.from(csvChunks(catalogue, isPublic, items, csvLine)));
     },

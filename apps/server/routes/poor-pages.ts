@@ -1,8 +1,9 @@
 // Routes that count the poorly read pages, and read them again with the OCR models in the background.
 import * as z from 'zod';
+import { countPoorPages } from '../../../catalogue/browse/poor-pages.ts';
 import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { poorFiles, poorPageCounts } from '../../../pipeline/review/poor-pages.ts';
+import { poorFiles } from '../../../pipeline/review/poor-pages.ts';
 import { rereadFiles } from '../../../pipeline/review/reread.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -28,7 +29,7 @@ const rereadRequest = z.strictObject({
 });
 
 export function addPoorPages(app: App, context: ServerContext): void {
-  const { store, closing, publishing } = context;
+  const { store, catalogue, closing, publishing } = context;
   const config = { scope: 'review' } as const;
   const response = { 200: rereading, ...errorResponses };
   let status: Rereading = { isRunning: false, done: 0, total: 0, problems: [] };
@@ -56,7 +57,10 @@ export function addPoorPages(app: App, context: ServerContext): void {
   app.get(
     '/v1/poor-pages',
     { config, schema: { summary: 'Count the poorly read pages', response: { 200: poorPages, ...errorResponses } } },
-    async () => poorPageCounts(await poorFiles(store)),
+    async () => {
+      await catalogue.caughtUp();
+      return catalogue.read(false, countPoorPages);
+    },
   );
   const url = '/v1/poor-pages/rereading';
   app.get(url, { config, schema: { summary: 'The progress of reading them again', response } }, async () => status);

@@ -20,7 +20,7 @@ interface NoticeProps extends PoorPages {
   readonly onRead?: () => void;
 }
 
-/** Counting reads the whole store, so it waits for the uploads and is repeated only when `documents` changes. */
+/** The pages are counted again when `documents` changes. */
 export function ArchivePoorPages({
   documents,
   onModel,

@@ -1,0 +1,77 @@
+// Reads a server's catalogue. SQLite is synchronous, so slow queries run in other processes, and their results are cached.
+import { hash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import type { DatabaseSync } from 'node:sqlite';
+import { serialize } from 'node:v8';
+import PQueue from 'p-queue';
+import { programPath } from '../../pipeline/config/installation.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
+import { isPortable } from '../portable.ts';
+import type { ReaderMethods } from './reader-child.ts';
+import { nameOfSlowQuery } from './slow-queries.ts';
+import { readSnapshot, revisionOf } from './snapshot.ts';
+
+type Found<Result> = Promise<{ readonly result: Result } | null>;
+type Question = Parameters<ReaderMethods['read']>[0];
+
+export interface Readers {
+  /** As `readSnapshot`. The result may be shared with other callers, so it must not be changed. */
+  read<Result>(file: string, isPublic: boolean, use: (db: DatabaseSync) => Result): Found<Result>;
+  close(): Promise<unknown>;
+}
+
+/** In a smaller catalogue, of about 200 meetings, every query takes less time than starting a process. */
+const minBytes = 16_000_000;
+/** The second starts only if the first is busy. */
+const maxProcesses = 2;
+/** Results that are kept of each catalogue. */
+const maxCached = 32;
+
+export function openReaders(): Readers {
+  const queue = new PQueue({ concurrency: maxProcesses });
+  const [children, busy] = [new Set<Child<ReaderMethods>>(), new Set<Child<ReaderMethods>>()];
+  const caches = new Map<string, { readonly revision: string | null; readonly results: Map<string, Found<unknown>> }>();
+  let isClosed = false;
+  async function ask(question: Question): Found<unknown> {
+    if (isClosed) throw new MinutebookError('store_unavailable', 'The program is shutting down.');
+    for (const child of children) if (!child.isAlive()) children.delete(child);
+    const [child = forkReader()] = children.difference(busy);
+    children.add(child);
+    busy.add(child);
+    return child.call('read', question).finally(() => busy.delete(child));
+  }
+  function cached(question: Question): Found<unknown> {
+    const [revision, known] = [revisionOf(question.file), caches.get(question.file)];
+    const results = known?.revision === revision ? known.results : new Map<string, Found<unknown>>();
+    caches.set(question.file, { revision, results });
+    const key = hash('sha256', serialize(question));
+    const found = results.get(key) ?? queue.add(() => ask(question));
+    // A map keeps the order of insertion, so its first entry is the one that was used least recently.
+    results.delete(key);
+    results.set(key, found);
+    for (const oldest of results.keys()) if (results.size > maxCached) results.delete(oldest);
+    found.catch(() => results.delete(key));
+    return found;
+  }
+  return {
+    read<Result>(file: string, isPublic: boolean, use: (db: DatabaseSync) => Result): Found<Result> {
+      const isLarge = (): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) >= minBytes;
+      const name = isPortable(use) && nameOfSlowQuery(use.query);
+      if (!isPortable(use) || !name || !isLarge()) return readSnapshot(file, isPublic, use);
+      return cached({ file, isPublic, name, input: use.input }) as Found<Result>;
+    },
+    close() {
+      isClosed = true;
+      return Promise.all(Array.from(children, (child) => child.kill()));
+    },
+  };
+}
+
+function forkReader(): Child<ReaderMethods> {
+  return forkChild<ReaderMethods>(programPath('catalogue-reader'), {
+    stderr: 'ignore',
+    serialization: 'advanced',
+    exitError: () => new MinutebookError('store_unavailable', 'The process that reads the catalogue ended.'),
+  });
+}

@@ -1,0 +1,45 @@
+// The queries that take longer in a larger archive. A server runs them in a reader process, if they come as `portable`.
+import { facetsOf } from '../browse/facets.ts';
+import { listLargest } from '../browse/largest-sums.ts';
+import { matchingItems } from '../browse/matching-items.ts';
+import { listOpenMatters } from '../browse/open-matters.ts';
+import { overviewOf } from '../browse/overview.ts';
+import { listPeople } from '../browse/people.ts';
+import { resultsOf } from '../browse/results.ts';
+import { listSimilar } from '../browse/similar.ts';
+import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
+import { checkUpOf, findDoubt, isRecurringDoubt } from '../check-up/check-up.ts';
+import { settlementOf } from '../check-up/settlement.ts';
+import { listProposals } from '../links/edits/proposals.ts';
+import { editFor } from '../links/edits/requests.ts';
+import { rosterEditFor } from '../links/edits/roster-requests.ts';
+import { offerOf, remainingOffer } from '../look-alikes/offers.ts';
+import type { Query } from '../portable.ts';
+
+export const slowQueries = {
+  amountTable,
+  checkUpOf,
+  editFor,
+  facetsOf,
+  findDoubt,
+  isRecurringDoubt,
+  listAmounts,
+  listLargest,
+  listOpenMatters,
+  listPeople,
+  listProposals,
+  listSimilar,
+  listSpending,
+  matchingItems,
+  offerOf,
+  overviewOf,
+  remainingOffer,
+  resultsOf,
+  rosterEditFor,
+  settlementOf,
+} satisfies Record<string, Query>;
+export type SlowQuery = keyof typeof slowQueries;
+
+const names = new Map(Object.entries<Query>(slowQueries).map(([name, query]) => [query, name as SlowQuery]));
+
+export const nameOfSlowQuery = (query: Query): SlowQuery | undefined => names.get(query);
