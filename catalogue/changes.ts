@@ -12,6 +12,7 @@ import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
+import { businessDigest, keepBusiness } from './links/kept-business.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
@@ -87,6 +88,7 @@ export async function writeChanges(
   const stale = db
     .prepare('SELECT scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
     .all(JSON.stringify(outgoing));
+  const restoreBusiness = keepBusiness(db, outgoing);
   const remove = db.prepare('DELETE FROM documents WHERE id = ?');
   for (const id of outgoing) {
     index.removeDocument(id);
@@ -105,14 +107,14 @@ export async function writeChanges(
   }
   index.finish();
   beforeLinks();
-  relink(db, changes.edits, stale);
+  relink(db, changes.edits, stale, { restoreBusiness });
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(digestOf(changes.edits));
 }
 
 /** Writes all rows of one document. Duplicate ids fail that document only. */
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
-  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
+  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?, ?)');
   const writePoorPages = poorPageWriter(db);
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
@@ -124,7 +126,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
-    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
+    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint, businessDigest(rows));
     if (record !== undefined && rows === found) {
       writePoorPages(record);
       writeSignature(record);

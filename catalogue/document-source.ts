@@ -44,7 +44,7 @@ export async function rowsOf(
   if (record === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
   // The hash of the full record would let a reader confirm guesses at masked text.
   const sha256 = isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256;
-  const rows = recordRows(record, version, sha256, loaded.record.items.length - record.items.length);
+  const rows = recordRows(record, version, sha256, { withheldItems: loaded.record.items.length - record.items.length });
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({
     ...row,

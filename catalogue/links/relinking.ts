@@ -6,7 +6,7 @@ import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
 import { editBodies, editsOfSpellings } from './edits/bodies.ts';
-import { reachOfChangedEdits } from './edits/reach.ts';
+import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { linkAcrossBodies, writePeople } from './people/writing.ts';
@@ -15,21 +15,36 @@ import { itemEdits } from './treatment-writing.ts';
 import { textOrNull } from './values.ts';
 import { writeVersions } from './version-writing.ts';
 
+interface RelinkOptions {
+  /** From `keepBusiness`. */
+  readonly restoreBusiness?: () => boolean;
+}
+
 /**
  * Links depend only on the documents and the edits, never on the order or number of updates. `stale` lists where
  * meetings were deleted; new and moved meetings, and changed edits, are detected here.
  */
-export function relink(db: DatabaseSync, edits: readonly LinkEdit[], stale: readonly Placement[] = []): void {
-  const redated = writeDates(db);
+export function relink(
+  db: DatabaseSync,
+  edits: readonly LinkEdit[],
+  stale: readonly Placement[] = [],
+  { restoreBusiness }: RelinkOptions = {},
+): void {
+  const changed = changedEdits(db, edits);
   const bodiesBefore = bodyRows(db);
-  const resolution = resolveBodies(readSignatures(db), editsOfSpellings(edits));
-  const moved = [...stale, ...redated, ...writeBodies(db, editBodies(resolution, edits))];
+  const hasNewMeetings = db.prepare('SELECT 1 FROM meetings WHERE body_reason IS NULL').get() !== undefined;
+  const mayMove = stale.length > 0 || hasNewMeetings || changed.some(isOfBodies);
+  const moved = mayMove ? [...stale, ...writeDates(db), ...refile(db, edits)] : [];
   unlinkMoved(db, distinct(moved, 'id'));
   writeVersions(db, moved);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
-  const edited = reachOfChangedEdits(db, edits);
+  const edited = reachOf(db, changed);
   relinkPeople(db, [...moved, ...renamed, ...edited.people], edits);
-  relinkBusiness(db, [...moved, ...renamed, ...edited.matters], edits);
+  relinkBusiness(db, [...(restoreBusiness?.() ? [] : moved), ...renamed, ...edited.matters], edits);
+}
+
+function refile(db: DatabaseSync, edits: readonly LinkEdit[]): Placement[] {
+  return writeBodies(db, editBodies(resolveBodies(readSignatures(db), editsOfSpellings(edits)), edits));
 }
 
 const distinct = (places: readonly Placement[], column: string): string[] =>

@@ -16,14 +16,15 @@ export function closedItems(items: readonly Item[]): ReadonlySet<string> {
   return closed;
 }
 
+/** An item without `keywords` gets no mentions either. */
 export function itemRow(
   item: Item,
   { id, language, items }: MinutesRecord,
   ids: Ids,
   closed: ReadonlySet<string>,
-  keywords: readonly string[],
+  keywords: readonly string[] | undefined,
 ): ItemRow {
-  const mentions = mentionsOf(item, language);
+  const mentions = keywords ? mentionsOf(item, language) : { people: [], organizations: [], places: [] };
   return {
     id: ids.of(item.id),
     meeting: id,
@@ -47,7 +48,7 @@ export function itemRow(
     page_end: item.pageEnd,
     confidence: item.confidence,
     ...placeOf(item.evidence),
-    keywords: JSON.stringify(keywords),
+    keywords: JSON.stringify(keywords ?? []),
     mentioned_people: JSON.stringify(mentions.people),
     mentioned_organizations: JSON.stringify(mentions.organizations),
     mentioned_places: JSON.stringify(mentions.places),

@@ -78,23 +78,34 @@ export const noRows: DocumentRows = {
   disputes: [],
 };
 
+interface RowOptions {
+  readonly withheldItems?: number;
+  /** False leaves the keywords and mentions of items empty. Finding them takes most of the time. */
+  readonly hasFacets?: boolean;
+}
+
 /**
  * The rows of a record, each with all columns. Links between documents (bodies, people, cases) are null: they are found
  * by `links/` when all documents are there. Passages come from the canonical text instead.
  */
-export function recordRows(record: MinutesRecord, version: string, sha256: string, withheldItems = 0): DocumentRows {
+export function recordRows(
+  record: MinutesRecord,
+  version: string,
+  sha256: string,
+  { withheldItems = 0, hasFacets = true }: RowOptions = {},
+): DocumentRows {
   const ids = idsOf(record);
   const { items, language } = record;
   const decisions = items.flatMap((item) => item.decisions);
   const closed = closedItems(items);
-  const keywords = keywordsOf(record);
+  const keywords = hasFacets ? keywordsOf(record) : [];
   return {
     documents: [documentRow(record, version, sha256, withheldItems)],
     failures: [],
     meetings: [meetingRow(record, ids)],
     attendance: attendanceRows(record, ids),
     attendance_changes: changeRows(record, ids),
-    items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index] ?? [])),
+    items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index])),
     sections: items.flatMap((item) => sectionRows(item, ids)),
     passages: [],
     decisions: items.flatMap((item) => decisionRows(item, ids)),

@@ -1,18 +1,21 @@
 // Any sequence of documents that come, change and go gives the catalogue that a rebuild gives.
-import { mkdtempSync, rmSync } from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import type { DatabaseSync } from 'node:sqlite';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { matterEditFor } from '../../catalogue/links/edits/items.ts';
+import { appendEdit, type NewEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
+import { rosterEditFor } from '../../catalogue/links/edits/roster-requests.ts';
 import { listSubjects } from '../../catalogue/links/edits/subjects.ts';
+import { undoEdit } from '../../catalogue/links/edits/undo.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
-import { dumped, reading, updated } from './archive.ts';
-import { decision, earlier, inventedRecord, item, keep, person, referral, section } from './invented.ts';
+import type { Amount, Item, MinutesRecord } from '../../schemas/record.ts';
+import { dumped, reading, testFolder, updated } from './archive.ts';
+import { decision, earlier, inventedRecord, item, keep, person, referral, section, vote } from './invented.ts';
 
 const names = ['Anna Holm', 'Anna Maria Holm', 'A. Holm', 'Bo Lind', 'Wyatt', 'Lind Bo', 'Carl Dam', 'Dora Eng'];
 const words = ['cykelsti', 'kloakering', 'spildevandskloakering', 'skolen', 'skolernes', 'Sønderbæk'];
@@ -25,6 +28,9 @@ const someItem = fc.record({
   caseNumber: fc.constantFrom('1/24', '2/24', null),
   goesTo: fc.constantFrom(...bodies, ...bodies),
   date: fc.constantFrom(...dates),
+  outcome: fc.constantFrom('adopted', 'adopted', 'postponed', 'referred', 'rejected'),
+  sum: fc.constantFrom(500, 900, null),
+  mover: fc.constantFrom(...names, 'Holm', null),
 });
 
 const someRecord = fc.record({
@@ -39,17 +45,28 @@ const someRecord = fc.record({
 /** Which of six documents gets what content, or goes; whether it is a copy of the previous one; and which edit follows. */
 const someStep = fc.tuple(fc.nat({ max: 5 }), fc.option(someRecord), fc.boolean(), fc.nat({ max: 11 }));
 
+const amountOf = (value: number): Amount => ({
+  value,
+  currency: null,
+  verbatim: `${value} kr.`,
+  kind: 'expenditure',
+  confidence: 0.9,
+});
+
 function recordOf(name: string, said: TypeOf<typeof someRecord>): MinutesRecord {
   return inventedRecord({
     ...said,
     name,
     attendance: said.people.map(([of, party], at) => person(at + 1, of, { party })),
     items: said.items.map(
-      ({ title, text, caseNumber, goesTo, date }, at): Item =>
+      ({ title, text, caseNumber, goesTo, date, outcome, sum, mover }, at): Item =>
         item(at + 1, title, {
           caseNumber,
           sections: text === '' ? [] : [section(text)],
-          decisions: [decision(at + 1, text === '' ? title : text)],
+          decisions: [
+            decision(at + 1, text === '' ? title : text, { outcome, amounts: sum === null ? [] : [amountOf(sum)] }),
+          ],
+          votes: mover === null ? [] : [vote(at + 1, [], { mover })],
           referrals: goesTo === null ? [] : [referral(goesTo, date)],
           history: goesTo === null ? [] : [earlier(null, date, '1')],
         }),
@@ -60,57 +77,112 @@ function recordOf(name: string, said: TypeOf<typeof someRecord>): MinutesRecord 
 type TypeOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
 describe('a catalogue after any sequence of updates', () => {
+  const runs = { seed: Number(process.env.FUZZ_SEED ?? 42), numRuns: Number(process.env.FUZZ_CASES ?? 25) };
+
   it('is what a rebuild makes', async () => {
-    const folder = mkdtempSync(path.join(os.tmpdir(), 'minutebook-sequences-'));
-    try {
-      await fc.assert(
-        fc.asyncProperty(fc.array(someStep, { minLength: 2, maxLength: 8 }), (steps) => sameAsRebuilt(folder, steps)),
-        {
-          numRuns: 25,
-          seed: 42,
-        },
-      );
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    const steps = fc.array(someStep, { minLength: 2, maxLength: 8 });
+    await fc.assert(fc.asyncProperty(steps, sameAsRebuilt), runs);
+  });
+
+  it('is what a rebuild makes after each correction, edit and undo', async () => {
+    // Most are of one organization and language, so that they have links to lose.
+    const linked = someRecord.map((said) => ({
+      ...said,
+      language: 'da' as const,
+      organization: said.language === 'und' ? said.organization : ('Klithede Kommune' as const),
+    }));
+    const change = fc.tuple(fc.nat({ max: 5 }), fc.constantFrom(...corrections), fc.nat({ max: 21 }));
+    const property = fc.asyncProperty(
+      fc.array(linked, { minLength: 6, maxLength: 6 }),
+      fc.array(change, { minLength: 3, maxLength: 6 }),
+      async (documents, changes) => {
+        const [store, file] = [openMemoryStore(), path.join(testFolder(), 'grown.sqlite')];
+        for (const [at, said] of documents.entries()) await replace(store, `document ${at}`, said, 0);
+        await updated(store, file);
+        for (const [step, [at, correct, edit]] of changes.entries()) {
+          const said = documents[at];
+          if (said) await replace(store, `document ${at}`, correct(said), step + 1);
+          await updated(store, file);
+          await expectRebuilt(store, file);
+          await editSomething(store, file, edit, at);
+          await expectRebuilt(store, file);
+        }
+      },
+    );
+    await fc.assert(property, { ...runs, numRuns: Math.ceil(runs.numRuns / 3) });
   });
 });
 
-async function sameAsRebuilt(folder: string, steps: readonly TypeOf<typeof someStep>[]): Promise<void> {
-  const [grown, fresh] = [path.join(folder, 'grown.sqlite'), path.join(folder, 'fresh.sqlite')];
-  rmSync(grown, { force: true });
-  const store = openMemoryStore();
-  let version = 0;
-  for (const [document, own, isCopy, edit] of steps) {
-    const previous = steps[version - 1]?.[1];
+type Said = TypeOf<typeof someRecord>;
+
+const corrections: ((said: Said) => Said)[] = [
+  (said) => said,
+  (said) => ({ ...said, people: said.people.slice(1) }),
+  (said) => ({ ...said, people: [...said.people, ['Dora Eng', 'A']] }),
+  (said) => ({ ...said, items: said.items.map((each) => ({ ...each, mover: 'Wyatt' })) }),
+  (said) => ({ ...said, items: said.items.map((each) => ({ ...each, outcome: 'postponed' })) }),
+  (said) => ({ ...said, items: said.items.map((each) => ({ ...each, title: 'cykelsti' })) }),
+  (said) => ({ ...said, date: '2024-01-10' }),
+  (said) => ({ ...said, body: 'Økonomiudvalget' }),
+];
+
+async function replace(store: Store, name: string, said: Said | null, version: number): Promise<void> {
+  const { id } = inventedRecord({ name });
+  for await (const { key } of store.list(`records/${id}/`)) await store.delete(key);
+  if (said === null) await store.delete(keys.original(id));
+  else await keep(store, recordOf(name, said), `0.1.0-${version}`);
+}
+
+async function expectRebuilt(store: Store, grown: string): Promise<void> {
+  const { file } = await updated(store, path.join(path.dirname(grown), 'fresh.sqlite'), { rebuild: true });
+  expect(dumped(grown)).toEqual(dumped(file));
+}
+
+async function sameAsRebuilt(steps: readonly TypeOf<typeof someStep>[]): Promise<void> {
+  const [store, grown] = [openMemoryStore(), path.join(testFolder(), 'grown.sqlite')];
+  for (const [at, [document, own, isCopy, edit]] of steps.entries()) {
+    const previous = steps[at - 1]?.[1];
     const said = own && isCopy && previous ? { ...previous, organization: own.organization } : own;
-    const name = `document ${document}`;
-    version += 1;
-    const { id } = inventedRecord({ name });
-    for await (const { key } of store.list(`records/${id}/`)) await store.delete(key);
-    if (said === null) await store.delete(keys.original(id));
-    else await keep(store, recordOf(name, said), `0.1.0-${version}`);
+    await replace(store, `document ${document}`, said, at + 1);
     await updated(store, grown);
     await editSomething(store, grown, edit);
   }
-  await updated(store, fresh, { rebuild: true });
-  expect(dumped(grown)).toEqual(dumped(fresh));
+  await expectRebuilt(store, grown);
 }
 
-async function editSomething(store: Store, file: string, choice: number): Promise<void> {
+/** Some choices do nothing. `which` chooses among the people, bodies or items. */
+async function editSomething(store: Store, file: string, choice: number, which = 0): Promise<void> {
+  const latest = (await readEdits(store)).at(-1);
+  try {
+    const edit = reading(file, (db) => (choice < 12 ? nameEdit(db, choice, which) : otherEdit(db, choice, which)));
+    if (edit) await appendEdit(store, edit);
+    else if (choice >= 18 && latest) await undoEdit(store, latest.subject);
+  } catch (error) {
+    if (choice < 12 || !(error instanceof MinutebookError && error.code === 'bad_args')) throw error;
+  }
+  await updated(store, file);
+}
+
+function nameEdit(db: DatabaseSync, choice: number, which: number): NewEdit | undefined {
   const subject = choice % 2 === 0 ? 'body' : 'person';
   const action = (['merge', 'split', 'rename'] as const)[choice >> 1];
-  const all = reading(file, (db) => listSubjects(db, subject));
-  const fitting = all.filter(
+  const fitting = listSubjects(db, subject).filter(
     ({ appearances }) => action !== 'split' || appearances[0]?.file !== appearances.at(-1)?.file,
   );
   const count = action === 'merge' ? 2 : 1;
-  if (action === undefined || fitting.length < count) return;
-  const targets = [fitting[0], fitting.at(-1)].slice(0, count).map((one) => one?.id ?? '');
-  const parts = [fitting[0]?.appearances[0]?.file ?? ''];
-  await appendEdit(
-    store,
-    reading(file, (db) => editFor(db, { subject, action, targets, parts, name: 'Nyt Navn' })),
-  );
-  await updated(store, file);
+  if (action === undefined || fitting.length < count) return undefined;
+  const first = fitting[which % Math.max(1, fitting.length - 1)];
+  const targets = [first, fitting.at(-1)].slice(0, count).map((one) => one?.id ?? '');
+  return editFor(db, { subject, action, targets, parts: [first?.appearances[0]?.file ?? ''], name: 'Nyt Navn' });
+}
+
+function otherEdit(db: DatabaseSync, choice: number, which: number): NewEdit | undefined {
+  const ids = (sql: string): string[] => Array.from(db.prepare(sql).all(), ({ id }) => String(id));
+  const people = ids('SELECT id FROM people WHERE body_id NOT NULL ORDER BY id');
+  const person = people[which % people.length] ?? 'nobody';
+  if (choice === 12 || choice === 13) return rosterEditFor(db, { action: 'remove', person });
+  if (choice === 14) return rosterEditFor(db, { action: 'set-office', person, office: 'Formand' });
+  if (choice === 15) return matterEditFor(db, 'settle', ids('SELECT item AS id FROM open_matters ORDER BY 1 LIMIT 1'));
+  const items = ids(`SELECT id FROM items ORDER BY id LIMIT 2 OFFSET ${which}`);
+  return choice < 18 ? matterEditFor(db, 'link', items) : undefined;
 }

@@ -61,7 +61,7 @@ async function settle(id: string, answer: string | undefined, command: Command):
   const store = await openStore(options.store, { create: false });
   const rebuilder = openRebuilder({ store, address: options.store });
   await saveSettlement(settlement, { store, rebuilder, author: localAuthor(undefined) }).finally(rebuilder.close);
-  await update(options, command, false);
+  await update(options, command);
   report({ settled: id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
 }
 

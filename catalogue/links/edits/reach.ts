@@ -6,8 +6,9 @@ import { digestOf, type LinkEdit } from './repository.ts';
 /** Begins the keys in `catalogue_info` of the edits that the links were last made with. They hold only digests. */
 const keyPrefix = 'edit ';
 
-interface Applied {
-  readonly isOfMatter: boolean;
+interface AppliedEdit {
+  readonly subject: LinkEdit['subject'];
+  /** Empty for bodies and organizations, because the rows of `bodies` and `meetings` show what such an edit changes. */
   readonly targets: readonly Target[];
 }
 
@@ -19,35 +20,34 @@ interface Target {
 /** With its `id`, `scope` and `body_id`. */
 type Meeting = Record<string, SQLOutputValue>;
 
-export interface Reach {
-  readonly people: readonly Meeting[];
-  readonly matters: readonly Meeting[];
-}
+export const isOfBodies = ({ subject }: Pick<AppliedEdit, 'subject'>): boolean =>
+  subject === 'body' || subject === 'organization';
 
-/**
- * Compares the edits with those of the last call, and stores them. Edits of bodies and organizations are left out,
- * because the rows of `bodies` and `meetings` show what they change.
- */
-export function reachOfChangedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): Reach {
+/** Stores the edits, and returns those that were saved or undone since the last call. */
+export function changedEdits(db: DatabaseSync, edits: readonly LinkEdit[]): AppliedEdit[] {
   const rows = db.prepare('SELECT key FROM catalogue_info WHERE key GLOB ?').all(`${keyPrefix}*`);
   const applied = new Set(rows.map(({ key }) => String(key)));
   const add = db.prepare('INSERT INTO catalogue_info VALUES (?, ?)');
   const remove = db.prepare('DELETE FROM catalogue_info WHERE key = ? RETURNING value');
-  const changed: Applied[] = [];
+  const changed: AppliedEdit[] = [];
   for (const edit of edits) {
-    if (edit.subject === 'body' || edit.subject === 'organization') continue;
     const key = keyPrefix + hash('sha256', JSON.stringify(edit));
     if (applied.delete(key)) continue;
-    const targets = edit.targets.map((target) => ({
+    const targets = (isOfBodies(edit) ? [] : edit.targets).map((target) => ({
       documents: target.documents,
       spellings: 'spellings' in target ? target.spellings : [],
     }));
-    changed.push({ isOfMatter: edit.subject === 'matter', targets });
+    changed.push({ subject: edit.subject, targets });
     add.run(key, JSON.stringify(changed.at(-1)));
   }
   for (const key of applied) changed.push(JSON.parse(String(remove.get(key)?.value)));
-  const ofPeople = changed.flatMap(({ isOfMatter, targets }) => (isOfMatter ? [] : targets));
-  const ofMatters = changed.flatMap(({ isOfMatter, targets }) => (isOfMatter ? targets : []));
+  return changed;
+}
+
+/** Call it when the meetings have their bodies. */
+export function reachOf(db: DatabaseSync, changed: readonly AppliedEdit[]): Record<'people' | 'matters', Meeting[]> {
+  const ofPeople = changed.flatMap(({ subject, targets }) => (subject === 'matter' ? [] : targets));
+  const ofMatters = changed.flatMap(({ subject, targets }) => (subject === 'matter' ? targets : []));
   return { people: meetingsOfPeople(db, ofPeople), matters: ofMatters.flatMap((target) => meetingsOf(db, target)) };
 }
 

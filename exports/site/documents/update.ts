@@ -119,7 +119,10 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
     const { version, cleared, reviewed, undecided, garbled, content } = verdict;
     const { record, withheldItems, withheldAttachments, text } = content;
-    const rows = recordRows(withoutGuesses(record), version, '', withheldItems.length);
+    const rows = recordRows(withoutGuesses(record), version, '', {
+      withheldItems: withheldItems.length,
+      hasFacets: false,
+    });
     if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
     for (const [table, insert] of inserts) insert(rows[table]);
     writeSignature(record);
