@@ -27,6 +27,8 @@ export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Li
     const footer = inMargin(rows.toReversed(), ({ baseline }) => 1 - baseline / page.height);
     return [header, footer, small].filter(restates(title)).flatMap((own) => {
       const lines = own.flatMap((row) => row.lines);
+      // Its page number may be as large as the text.
+      if (own === small) return lines;
       const larger = Math.max(...lines.map(({ size }) => size)) - textSize(rows.filter((row) => !own.includes(row)));
       // With narrow margins the text itself stands this close to the edge, but then it does so on the first page too.
       const isAboveText = own.every(({ baseline, size }) => baseline < firstTextAt - size);

@@ -79,6 +79,13 @@ describe('a footer that names the meeting and its date', () => {
     }
   });
 
+  it('may have a page number in the type of the text', () => {
+    const document = dayFile(...sitting('Regular Council', '7.00').map((page) => ({ ...page, number: 1 })));
+    for (const word of document.pages[0]?.words ?? []) if (word.text === '1') word.style = 0;
+    const { text, bodyEnd } = layOut(document);
+    expect(text.slice(0, bodyEnd)).toMatch(/Town Clerk$/u);
+  });
+
   it('leaves other small print in the text', () => {
     const [page] = sitting('Regular Council', '7.00');
     const { text, bodyEnd } = layOut(dayFile({ lines: page?.lines ?? [], footer: 'Tenders for the harbour wall' }));
