@@ -7,7 +7,7 @@ import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, Position } from '../../schemas/edits/input.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-import { readInputs } from '../store/edits/repository.ts';
+import { appendInput, readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { ListedMeeting } from '../store/records/manifest.ts';
 import { documentState, hasRecord, listedMeetings, readRecord, readText } from '../store/records/repository.ts';
@@ -15,6 +15,7 @@ import { baseVersion, isNewer } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
 import { addedCorrection, appendOnce, personalCorrections } from './added-corrections.ts';
 import { keepHiddenInScans, type NewReading } from './changed-scans.ts';
+import { masksOfClosedNames, textOutsideItems } from './mentions-of-closed.ts';
 import { inputsIn } from './plan.ts';
 import { overlaps } from './routing.ts';
 import { textTarget } from './targets.ts';
@@ -93,9 +94,16 @@ async function keepRanges(
     });
   }
   const meetings = split.plan(await readInputs(store, fileId));
-  const changes: Change[] = [];
-  for (const meeting of changed(earlier, meetings))
-    changes.push(...(await closingsOf(store, meeting, meetings, split)));
+  const parts: KeptHidden[] = [];
+  for (const meeting of changed(earlier, meetings)) parts.push(...(await hiddenBy(store, meeting, meetings, split)));
+  for (const { at, masks } of parts) {
+    // A mask of another meeting's text would not be found, so each meeting has a correction of its own.
+    const isNew = (all: readonly DocumentInput[]): boolean =>
+      masks.length > 0 &&
+      !correctionLog(all).some(({ changes, undone }) => !undone && isDeepStrictEqual(changes, masks));
+    await appendInput(store, fileId, (all) => (isNew(all) ? addedCorrection(at, { changes: masks }) : null));
+  }
+  const changes = parts.flatMap(({ closings }) => closings);
   if (changes.length === 0) return;
   await appendOnce(store, fileId, addedCorrection(startOfFile, { changes }));
 }
@@ -132,13 +140,20 @@ function changed(earlier: readonly ListedMeeting[], later: readonly ListedMeetin
   return earlier.filter(({ range }) => !kept.has(JSON.stringify(range)));
 }
 
-/** Closes what an earlier record withheld, since the wording that closed it may now be in another meeting. */
-async function closingsOf(
+/** The changes for the meeting that starts `at` a position. */
+interface KeptHidden {
+  readonly at: Position;
+  readonly closings: Change[];
+  readonly masks: Change[];
+}
+
+/** Hides what an earlier record withheld, since the wording that closed it may now be in another meeting. */
+async function hiddenBy(
   store: Store,
   { id, range }: ListedMeeting,
   meetings: readonly ListedMeeting[],
   { layoutOf }: NewSplit,
-): Promise<Change[]> {
+): Promise<KeptHidden[]> {
   const { record: ref } = await documentState(store, id);
   const loaded = await orCorruption(readRecord(store, ref));
   // A damaged record has not been served, and extracting it again is its repair.
@@ -151,9 +166,18 @@ async function closingsOf(
   const byHand = closures.flatMap((closure) => (record.review && closure.evidence.length === 0 ? closure.items : []));
   return meetings
     .filter((meeting) => overlaps(meeting.range ?? wholeFile, range ?? wholeFile))
-    .flatMap((meeting) => {
+    .map((meeting) => {
       const layout = layoutOf(meeting.range);
-      const spans = withheldSpans({ ...record, closures }, range ?? wholeFile, layout, byHand);
-      return spans.map((span): Change => ({ op: 'close', ...textTarget(layout, span) }));
+      const whole = { ...record, closures };
+      const withheld = withheldSpans(whole, range ?? wholeFile, layout);
+      const spans =
+        withheld.length > 0
+          ? withheldSpans(whole, range ?? wholeFile, layout, byHand)
+          : textOutsideItems(whole, range ?? wholeFile, layout);
+      return {
+        at: startOf(meeting),
+        closings: spans.map((span): Change => ({ op: 'close', ...textTarget(layout, span) })),
+        masks: masksOfClosedNames(whole, layout, withheld),
+      };
     });
 }

@@ -2,10 +2,12 @@
 import { anchorOf } from '../../extractors/annotations/anchor.ts';
 import { firstOffset } from '../../extractors/annotations/spans.ts';
 import { passagesOf } from '../../extractors/assemble/details/place.ts';
+import { evidenceOf } from '../../extractors/layout/evidence.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
+import { positionAt } from '../../extractors/meetings/position.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { Target } from '../../schemas/edits/correction.ts';
+import type { Mask, Target } from '../../schemas/edits/correction.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { RecordFact } from './record-facts.ts';
 
@@ -61,4 +63,12 @@ export function textOfItem(
 /** Evidence has one entry per line. Consecutive lines share an anchor. */
 export function anchorsOf(layout: Layout, evidence: readonly Span[]): Anchor[] {
   return passagesOf(layout, evidence).flatMap((span) => anchorOf(layout, span) ?? []);
+}
+
+/** Line by line, so that a mask outlasts another reading order, or a meeting boundary that divides it. */
+export function maskLines(layout: Layout, span: Span): Mask['lines'] {
+  return evidenceOf(layout, span, 'mask').flatMap((line) => {
+    const anchor = anchorOf(layout, line);
+    return anchor ? { at: positionAt(layout, line.start), anchor } : [];
+  });
 }

@@ -1,17 +1,13 @@
 // Turns masks and releases of pages into anchored changes.
 
-import { anchorOf } from '../../../extractors/annotations/anchor.ts';
 import { overlap, sameSpan } from '../../../extractors/annotations/spans.ts';
-import { evidenceOf } from '../../../extractors/layout/evidence.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import { positionAt } from '../../../extractors/meetings/position.ts';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
 import { merged, wholeWords } from '../../../extractors/privacy/masks/occurrences.ts';
 import { matchesOnPages } from '../../../extractors/privacy/masks/page-matches.ts';
 import { type Span, sliceOf } from '../../../extractors/text/span.ts';
 import type { Change, Edit, Mask } from '../../../schemas/edits/correction.ts';
 import type { MeetingRange } from '../../../schemas/edits/input.ts';
-import { anchorsOf, type LaidOutRecord } from '../../edits/targets.ts';
+import { anchorsOf, type LaidOutRecord, maskLines } from '../../edits/targets.ts';
 import { MinutebookError } from '../../errors.ts';
 import { quotedSpans, selectedSpan } from './selection.ts';
 
@@ -28,7 +24,7 @@ export function maskChange({ layout, record }: LaidOutRecord, edit: MaskEdit): C
   const hiddenBy = (quote: string, isNamed: boolean): Span[] =>
     merged(matchesOnPages(layout, quote, record.language, isNamed).filter(({ isHidden }) => isHidden));
   const anchors = (spans: readonly Span[]): Mask['everywhere'] =>
-    spans.flatMap((span) => linesOf(layout, span)).map(({ anchor }) => anchor);
+    spans.flatMap((span) => maskLines(layout, span)).map(({ anchor }) => anchor);
   // Masking a quote everywhere needs no particular occurrence. "Anne Holm" does not select "Marianne Holm".
   const isAnywhere = edit.everywhere && 'quote' in selection && selection.occurrence === undefined;
   const whole = isAnywhere
@@ -43,17 +39,9 @@ export function maskChange({ layout, record }: LaidOutRecord, edit: MaskEdit): C
   const quote = sliceOf(layout.text, span);
   if (!/[\p{L}\p{N}]/u.test(quote))
     throw new MinutebookError('bad_args', 'Select at least one word or number to mask.');
-  const mask: Mask = { op: 'mask', quote, lines: linesOf(layout, span) };
+  const mask: Mask = { op: 'mask', quote, lines: maskLines(layout, span) };
   if (!edit.everywhere) return mask;
   return { ...mask, everywhere: anchors(hiddenBy(quote, true).filter((other) => overlap(other, span) === 0)) };
-}
-
-/** Line by line, so that a mask outlasts another reading order, or a meeting boundary that divides it. */
-function linesOf(layout: Layout, span: Span): Mask['lines'] {
-  return evidenceOf(layout, span, 'mask').flatMap((line) => {
-    const anchor = anchorOf(layout, line);
-    return anchor ? { at: positionAt(layout, line.start), anchor } : [];
-  });
 }
 
 /** Throws `bad_args` unless the page is waiting for its release. */

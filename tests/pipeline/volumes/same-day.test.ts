@@ -1,0 +1,178 @@
+// A store holds the meetings of one day as one record, as earlier releases made it, and `retry` divides them.
+import { describe, expect, it } from 'vitest';
+import { assistDocument } from '../../../assist/reading/assist.ts';
+import { describeBuild } from '../../../pipeline/config/build.ts';
+import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { buildWith } from '../../../pipeline/config/current-build.ts';
+import { stageLabels } from '../../../pipeline/config/stage-versions.ts';
+import { eachStored } from '../../../pipeline/intake/local/entries.ts';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
+import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
+import { publicView } from '../../../pipeline/public/view.ts';
+import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
+import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { readText } from '../../../pipeline/store/records/repository.ts';
+import { requestImport } from '../../../pipeline/store/records/requests.ts';
+import { selectForRetry } from '../../../pipeline/store/records/retry-selection.ts';
+import { processTask } from '../../../pipeline/workers/parts.ts';
+import type { Edit } from '../../../schemas/edits/correction.ts';
+import { answerTo, pointerTo, settings, textOf } from '../../assist/samples.ts';
+import { closedBusiness, dayFile, type Page, sitting, talk } from '../../extractors/meetings/day-files.ts';
+import { sampleContext, sha256 } from '../samples.ts';
+import { fileOf, importFile, meetingsIn, runFile } from './samples.ts';
+
+const regular = sitting('Regular Council', '7.00', 2);
+const closed = sitting('Special Council', '6.00', 1, closedBusiness);
+const grant = ['!1. Grant', 'RESOLVED that a grant be paid to Dexter Oakes.', 'Onlookers were shown the door.', ''];
+const open = sitting('Harbour Commission', '9.00', 1, [...grant, ...talk(4)]);
+
+const fileWith = (pages: Page[]) => ({
+  ...fileOf(
+    'day.pdf',
+    pages.map(({ lines }) => [...lines]),
+  ),
+  document: dayFile(...pages),
+});
+
+/** The meetings of a store, each with all that is public of it. */
+async function published(store: Store) {
+  return Array.fromAsync(await meetingsIn(store), async ({ ref, ...record }) => {
+    const text = Buffer.from(await readText(store, record, ref.version)).toString();
+    const view = publicView(record, text);
+    const shown = view.record ? `${JSON.stringify(view.record)} ${publicTextOutsideItems(record, view, text, [])}` : '';
+    return { ...record, shown };
+  });
+}
+
+const shownIn = async (store: Store) => (await published(store)).map(({ shown }) => shown).join();
+
+async function undivided(...pages: Page[]) {
+  const [store, file] = [openMemoryStore(), fileWith(pages)];
+  const labels = stageLabels.map((label) => (label.name === 'split' ? { ...label, version: '0' } : label));
+  const build = describeBuild(labels, defaultConfiguration);
+  const context = { ...sampleContext(store, { build, read: async () => file.document }), split: false };
+  const rebuild = async () => {
+    await requestImport(store, file.id, build.version);
+    await processTask({ original: file.original, attemptsBefore: 0, deliver: false }, context);
+  };
+  await store.putIfAbsent(keys.original(file.id), file.bytes);
+  await rebuild();
+  expect(await meetingsIn(store)).toHaveLength(1);
+  const suggest = async () => ({ textSha256: null, suggestions: [] });
+  const archive = { store, rebuilder: { rebuild, suggest, close: async () => undefined } };
+  return {
+    ...archive,
+    id: file.id,
+    edit: (edit: Edit) => saveCorrection(archive, file.id, { author: 'A', edits: [edit] }),
+    itemId: async (title: string) =>
+      (await meetingsIn(store))[0]?.items.find((item) => item.title?.includes(title))?.id ?? '',
+    async retry() {
+      const build = buildWith(defaultConfiguration);
+      const { documents } = await selectForRetry(store, build.version);
+      for await (const entry of eachStored(documents, { store, build, maxBytes: 1e6, log: null }))
+        if ('task' in entry) expect((await runFile(store, file)).fault).toBeNull();
+      const meetings = await published(store);
+      expect(meetings).toHaveLength(2);
+      return meetings;
+    },
+  };
+}
+
+it.each([
+  ['first', [...closed, ...regular]],
+  ['last', [...regular, ...closed]],
+])('a new import withholds the business of a closed meeting that comes %s, and no other', async (_, pages) => {
+  const store = openMemoryStore();
+  await importFile(store, fileWith(pages));
+  expect(await meetingsIn(store)).toHaveLength(2);
+  expect(await shownIn(store)).not.toContain('Dexter');
+  expect(await shownIn(store)).toContain('roof');
+});
+
+describe('once the file is divided', () => {
+  it('its id is that of the first meeting', async () => {
+    const archive = await undivided(...regular, ...open);
+    const meetings = await archive.retry();
+    expect(meetings.map(({ id }) => id)).toEqual([archive.id, sha256(Buffer.from(`${archive.id}:3:0`))]);
+    expect(meetings[1]?.shown).toContain('Dexter');
+  });
+
+  it('a closed meeting stays withheld', async () => {
+    const archive = await undivided(...regular, ...closed);
+    await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+  });
+
+  it('a closure that ran on into the next meeting still withholds it', async () => {
+    const first = sitting('Special Council', '6.00', 1, ['!CLOSED SESSION', '', ...talk(0)]);
+    const archive = await undivided(...first, ...open);
+    expect(await shownIn(archive.store)).not.toMatch(/Dexter|pond/u);
+    await archive.retry();
+    expect(await shownIn(archive.store)).not.toMatch(/Dexter|pond/u);
+  });
+
+  const withLines = (pages: Page[], at: number, ...lines: string[]) =>
+    pages.map((page, i) => (i === 0 ? { ...page, lines: page.lines.toSpliced(at, 0, ...lines) } : page));
+
+  it('the header of the open meeting, which may describe the closed one, stays withheld', async () => {
+    const note = 'The matter of Dexter Oakes was set down for the earlier sitting.';
+    const archive = await undivided(...withLines(regular, 6, note, ''), ...closed);
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+    const [first] = await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+    for (const fact of ['1987-05-04', 'Tom Hale', 'Repair of the wall']) expect(first?.shown).toContain(fact);
+  });
+
+  it('a closed title stays blacked out where the open meeting repeats it', async () => {
+    const archive = await undivided(...withLines(regular, 10, 'She also named the claim of Dexter Oakes.'), ...closed);
+    expect(await shownIn(archive.store)).toContain('named the ███');
+    await archive.retry();
+    expect(await shownIn(archive.store)).toContain('named the ███');
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+  });
+
+  it.each<[string, (id: string) => Edit, boolean[]]>([
+    ['mask', () => ({ op: 'mask', selection: { quote: 'Dexter Oakes' } }), [true, true]],
+    // The approval of the first meeting lapses, because its header and footers can now be searched.
+    ['closure', (fact) => ({ op: 'close', fact }), [false, true]],
+  ])("a reviewer's %s holds in the later meeting, and so does the approval", async (_, edit, approved) => {
+    const archive = await undivided(...regular, ...open);
+    await archive.edit(edit(await archive.itemId('Grant')));
+    await archive.edit({ op: 'clear' });
+    const meetings = await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+    expect(meetings[1]?.shown).toContain('pond');
+    expect(meetings.map(({ review }) => review?.unanchored)).toEqual([[], []]);
+    expect(meetings.map(isCleared)).toEqual(approved);
+  });
+
+  it("a reviewer's closure still withholds the start of the next meeting, which was part of the item", async () => {
+    const next = sitting('Harbour Commission', '9.00', 1, ['Dexter Oakes spoke of his debts.', '', ...talk(4)]);
+    const archive = await undivided(...regular, ...next);
+    const [whole] = await meetingsIn(archive.store);
+    const host = whole?.items.find((item) => JSON.stringify(item).includes('Dexter'));
+    await archive.edit({ op: 'close', fact: host?.id ?? '' });
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+    await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+  });
+
+  it.each([false, true])('what a language model closed stays withheld (approved: %s)', async (isApproved) => {
+    const archive = await undivided(...sitting('Regular Council', '7.00', 5), ...open);
+    const answer = (text: string) => {
+      const item = { number: '1', level: 1, decisions: [], votes: [], attachments: [] };
+      const closed = pointerTo(text, 'shown the door');
+      const titles = ['Repair of the wall', 'Grant'].map((words) => pointerTo(text, words) ?? '');
+      const items = titles.map((title, i) => ({ ...item, title, closed: i === 1 ? closed : null }));
+      return { ...answerTo(text), attendance: [], items };
+    };
+    const send = async (request: Parameters<typeof textOf>[0]) => ({ answer: answer(textOf(request)) });
+    await assistDocument(archive.id, { ...archive, settings, send });
+    if (isApproved) await archive.edit({ op: 'clear' });
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+    await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('Dexter');
+  });
+});
