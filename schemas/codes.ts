@@ -46,6 +46,23 @@ export const issueCode = z.enum([
 ]);
 export type IssueCode = z.infer<typeof issueCode>;
 
+/** Warnings that text may be lost, or that private text may get out. To check always lists them. */
+export const lossAndPrivacyCodes: readonly IssueCode[] = [
+  'PERSONAL_NUMBER',
+  'HIDDEN_TEXT',
+  'CORRECTION_UNANCHORED',
+  'REVIEW_OUTDATED',
+  'LANGUAGE_UNSUPPORTED',
+  'PAGE_FAILED',
+  'PAGE_WITHOUT_TEXT',
+  'TEXT_LAYER_SUSPECT',
+  'OCR_LOW_CONFIDENCE',
+  'TEXT_LOST',
+  'TEXT_STRUCK',
+  'TEXT_EXCLUDED',
+  'TEXT_UNASSIGNED',
+];
+
 export const severity = z.enum(['info', 'warning', 'error']);
 
 export const issue = z.strictObject({

@@ -75,7 +75,6 @@ export function DocumentList({ overview, filters }: ListProps): ReactNode {
                 <th>{t.file}</th>
                 <th className="numeric">{t.pages}</th>
                 <th className="numeric">{t.items}</th>
-                <th className="numeric">{t.issues}</th>
                 <th>{t.grade}</th>
               </tr>
             </thead>
@@ -171,7 +170,6 @@ function DocumentRow({ row, children }: PropsWithChildren<{ readonly row: Listed
       </td>
       <td className="numeric">{format.number(row.pages)}</td>
       <td className="numeric">{format.number(row.items)}</td>
-      <td className="numeric">{row.issues > 0 && format.number(row.issues)}</td>
       <td>
         <div className="row">
           <TermBadge kind="grade" value={row.grade} />

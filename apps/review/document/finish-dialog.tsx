@@ -15,9 +15,9 @@ import { useWorkspace } from './workspace.ts';
 export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(finishMessages);
   const workspace = useWorkspace();
-  const { state, record, doubts } = workspace;
+  const { state, record, doubts, optional } = workspace;
   // The website tells its readers that a person has checked a reviewed document, so open doubts need a deliberate tick.
-  const [reviews, setReviews] = useState(doubts.size === 0);
+  const [reviews, setReviews] = useState(doubts.size + optional === 0);
   const [opensNext, setOpensNext] = useState(true);
   const finish = (...publication: Step[]): void => {
     onClose();

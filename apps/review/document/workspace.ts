@@ -10,7 +10,7 @@ import { type OfferState, useOffer } from '../look-alikes/offer.ts';
 import { useSeries } from '../organization/requests.ts';
 import { type Cursor, useCursor } from './cursor.ts';
 import { type Editor, useEditor } from './editing/editor.ts';
-import { type Doubts, doubtsOf, ranked } from './facts/doubts.ts';
+import { type Doubts, doubtCount, doubtsOf, ranked, withoutOptional } from './facts/doubts.ts';
 import { type Fact, factsOf } from './facts/facts.ts';
 import { withDisputes, withGaps, withoutAnswered } from './facts/gaps.ts';
 import { withMasks } from './facts/masks.ts';
@@ -23,7 +23,12 @@ export interface Workspace {
   readonly state: CorrectionState;
   readonly record: MinutesRecord;
   readonly facts: readonly Fact[];
+  /** Those that To check lists. */
   readonly doubts: Doubts;
+  /** How many optional suggestions the meeting has, whether or not they are listed. */
+  readonly optional: number;
+  readonly showsOptional: boolean;
+  toggleOptional(): void;
   /** Those in the current tab. */
   readonly listed: readonly Fact[];
   /** The items that the public view withholds, by id. */
@@ -54,6 +59,8 @@ export interface Workspace {
   setCopiedLink(link: string): void;
 }
 
+const optionalKey = 'minutebook.optional-suggestions';
+
 export const WorkspaceContext = createContext<Workspace | null>(null);
 
 export function useWorkspace(): Workspace {
@@ -81,7 +88,10 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
       : withDisputes(found, state.record).filter(({ group, text }) => group !== 'meeting' || text !== '');
     return withMasks(isConfirmed ? withoutAnswered(listed) : listed, state, contacts ?? []);
   }, [state, suggestions, contacts, canReview, isConfirmed]);
-  const doubts = useMemo(() => doubtsOf(facts), [facts]);
+  const [showsOptional, setShowsOptional] = useState(() => localStorage.getItem(optionalKey) === 'true');
+  const allDoubts = useMemo(() => doubtsOf(facts), [facts]);
+  const likelyErrors = useMemo(() => withoutOptional(allDoubts), [allDoubts]);
+  const doubts = showsOptional ? allDoubts : likelyErrors;
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');
   const [editing, setEditing] = useState<string | null>(null);
@@ -102,6 +112,12 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
     record,
     facts,
     doubts,
+    optional: doubtCount(allDoubts) - doubtCount(likelyErrors),
+    showsOptional,
+    toggleOptional() {
+      localStorage.setItem(optionalKey, String(!showsOptional));
+      setShowsOptional(!showsOptional);
+    },
     listed: tab === 'check' ? ranked(facts.filter(isToCheck), doubts) : facts,
     withheld: useMemo(() => withheldItems(record, record.closures ?? []), [record]),
     meetings: useMeetings(record).data?.meetings ?? [],

@@ -6,6 +6,7 @@ export const keyGroups = {
     previousFact: ['K'],
     nextCheck: ['N'],
     previousCheck: ['Shift+N'],
+    optional: ['Shift+Y'],
     nextMeeting: ['Shift+J'],
     previousMeeting: ['Shift+K'],
     copyLink: ['L'],

@@ -20,6 +20,7 @@ export function navigationCommands(workspace: Workspace): Commands {
     previousFact: () => stepFact(workspace, -1),
     nextCheck: () => stepDoubt(workspace, 1),
     previousCheck: () => stepDoubt(workspace, -1),
+    optional: workspace.toggleOptional,
     nextMeeting: next !== null && (() => navigate(next)),
     previousMeeting: previous !== null && (() => navigate(previous)),
     // Without HTTPS there is no clipboard, but the address bar has the same link.

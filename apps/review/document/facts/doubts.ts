@@ -1,5 +1,6 @@
 // Ranks doubts by what an error would cost and by its chance, and makes one doubt of those that recur.
 import type { IssueCode } from '../../../../schemas/codes.ts';
+import { isOptional } from './entry-kinds.ts';
 import { type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
 import { chances } from './risks.ts';
 
@@ -109,6 +110,12 @@ export function doubtsOf(facts: readonly Fact[]): Doubts {
     return shared ? JSON.stringify([fact.kind, !fact.suggestion, shared]) : fact;
   });
   return new Map([...lists.values()].flatMap((list) => list.map((fact) => [fact, list])));
+}
+
+/** Those that To check lists by default. */
+export function withoutOptional(doubts: Doubts): Doubts {
+  const kept = new Set([...new Set(doubts.values())].filter((list) => !list.every(isOptional)));
+  return new Map([...doubts].filter(([, list]) => kept.has(list)));
 }
 
 export const doubtCount = (doubts: Doubts): number => new Set(doubts.values()).size;

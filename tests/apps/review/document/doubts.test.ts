@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { doubtCount, doubtsFrom, doubtsOf } from '../../../../apps/review/document/facts/doubts.ts';
+import { doubtCount, doubtsFrom, doubtsOf, withoutOptional } from '../../../../apps/review/document/facts/doubts.ts';
 import { type Fact, factsOf } from '../../../../apps/review/document/facts/facts.ts';
 import { adviceAgainst } from '../../../../learning/profile/report-text.ts';
 import { attachment, decision, inventedRecord, item, on, person, vote } from '../../../catalogue/invented.ts';
@@ -26,6 +26,15 @@ const fact = (text: string) => facts.find((one) => one.text === text);
 it('ranks doubts by consequence, with one for the attachments of each item', () => {
   expect(named(new Set(doubts.values()))).toEqual(['Hidden', 'Approved.', 'Gate', 'Anna Holm', 'Quote+Plan', 'Map']);
   expect(doubtCount(doubts)).toBe(6);
+});
+
+it('lists by default the warnings of privacy and lost text, and the kinds that are mostly errors', () => {
+  expect(named(new Set(withoutOptional(doubts).values()))).toEqual(['Hidden']);
+  const codes = ['PERSONAL_NUMBER', 'TEXT_LOST', 'NO_DATE', 'VOTER_TWICE', 'SEVERAL_MEETINGS', 'NO_ITEMS'] as const;
+  const issues = codes.map((code) => ({ code, severity: 'warning' as const, path: '', message: code, evidence: [] }));
+  const all = doubtsOf(factsOf(inventedRecord({ name: 'd', more: { issues } })));
+  expect(doubtCount(all)).toBe(6);
+  expect(named(new Set(withoutOptional(all).values())).sort()).toEqual(codes.slice(0, 4).sort());
 });
 
 it('goes on in that order from any fact', () => {
