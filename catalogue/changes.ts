@@ -16,6 +16,7 @@ import { businessDigest, keepBusiness } from './links/kept-business.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
+import { promptWriter } from './prompts/rows.ts';
 import { readPublicEdits } from './protection/typed-text.ts';
 import { readAhead } from './read-ahead.ts';
 import { outsideSumWriter } from './rows/outside-sums.ts';
@@ -120,6 +121,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
   const writeOutsideSums = outsideSumWriter(db);
+  const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
   return (inputs, { record, text, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
@@ -133,6 +135,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
       if (text) writeOutsideSums(record, text);
+      if (text) writePrompts(record, text);
     }
     writeFilterText(rows);
     indexItems(index, rows);

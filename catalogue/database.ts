@@ -11,6 +11,7 @@ import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { outsideSumsDefinition } from './tables/outside-sums.ts';
+import { promptsDefinition } from './tables/prompts.ts';
 import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 import { catalogueVersion } from './version.ts';
@@ -105,6 +106,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     presidingDefinition,
     outsideSumsDefinition,
     poorPagesDefinition,
+    promptsDefinition,
     filterTextTable,
   ])
     db.exec(statement);

@@ -1,20 +1,22 @@
 // Corrects look-alikes, with one ordinary correction for each meeting, and undoes them together.
 
-import { dismiss } from '../catalogue/check-up/dismissals.ts';
 import { readingOf } from '../catalogue/look-alikes/examples.ts';
 import { isNamedIn } from '../catalogue/look-alikes/offers.ts';
-import { firstOffset, sharedLength } from '../extractors/annotations/spans.ts';
+import { resolveInMeeting } from '../extractors/annotations/clipping.ts';
+import { firstOffset, hull, sharedLength } from '../extractors/annotations/spans.ts';
 import { correctionLog } from '../extractors/annotators/corrections/log.ts';
 import { changedValues } from '../extractors/assemble/typed-values.ts';
 import { inputsIn } from '../pipeline/edits/plan.ts';
 import { recordFacts } from '../pipeline/edits/record-facts.ts';
+import { textOfItem } from '../pipeline/edits/targets.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
 import { restrictionsOf } from '../pipeline/public/restrictions.ts';
-import { type Archive, saveCorrection, upToDate } from '../pipeline/review/corrections/save.ts';
+import { type Archive, laidOut, saveCorrection, upToDate } from '../pipeline/review/corrections/save.ts';
 import type { CorrectedMeeting } from '../pipeline/review/corrections/state.ts';
+import { dismiss } from '../pipeline/store/edits/dismissals.ts';
 import { isConfirmed } from '../schemas/confirmation.ts';
 import { undecidedDisputes } from '../schemas/dispute.ts';
-import type { Edit } from '../schemas/edits/correction.ts';
+import type { CorrectionEntry, Edit } from '../schemas/edits/correction.ts';
 import type { BatchMark, BatchResult, LookAlike } from '../schemas/edits/look-alikes.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 
@@ -45,21 +47,50 @@ export async function correctLookAlikes(
   });
 }
 
-/** A meeting that has been reviewed since keeps its correction, and is reported as failed. */
+/** A meeting that has been reviewed since keeps its corrected facts, and is reported as failed. Opened items are always withheld again. */
 export function undoLookAlikes(
   archive: Archive,
   batch: string,
   documents: readonly string[],
   author: string,
 ): Promise<BatchResult> {
-  return inEachMeeting(archive, documents, async ({ state: { id, corrections } }) => {
-    const own = corrections.filter((entry) => entry.batch === batch && entry.state !== 'undone');
-    for (const { number } of own) await saveCorrection(archive, id, { author, edits: [{ op: 'undo', number }] });
+  return inEachMeeting(archive, documents, async (meeting) => {
+    const { id, corrections } = meeting.state;
+    const inForce = corrections.filter(({ state }) => state !== 'undone');
+    const own = inForce.filter((entry) => entry.batch === batch);
+    if (own.some(({ changes }) => changes[0]?.op === 'close')) return { places: 0, skipped: 0 };
+    const review = inForce.findLast(({ changes }) => changes[0]?.op === 'review')?.number ?? 0;
+    const frozen = own.filter(
+      ({ number, state, changes }) => number < review && state === 'applied' && changes[0]?.op === 'open',
+    );
+    for (const { number } of own.filter((entry) => !frozen.includes(entry)))
+      await saveCorrection(archive, id, { author, edits: [{ op: 'undo', number }] });
+    if (frozen.length > 0) {
+      const edits = await closingEdits(archive, meeting, frozen);
+      await saveCorrection(archive, id, { author, batch: { id: batch }, edits });
+    }
     return { places: own.flatMap(({ changes }) => changes).length, skipped: 0 };
   });
 }
 
-async function inEachMeeting(
+/** A review has frozen the opening of these items, so they are closed by a further correction. */
+async function closingEdits(
+  archive: Archive,
+  { state, inputs, range }: CorrectedMeeting,
+  openings: readonly CorrectionEntry[],
+): Promise<Edit[]> {
+  const source = await laidOut(archive, state);
+  const opened = correctionLog(inputsIn(range, inputs))
+    .filter(({ number }) => openings.some((entry) => entry.number === number))
+    .flatMap(({ changes }) => changes)
+    .map((change) => change.op === 'open' && resolveInMeeting(source.layout, change.anchors, range))
+    .flatMap((ends) => (ends ? hull(ends) : []));
+  return source.record.items
+    .filter((item) => sharedLength([textOfItem(source, item)], opened) > 0)
+    .map(({ id }) => ({ op: 'close', fact: id }));
+}
+
+export async function inEachMeeting(
   archive: Archive,
   documents: readonly string[],
   change: (meeting: CorrectedMeeting) => Promise<Omit<BatchResult, 'failed'>>,
@@ -130,14 +161,22 @@ function editOf(
   return { op: 'set', fact: fact.id, values: op === 'accept' ? readingOf(fact.values) : values };
 }
 
+/** `add` gives a verdict on the sum, which may stand outside the decisions. `set` changes only the kind of an amount. */
 function amountEdit(place: LookAlike, { items }: MinutesRecord, all: readonly LookAlike[]): Edit | null {
+  const { kind } = place.values;
+  const verdict = kind === 'expenditure' ? 'count' : 'leave-out';
   for (const { id, amounts, evidence: whole } of items.flatMap(({ decisions }) => decisions)) {
     const at = amounts.findIndex((amount) => !isConfirmed(amount) && amount.evidence?.[0]?.start === place.start);
     if (at < 0) continue;
     const isDeleted = all.some(
       ({ op, role, start }) => op === 'delete' && role === 'decision' && start === firstOffset(whole),
     );
-    return isDeleted ? null : { op: 'set', fact: `${id}.m${at + 1}`, values: { kind: place.values.kind } };
+    if (isDeleted) return null;
+    const amount = `${id}.m${at + 1}`;
+    return place.op === 'add' ? { op: verdict, amount } : { op: 'set', fact: amount, values: { kind } };
   }
-  return null;
+  const isListed = items
+    .flatMap((item) => [item, ...item.decisions])
+    .some(({ amounts = [] }) => amounts.some(({ evidence = [] }) => sharedLength(evidence, [place]) > 0));
+  return place.op === 'add' && !isListed ? { op: verdict, selection: hull([place]) } : null;
 }

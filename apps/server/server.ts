@@ -36,6 +36,7 @@ import { addHealth, addMetricsRoute } from './routes/operation.ts';
 import { addPages } from './routes/pages.ts';
 import { addPoorPages } from './routes/poor-pages.ts';
 import { addPresigned } from './routes/presigned.ts';
+import { addPrompts } from './routes/prompts.ts';
 import { addRemoval } from './routes/removal.ts';
 import { reviewAppRoutes } from './routes/review-app.ts';
 import { addS3Notifications } from './routes/s3-notifications.ts';
@@ -119,6 +120,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addMatterRoutes(inner, context);
     addCheckUpRoutes(inner, context);
     addLookAlikes(inner, context);
+    addPrompts(inner, context);
     addAssistRoutes(inner, context);
     addOcrModels(inner, context);
     addTeaching(inner, context);

@@ -15,6 +15,10 @@ export const largestQuery = z.strictObject({
   body: typedText.optional().describe('id of a body, or `none` for the meetings without one; default: all'),
   year: typedText.optional().describe('`none` for the meetings without a date; default: all'),
   currency: typedText.optional().describe('omit it for the amounts without one'),
+  status: z
+    .enum(['counted', 'uncounted'])
+    .optional()
+    .describe('limits `sums`, `openTotal`, `unconfirmed` and `remaining` to those sums; default: all'),
   limit: pageSize(20),
 });
 
@@ -47,33 +51,49 @@ export const largestSums = z.object({
   remaining: z
     .int()
     .describe('the sums to confirm until `confirmedTotal` is nine tenths of it and `openTotal` together'),
+  unconfirmed: z.int().describe('how many sums `openTotal` has'),
+  uncounted: z.int().describe('how many sums are unknown or outside the decisions'),
   sums: z.array(sumToCheck).describe('unconfirmed, largest first'),
 });
 export type LargestSums = z.infer<typeof largestSums>;
 
-type Row = Omit<SumToCheck, 'amount' | 'itemTotal'> & { readonly item: string; readonly isConfirmed: number };
+export type SumRow = Omit<SumToCheck, 'amount' | 'itemTotal'> & { readonly item: string; readonly isConfirmed: number };
 
-const allSums = `SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b.name AS body FROM (
+/** Left to itself, SQLite reads all sums again for each meeting. */
+const allSums = `WITH s AS MATERIALIZED (
     SELECT a.id, x.item, a.value, a.currency, a.verbatim, '' AS line, a.page, a.text_start AS start, a.text_end AS "end",
         iif(a.counted, 'counted', 'unknown') AS status, a.counted AND a.confirmed_by NOT NULL AS isConfirmed
       FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.counted OR a.unknown
     UNION ALL SELECT id, item, value, currency, verbatim, '', page, text_start, text_end, 'counted', 1 FROM item_amounts WHERE counted
     UNION ALL SELECT o.item || '@' || o.text_start, o.item, o.value, coalesce(o.currency, assumed_currency(o.verbatim, z.default_currency)), o.verbatim,
         replace(o.line, char(9), ' · '), o.page, o.text_start, o.text_end, 'outside', 0
-      FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting) s
-  JOIN items i ON i.id = s.item JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
+      FROM outside_sums o JOIN items i ON i.id = o.item JOIN link_signatures z ON z.meeting = i.meeting)
+  SELECT s.*, i.meeting AS document, i.number, i.title, m.date, b.name AS body
+  FROM s CROSS JOIN items i ON i.id = s.item CROSS JOIN meetings m ON m.id = i.meeting AND m.preferred LEFT JOIN bodies b ON b.id = m.body_id
   WHERE (?1 IS NULL OR coalesce(m.body_id, 'none') = ?1) AND (?2 IS NULL OR coalesce(substr(m.date, 1, 4), 'none') = ?2)
     AND s.currency IS ?3 ORDER BY abs(s.value) DESC, m.date, s.id`;
 
-const totalOf = (rows: readonly Pick<Row, 'value'>[]): number =>
+export const totalOf = (rows: readonly Pick<SumRow, 'value'>[]): number =>
   Math.round(100 * rows.reduce((sum, { value }) => sum + value, 0)) / 100;
 
-export function listLargest(db: DatabaseSync, query: z.infer<typeof largestQuery>): LargestSums {
-  const { body = null, year = null, currency = null, limit } = query;
+type Query = z.infer<typeof largestQuery>;
+
+/** Largest first, also the confirmed ones that are counted. */
+export function sumRows(
+  db: DatabaseSync,
+  { body, year, currency }: Pick<Query, 'body' | 'year' | 'currency'>,
+): SumRow[] {
   defineAssumedCurrency(db);
-  const rows = rowsOf<Row>(db, allSums, body && currentBodyId(db, body), year, currency);
+  return rowsOf<SumRow>(db, allSums, body ? currentBodyId(db, body) : null, year ?? null, currency ?? null);
+}
+
+export function listLargest(db: DatabaseSync, query: Query): LargestSums {
+  const { status: wanted, limit } = query;
+  const rows = sumRows(db, query);
   const counted = rows.filter(({ status }) => status === 'counted');
-  const open = rows.filter(({ isConfirmed }) => !isConfirmed);
+  const open = rows.filter(
+    ({ isConfirmed, status }) => !isConfirmed && (!wanted || (status === 'counted') === (wanted === 'counted')),
+  );
   const sizes = open.map(({ value }) => ({ value: Math.abs(value) }));
   const [confirmedTotal, openTotal] = [totalOf(rows.filter(({ isConfirmed }) => isConfirmed)), totalOf(sizes)];
   let lacking = enoughShare * (confirmedTotal + openTotal) - confirmedTotal;
@@ -89,5 +109,13 @@ export function listLargest(db: DatabaseSync, query: z.infer<typeof largestQuery
     const itemTotal = totalOf(counted.filter(({ id, item }) => item === row.item && id !== row.id));
     return { ...row, line: amount?.line ?? row.line, itemTotal, amount };
   });
-  return largestSums.parse({ total: totalOf(counted), confirmedTotal, openTotal, remaining, sums });
+  return largestSums.parse({
+    total: totalOf(counted),
+    confirmedTotal,
+    openTotal,
+    remaining,
+    unconfirmed: open.length,
+    uncounted: rows.length - counted.length,
+    sums,
+  });
 }

@@ -2,6 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { nameForm } from '../links/name-forms.ts';
@@ -12,7 +13,6 @@ import { findOffer } from '../look-alikes/offers.ts';
 import { portable } from '../portable.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
-import { readDismissals } from './dismissals.ts';
 import { dismissalTest, doubtId } from './doubt-ids.ts';
 import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';

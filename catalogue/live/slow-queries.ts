@@ -5,6 +5,7 @@ import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
 import { overviewOf } from '../browse/overview.ts';
 import { listPeople } from '../browse/people.ts';
+import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
 import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
@@ -28,6 +29,7 @@ export const slowQueries = {
   listOpenMatters,
   listPeople,
   listProposals,
+  listRecurringSums,
   listSimilar,
   listSpending,
   matchingItems,

@@ -1,5 +1,6 @@
 // The read-only, CPU-bound part of teaching a store: grouping by template, learning and previewing.
 
+import { changesAccess } from '../../extractors/annotators/corrections/log.ts';
 import { templateSimilarity } from '../../extractors/annotators/profile/template/template.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { profilesFor } from '../../pipeline/profiles/assignment.ts';
@@ -129,7 +130,9 @@ async function withLookAlikes(store: Store, members: readonly Member[], limit: n
   for (const member of members) {
     if (chosen.length >= limit || member.status !== 'corrected') continue;
     const { corrections } = (await readCorrections(store, member.id)).state;
-    const batches = corrections.flatMap(({ batch, state }) => (batch && state === 'applied' ? batch : []));
+    const batches = corrections.flatMap(({ batch, state, changes }) =>
+      batch && state === 'applied' && !changes.some(changesAccess) ? batch : [],
+    );
     if (batches.every((batch) => (counts.get(batch) ?? 0) >= examplesPerBatch)) continue;
     for (const batch of batches) counts.set(batch, (counts.get(batch) ?? 0) + 1);
     chosen.push(member);

@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto';
 import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
 import { firstOffset, hull, overlapIndex } from '../../extractors/annotations/spans.ts';
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
+import { changesAccess, correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import { attemptsIn } from '../../extractors/annotators/model/apply.ts';
 import { selectProfile } from '../../extractors/annotators/profile/template/selection.ts';
 import type { Layout } from '../../extractors/layout/model.ts';
@@ -71,7 +71,7 @@ export async function readExamples(store: Store, ids: readonly string[], signal?
 function lookAlikeAnchors(inputs: readonly DocumentInput[]): Anchor[] {
   return correctionLog(inputs)
     .flatMap(({ batch, undone, changes }) => (batch && !undone ? changes : []))
-    .flatMap((change) => ('anchors' in change ? change.anchors : []));
+    .flatMap((change) => ('anchors' in change && !changesAccess(change) ? change.anchors : []));
 }
 
 /** The runs of blocks that have no corrected look-alike, and were not read by the model whose answer the record has. */

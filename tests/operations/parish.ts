@@ -16,3 +16,18 @@ export const parishMinutes = (year: number, ...more: string[]): string[] => [
   missed,
   ...more,
 ];
+
+/** They print the office's telephone number, a title that is taken for a closure, and the bills. */
+export const officeMinutes = (year: number, ...more: string[]): string[] => [
+  ...parishMinutes(year).slice(0, 3),
+  '!1. Bills',
+  `Resolved that the bills of the month be paid in the amount of £${year - 1600}.`,
+  'The papers can be had from the office on telephone 01632 960123.',
+  '!2. Agreement with the Confidential Shredding Company',
+  `Resolved that the price list of ${year} be adopted.`,
+  '!3. Duck pond',
+  'The clerk had walked round the pond.',
+  '!4. Other business',
+  'The chair thanked the clerk.',
+  ...more,
+];

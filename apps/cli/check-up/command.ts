@@ -1,9 +1,9 @@
 // `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
 import type { Command } from 'commander';
 import { checkUpOfStore, findDoubt, isRecurringDoubt } from '../../../catalogue/check-up/check-up.ts';
-import { dismiss } from '../../../catalogue/check-up/dismissals.ts';
 import { type Settlement, saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
 import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
+import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import {

@@ -17,6 +17,7 @@ import { parseRequest, parseValues, readEdits } from './edits.ts';
 import { correctionText } from './fact-view.ts';
 import { addLookAlikes, mentionLookAlikes } from './look-alikes.ts';
 import { protect } from './people.ts';
+import { addPrompts } from './prompts.ts';
 import { decideEverywhere, listRecurring } from './recurring.ts';
 import { releaseAll } from './release.ts';
 import {
@@ -188,6 +189,7 @@ export function addCorrections(program: Command): void {
     });
   }
   addLookAlikes(command);
+  addPrompts(command);
   command
     .command('release <id> [page...]')
     .description('let the public see pages that were not checked for hidden words (default: all of them)')

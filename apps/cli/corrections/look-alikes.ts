@@ -111,7 +111,7 @@ export async function correctAll(
   declined?: string[],
 ): Promise<BatchResult & { batch: string }> {
   const batch = { id: randomBytes(4).toString('hex'), source };
-  const result = await run(command, (archive, author) =>
+  const result = await runBatch(command, (archive, author) =>
     correctLookAlikes(archive, { batch, author, lookAlikes, declined }),
   );
   return { batch: batch.id, ...result };
@@ -125,11 +125,13 @@ async function undo(id: string | undefined, command: Command): Promise<void> {
       'bad_args',
       'There are no such look-alikes to undo. `minutebook corrections list ID` shows the batch of each.',
     );
-  const result = await run(command, (archive, author) => undoLookAlikes(archive, batch.id, batch.documents, author));
+  const result = await runBatch(command, (archive, author) =>
+    undoLookAlikes(archive, batch.id, batch.documents, author),
+  );
   report(result, `Undone in ${counted(result.places, 'place')}.`, command);
 }
 
-async function run(
+export async function runBatch(
   command: Command,
   task: (archive: Archive, author: string) => Promise<BatchResult>,
 ): Promise<BatchResult> {

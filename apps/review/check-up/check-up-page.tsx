@@ -15,11 +15,14 @@ import { useTitle } from '../frame/title.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
 import { Failure } from '../manage/notices.tsx';
+import { ArchivePrompts } from '../prompts/archive-prompts.tsx';
+import { usePrompts } from '../prompts/requests.ts';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 import { BatchList, RecurringCard } from './recurring.tsx';
+import { Warnings } from './warnings.tsx';
 
 const doubtsIn = (checkUp: CheckUp): Doubt[] => [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
 
@@ -53,6 +56,7 @@ export function CheckUpPage(): ReactNode {
   const t = useMessages(messages);
   const query = useCatalogue<CheckUp>('/v1/check-up');
   const offer = useOffer('all');
+  const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
   const [done, setDone] = useState<DoubtRequest['action'] | null>(null);
   const onDone = (action: DoubtRequest['action']): void => {
@@ -78,7 +82,7 @@ export function CheckUpPage(): ReactNode {
             <h2>{t.summary(checkUp)}</h2>
             <LookAlikeNotice offer={offer} isForAll />
             {doubts.length + checkUp.recurringDoubts.length === 0 ? (
-              <EmptyState title={t.none} />
+              prompts.every(({ dismissed }) => dismissed) && <EmptyState title={t.none} />
             ) : (
               <p className="muted">{t.help}</p>
             )}
@@ -89,10 +93,12 @@ export function CheckUpPage(): ReactNode {
               <DoubtCard key={doubt.id} doubt={doubt} onDone={onDone} />
             ))}
             {checkUp.moreDoubts > 0 && <p className="muted">{t.more(checkUp.moreDoubts)}</p>}
-            <BatchList offer={offer} />
           </>
         )}
       </QueryState>
+      <ArchivePrompts />
+      <Warnings />
+      <BatchList offer={offer} />
     </div>
   );
 }

@@ -24,7 +24,9 @@ export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose
         : api<ArchiveMaskUpdate>('/v1/masks', { body: change }),
     onSettled: () =>
       Promise.all(
-        ['archive-masks', 'document', 'catalogue'].map((key) => client.invalidateQueries({ queryKey: [key] })),
+        ['archive-masks', 'document', 'catalogue', 'prompts'].map((key) =>
+          client.invalidateQueries({ queryKey: [key] }),
+        ),
       ),
   });
   return (

@@ -3,19 +3,12 @@ import { type ReactNode, useState } from 'react';
 import type { LookAlike, Reading } from '../../../schemas/edits/look-alikes.ts';
 import { useValueNames } from '../document/facts/value-names.ts';
 import { factMessages } from '../document/messages/facts.ts';
-import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { links, withQuery } from '../frame/links.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { lookAlikeMessages } from './messages.ts';
 import type { OfferState } from './offer.ts';
-
-/** Rows of a group that are shown at first. */
-const firstRows = 200;
-
-const placeLink = ({ document, start, end }: Pick<LookAlike, 'document' | 'start' | 'end'>): string =>
-  withQuery(links.document(document), { start: String(start), end: String(end) });
+import { PlaceGroup, PlaceLink, useTicks } from './place-list.tsx';
 
 /** "decision (Adopted → Noted)" */
 export function useReadingText(): (role: LookAlike['role'], ...readings: Reading[]) => string {
@@ -37,9 +30,22 @@ export function ListDialog({ offer, onClose }: { readonly offer: OfferState; onC
   // The list must not change while it is being read.
   const [all] = useState(offer.lookAlikes);
   const sure = all.filter((each) => each.sure);
-  const [ticked, setTicked] = useState(new Set(sure));
-  const tick = (some: readonly LookAlike[], isOn: boolean): void =>
-    setTicked(isOn ? ticked.union(new Set(some)) : ticked.difference(new Set(some)));
+  const ticks = useTicks(sure);
+  const { ticked } = ticks;
+  const readingText = useReadingText();
+  const group = (label: string, members: readonly LookAlike[]): ReactNode => (
+    <PlaceGroup
+      {...{ label, members, ticks }}
+      textOf={({ subject, text }) => (subject ? `${subject} → ${text}` : text)}
+      detailsOf={(each) => (
+        <>
+          <strong>{t.ops[each.op]}:</strong> {readingText(each.role, each.before, { ...each.before, ...each.values })} ·{' '}
+          <PlaceLink place={each} />
+          {each.title && each.title !== each.subject && ` · ${each.title}`}
+        </>
+      )}
+    />
+  );
   const save = (chosen: ReadonlySet<LookAlike>): void => {
     offer.correct(
       [...chosen],
@@ -53,8 +59,11 @@ export function ListDialog({ offer, onClose }: { readonly offer: OfferState; onC
         {t.help} {all.length > sure.length && t.whyUnsure(all.length - sure.length)}
       </p>
       <div className="look-alikes">
-        <Group label={t.sure} members={sure} ticked={ticked} tick={tick} />
-        <Group label={t.unsure} members={all.filter((each) => !each.sure)} ticked={ticked} tick={tick} />
+        {group(t.sure, sure)}
+        {group(
+          t.unsure,
+          all.filter((each) => !each.sure),
+        )}
       </div>
       <div className="row">
         <Button variant="primary" disabled={ticked.size === 0} onClick={() => save(ticked)}>
@@ -63,51 +72,5 @@ export function ListDialog({ offer, onClose }: { readonly offer: OfferState; onC
         <Button onClick={() => save(new Set())}>{t.leave}</Button>
       </div>
     </Dialog>
-  );
-}
-
-interface GroupProps {
-  readonly label: string;
-  readonly members: readonly LookAlike[];
-  readonly ticked: ReadonlySet<LookAlike>;
-  tick(some: readonly LookAlike[], isOn: boolean): void;
-}
-
-function Group({ label, members, ticked, tick }: GroupProps): ReactNode {
-  const t = useMessages(lookAlikeMessages);
-  const format = useFormat();
-  const readingText = useReadingText();
-  const [rows, setRows] = useState(firstRows);
-  const checkbox = (some: readonly LookAlike[], text: string): ReactNode => (
-    <label>
-      <input
-        type="checkbox"
-        checked={some.every((each) => ticked.has(each))}
-        onChange={({ target }) => tick(some, target.checked)}
-      />
-      <span>{text}</span>
-    </label>
-  );
-  if (members.length === 0) return null;
-  return (
-    <section>
-      <h3>{checkbox(members, `${label} (${members.length})`)}</h3>
-      <ul className="plain-list">
-        {members.slice(0, rows).map((each) => (
-          <li key={each.id}>
-            {checkbox([each], each.subject ? `${each.subject} → ${each.text}` : each.text)}
-            <small className="muted">
-              <strong>{t.ops[each.op]}:</strong>{' '}
-              {readingText(each.role, each.before, { ...each.before, ...each.values })} ·{' '}
-              <a href={placeLink(each)} target="_blank" rel="noreferrer">
-                {format.meeting(each.name, each.date)}
-              </a>
-              {each.title && each.title !== each.subject && ` · ${each.title}`}
-            </small>
-          </li>
-        ))}
-      </ul>
-      {members.length > rows && <Button onClick={() => setRows(Infinity)}>{t.more(members.length - rows)}</Button>}
-    </section>
   );
 }

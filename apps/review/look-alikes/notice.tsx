@@ -1,12 +1,9 @@
 // Says that a correction has look-alikes, and what became of them.
 import './look-alikes.css';
 import { type ReactNode, useState } from 'react';
-import { Link } from 'wouter';
 import { useMessages } from '../frame/language.tsx';
-import { links } from '../frame/links.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
-import { Dialog } from '../ui/dialog.tsx';
+import { BatchStatus } from './batch-status.tsx';
 import { ListDialog } from './list-dialog.tsx';
 import { lookAlikeMessages } from './messages.ts';
 import type { OfferState } from './offer.ts';
@@ -20,7 +17,7 @@ interface NoticeProps {
 export function LookAlikeNotice({ offer, isForAll = false }: NoticeProps): ReactNode {
   const t = useMessages(lookAlikeMessages);
   const [isOpen, setOpen] = useState(false);
-  const { lookAlikes, batches, progress, result } = offer;
+  const { lookAlikes, batches, result } = offer;
   const sure = lookAlikes.filter((each) => each.sure).length;
   const isDeclined = sure === 0 && result?.isUndo === false;
   const corrected = isForAll ? 0 : batches.reduce((sum, { places }) => sum + places, 0);
@@ -39,13 +36,7 @@ export function LookAlikeNotice({ offer, isForAll = false }: NoticeProps): React
       {result && result.places > 0 && (result.isUndo || isForAll) && (
         <p className="notice success">{(result.isUndo ? t.undone : t.corrected)(result.places)}</p>
       )}
-      {result && result.skipped > 0 && <p className="notice warning">{t.skipped(result.skipped)}</p>}
-      {result?.failed.map(({ document, message }) => (
-        <p key={document} className="notice danger">
-          <Link href={links.document(document)}>{t.failed}</Link> <span lang="en">{message}</span>
-        </p>
-      ))}
-      <Failure error={offer.error} />
+      <BatchStatus batch={offer} />
       {offer.isSearching && <p className="notice">{t.searching}</p>}
       {offer.isUnavailable && <p className="notice">{t.unavailable}</p>}
       {lookAlikes.length > 0 && !isDeclined && (
@@ -57,15 +48,6 @@ export function LookAlikeNotice({ offer, isForAll = false }: NoticeProps): React
         </div>
       )}
       {isOpen && <ListDialog offer={offer} onClose={() => setOpen(false)} />}
-      {progress && (
-        <Dialog title={t.title} onClose={offer.stop}>
-          <div className="stack">
-            <progress value={progress.done} max={progress.total} aria-label={t.title} />
-            <p>{t.progress(progress.done, progress.total)}</p>
-            <Button onClick={offer.stop}>{t.stop}</Button>
-          </div>
-        </Dialog>
-      )}
     </div>
   );
 }

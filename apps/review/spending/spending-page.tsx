@@ -97,10 +97,14 @@ function Bodies(spending: SpendingYears): ReactNode {
   );
 }
 
+/** Times the largest counted total. One unknown sum from a speech would otherwise flatten every bar. */
+const maxScale = 2;
+
 /** Hidden from screen readers and the keyboard, since the table has the same figures and links. */
 function Chart({ years }: Years): ReactNode {
   const t = useMessages(messages);
-  const highest = Math.max(1, ...years.map(({ total, unknownTotal }) => total + unknownTotal));
+  const tallest = Math.max(1, ...years.map(({ total, unknownTotal }) => total + unknownTotal));
+  const highest = Math.min(tallest, maxScale * Math.max(0, ...years.map(({ total }) => total)) || tallest);
   const bar = (row: SpendingYear, status: AmountStatus, value: number): ReactNode =>
     value > 0 && (
       <Link
@@ -116,7 +120,7 @@ function Chart({ years }: Years): ReactNode {
         {years.map((row) => (
           <div key={row.year}>
             <div className="spending-column">
-              {bar(row, 'unknown', row.unknownTotal)}
+              {bar(row, 'unknown', Math.min(row.unknownTotal, highest - row.total))}
               {bar(row, 'counted', row.total)}
             </div>
             <small>{row.year ?? t.noYear}</small>
@@ -125,7 +129,7 @@ function Chart({ years }: Years): ReactNode {
       </div>
       <small className="row">
         <span className="spending-key counted" /> {t.statuses.counted}
-        <span className="spending-key unknown" /> {t.statuses.unknown}
+        <span className="spending-key unknown" /> {t.statuses.unknown} {highest < tallest && t.cutOff}
       </small>
     </div>
   );

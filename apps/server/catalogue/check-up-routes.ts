@@ -1,13 +1,15 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 import * as z from 'zod';
+import { listWarnings, warningList } from '../../../catalogue/browse/warnings.ts';
 import { checkUpOfStore, findDoubt, isRecurringDoubt } from '../../../catalogue/check-up/check-up.ts';
-import { dismiss } from '../../../catalogue/check-up/dismissals.ts';
 import { checkUp } from '../../../catalogue/check-up/schema.ts';
 import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
 import { portable } from '../../../catalogue/portable.ts';
+import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
+import { addQueryRoute } from './query-route.ts';
 
 const doubtRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('settle'), answer: z.string().max(1_000).optional().describe('a name or date') }),
@@ -27,6 +29,14 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
     },
     () => checkUpOfStore(store, (use) => catalogue.read(false, use)),
   );
+  addQueryRoute(app, catalogue, {
+    url: '/v1/warnings',
+    summary: 'List the meetings with a warning of lost text or about privacy',
+    query: z.strictObject({}),
+    response: warningList,
+    hasPublicView: false,
+    run: listWarnings,
+  });
   app.post(
     '/v1/check-up/:id',
     {

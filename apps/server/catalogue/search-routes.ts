@@ -10,6 +10,7 @@ import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-it
 import { listOpenMatters, openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
 import { typedText } from '../../../catalogue/browse/parameters.ts';
 import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '../../../catalogue/browse/people.ts';
+import { listRecurringSums, recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
 import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import {
@@ -132,6 +133,14 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
     hasPublicView: false,
     mustBeCurrent: true,
     run: listLargest,
+  });
+  addQueryRoute(app, catalogue, {
+    url: '/v1/spending/recurring',
+    summary: 'List the unconfirmed sums that stand among the same words as one of the largest',
+    query: recurringSumsQuery,
+    response: recurringSums,
+    hasPublicView: false,
+    run: listRecurringSums,
   });
   addDownload(app.withTypeProvider(), catalogue);
   addSpendingDownload(app.withTypeProvider(), catalogue);

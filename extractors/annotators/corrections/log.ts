@@ -44,6 +44,9 @@ export function rereadings(inputs: readonly DocumentInput[]): Map<number, string
   return new Map(pages.map(({ page, content }) => [page, content]));
 }
 
+/** Closing or opening an item says nothing about how it was read. */
+export const changesAccess = ({ op }: { readonly op: string }): boolean => op === 'open' || op === 'close';
+
 /** These concern the public output alone, and leave the facts and the review status as they are. */
 export function isPublicationOp(op: string | undefined): boolean {
   return op === 'mask' || op === 'keep-masks' || op === 'dismiss-mask' || op === 'clear' || op === 'release';

@@ -28,6 +28,9 @@ const minUngroupedDigits = 9;
 /** Between a label and its number: "tlf. nr.: ", "phone is ". */
 const afterLabel = /^[\s.:-]{0,4}(?:\p{L}{1,6}[\s.:]{1,4})?$/u;
 
+/** Characters before a number that are searched for its label. */
+const labelReach = 80;
+
 /** A number of nine digits in groups of three is an amount if it is round, or has a currency or decimals. */
 const priced = /^(?:\s?\p{Sc}|[,.]\d|\s?\p{Lu}{3}(?!\p{L}))/u;
 
@@ -49,12 +52,12 @@ export function contactsIn(printedText: string, language: string): Contact[] {
   const countries = lexiconFor(language)
     .language.access.phoneCountries.map((code) => code.toUpperCase())
     .filter((code) => isSupportedCountry(code));
-  const labels = findPhrases(accessPhrases('phoneLabels'), fold(text));
   const phones = found(text, digits, 'phone').filter(({ start, end }) => {
     const printed = text.slice(start, end);
     if (date.test(printed)) return false;
-    const label = labels.findLast((each) => each.end <= start);
-    const gap = label && text.slice(label.end, start);
+    const before = text.slice(Math.max(0, start - labelReach), start);
+    const label = findPhrases(accessPhrases('phoneLabels'), fold(before)).at(-1);
+    const gap = label && before.slice(label.end);
     // With a word between, "telephone costs 1.250.000" is an amount.
     if (gap !== undefined && afterLabel.test(gap) && !(/\p{L}{3}/u.test(gap) && amount.test(printed))) return true;
     const isPriced =

@@ -1,11 +1,11 @@
 // Suggests masks for what the public can still read: e-mail addresses, telephone numbers and people in sensitive matters.
 
-import { overlap, sharedLength } from '../../../extractors/annotations/spans.ts';
+import { sharedLength } from '../../../extractors/annotations/spans.ts';
 import { findWords } from '../../../extractors/annotators/model/pointers.ts';
 import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
 import { evidenceOf } from '../../../extractors/layout/evidence.ts';
 import { isClosedDocument } from '../../../extractors/privacy/closures/closed-text.ts';
-import { contactsIn } from '../../../extractors/privacy/masks/contacts.ts';
+import { covers } from '../../../extractors/privacy/masks/matches.ts';
 import { closedPassages } from '../../../extractors/privacy/publication/clearance.ts';
 import { type Span, sliceOf } from '../../../extractors/text/span.ts';
 import type { CorrectionState } from '../../../schemas/edits/correction.ts';
@@ -18,8 +18,9 @@ import type {
 import type { LaidOutRecord } from '../../edits/targets.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readMeeting } from '../../meeting-pages.ts';
-import { maskerFor } from '../../public/masking.ts';
+import { isDismissed } from '../../store/edits/dismissals.ts';
 import type { Store } from '../../store/objects/store.ts';
+import { contactId, publicContacts } from './contacts.ts';
 import { peopleToProtect } from './people.ts';
 import { findCorrections, withLayout } from './state.ts';
 
@@ -39,7 +40,7 @@ export async function readMaskSuggestions(store: Store, state: CorrectionState):
   );
   return {
     textSha256,
-    suggestions: maskSuggestions(source),
+    suggestions: await unanswered(store, maskSuggestions(source), people),
     sensitiveNames,
     people: [...people, ...rest.map(nameAlone)],
     ...(further.length > 0 && { privatePersons: further }),
@@ -74,22 +75,22 @@ function privatePersons({ record, layout }: LaidOutRecord, pointed: readonly Spa
 
 /** One for each address or number, however often it is printed. */
 export function maskSuggestions({ record, layout }: LaidOutRecord): MaskSuggestion[] {
-  const { masks = [], dismissedSuggestions = [] } = record.review ?? {};
-  const hidden = [...masks, ...closedPassages(record, layout)];
-  const dismissed = dismissedSuggestions.filter(({ role }) => role === 'mask');
-  const withoutIdentityNumbers = maskerFor(record, []);
-  const readable = contactsIn(layout.text, record.language).filter((contact) =>
-    /[\p{L}\d]/u.test(withoutIdentityNumbers(sliceOf(layout.text, contact))),
-  );
-  const same = Map.groupBy(readable, (contact) => sliceOf(layout.text, contact).toLowerCase().replaceAll(' ', ''));
-  return [...same.values()].flatMap((contacts) => {
-    const open = contacts.find(({ start, end }) => {
-      // A mask may leave out the "+" or "(" in front.
-      const core = { start: start + layout.text.slice(start, end).search(/[\p{L}\d]/u), end };
-      return !hidden.some((span) => overlap(span, core) === core.end - core.start);
-    });
-    if (!open || sharedLength(contacts, dismissed) > 0) return [];
-    const { kind, ...selection } = open;
-    return { kind, selection, text: sliceOf(layout.text, open), evidence: evidenceOf(layout, open, 'suggestion') };
+  const closed = closedPassages(record, layout);
+  const isClosed = (contact: Span): boolean => closed.some((span) => covers(span, contact));
+  return publicContacts(record, layout.text, isClosed).map((contact) => {
+    const { kind, ...selection } = contact;
+    const [text, evidence] = [sliceOf(layout.text, contact), evidenceOf(layout, contact, 'suggestion')];
+    return { kind, selection, text, evidence };
   });
+}
+
+/** An answer for the whole archive does not apply within a sentence about a person's circumstances. */
+async function unanswered(
+  store: Store,
+  suggestions: readonly MaskSuggestion[],
+  people: readonly PersonToProtect[],
+): Promise<MaskSuggestion[]> {
+  const personal = people.flatMap(({ parts }) => parts.filter(({ kind }) => kind === 'sentence'));
+  const isAnswered = await Promise.all(suggestions.map(({ text }) => isDismissed(store, contactId(text))));
+  return suggestions.filter(({ text }, i) => !isAnswered[i] || personal.some((part) => part.text.includes(text)));
 }

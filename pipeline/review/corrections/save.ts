@@ -110,7 +110,8 @@ export async function upToDate({ store, rebuilder }: Archive, id: string): Promi
   return readCorrections(store, id);
 }
 
-async function laidOut({ store, rebuilder }: Archive, state: CorrectionState): Promise<LaidOutRecord> {
+/** Throws `conflict` if the record is from an older version, which it then replaces. */
+export async function laidOut({ store, rebuilder }: Archive, state: CorrectionState): Promise<LaidOutRecord> {
   const source = await withLayout(store, state);
   if (source !== null) return source;
   await rebuilder.rebuild(state.id);

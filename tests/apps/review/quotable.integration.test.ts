@@ -1,12 +1,11 @@
 // In Chromium, with the keyboard alone: saying whose minutes these are, and checking the largest sums.
 import { hash } from 'node:crypto';
 import fs from 'node:fs/promises';
-import type { Locator } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { associationMinutes } from '../association.ts';
 import { minutebook } from '../command.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
-import { correct, openDocument, press, selectText } from './document/driver.ts';
+import { correct, openDocument, press, selectText, typeAt } from './document/driver.ts';
 
 async function served(...options: string[]) {
   const { files, store } = await associationMinutes();
@@ -19,25 +18,18 @@ async function served(...options: string[]) {
   return { url: server.url, april: hash('sha256', await fs.readFile(files[3] ?? '')), bodies };
 }
 
-/** Reaches a control with Tab, and types there. */
-async function typeAt(control: Locator, text = '\n') {
-  for (let presses = 0; !(await control.evaluate((element) => element === document.activeElement)); presses++) {
-    if (presses > 120) throw new Error(`Tab does not reach ${control}.`);
-    await press(control.page(), 'Tab');
-  }
-  await control.page().keyboard.type(text);
-}
-
 const wordings = [
   {
     locale: 'en-GB',
     ...{ answer: 'Confirm or correct…', body: 'Body of the minutes', currency: 'Currency', confirm: 'Confirm' },
     ...{ spending: 'Spending', largest: 'Check the largest', done: 'Nine tenths are confirmed' },
+    ...{ skipped: 'You skipped 1', uncounted: 'Check those that are not counted', allDone: 'No sums are left' },
   },
   {
     locale: 'da-DK',
     ...{ answer: 'Bekræft eller ret…', body: 'Organ for referater', currency: 'Valuta', confirm: 'Bekræft' },
     ...{ spending: 'Udgifter', largest: 'Kontrollér de største', done: 'Ni tiendedele er bekræftet' },
+    ...{ skipped: 'Du sprang 1', uncounted: 'Kontrollér dem, der ikke er talt med', allDone: 'ikke flere beløb' },
   },
 ];
 
@@ -71,16 +63,18 @@ it.each(wordings)('leads from an import to a confirmed total in $locale', async 
 
   await typeAt(control('link', t.spending));
   await typeAt(page.getByRole('link', { name: t.largest }));
-  await shown(/^9.000/);
+  await shown(/^5.800/);
   await page.locator('[data-page="2"] canvas').waitFor();
   await expectAccessible('largest');
-  await answer('X', /^5.800/);
-  await answer('U', /^9.000/);
-  await answer('Y', /^5.800/);
-  await answer('N', /^1.500/);
+  await answer('N', t.skipped);
   await answer('U', /^5.800/);
+  await answer('Y', t.done);
+  await typeAt(control('button', t.uncounted));
+  await shown(/^9.000/);
+  await answer('X', /^1.500/);
+  await answer('U', /^9.000/);
   await answer('Y', /^1.500/);
-  await answer('X', t.done);
+  await answer('X', t.allDone);
   await page.getByText(/14.800 USD .. 15.000 USD/).waitFor();
   await expectAccessible('largest-done');
 

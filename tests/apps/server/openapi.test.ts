@@ -92,6 +92,8 @@ describe('the OpenAPI document', () => {
       '/v1/person',
       '/v1/poor-pages',
       '/v1/poor-pages/rereading',
+      '/v1/privacy-prompts',
+      '/v1/privacy-prompts/{id}',
       '/v1/profiles/{hash}/rollback',
       '/v1/publication',
       '/v1/repairs',
@@ -108,8 +110,10 @@ describe('the OpenAPI document', () => {
       '/v1/spending.csv',
       '/v1/spending/amounts',
       '/v1/spending/largest',
+      '/v1/spending/recurring',
       '/v1/uploads',
       '/v1/uploads/{upload}/complete',
+      '/v1/warnings',
     ]);
     for (const [path, methods] of Object.entries(paths))
       for (const { responses } of Object.values(methods))

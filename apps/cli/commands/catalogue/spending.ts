@@ -14,6 +14,7 @@ import { tableText } from '../../views/table-view.ts';
 
 interface Options extends CatalogueOptions {
   readonly largest?: true;
+  readonly counted?: true;
   readonly body?: string;
   readonly year?: string;
 }
@@ -30,6 +31,7 @@ export function addSpending(program: Command): void {
         'Confirm a sum with `corrections count`, or take it out with `corrections leave-out`.',
     )
     .option('--largest', 'list the largest sums to check, until nine tenths of the money are confirmed')
+    .option('--counted', 'with --largest, list only the sums that are in the totals')
     .option('--body <name>', 'only this body, by id or name')
     .option('--year <year>', 'only this year');
   addCatalogueOptions(command).action(showSpending);
@@ -54,7 +56,13 @@ async function showSpending(options: Options, self: Command): Promise<void> {
     const currencies = listSpending(db)
       .currencies.map((currency) => ({
         currency,
-        ...listLargest(db, { body, year, currency: currency ?? undefined, limit: maxListed }),
+        ...listLargest(db, {
+          body,
+          year,
+          currency: currency ?? undefined,
+          status: options.counted && 'counted',
+          limit: maxListed,
+        }),
       }))
       .filter(({ total, openTotal }) => total !== 0 || openTotal !== 0);
     return { currencies };

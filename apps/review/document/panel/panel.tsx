@@ -6,9 +6,11 @@ import { useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { LookAlikeNotice } from '../../look-alikes/notice.tsx';
 import { SeriesOffer } from '../../organization/series-offer.tsx';
+import { MeetingPrompt } from '../../prompts/meeting-prompt.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/states.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
 import { isConflict } from '../editing/editor.ts';
 import { isReread } from '../editing/reread.ts';
 import { doubtCount } from '../facts/doubts.ts';
@@ -36,9 +38,22 @@ export function Panel(): ReactNode {
         {tab === 'history' && <History />}
         {tab === 'details' && <Details />}
       </div>
+      {tab === 'check' && <OptionalSwitch />}
       <Notices />
       <Inspector />
     </div>
+  );
+}
+
+function OptionalSwitch(): ReactNode {
+  const t = useMessages(messages);
+  const { optional, showsOptional } = useWorkspace();
+  if (optional === 0) return null;
+  return (
+    <p className="optional-switch row">
+      <CommandButton name="optional" small label={(showsOptional ? t.hideOptional : t.showOptional)(optional)} />
+      <span className="muted">{t.optionalHint}</span>
+    </p>
   );
 }
 
@@ -89,6 +104,7 @@ function Notices(): ReactNode {
       <PrivacyNotices />
       <SeriesOffer key={state.id} record={state.record} />
       <LookAlikeNotice offer={offer} />
+      <MeetingPrompt />
       {unanchored > 0 && tab !== 'history' && (
         <div className="notice warning">
           <p>{t.unanchored(unanchored)}</p>

@@ -1,4 +1,4 @@
-// Shows one sum at a time on its page, largest first, until nine tenths of the money are confirmed.
+// Shows one sum at a time on its page, largest first: the counted ones until nine tenths of the total are confirmed.
 import './largest.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
@@ -8,21 +8,23 @@ import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
 import { links, withQuery } from '../../frame/links.ts';
 import { useTitle } from '../../frame/title.ts';
+import { BatchStatus } from '../../look-alikes/batch-status.tsx';
 import { Failure } from '../../manage/notices.tsx';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
-import { QueryState } from '../../ui/states.tsx';
+import { Loading, QueryState } from '../../ui/states.tsx';
 import { AmountNote, Money } from '../figures.tsx';
 import { messages } from '../messages.ts';
 import { type Action, actionKeys, type Checking, useChecking } from './checking.ts';
 import { largestMessages } from './messages.ts';
+import { RecurringDialog } from './recurring-dialog.tsx';
 import { SumOnPage } from './sum-on-page.tsx';
 
 export function LargestPage(): ReactNode {
   const t = { ...useMessages(messages), ...useMessages(largestMessages) };
   const money = useMoney();
   const checking = useChecking();
-  const { query, sum, can, run } = checking;
+  const { query, stage, sum, recurring, can, run } = checking;
   useTitle(t.checkLargest);
   // A disabled button would lose the focus while an answer is saved.
   const button = (action: Action): ReactNode => (
@@ -45,19 +47,36 @@ export function LargestPage(): ReactNode {
             <div>
               <Link href="/spending">{t.back}</Link>
               <h1>{t.checkLargest}</h1>
-              <progress
-                aria-label={t.progressLabel}
-                value={figures.confirmedTotal}
-                max={figures.confirmedTotal + figures.openTotal || 1}
-              />
+              <progress aria-label={t.progressLabel} value={figures.confirmedTotal} max={figures.total || 1} />
               <p>
                 {t.progress(money(figures.confirmedTotal), money(figures.total))}{' '}
-                {figures.remaining > 0 && t.remaining(figures.remaining)}
+                {!query.isPlaceholderData && t.left[stage === 'uncounted' ? stage : 'counted'](figures.unconfirmed)}{' '}
+                {stage !== 'uncounted' &&
+                  !query.isPlaceholderData &&
+                  figures.remaining > 0 &&
+                  t.remaining(figures.remaining)}
               </p>
             </div>
             <div className="card stack" aria-live="polite" aria-atomic="true">
-              {sum ? <SumCard sum={sum} /> : <Result figures={figures} checking={checking} />}
+              {sum && <SumCard sum={sum} />}
+              {!sum && (query.isPlaceholderData ? <Loading /> : <Result figures={figures} checking={checking} />)}
             </div>
+            <div className="look-alike-notices" aria-live="polite">
+              {recurring && (
+                <div className="notice offer">
+                  <p>{t.recurring(recurring.lookAlikes.length, money(recurring.total))}</p>
+                  {button('showRecurring')}
+                </div>
+              )}
+              <BatchStatus batch={checking.batch} />
+            </div>
+            {recurring && checking.showsRecurring && (
+              <RecurringDialog
+                sums={recurring.lookAlikes}
+                onSettle={checking.settle}
+                onClose={checking.hideRecurring}
+              />
+            )}
             <Failure error={checking.error} />
             <div className="stack largest-actions">
               {sum && (
@@ -115,19 +134,20 @@ function SumCard({ sum }: { readonly sum: SumToCheck }): ReactNode {
 
 function Result({ figures, checking }: { readonly figures: LargestSums; readonly checking: Checking }): ReactNode {
   const t = useMessages(largestMessages);
-  const money = useMoney();
-  const { sums, remaining, openTotal } = figures;
+  const { unconfirmed, uncounted, remaining } = figures;
+  const { stage, skipped, goOn } = checking;
+  const isCounted = stage !== 'uncounted';
+  const finished = isCounted && uncounted > 0 ? t.countedDone : t.allDone;
   return (
     <>
-      <h2>{sums.length === 0 ? t.allDone : remaining === 0 ? t.done : t.skipped(checking.skipped)}</h2>
+      <h2>{unconfirmed === 0 ? finished : stage === 'nine-tenths' && remaining === 0 ? t.done : t.skipped(skipped)}</h2>
       <p>
-        {sums.length > 0 && t.rest(money(openTotal))} {t.missed}
+        {isCounted && uncounted > 0 && t.uncounted(uncounted)} {t.missed}
       </p>
-      {sums.length > 0 && (
-        <div>
-          <Button onClick={checking.goOn}>{t.goOn}</Button>
-        </div>
-      )}
+      <div className="row">
+        {unconfirmed > 0 && <Button onClick={() => goOn(isCounted ? 'counted' : stage)}>{t.goOn}</Button>}
+        {isCounted && uncounted > 0 && <Button onClick={() => goOn('uncounted')}>{t.checkUncounted}</Button>}
+      </div>
     </>
   );
 }

@@ -1,4 +1,5 @@
 // Messages of the page that checks the largest sums.
+import { counted } from '../../frame/counted.ts';
 import { defineMessages } from '../../frame/language.tsx';
 
 export const largestMessages = defineMessages({
@@ -11,9 +12,18 @@ export const largestMessages = defineMessages({
       outside: 'Outside the decision, so not counted',
     },
     progress: (confirmed: string, total: string) => `${confirmed} of ${total} is confirmed.`,
+    left: {
+      counted: (n: number) => `${counted(n, 'counted sum is', 'counted sums are')} not confirmed.`,
+      uncounted: (n: number) => `${counted(n, 'sum that is not counted is', 'sums that are not counted are')} left.`,
+    },
     remaining: (n: number) =>
-      `${n === 1 ? 'At least 1 sum is' : `At least ${n} sums are`} left to check, counted or not.`,
-    progressLabel: 'Confirmed share of all sums',
+      `Confirming the ${n === 1 ? 'largest' : `${n} largest`} reaches nine tenths of the total.`,
+    recurring: (n: number, total: string) => `${n} sums stand among the same words, and come to ${total}.`,
+    showRecurring: 'Settle together',
+    recurringTitle: 'Sums among the same words',
+    countAll: (n: number) => `Count ${counted(n, 'sum', 'sums')}`,
+    leaveAllOut: (n: number) => `Leave out ${counted(n, 'sum', 'sums')}`,
+    progressLabel: 'Confirmed share of the total',
     itemTotal: (sum: string) => `${sum} is already counted under this item. Do not count both a total and its parts.`,
     skip: 'Skip',
     undo: 'Undo',
@@ -22,7 +32,10 @@ export const largestMessages = defineMessages({
     done: 'Nine tenths are confirmed',
     allDone: 'No sums are left to check',
     skipped: (n: number) => `You skipped ${n} ${n === 1 ? 'sum' : 'sums'}`,
-    rest: (sum: string) => `The sums that nobody has confirmed come to ${sum}, including those that are not counted.`,
+    countedDone: 'No counted sums are left to check',
+    uncounted: (n: number) =>
+      `${counted(n, 'further sum is', 'further sums are')} unknown or outside the decisions, and so not counted.`,
+    checkUncounted: 'Check those that are not counted',
     missed:
       'A payment that minutebook has not found is not included. To count one, select its sum on the page of its meeting.',
     goOn: 'Check the rest too',
@@ -37,8 +50,17 @@ export const largestMessages = defineMessages({
       outside: 'Uden for beslutningen og derfor ikke talt med',
     },
     progress: (confirmed, total) => `${confirmed} af ${total} er bekræftet.`,
-    remaining: (n) => `Mindst ${n} beløb mangler at blive kontrolleret, talt med eller ej.`,
-    progressLabel: 'Bekræftet andel af alle beløb',
+    left: {
+      counted: (n) => `${counted(n, 'medregnet beløb', 'medregnede beløb')} er ikke bekræftet.`,
+      uncounted: (n) => `Der er ${n} beløb tilbage, som ikke er talt med.`,
+    },
+    remaining: (n) => `Bekræfter du ${n === 1 ? 'det største' : `de ${n} største`}, når du ni tiendedele af summen.`,
+    recurring: (n, total) => `${n} beløb står mellem de samme ord og udgør ${total}.`,
+    showRecurring: 'Afgør samlet',
+    recurringTitle: 'Beløb mellem de samme ord',
+    countAll: (n) => `Tæl ${n} beløb med`,
+    leaveAllOut: (n) => `Udelad ${n} beløb`,
+    progressLabel: 'Bekræftet andel af summen',
     itemTotal: (sum) => `${sum} er allerede talt med under dette punkt. Tæl ikke både en sum og dens dele med.`,
     skip: 'Spring over',
     undo: 'Fortryd',
@@ -47,7 +69,9 @@ export const largestMessages = defineMessages({
     done: 'Ni tiendedele er bekræftet',
     allDone: 'Der er ikke flere beløb at kontrollere',
     skipped: (n) => `Du sprang ${n} beløb over`,
-    rest: (sum) => `De beløb, som ingen har bekræftet, udgør ${sum}, inklusive dem, der ikke er talt med.`,
+    countedDone: 'Der er ikke flere medregnede beløb at kontrollere',
+    uncounted: (n) => `Yderligere ${n} beløb er ukendte eller står uden for beslutningerne og er derfor ikke talt med.`,
+    checkUncounted: 'Kontrollér dem, der ikke er talt med',
     missed:
       'En betaling, som minutebook ikke har fundet, er ikke med. Markér dens beløb på mødets side for at tælle det med.',
     goOn: 'Kontrollér også resten',

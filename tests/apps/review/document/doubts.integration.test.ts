@@ -56,7 +56,11 @@ async function inspect(name: string): Promise<void> {
 
 it('takes doubts by consequence, a list as one, and never lets X reach a fact that is not in doubt', async () => {
   await openDocument(page, first);
-  await page.getByRole('tab', { name: 'To check 3' }).click();
+  await page.getByRole('tab', { name: 'To check', exact: true }).click();
+  await page.getByText('Nothing is flagged').waitFor();
+  await inspect('optional');
+  await page.getByRole('button', { name: 'Show 3 optional suggestions' }).click();
+  await page.getByRole('tab', { name: 'To check 3' }).waitFor();
   expect(await page.locator('.fact').allTextContents()).toEqual(
     [/new cup/, /Alma Quill/, /Quote.*and 2 more/].map((text) => expect.stringMatching(text)),
   );

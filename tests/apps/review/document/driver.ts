@@ -1,7 +1,7 @@
 // Operates the document page as a user does.
 import { hash } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import type { ReviewServer } from '../../../../apps/server/review.ts';
 import { type MinutesRecord, minutesRecord } from '../../../../schemas/record.ts';
 
@@ -72,4 +72,13 @@ export function highlightedText(page: Page): Promise<string> {
     });
     return words.map((word) => word.textContent.trim()).join(' ');
   });
+}
+
+/** Reaches a control with Tab, and types there. */
+export async function typeAt(control: Locator, text = '\n') {
+  for (let presses = 0; !(await control.evaluate((element) => element === document.activeElement)); presses++) {
+    if (presses > 120) throw new Error(`Tab does not reach ${control}.`);
+    await press(control.page(), 'Tab');
+  }
+  await control.page().keyboard.type(text);
 }

@@ -82,7 +82,9 @@ it('settles every doubt, corrects several facts and a decision’s details, and 
   await row('Green light').waitFor();
   await press(page, 'Shift+Tab', 'ArrowRight');
   expect(await page.locator('.grade-summary').textContent()).toMatch(/has read \d+%.*Not found: attendees/);
-  expect(await row('Suggested').count()).toBe(2);
+  expect(await page.locator('.fact').allTextContents()).toEqual([expect.stringContaining('An item number is skipped')]);
+  await press(page, 'Shift+Y');
+  await expect.poll(() => row('Suggested').count()).toBe(2);
   await press(page, 'n');
   await expectSelected(/resolved to approve/);
   await press(page, 'n');
