@@ -12,7 +12,7 @@ import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
-import { businessDigest, keepBusiness } from './links/kept-business.ts';
+import { keepBusiness } from './links/kept-business.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
@@ -115,7 +115,7 @@ export async function writeChanges(
 /** Writes all rows of one document. Duplicate ids fail that document only. */
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
-  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?, ?)');
+  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
   const writePoorPages = poorPageWriter(db);
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
@@ -128,7 +128,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
-    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint, businessDigest(rows));
+    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
     if (record !== undefined && rows === found) {
       writePoorPages(record);
       writeSignature(record);

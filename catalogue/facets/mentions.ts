@@ -43,6 +43,9 @@ const organizationNoun = / (?:Council|Board|Committee|Commission|Authority|Agenc
 const placeNoun =
   / (?:Street|St|Road|Rd|Avenue|Ave|Boulevard|Blvd|Lane|Drive|Trail|Highway|Square|Bridge|Park|Creek|River|Lake|Beach|County|Township)$/i;
 
+/** What `nlp()` does after tokenising, without finding the phrases of a sentence. */
+const taggingSteps = ['index', 'id', 'freeze', 'lexicon', 'preTagger', 'contractionTwo', 'postTagger'];
+
 type Mention = readonly [Kind, string];
 
 const classify = memoised((run) => classifyName(run.replace(titled, '').replaceAll(edges, '')));
@@ -52,7 +55,7 @@ const classifyName = memoised((name): Mention[] => {
   if (organizationNoun.test(name)) return [['organizations', name]];
   // Loaded on first use: it is slow to load, and only English needs it.
   const nlp: typeof compromise = require('compromise');
-  const phrase = nlp(name);
+  const phrase = nlp.tokenize(name).compute(taggingSteps);
   // Reading the tags of the last word takes far less time than a search by compromise.
   const last = phrase.termList().findLast(({ text }) => text !== '');
   const endsAs = (...tags: string[]): boolean => tags.some((tag) => last?.tags?.has(tag));

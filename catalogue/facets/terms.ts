@@ -2,6 +2,7 @@
 import { memoised } from '../memoised.ts';
 import { foldWord } from '../search/folding.ts';
 import { stemmedLanguages, stemOf, stopWordsOf } from '../search/stems.ts';
+import { tokenReader } from '../token-reader.ts';
 import { wordList } from '../word-lists.ts';
 
 export interface Term {
@@ -22,7 +23,7 @@ const termReader = memoised((language) => {
   const common = wordList('common', language).map(fold);
   const words = new Set([...stopWordsOf(language), ...calendarWords(language)].map(fold));
   const stems = new Set(common.flatMap((word) => [word, stemOf(word, language)]));
-  return memoised((printed): Term | null => {
+  return tokenReader(token, (printed): Term | null => {
     if (!contentWord.test(printed)) return null;
     const folded = fold(printed);
     const stem = stemOf(folded, language);
@@ -39,7 +40,7 @@ function calendarWords(language: string): string[] {
 }
 
 export function termsOf(text: string, language: string): Term[] {
-  return (text.match(token) ?? []).map(termReader(language)).filter((term) => term !== null);
+  return termReader(language)(text).filter((term) => term !== null);
 }
 
 /** The share of the shorter text's terms that the other text has too. */

@@ -68,6 +68,12 @@ export function treatmentFinder(
       ...(byNumber.get(keys.get(item) ?? '') ?? []),
     ]),
   );
+  const stems = new Map<Treatment, ReadonlySet<string>>();
+  const stemsOf = (item: Treatment): ReadonlySet<string> => {
+    const found = stems.get(item) ?? new Set(termsOf(minutes.textOf(item), item.language).map(({ stem }) => stem));
+    stems.set(item, found);
+    return found;
+  };
   const isSameBody = (one: Treatment, other: Treatment): boolean =>
     minutes.bodiesOf(one).some((id) => minutes.bodiesOf(other).includes(id));
   /** A matter comes back to its own body, or appears in the one it was sent to. If none is named, any other may get it. */
@@ -112,9 +118,11 @@ export function treatmentFinder(
     const isStanding =
       termsOf(item.title, item.language).length === 0 ||
       titled.some((other) => other.bodyId === item.bodyId && recurs(other));
-    const alike = titled.filter(
-      (other) => isPossible(other) && (!isStanding || (route && hasSameSubject(item, other, minutes))),
-    );
+    const possible = titled.filter(isPossible);
+    const hasSubject = (other: Treatment): boolean => route !== undefined && hasSameSubject(item, other, stemsOf);
+    // Only the first day counts, and reading the text of every later one would be slow.
+    const firstDay = isStanding ? possible.find(hasSubject)?.day : undefined;
+    const alike = isStanding ? possible.filter((other) => other.day === firstDay && hasSubject(other)) : possible;
     const reported = route && !isStanding ? withReport(item, route, isPossible) : [];
     const found = earliest(item, [...referenced, ...alike, ...reported]);
     if (found === undefined) return none('no later item has its case number or title');
@@ -192,10 +200,10 @@ function lazyIndex(
 }
 
 /** A standing item such as "Other business" recurs with new matters, so its text has to show that one came back. */
-function hasSameSubject(item: Treatment, other: Treatment, { textOf }: Minutes): boolean {
-  const stemsOf = (one: Treatment): Set<string> => new Set(termsOf(textOf(one), one.language).map(({ stem }) => stem));
-  const [own, later] = [stemsOf(item), stemsOf(other)];
+function hasSameSubject(item: Treatment, other: Treatment, stemsOf: (item: Treatment) => ReadonlySet<string>): boolean {
+  const own = stemsOf(item);
   if (own.size < rules.subjectWords) return item.bodyId === other.bodyId;
+  const later = stemsOf(other);
   return (
     own.intersection(later).size >= rules.sameSubject * Math.max(rules.subjectWords, Math.min(own.size, later.size))
   );

@@ -17,6 +17,8 @@ import { rules } from './rules.ts';
 export interface Titled {
   readonly title: string;
   readonly language: string;
+  /** 0 if it is known that the title names no reading. */
+  readonly reading?: number;
 }
 
 /** A word's stem, then the word without each ending that it may have. Two forms of one word have one of these in common. */
@@ -48,14 +50,28 @@ const formsIn = memoised((language) => {
 /** Takes a folded word. */
 export const formsOf = (word: string, language: string): Word => formsIn(language)(word);
 
-const subjectsIn = memoised((language) => {
+const listsIn = memoised((language) => {
   const folded = (words: readonly string[]): Set<string> => new Set(words.map((word) => foldWord(word, language)));
   const resumed = folded(wordList('resumed', language));
   const ignored = resumed.union(folded(stopWordsOf(language)));
-  const procedural = folded(wordList('procedural', language));
+  return { resumed, ignored, procedural: folded(wordList('procedural', language)) };
+});
+
+/** `note` may begin a note, and `other` is a stop word or a procedural one. */
+export type WordRole = 'content' | 'note' | 'other';
+
+/** Takes a folded word. */
+export function roleOf(word: string, language: string): WordRole {
+  const { resumed, ignored, procedural } = listsIn(language);
+  return resumed.has(word) ? 'note' : ignored.has(word) || procedural.has(word) ? 'other' : 'content';
+}
+
+const subjectsIn = memoised((language) => {
+  const { resumed, ignored, procedural } = listsIn(language);
   const isListed = (word: string): boolean => resumed.has(word) || procedural.has(word);
   /** A note says where the matter comes from. Outside brackets, it has only a date and words such as "meeting". */
   const withoutNote = (part: string): string => {
+    if (!wordsOf(part, language).some((word) => resumed.has(word))) return part;
     const start = tokensOf(part, language).find(({ word }) => resumed.has(word))?.start;
     if (start === undefined) return part;
     if (/^[([]/u.test(part)) return '';

@@ -87,11 +87,14 @@ function firstFrom(days: readonly Day[], date: string): number {
 }
 
 /** One misdated copy among the neighbours does not make a meeting's own business standing wording. */
-function recurring(texts: readonly ReadonlySet<string>[]): Set<string> {
-  const counts = new Map<string, number>();
+function recurring(texts: readonly ReadonlySet<number>[]): Set<number> {
+  const counts = new Map<number, number>();
   for (const text of texts) for (const shingle of text) counts.set(shingle, (counts.get(shingle) ?? 0) + 1);
   return new Set(counts.keys().filter((shingle) => (counts.get(shingle) ?? 0) >= rules.standingMeetings));
 }
+
+/** Szudzik's pairing function. It is small for small numbers, which V8 stores without allocating. */
+const pairOf = (one: number, other: number): number => (one < other ? other * other + one : one * one + one + other);
 
 /** A document without items is compared by its other text. */
 function contentReader(db: DatabaseSync): (id: string) => Content {
@@ -100,12 +103,14 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
       FROM items i WHERE meeting = ? ORDER BY position`,
   );
   const passages = db.prepare("SELECT '' AS title, text FROM passages WHERE meeting = ? ORDER BY position");
+  const numbers = new Map<string, number>();
+  const numberOf = (word: string): number => numbers.get(word) ?? numbers.set(word, numbers.size + 1).size;
   return (id) => {
     const rows = items.all(id);
     const text = (rows.length > 0 ? rows : passages.all(id))
       .map(({ title, text }) => `${title}\n${text ?? ''}`)
       .join('\n');
-    const words = wordsOf(text, 'und');
+    const words = wordsOf(text, 'und').map(numberOf);
     return {
       headings: rows
         .filter(({ level }) => level === 1)
@@ -114,7 +119,7 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
           title: String(item.title),
           caseNumber: textOrNull(item.case_number),
         })),
-      shingles: new Set(words.map((word, index) => `${word} ${words[index + 1] ?? ''}`)),
+      shingles: new Set(words.map((word, index) => pairOf(word, words[index + 1] ?? 0))),
       figures: new Set(text.match(/(?<![\p{L}\d])\d[\d.,/-]{1,30}\d(?![\p{L}\d])/gu)),
     };
   };

@@ -12,8 +12,8 @@ interface Heading {
 
 export interface Content {
   readonly headings: readonly Heading[];
-  /** The word pairs of its items. */
-  readonly shingles: ReadonlySet<string>;
+  /** The word pairs of its items, each as a number. */
+  readonly shingles: ReadonlySet<number>;
   /** The numbers in their text, such as amounts, dates and references. */
   readonly figures: ReadonlySet<string>;
 }
@@ -34,7 +34,7 @@ export interface Version {
   attendees(): ReadonlySet<string>;
   content(): Content;
   /** The word pairs that its body also prints on other days. */
-  standing(): ReadonlySet<string>;
+  standing(): ReadonlySet<number>;
 }
 
 export interface VersionLink {

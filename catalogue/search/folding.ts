@@ -4,6 +4,7 @@ import type { LanguageSettings } from '../../extractors/languages/settings.ts';
 import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
 import { settingsByRank } from '../../languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
+import { tokenReader } from '../token-reader.ts';
 
 type Folding = NonNullable<LanguageSettings['search']['folding']>;
 
@@ -114,7 +115,17 @@ export function typedWords(text: string): string[] {
   return (text.match(tokenWithSpaces) ?? []).map(ungrouped);
 }
 
+/** Returns a function that converts each word of a text, given as printed and folded. The results are cached. */
+export function wordReader<Value>(
+  language: string,
+  convert: (printed: string, word: string) => Value,
+): (text: string) => Value[] {
+  return tokenReader(patternOf(language), (token) => convert(token, folderOf(language)(token)));
+}
+
+const wordsIn = memoised((language) => wordReader(language, (_, word) => word));
+
 /** The words alone. */
 export function wordsOf(text: string, language: string): string[] {
-  return (text.match(patternOf(language)) ?? []).map(folderOf(language));
+  return wordsIn(language)(text);
 }

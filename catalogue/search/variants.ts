@@ -1,15 +1,12 @@
 // The other ways to type the words of a text, which are indexed with it: "email" for "e-mail", "RDC" for "R.D.C.".
 import { memoised } from '../memoised.ts';
-import { foldWord, type Token, wordsOf } from './folding.ts';
+import { foldWord, type Token, wordReader } from './folding.ts';
 import { halvesOf } from './lost-hyphens.ts';
 
 const hyphen = String.raw`[-\u2010\u2011]`;
 
-/** The first character of each joiner. Testing it first spares trying all of them after every letter. */
-const joinerStart = String.raw`(?=[-\u2010\u2011.*:_·/'’\p{Cf}])`;
-
 /** What people may type or leave out inside a word. Nothing joins two numbers. */
-const joiner = `${joinerStart}(?:${[
+const joiner = `(?:${[
   String.raw`(?<=[\p{L}\p{M}])${hyphen}|(?<=\p{N})${hyphen}(?=\p{L})`,
   // Invisible characters, such as a zero-width space.
   String.raw`\p{Cf}`,
@@ -44,7 +41,8 @@ const joinedForms = memoised((printed): readonly string[] => {
 type Variation = readonly [pattern: RegExp, formsOf: (printed: string) => readonly string[]];
 
 const joined: Variation = [joinedPattern, joinedForms];
-const halved: Variation = [/\b[A-Za-z][a-z]{5,29}\b/g, halvesOf];
+const longWord = /\b[A-Za-z][a-z]{5,29}\b/g;
+const halved: Variation = [longWord, halvesOf];
 const variationsIn = (language: string): Variation[] => (language === 'en' ? [joined, halved] : [joined]);
 
 /** Each has the offsets of the whole printed word. */
@@ -56,12 +54,40 @@ export function variantsOf(text: string, language: string): Token[] {
   );
 }
 
-const folderOf = memoised((language) => memoised((word) => foldWord(word, language)));
+const readerOf = memoised((language) =>
+  wordReader(language, (printed, word) => {
+    const halves = language === 'en' ? (printed.match(longWord) ?? []).flatMap(halvesOf) : [];
+    return { word, halves: halves.map((half) => foldWord(half, language)) };
+  }),
+);
+
+/** Matches at every joiner, and at little else. It is far quicker to search for than `joinedPattern`. */
+const likelyJoiner = /[-\u2010\u2011'’][\p{L}\p{N}]|[.*:_·/]-?\p{L}|\. \p{Lu}\.|\p{Cf}/gu;
+
+/** The same as `text.match(joinedPattern)`. */
+function joinedIn(text: string): string[] {
+  const found: string[] = [];
+  for (let from = 0; ; from = nextJoined.lastIndex) {
+    likelyJoiner.lastIndex = from;
+    let start = likelyJoiner.exec(text)?.index;
+    if (start === undefined) return found;
+    while (start > from && text[start - 1] !== ' ') start -= 1;
+    nextJoined.lastIndex = start;
+    const [printed] = nextJoined.exec(text) ?? [];
+    if (printed === undefined) return found;
+    found.push(printed);
+  }
+}
+
+const nextJoined = new RegExp(joinedPattern);
 
 /** The variants come last, so that they interrupt no phrase. */
 export function indexedWords(text: string, language: string): string[] {
-  const [words, fold] = [wordsOf(text, language), folderOf(language)];
-  for (const [pattern, formsOf] of variationsIn(language))
-    for (const printed of text.match(pattern) ?? []) for (const form of formsOf(printed)) words.push(fold(form));
+  const read = readerOf(language)(text);
+  const words = read.map(({ word }) => word);
+  for (const printed of joinedIn(text)) for (const form of joinedForms(printed)) words.push(folderOf(language)(form));
+  for (const { halves } of read) if (halves.length > 0) words.push(...halves);
   return words;
 }
+
+const folderOf = memoised((language) => memoised((word) => foldWord(word, language)));
