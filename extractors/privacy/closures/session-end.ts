@@ -6,8 +6,10 @@
 import { detailWords } from '../../assemble/details/words.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
+import { countsIn, filledIn, noCounts } from '../../parse/votes/counts.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { clockTime } from './announcements.ts';
 
 /** Characters that leave room for a date, but not for business. */
@@ -104,7 +106,15 @@ function resultIn(later: readonly string[], isMotion: boolean, lexicon: Lexicon)
     if (success !== null && (!isInterrupted || namesMotion || success === 0)) return 'pass';
     isInterrupted ||= !isFormal;
   }
-  return isInterrupted ? 'doubtful' : 'unstated';
+  return isInterrupted || lacksMajority(later, lexicon) ? 'doubtful' : 'unstated';
+}
+
+/** "Ayes 2, Nays 3." */
+function lacksMajority(sentences: readonly string[], lexicon: Lexicon): boolean {
+  const { yes, no } = sentences
+    .map((folded) => countsIn(folded, 0, lexicon, wordKeys(folded))?.counts ?? noCounts)
+    .reduce(filledIn, noCounts);
+  return yes !== null && no !== null && yes <= no;
 }
 
 /** "Seconded by Ode.", "Ayes: Quill, Ode.", "Vote 5-0.", "All in favor." */

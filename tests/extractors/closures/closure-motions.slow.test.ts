@@ -13,6 +13,9 @@ it.each<[Language, string]>([
   ['en', 'Quill moved to return to open session. No second.'],
   ['en', 'Quill moved to return to open session. The Chair ruled that the hearing must be finished first.'],
   ['en', 'Quill moved to return to open session. The vote was tied.'],
+  ['en', 'Quill moved to return to open session. Ayes 2, Nays 3.'],
+  ['en', 'Quill moved to return to open session. Ayes: 2. Nays: 2.'],
+  ['en', 'Quill moved to return to open session. Vote: 1-4.'],
   ['en', 'Quill moved to return to open session. The others objected. Ode moved to accept the offer. Motion carried.'],
   ['en', 'Motion by Quill to return to open session following the hearing. Motion carried.'],
   ['en', 'The board voted to reconvene in open session in 20 minutes.'],
@@ -53,6 +56,7 @@ it.each<[Language, string]>([
   ['en', 'Motion by Quill to return to open session. All in favor.'],
   ['en', 'Motion by Quill to return to open session. Second by Ode. All ayes.'],
   ['en', 'Motion by Quill to return to open session. Vote: 5-0.'],
+  ['en', 'Motion by Quill to return to open session. Ayes 3, Nays 2.'],
   ['en', 'Motion by Quill to return to open session. Roll call vote: Quill aye, Ode aye, Lund aye, Roth aye.'],
   ['en', 'Motion by Quill to return to open session. Ayes: Quill, Ode. Nays: None.'],
   [
