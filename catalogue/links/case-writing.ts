@@ -21,8 +21,14 @@ interface ScopedItem extends CaseItem, Destination, Treatment {
 export function writeCases(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]): void {
   unlinkSuperseded(db, scope);
   const items = itemsIn(db, scope);
-  const links = [...writeItemLinks(db, scope, 'referrals', items), ...writeItemLinks(db, scope, 'history', items)];
-  const linked = linkCases(items, [...links, ...writeTreatments(db, scope, items, links, edits)]);
+  const byMeeting = Map.groupBy(items, ({ meeting }) => meeting);
+  const links = (['referrals', 'history'] as const).flatMap((table) => writeItemLinks(db, scope, table, byMeeting));
+  const all = [...links, ...writeTreatments(db, scope, items, links, edits)];
+  const ends = new Set(all.flatMap(({ from, to }) => [from, to]));
+  const linked = linkCases(
+    items.filter(({ id, caseNumber }) => caseNumber !== null || ends.has(id)),
+    all,
+  );
   const old = db.prepare('SELECT * FROM cases WHERE scope = ?').all(scope);
   replaceRows(
     db,
@@ -49,28 +55,34 @@ function unlinkSuperseded(db: DatabaseSync, scope: string): void {
     db.prepare(`UPDATE ${table} SET ${linked} = NULL, link_reason = NULL WHERE item IN (${items})`).run(scope);
 }
 
+/** Oldest first. Reading them by meeting spares sorting all of them, and repeating the meeting's columns. */
 function itemsIn(db: DatabaseSync, scope: string): ScopedItem[] {
-  const rows = db.prepare(
-    `SELECT i.id, m.meeting_key AS meeting, i.number, i.title, i.case_number, i.case_id, i.case_reason, m.date, m.body,
-      m.body_id, d.language, i.reading FROM items i JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
-      WHERE m.scope = ? AND m.preferred ORDER BY m.date, m.id, i.position`,
+  const meetings = db.prepare(
+    `SELECT m.id, m.meeting_key, m.date, m.body, m.body_id, d.language FROM meetings m JOIN documents d ON d.id = m.id
+      WHERE m.scope = ? AND m.preferred ORDER BY m.date, m.id`,
   );
-  return Array.from(rows.iterate(scope), (row) => ({
-    id: String(row.id),
-    meeting: String(row.meeting),
-    number: textOrNull(row.number),
-    title: String(row.title),
-    caseNumber: textOrNull(row.case_number),
-    date: textOrNull(row.date),
-    day: dayOrNull(row.date),
-    body: textOrNull(row.body) ?? '',
-    bodyId: textOrNull(row.body_id),
-    language: String(row.language),
-    reading: Number(row.reading),
-    organizationKey: scope,
-    caseId: textOrNull(row.case_id),
-    caseReason: textOrNull(row.case_reason),
-  }));
+  const items = db.prepare(
+    'SELECT id, number, title, case_number, case_id, case_reason, reading FROM items WHERE meeting = ? ORDER BY position',
+  );
+  return meetings.all(scope).flatMap((meeting) => {
+    const day = dayOrNull(meeting.date);
+    return items.all(String(meeting.id)).map((row) => ({
+      id: String(row.id),
+      meeting: String(meeting.meeting_key),
+      number: textOrNull(row.number),
+      title: String(row.title),
+      caseNumber: textOrNull(row.case_number),
+      date: textOrNull(meeting.date),
+      day,
+      body: textOrNull(meeting.body) ?? '',
+      bodyId: textOrNull(meeting.body_id),
+      language: String(meeting.language),
+      reading: Number(row.reading),
+      organizationKey: scope,
+      caseId: textOrNull(row.case_id),
+      caseReason: textOrNull(row.case_reason),
+    }));
+  });
 }
 
 /** The columns in which the two tables of mentions differ. */
@@ -83,18 +95,18 @@ function writeItemLinks(
   db: DatabaseSync,
   scope: string,
   table: keyof typeof mentionTables,
-  items: readonly ScopedItem[],
+  byMeeting: ReadonlyMap<string, readonly ScopedItem[]>,
 ): ItemLink[] {
   const { linked, number, says } = mentionTables[table];
-  const byId = new Map(items.map((item) => [item.id, item]));
-  const byDay = meetingsByDay(items);
+  const byDay = meetingsByDay(byMeeting);
   const rows = db.prepare(
-    `SELECT x.id, x.item, x.body, x.date, ${number} AS item_number FROM ${table} x JOIN items i ON i.id = x.item
-      JOIN meetings m ON m.id = i.meeting WHERE m.scope = ? ORDER BY m.date, m.id, i.position, x.position`,
+    `SELECT x.id, x.item, x.body, x.date, ${number} AS item_number, x.${linked} AS linked, x.link_reason, m.meeting_key
+      FROM ${table} x JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting
+      WHERE m.scope = ? ORDER BY m.date, m.id, i.position, x.position`,
   );
   const update = db.prepare(`UPDATE ${table} SET ${linked} = ?, link_reason = ? WHERE id = ?`);
   return rows.all(scope).flatMap((row) => {
-    const of = byId.get(String(row.item));
+    const of = byMeeting.get(String(row.meeting_key))?.find(({ id }) => id === row.item);
     if (of === undefined) return [];
     const mention: Mention = {
       of,
@@ -106,13 +118,13 @@ function writeItemLinks(
     };
     const others = (byDay.get(`${of.organizationKey} ${mention.date}`) ?? []).filter(({ id }) => id !== of.meeting);
     const { item, reason } = findMentioned(mention, others);
-    update.run(item, reason, String(row.id));
+    if (row.linked !== item || row.link_reason !== reason) update.run(item, reason, String(row.id));
     return item === null ? [] : [{ from: of.id, to: item, reason: `${says}: ${reason}` }];
   });
 }
 
-function meetingsByDay(items: readonly ScopedItem[]): ReadonlyMap<string, MeetingOnDay[]> {
-  const meetings = [...Map.groupBy(items, ({ meeting }) => meeting)].flatMap(([id, members]) => {
+function meetingsByDay(byMeeting: ReadonlyMap<string, readonly ScopedItem[]>): ReadonlyMap<string, MeetingOnDay[]> {
+  const meetings = [...byMeeting].flatMap(([id, members]) => {
     const [first] = members;
     if (first === undefined || first.date === null) return [];
     return [{ day: `${first.organizationKey} ${first.date}`, id, body: first.body, items: members }];

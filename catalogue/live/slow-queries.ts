@@ -5,10 +5,11 @@ import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
 import { overviewOf } from '../browse/overview.ts';
 import { listPeople } from '../browse/people.ts';
-import { listRecurringSums } from '../browse/recurring-sums.ts';
+import { listRecurringSums, listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
 import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
+import { listWarnings } from '../browse/warnings.ts';
 import { checkUpOf, findDoubt, isRecurringDoubt } from '../check-up/check-up.ts';
 import { settlementOf } from '../check-up/settlement.ts';
 import { listProposals } from '../links/edits/proposals.ts';
@@ -30,8 +31,10 @@ export const slowQueries = {
   listPeople,
   listProposals,
   listRecurringSums,
+  listRecurringSums,
   listSimilar,
   listSpending,
+  listWarnings,
   matchingItems,
   offerOf,
   overviewOf,
