@@ -78,9 +78,13 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
   const current = currentPersonId(db, name);
   const byId = all.filter(({ id }) => id === current);
   const chosen = byId.length > 0 ? byId : all.filter(({ names }) => strings(names).some(fits));
-  const account = accountReader(db);
+  const summaryOf = summaryReader(db);
+  const ballots = db.prepare('SELECT * FROM voting_record WHERE person = ? ORDER BY date, vote');
   return {
-    people: chosen.map(({ id }) => account(String(id))),
+    people: chosen.map(({ id }) => {
+      const { offices, dissent, ...summary } = summaryOf(String(id));
+      return { ...summary, ballots: ballots.all(String(id)).map(ballotOf), offices, dissent };
+    }),
     unlinked: byId.length > 0 ? [] : unlinkedNamed(db, fits),
   };
 }
@@ -102,7 +106,12 @@ function unlinkedNamed(db: DatabaseSync, fits: (spelling: string) => boolean): N
     }));
 }
 
-function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
+type PersonSummary = Omit<PersonAccount, 'ballots'>;
+
+/** Takes a current id. */
+export const personSummary = (db: DatabaseSync, id: string): PersonSummary => summaryReader(db)(id);
+
+function summaryReader(db: DatabaseSync): (id: string) => PersonSummary {
   const person = db.prepare(
     `SELECT p.*, b.organization, b.name AS body FROM people p LEFT JOIN bodies b ON b.id = p.body_id WHERE p.id = ?`,
   );
@@ -113,7 +122,6 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
   const links = db.prepare(
     `SELECT person_reason AS reason, count(*) AS count FROM attendance WHERE person = ? GROUP BY 1 ORDER BY 2 DESC, 1`,
   );
-  const ballots = db.prepare('SELECT * FROM voting_record WHERE person = ? ORDER BY date, vote');
   const colleagues = db.prepare('SELECT id, name FROM people WHERE body_id = ? AND NOT ambiguous ORDER BY id');
   const [officesOf, dissentOf] = [officeReader(db), dissentReader(db)];
   return (id) => {
@@ -142,7 +150,6 @@ function accountReader(db: DatabaseSync): (id: string) => PersonAccount {
         unknown: Number(unknown),
       })),
       links: links.all(id).map(({ reason, count }) => ({ reason: String(reason), count: Number(count) })),
-      ballots: ballots.all(id).map(ballotOf),
       offices: officesOf(id),
       dissent: dissentOf(id),
     };

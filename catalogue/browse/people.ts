@@ -1,15 +1,18 @@
-// Lists people, and gathers the attendance, offices, votes and dissent of one.
+// Lists people, either once for each of their bodies or once in all.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { currentPersonId } from '../current-ids.ts';
+import { fullness, nameForm } from '../links/name-forms.ts';
 import { singleOffices } from '../links/people/offices.ts';
-import { peopleNamed } from '../person-account.ts';
-import { office, personDissent } from '../person-record.ts';
-import { attendancePercent, isCertainAttendance } from '../tables/views.ts';
+import { office } from '../person-record.ts';
+import { attendancePercent } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
 
 export const peopleQuery = z.strictObject({
   q: typedText.default('').describe('words in any spelling of the name'),
+  per: z
+    .enum(['body', 'person'])
+    .default('body')
+    .describe('`person` gives one row for all bodies of a person, with the id and `body` of the main one'),
   sort: z
     .enum(['name', 'office', 'term', 'attendance', 'meetings'])
     .default('name')
@@ -19,7 +22,7 @@ export const peopleQuery = z.strictObject({
   limit: pageSize(50),
 });
 
-const listedPerson = z.object({
+export const listedPerson = z.object({
   id: z.string(),
   name: z.string(),
   parties: z.array(z.string()),
@@ -27,6 +30,17 @@ const listedPerson = z.object({
   body: z.string().describe('empty if it is unknown'),
   ambiguous: z.boolean().describe('true if the name may stand for several people'),
   confirmed: z.boolean().describe('false if the name rests on one weak reading'),
+  firstDate: optionalText,
+  lastDate: optionalText,
+});
+
+/** A person in one body. */
+export const seat = z.object({
+  id: z.string(),
+  name: z.string(),
+  body: z.string().describe('empty if it is unknown'),
+  member: z.coerce.boolean(),
+  meetingCount: z.int(),
   firstDate: optionalText,
   lastDate: optionalText,
 });
@@ -41,110 +55,109 @@ const personRow = listedPerson.extend({
   meetingCount: z.int().describe('meetings that list the person, as present or not'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
   unknownMeetings: z.int().describe('further meetings of the term, which do not say whether the member came'),
+  bodies: z.array(seat).describe('those that the row covers: first where the person is a member, then by meetings'),
 });
 
 export const peoplePage = z.object({ people: z.array(personRow), next: optionalText });
 export type PeoplePage = z.infer<typeof peoplePage>;
 
-export const personDetails = listedPerson.extend({
-  names: z.array(z.string()).describe('all spellings'),
-  elsewhere: z.array(z.object({ id: z.string(), body: z.string() })).describe('the same person in other bodies'),
-  candidates: z.array(z.object({ id: z.string(), name: z.string() })).describe('who an ambiguous name may be'),
-  offices: z.array(office).describe('oldest first'),
-  dissent: z.array(personDissent).describe('oldest first'),
-  attendance: z.array(
-    z.object({
-      year: optionalText,
-      meetings: z.int(),
-      present: z.int(),
-      doubtful: z.int().describe('further meetings, whose entry is doubtful and unreviewed'),
-      unknown: z.int().describe('further meetings of the term, which do not say whether the person came'),
-    }),
-  ),
-  meetings: z.array(
-    z.object({
-      document: z.string(),
-      fact: z.string(),
-      date: optionalText,
-      role: z.string(),
-      status: z.string(),
-      doubtful: z.coerce.boolean(),
-    }),
-  ),
-  ballots: z.array(
-    z.object({
-      id: z.string(),
-      document: z.string(),
-      fact: z.string(),
-      date: optionalText,
-      title: z.string(),
-      motion: optionalText,
-      option: z.string(),
-      result: optionalText,
-      basis: z.string().describe("`party` if it is the vote of the person's party"),
-    }),
-  ),
-});
-export type PersonDetails = z.infer<typeof personDetails>;
+type Seat = z.infer<typeof seat> & {
+  readonly names: string;
+  readonly parties: string;
+  readonly across: string | null;
+  readonly organization: string | null;
+  readonly ambiguous: number;
+  readonly confirmed: number;
+};
 
-/** The term `t` that the list shows for the person `p`. */
-const shownTerm = `office_terms t ON t.id = (SELECT id FROM office_terms
-  WHERE person = p.id AND office_key <> 'unknown' AND office_key NOT LIKE 'other-%'
-  ORDER BY confirmed DESC, office_key IN ('${[...singleOffices].join("', '")}') DESC, last_date DESC, first_date DESC, id LIMIT 1)`;
+const chosenIds = '(SELECT value FROM json_each(?))';
+
+/** Those with these ids, otherwise all. The bodies of which a person is a member come first, then by meetings. */
+export function readSeats(db: DatabaseSync, ids?: readonly string[]): Seat[] {
+  const seats = db.prepare(
+    `SELECT p.id, p.name, p.names, p.parties, p.across, p.ambiguous, p.confirmed, p.member, b.organization,
+      coalesce(b.name, '') AS body, p.first_date AS firstDate, p.last_date AS lastDate,
+      (SELECT count(DISTINCT m.meeting_key) FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
+        WHERE a.person = p.id) AS meetingCount
+      FROM people p LEFT JOIN bodies b ON b.id = p.body_id ${ids ? `WHERE p.id IN ${chosenIds}` : ''}
+      ORDER BY p.member DESC, meetingCount DESC, p.id`,
+  );
+  return (ids ? seats.all(JSON.stringify(ids)) : seats.all()) as unknown as Seat[];
+}
+
+/** One body may print "Holm", and another "Anna Holm". Of equally full names, the first is taken. */
+export function fullestName(people: readonly { readonly name: string }[]): string {
+  const rankOf = ({ name }: { readonly name: string }): number => {
+    const form = nameForm(name);
+    return form === null ? 0 : fullness(form);
+  };
+  return people.toSorted((one, other) => rankOf(other) - rankOf(one))[0]?.name ?? '';
+}
+
+/** The term that the list shows. */
+const shownTerm = `SELECT office, role, first_date AS firstDate, last_date AS lastDate, confirmed FROM office_terms
+  WHERE person IN ${chosenIds} AND office_key <> 'unknown' AND office_key NOT LIKE 'other-%'
+  ORDER BY confirmed DESC, office_key IN ('${[...singleOffices].join("', '")}') DESC, last_date DESC, first_date DESC, id LIMIT 1`;
 
 export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>): PeoplePage {
-  const { q, sort, order, cursor, limit } = query;
-  db.function('has_words', wordMatcher(q));
-  const keys = {
-    name: 'p.name',
-    meetings: `(SELECT count(DISTINCT m.meeting_key) FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
-      WHERE a.person = p.id)`,
-    office: 'coalesce(t.office, t.role) COLLATE NOCASE',
-    term: 't.first_date',
-    attendance: attendancePercent,
+  const { q, per, sort, order, cursor, limit } = query;
+  const hasWords = wordMatcher(q);
+  const people = [...Map.groupBy(readSeats(db), ({ id, across }) => (per === 'person' && across) || id).values()]
+    .filter((seats) => seats.some(({ names }) => hasWords(names)))
+    .map((seats) => ({ seats, name: fullestName(seats), id: seats[0]?.id ?? '' }));
+  const reader = (sql: string): ((seats: readonly Seat[]) => Record<string, unknown> | undefined) => {
+    const statement = db.prepare(sql);
+    return (seats) => statement.get(JSON.stringify(seats.map(({ id }) => id)));
   };
-  const sorting = `ORDER BY ${keys[sort]} ${order === 'ascending' ? 'ASC' : 'DESC'} NULLS LAST, p.name, p.id`;
+  const termOf = reader(shownTerm);
+  const rateOf = reader(attendancePercent(chosenIds));
+  const unknownOf = reader(`SELECT total((SELECT total(unknown) FROM attendance_rate WHERE person = x.value)) AS count
+    FROM json_each(?) x`);
+  const keyOf = {
+    name: fullestName,
+    meetings: meetingsIn,
+    office: (seats: Seat[]) => {
+      const { office, role } = termOf(seats) ?? {};
+      return (office ?? role)?.toString().toLowerCase();
+    },
+    term: (seats: Seat[]) => termOf(seats)?.firstDate,
+    attendance: (seats: Seat[]) => rateOf(seats)?.percent,
+  }[sort];
+  const direction = order === 'ascending' ? 1 : -1;
   // The page is chosen first, because counting the attendance of everybody would be slow.
-  const rows = db
-    .prepare(
-      `SELECT p.id, p.name, p.parties, b.organization, coalesce(b.name, '') AS body, p.ambiguous, p.confirmed, p.first_date AS firstDate,
-        p.last_date AS lastDate, ${keys.meetings} AS meetingCount, ${attendancePercent} AS attendancePercent, iif(t.id IS NULL, 'null',
-          json_object('office', t.office, 'role', t.role, 'firstDate', t.first_date, 'lastDate', t.last_date, 'confirmed', t.confirmed)) AS office
-        FROM people p LEFT JOIN bodies b ON b.id = p.body_id LEFT JOIN ${shownTerm}
-        WHERE p.id IN (SELECT p.id FROM people p LEFT JOIN ${shownTerm} WHERE has_words(p.names) ${sorting} LIMIT ? OFFSET ?)
-        ${sorting}`,
+  const page = people
+    .map((person) => ({ ...person, key: (keyOf(person.seats) ?? null) as string | number | null }))
+    .sort(
+      (one, other) =>
+        (one.key === null || other.key === null
+          ? Number(one.key === null) - Number(other.key === null)
+          : direction * compare(one.key, other.key)) ||
+        compare(one.name, other.name) ||
+        compare(one.id, other.id),
     )
-    .all(limit + 1, cursor);
-  const unknown = db.prepare('SELECT total(unknown) AS count FROM attendance_rate WHERE person = ?');
+    .slice(cursor, cursor + limit);
   return peoplePage.parse({
-    people: rows.slice(0, limit).map((row) => ({
-      ...row,
-      ambiguous: row.ambiguous === 1,
-      confirmed: row.confirmed === 1,
-      unknownMeetings: unknown.get(String(row.id))?.count,
-      parties: JSON.parse(String(row.parties)),
-      office: JSON.parse(String(row.office)),
-    })),
-    next: rows.length > limit ? String(cursor + limit) : null,
+    people: page.map(({ seats, name }) => {
+      const dates = seats.flatMap(({ firstDate, lastDate }) => [firstDate ?? [], lastDate ?? []].flat()).sort();
+      return {
+        ...seats[0],
+        name,
+        parties: [...new Set(seats.flatMap(({ parties }) => JSON.parse(parties)))],
+        ambiguous: seats[0]?.ambiguous === 1,
+        confirmed: seats.some(({ confirmed }) => confirmed === 1),
+        firstDate: dates[0] ?? null,
+        lastDate: dates.at(-1) ?? null,
+        office: termOf(seats) ?? null,
+        meetingCount: meetingsIn(seats),
+        attendancePercent: rateOf(seats)?.percent ?? null,
+        unknownMeetings: unknownOf(seats)?.count,
+        bodies: seats,
+      };
+    }),
+    next: people.length > cursor + limit ? String(cursor + limit) : null,
   });
 }
 
-export function personById(db: DatabaseSync, typed: string): PersonDetails | null {
-  const id = currentPersonId(db, typed);
-  const account = id === null ? undefined : peopleNamed(db, id).people[0];
-  if (account === undefined) return null;
-  const body = db.prepare('SELECT p.id, b.name AS body FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.id = ?');
-  const meetings = db.prepare(
-    `SELECT m.id AS document, '/attendance/' || (a.position - 1) AS fact, m.date, a.role, a.status,
-      NOT ${isCertainAttendance} AS doubtful
-      FROM attendance a JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred ORDER BY m.date DESC, a.id`,
-  );
-  const ballots = db.prepare(
-    `SELECT r.ballot AS id, r.meeting AS document, format('/items/%d/votes/%d', i.position - 1, v.position - 1) AS fact, r.date,
-        r.title, r.motion, r."option", r.result, r.basis
-      FROM voting_record r JOIN votes v ON v.id = r.vote JOIN items i ON i.id = r.item
-      WHERE r.person = ? ORDER BY r.date DESC, r.meeting, i.position, v.position`,
-  );
-  const elsewhere = account.elsewhere.map((other) => body.get(other));
-  return personDetails.parse({ ...account, elsewhere, meetings: meetings.all(id), ballots: ballots.all(id) });
-}
+const meetingsIn = (seats: readonly Seat[]): number => seats.reduce((sum, { meetingCount }) => sum + meetingCount, 0);
+
+const compare = <Value>(one: Value, other: Value): number => (one < other ? -1 : Number(one > other));

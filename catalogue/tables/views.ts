@@ -68,9 +68,10 @@ const attended = `iif(${certain} > 0, ${meetingCount} FILTER (WHERE ${isCertainA
 const isRated = `a.status <> 'unknown' AND (p.member OR p.ambiguous) AND (a.role NOT IN ('staff', 'guest')
   OR EXISTS (SELECT 1 FROM roster t WHERE t.person = p.id AND m.date BETWEEN t.first_date AND t.last_date))`;
 
-/** The percentage of `attendance_rate` over all years, for the person `p`. */
-export const attendancePercent = `(SELECT round(100.0 * ${attended} / ${counted}, 1) FROM attendance a
-  JOIN meetings m ON m.id = a.meeting AND m.preferred WHERE a.person = p.id AND ${isRated})`;
+/** Selects the `percent` of `attendance_rate` over all years, for the people whose ids an SQL list has. */
+export const attendancePercent = (ids: string): string =>
+  `SELECT round(100.0 * ${attended} / ${counted}, 1) AS percent FROM people p CROSS JOIN attendance a ON a.person = p.id
+  JOIN meetings m ON m.id = a.meeting AND m.preferred WHERE p.id IN ${ids} AND ${isRated}`;
 
 /** The meetings of a year that lie in a term of the person `p`, but do not say whether the person came. */
 const unknownMeetings = `(SELECT count(DISTINCT l.meeting_key) FROM roster t CROSS JOIN meetings l JOIN documents ld ON ld.id = l.id

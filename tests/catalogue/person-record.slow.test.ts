@@ -2,7 +2,7 @@
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { personById } from '../../catalogue/browse/people.ts';
+import { personById } from '../../catalogue/browse/person.ts';
 import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
 import { peopleNamed } from '../../catalogue/person-account.ts';
 import type { Attendance, Decision, MinutesRecord } from '../../schemas/record.ts';

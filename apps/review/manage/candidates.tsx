@@ -24,7 +24,7 @@ const period = (...dates: (string | null | undefined)[]): string =>
   [...new Set(dates.flatMap((date) => date?.slice(0, 4) ?? []))].join('–');
 
 export function PeopleCandidates({ filter, children }: CandidatesProps): ReactNode {
-  const query = useCataloguePages('/v1/people', { q: filter }, (page: PeoplePage) => page.people);
+  const query = useCataloguePages('/v1/people', { q: filter, per: 'person' }, (page: PeoplePage) => page.people);
   return (
     <PagedList query={query} empty={children([])}>
       {(people) =>

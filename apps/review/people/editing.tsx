@@ -3,7 +3,7 @@ import '../manage/manage.css';
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
-import type { PersonDetails } from '../../../catalogue/browse/people.ts';
+import type { PersonDetails } from '../../../catalogue/browse/person.ts';
 import type { RosterEditRequest, RosterState } from '../../server/catalogue/link-routes.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

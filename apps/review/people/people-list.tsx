@@ -27,7 +27,7 @@ export function PeopleList(): ReactNode {
   const values = chosen.sort ? chosen : { ...chosen, sort: 'meetings', order: 'descending' };
   const filters = { values, set };
   const term = useTerm();
-  const query = useCataloguePages('/v1/people', values, (page: PeoplePage) => page.people);
+  const query = useCataloguePages('/v1/people', { ...values, per: 'person' }, (page: PeoplePage) => page.people);
   useTitle(t.title);
   useListKeys();
   return (
@@ -65,6 +65,7 @@ export function PeopleList(): ReactNode {
                     name,
                     parties,
                     body,
+                    bodies,
                     organization,
                     firstDate,
                     lastDate,
@@ -86,6 +87,11 @@ export function PeopleList(): ReactNode {
                       <td>{parties.join(', ')}</td>
                       <td>
                         <BodyLabel body={body || t.unknownBody} organization={organization} />
+                        {bodies.length > 1 && (
+                          <p className="muted">
+                            <small>{t.otherBodies(bodies.slice(1).map((other) => other.body))}</small>
+                          </p>
+                        )}
                       </td>
                       <td>
                         {office && (office.office ?? term('role', office.role ?? 'unknown'))}{' '}

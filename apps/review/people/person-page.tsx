@@ -1,8 +1,8 @@
 // The page of one person: offices, attendance by year, votes and dissent.
 import './person.css';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { PersonDetails } from '../../../catalogue/browse/people.ts';
+import type { PersonDetails } from '../../../catalogue/browse/person.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
@@ -19,10 +19,11 @@ import { Dissent } from './dissent.tsx';
 import { PersonActions, UndoButton } from './editing.tsx';
 import { messages } from './messages.ts';
 import { Offices } from './offices.tsx';
+import { Timeline } from './timeline.tsx';
 
 export function PersonPage(): ReactNode {
   const query = useCatalogue<PersonDetails>('/v1/person', useFilters(['id']).values);
-  useTitle(query.data?.name);
+  useTitle(query.data?.fullName);
   useListKeys();
   return (
     <QueryState query={query}>
@@ -30,6 +31,7 @@ export function PersonPage(): ReactNode {
         <div className="page stack">
           <Heading {...person} />
           {person.ambiguous && <Ambiguity {...person} />}
+          <Timeline {...person} />
           <div className="person-columns">
             <div className="stack">
               {person.offices.length > 0 && <Offices {...person} />}
@@ -47,7 +49,7 @@ export function PersonPage(): ReactNode {
 }
 
 function Heading(person: PersonDetails): ReactNode {
-  const { name, names, parties, body, organization, elsewhere, ambiguous, confirmed } = person;
+  const { fullName: name, names, parties, body, organization, namesakes, ambiguous, confirmed } = person;
   const t = useMessages(messages);
   const spellings = names.filter((spelling) => spelling !== name).join(', ');
   return (
@@ -65,10 +67,10 @@ function Heading(person: PersonDetails): ReactNode {
             .filter(Boolean)
             .join(' · ')}
         </p>
-        {elsewhere.length > 0 && (
+        {namesakes.length > 0 && (
           <p className="row muted">
-            {t.elsewhere}{' '}
-            {elsewhere.map((other) => (
+            {t.namesakes}{' '}
+            {namesakes.map((other) => (
               <Link key={other.id} href={links.person(other.id)}>
                 {other.body}
               </Link>
@@ -101,14 +103,16 @@ function Ambiguity({ candidates }: PersonDetails): ReactNode {
   );
 }
 
-function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
+function Attendance({ attendance, meetings, body, timeline }: PersonDetails): ReactNode {
   const t = useMessages(messages);
   const term = useTerm();
   const format = useFormat();
   const years = [...Map.groupBy(meetings, ({ date }) => date?.slice(0, 4) ?? null)];
   return (
     <section className="card">
-      <h2>{t.attendance}</h2>
+      <h2>
+        {t.attendance} {timeline.length > 1 && <small className="muted">{body}</small>}
+      </h2>
       {years.map(([year, entries], index) => {
         // Staff and guests have no attendance rate.
         const rate = attendance.find((entry) => entry.year === year);
@@ -148,12 +152,17 @@ function Attendance({ attendance, meetings }: PersonDetails): ReactNode {
   );
 }
 
-function Votes({ ballots }: PersonDetails): ReactNode {
+/** A councillor casts thousands, which would take the browser seconds to lay out. */
+const ballotsAtOnce = 200;
+
+function Votes({ ballots, body, timeline }: PersonDetails): ReactNode {
   const t = useMessages(messages);
   const term = useTerm();
   const format = useFormat();
   const { values, set } = useFilters(['id', 'vote']);
   const byOption = Map.groupBy(ballots, ({ option }) => option);
+  const chosen = byOption.get(values.vote) ?? ballots;
+  const [shown, setShown] = useState(ballotsAtOnce);
   if (ballots.length === 0)
     return (
       <section className="card">
@@ -163,7 +172,9 @@ function Votes({ ballots }: PersonDetails): ReactNode {
   return (
     <section className="card">
       <div className="row spread">
-        <h2>{t.votes}</h2>
+        <h2>
+          {t.votes} {timeline.length > 1 && <small className="muted">{body}</small>}
+        </h2>
         <div className="row">
           {[...byOption].map(([option, cast]) => (
             <Button
@@ -186,7 +197,7 @@ function Votes({ ballots }: PersonDetails): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {(byOption.get(values.vote) ?? ballots).map(
+          {chosen.slice(0, shown).map(
             ({ id, document, fact, date, title, motion, option, result, basis }) => (
               <tr key={id}>
                 <td className="nowrap">{format.date(date)}</td>
@@ -210,6 +221,7 @@ function Votes({ ballots }: PersonDetails): ReactNode {
           )}
         </tbody>
       </table>
+      {chosen.length > shown && <Button onClick={() => setShown(2 * shown)}>{t.moreVotes}</Button>}
     </section>
   );
 }

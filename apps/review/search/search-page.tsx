@@ -149,7 +149,7 @@ function MatchingCases({ number }: { readonly number: string }): ReactNode {
 function MatchingPeople({ query }: { readonly query: string }): ReactNode {
   const t = useMessages(messages);
   const q = query.replaceAll(/["*]/g, '');
-  const { data } = useCatalogue<PeoplePage>('/v1/people', { q, limit: String(maxSuggestions) });
+  const { data } = useCatalogue<PeoplePage>('/v1/people', { q, per: 'person', limit: String(maxSuggestions) });
   if (!q || !data?.people.length) return null;
   return (
     <p className="row">

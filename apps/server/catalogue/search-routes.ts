@@ -9,7 +9,8 @@ import { largestQuery, largestSums, listLargest } from '../../../catalogue/brows
 import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
 import { listOpenMatters, openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
 import { typedText } from '../../../catalogue/browse/parameters.ts';
-import { listPeople, peoplePage, peopleQuery, personById, personDetails } from '../../../catalogue/browse/people.ts';
+import { listPeople, peoplePage, peopleQuery } from '../../../catalogue/browse/people.ts';
+import { personById, personDetails } from '../../../catalogue/browse/person.ts';
 import { listRecurringSums, recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
 import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
