@@ -14,7 +14,7 @@ interface Conflict extends Document {
   readonly rival: string | null;
 }
 
-/** The rival holds the office after the election, or else is elected to it too. */
+/** The rival holds the office after the election, or else is elected to it too. Taking office some months later is no conflict. */
 export function officeDoubts(db: DatabaseSync): Finding[] {
   const conflicts = rowsOf<Conflict>(
     db,
@@ -25,7 +25,8 @@ export function officeDoubts(db: DatabaseSync): Finding[] {
         ORDER BY o.office_key = x.office_key, o.first_date, o.person) AS rival
       FROM offices x JOIN documents d ON d.id = x.meeting
       WHERE x.office_key IN ('other-chair', 'other-vice-chair', 'other-treasurer') AND x.body_id NOT NULL AND x.first_date NOT NULL
-        AND x.basis = 'election'
+        AND x.basis = 'election' AND NOT EXISTS (SELECT 1 FROM office_terms t WHERE t.person = x.person
+          AND 'other-' || t.office_key = x.office_key AND t.first_date BETWEEN x.first_date AND date(x.first_date, '+6 months'))
       ORDER BY x.first_date, x.person`,
   );
   // Those whom one meeting elects to one office are one doubt.

@@ -2,8 +2,9 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { withinOneEdit } from '../../extractors/text/similarity.ts';
 import { isAssembly } from '../links/bodies/name-similarity.ts';
-import { isClipped, type NameForm, nameForm, omitsPart, standsFor, wordsOf } from '../links/name-forms.ts';
+import { fullness, isClipped, type NameForm, nameForm, omitsPart, standsFor, wordsOf } from '../links/name-forms.ts';
 import { slug } from '../links/names.ts';
+import { rules } from '../links/rules.ts';
 import { type Document, documentOf, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
 
@@ -13,18 +14,15 @@ interface Appearance extends Document {
   readonly personName: string;
 }
 
-interface PersonRow extends Appearance {
+/** The first appearance of a person. */
+interface Person extends Appearance {
   readonly person: string;
   /** 1 for a member, and for the holder of an office. */
   readonly member: number;
   readonly ambiguous: number;
-  /** 1 in a list of attendees, 0 in a vote or an election. */
-  readonly listed: number;
-}
-
-interface Person extends PersonRow {
   readonly form: NameForm;
-  readonly appearances: readonly PersonRow[];
+  /** Oldest first. `listed` is 1 in a list of attendees, and 0 in a vote or an election. */
+  readonly appearances: readonly (Document & { readonly listed: number })[];
 }
 
 /** Two people who appear further apart than this are taken for namesakes. */
@@ -55,42 +53,68 @@ export function peopleDoubts(db: DatabaseSync): Finding[] {
   ];
 }
 
+/** The id of every row begins with that of its meeting. */
+const mentions = [
+  ['attendance', 'person', 1, ''],
+  ['ballots', 'person', 0, 'AND attendance IS NULL'],
+  ['elections', 'person', 0, ''],
+  ['votes', 'mover_person', 0, ''],
+  ['votes', 'seconder_person', 0, ''],
+].map(
+  ([table, column, listed, condition]) =>
+    `SELECT substr(id, 1, 64) AS meeting, ${listed} AS listed FROM ${table} WHERE ${column} = ?1 ${condition}`,
+);
+
 function readPeople(db: DatabaseSync): Person[] {
-  const rows = rowsOf<PersonRow>(
+  const documents = rowsOf<Document>(
     db,
-    `SELECT p.id AS person, p.name AS personName, p.ambiguous, b.id AS bodyId, b.name AS body, d.id, d.name, m.date,
-      p.member OR p.id IN (SELECT person FROM office_terms WHERE office_key <> 'unknown') AS member, max(a.listed) AS listed
-      FROM (SELECT person, meeting, 1 AS listed FROM attendance
-        UNION ALL SELECT x.person, i.meeting, 0 FROM ballots x JOIN votes v ON v.id = x.vote JOIN items i ON i.id = v.item
-          WHERE x.attendance IS NULL
-        UNION ALL SELECT e.person, i.meeting, 0 FROM elections e JOIN decisions x ON x.id = e.decision JOIN items i ON i.id = x.item
-        UNION ALL SELECT v.mover_person, i.meeting, 0 FROM votes v JOIN items i ON i.id = v.item
-        UNION ALL SELECT v.seconder_person, i.meeting, 0 FROM votes v JOIN items i ON i.id = v.item) a
-      JOIN people p ON p.id = a.person JOIN bodies b ON b.id = p.body_id JOIN meetings m ON m.id = a.meeting AND m.preferred
-      JOIN documents d ON d.id = m.id GROUP BY p.id, m.id ORDER BY p.id, m.date NULLS LAST, m.id`,
+    'SELECT d.id, d.name, m.date FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred ORDER BY m.date NULLS LAST, m.id',
   );
-  return [...Map.groupBy(rows, ({ person }) => person).values()].flatMap((appearances) => {
-    const [first] = appearances;
-    const form = first && nameForm(first.personName);
-    return first && form ? [{ ...first, form, appearances }] : [];
+  const byId = new Map(documents.map((document, order) => [document.id, { ...document, order }]));
+  const meetingsOf = db.prepare(
+    `SELECT meeting, max(listed) AS listed FROM (${mentions.join(' UNION ALL ')}) GROUP BY 1`,
+  );
+  const people = rowsOf<Omit<Person, keyof Document | 'form' | 'appearances'>>(
+    db,
+    `SELECT p.id AS person, p.name AS personName, p.ambiguous, b.id AS bodyId, b.name AS body,
+      p.member OR p.id IN (SELECT person FROM office_terms WHERE office_key <> 'unknown') AS member
+      FROM people p JOIN bodies b ON b.id = p.body_id ORDER BY p.id`,
+  );
+  return people.flatMap((person) => {
+    const appearances = meetingsOf
+      .all(person.person)
+      .flatMap(({ meeting, listed }) => {
+        const document = byId.get(String(meeting));
+        return document ? { ...document, listed: Number(listed) } : [];
+      })
+      .sort((one, other) => one.order - other.order);
+    const [first, form] = [appearances[0], nameForm(person.personName)];
+    return first && form ? [{ ...person, ...documentOf(first), form, appearances }] : [];
   });
 }
 
-/** Finds the people of a body whose name may be the given one. Only names with a word that starts alike are compared. */
+/** Finds the people of a body whose name may be the given one. They share a word, unless one is a misspelled short name. */
 function similarPeople(people: readonly Person[]): (named: Appearance) => Person[] {
-  const keysOf = (body: string, form: NameForm): string[] =>
-    wordsOf(form).flatMap((word) => (word.length > 1 ? `${body} ${word[0]}` : []));
+  const keysOf = (body: string, form: NameForm, kinds: readonly string[]): string[] =>
+    [...wordsOf(form).filter(({ length }) => length > 1), ...kinds.map((kind) => `${kind} ${form.family[0]}`)].map(
+      (key) => `${body} ${key}`,
+    );
   const index = Map.groupBy(
-    people.flatMap((person) => keysOf(person.bodyId, person.form).map((key) => ({ key, person }))),
+    people.flatMap((person) =>
+      keysOf(person.bodyId, person.form, [fullness(person.form) < 2 ? 'short' : 'full']).map((key) => ({
+        key,
+        person,
+      })),
+    ),
     ({ key }) => key,
   );
   return (named) => {
     const form = nameForm(named.personName);
     if (form === null) return [];
-    const candidates = keysOf(named.bodyId, form).flatMap((key) => index.get(key)?.map(({ person }) => person) ?? []);
-    return [...new Set(candidates)]
+    const keys = keysOf(named.bodyId, form, fullness(form) < 2 ? ['short', 'full'] : ['short']);
+    return [...new Set(keys.flatMap((key) => index.get(key)?.map(({ person }) => person) ?? []))]
       .filter((other) => other !== named && (mayBe(form, other.form) || mayBe(other.form, form)))
-      .sort((one, other) => other.appearances.length - one.appearances.length);
+      .sort((one, other) => other.appearances.length - one.appearances.length || (one.person < other.person ? -1 : 1));
   };
 }
 
@@ -148,10 +172,14 @@ function duplicateDoubts(person: Person, similar: readonly Person[]): Finding[] 
 function ambiguityDoubts(person: Person, similar: readonly Person[]): Finding[] {
   const fitting = similar.filter(({ form }) => standsFor(person.form, form));
   if (!fitting.some(({ member }) => member)) return [];
+  // A list that repeats the only such member by a shorter name adds nothing to that member's attendance.
+  const listed = new Set(fitting[0]?.appearances.flatMap((each) => (each.listed ? each.id : [])));
+  const isRepeat = person.appearances.every((each) => each.listed && listed.has(each.id));
+  if (fitting.length === 1 && listed.size >= rules.series && isRepeat) return [];
   return [{ ...nameDoubt('ambiguous-name', person, person.appearances, fitting), subjects: [person.person] }];
 }
 
-function nameDoubt(kind: Finding['kind'], first: Appearance, all: readonly Appearance[], fitting: Person[]): Finding {
+function nameDoubt(kind: Finding['kind'], first: Appearance, all: readonly Document[], fitting: Person[]): Finding {
   return {
     kind,
     meetings: new Set(all.map(({ id }) => id)).size,

@@ -124,10 +124,14 @@ const minSwapped = 5;
 
 /** The same first name in full, and two neighbouring letters swapped after the first of the surname. */
 export function isTransposed(one: NameForm, other: NameForm): boolean {
-  const { family } = one;
-  if (fullness(one) < 2 || family.length < minSwapped || one.given.join() !== other.given.join()) return false;
-  const at = family.split('').findIndex((letter, index) => letter !== other.family[index]);
-  return at > 0 && other.family === family.slice(0, at) + family.charAt(at + 1) + family[at] + family.slice(at + 2);
+  const isComparable =
+    fullness(one) === 2 && one.family.length >= minSwapped && one.given.join() === other.given.join();
+  return isComparable && hasSwappedLetters(one.family, other.family);
+}
+
+export function hasSwappedLetters(word: string, other: string): boolean {
+  const at = word.split('').findIndex((letter, index) => letter !== other[index]);
+  return at > 0 && other === word.slice(0, at) + word.charAt(at + 1) + word[at] + word.slice(at + 2);
 }
 
 /** True if two names differ in one letter that is easily misread, or in `rn` for `m`. */

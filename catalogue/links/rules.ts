@@ -21,6 +21,8 @@ export const rules = {
   series: 3,
   /** A name that at most this share of a series prints is taken for a misreading, if the members are the same. */
   outvotedPart: 0.2,
+  /** A name that at most this share of a person's meetings print is no rival to that person. */
+  slipPart: 0.1,
   /** Share of an organization's meetings that must print a name for it to be the organization's. */
   namingPart: 0.05,
   /** Meetings from which a file is a bound volume, whose first page speaks for all of it. */

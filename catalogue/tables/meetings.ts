@@ -126,7 +126,7 @@ export const people = table({
     last_date: optional('date', 'last meeting with this person'),
     across: optional(
       'text',
-      'a key that is the same for one person in several bodies; rows share it if they have the same organization, name and party, or if a user merged them',
+      'a key that is the same for one person in several bodies; rows share it if [the minutes show that](questions.md#people), or if a user merged them',
     ),
     ambiguous: column('flag', '1 if the name may stand for several people, or for someone who is listed separately'),
     only_meeting: optionalOwner('meetings', 'where the body is unknown: the meeting in which the person appears'),

@@ -197,28 +197,26 @@ function Votes({ ballots, body, timeline }: PersonDetails): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {chosen.slice(0, shown).map(
-            ({ id, document, fact, date, title, motion, option, result, basis }) => (
-              <tr key={id}>
-                <td className="nowrap">{format.date(date)}</td>
-                <td className="person-motion">
-                  <Link href={links.document(document, fact)} data-row>
-                    {title}
-                  </Link>
-                  {motion && (
-                    <p className="truncate muted" title={motion}>
-                      <small>{motion}</small>
-                    </p>
-                  )}
-                </td>
-                <td className="nowrap">
-                  <TermBadge kind="ballot" value={option} />{' '}
-                  {basis === 'party' && <small className="muted">{t.asParty}</small>}
-                </td>
-                <td className="muted nowrap">{result && term('result', result)}</td>
-              </tr>
-            ),
-          )}
+          {chosen.slice(0, shown).map(({ id, document, fact, date, title, motion, option, result, basis }) => (
+            <tr key={id}>
+              <td className="nowrap">{format.date(date)}</td>
+              <td className="person-motion">
+                <Link href={links.document(document, fact)} data-row>
+                  {title}
+                </Link>
+                {motion && (
+                  <p className="truncate muted" title={motion}>
+                    <small>{motion}</small>
+                  </p>
+                )}
+              </td>
+              <td className="nowrap">
+                <TermBadge kind="ballot" value={option} />{' '}
+                {basis === 'party' && <small className="muted">{t.asParty}</small>}
+              </td>
+              <td className="muted nowrap">{result && term('result', result)}</td>
+            </tr>
+          ))}
         </tbody>
       </table>
       {chosen.length > shown && <Button onClick={() => setShown(2 * shown)}>{t.moreVotes}</Button>}

@@ -65,9 +65,21 @@ function anchorTest(reference: Reference): (linked: Entries[number]) => boolean 
   return ({ entry }) => spellings.has(digestOf(entry.name)) && documents.has(documentAnchor(entry.meeting));
 }
 
+/** A person's entries by spelling. Every edit looks at every person, so this is computed once. */
+const placesOf = new WeakMap<Entries, Map<string, Entries>>();
+
+function holdersOf(people: readonly Person[], reference: Reference): Person[] {
+  const isAnchor = anchorTest(reference);
+  return people.filter(({ entries }) => {
+    const places = placesOf.get(entries) ?? Map.groupBy(entries, ({ entry }) => digestOf(entry.name));
+    placesOf.set(entries, places);
+    return reference.spellings.some((spelling) => places.get(spelling)?.some(isAnchor));
+  });
+}
+
 /** True if the linking has by now made one person of all targets, and the user's name for them fits that person. */
 function agreesWithLinks(people: readonly Person[], { targets, name }: Numbered<NameEdit>): boolean {
-  const [only, second] = people.filter(({ entries }) => targets.some((target) => entries.some(anchorTest(target))));
+  const [only, second] = new Set(targets.flatMap((target) => holdersOf(people, target)));
   if (only === undefined || second !== undefined) return only === undefined;
   return name === undefined || only.entries.every(({ entry }) => mayStandFor(entry.name, name));
 }
@@ -80,7 +92,7 @@ function withShortNameApart(body: string, people: readonly Person[], reference: 
   const isAnchor = anchorTest(reference);
   const spellings = new Set(reference.spellings);
   const isSpelled = ({ entry }: Entries[number]): boolean => spellings.has(digestOf(entry.name));
-  const holders = people.filter(({ entries }) => entries.some(isAnchor));
+  const holders = holdersOf(people, reference);
   const anchors = holders.flatMap(({ entries }) => entries.filter(isAnchor));
   const rankOf = ({ entry }: Entries[number]): number => {
     const form = nameForm(entry.name);
@@ -106,8 +118,7 @@ function withShortNameApart(body: string, people: readonly Person[], reference: 
 
 /** By spelling within the reference's documents. The id decides between namesakes, and when the documents are gone. */
 function peopleOf(people: readonly Person[], reference: Reference, formerIds: readonly string[]): Person[] {
-  const isAnchor = anchorTest(reference);
-  const anchored = people.filter(({ entries }) => entries.some(isAnchor));
+  const anchored = holdersOf(people, reference);
   // Without an anchor, a former id may be that of another body, whose edit this is.
   const bodies = anchored.length > 1 ? formerIds : [];
   const byId = (anchored.length > 0 ? anchored : people).filter(({ id, isLinked }) =>

@@ -12,7 +12,8 @@ export interface Entry {
   readonly mention?: 'voter' | 'mover' | 'elected';
   /** It was read by OCR, or from the text layer of a scan. */
   readonly isScanned?: boolean;
-  /** These six are those of an attendance entry. */
+  /** The others are those of an attendance entry. */
+  readonly isJoint?: boolean;
   readonly confidence?: number;
   readonly isConfirmed?: boolean;
   readonly role?: string;
@@ -47,6 +48,9 @@ export function add(draft: Draft, entry: Entry, reason: string): void {
   draft.meetings.add(entry.meeting);
   if (entry.party !== null) draft.parties.add(slug(entry.party));
 }
+
+export const entriesOf = ({ entries }: { readonly entries: readonly Linked[] }): Entry[] =>
+  entries.map(({ entry }) => entry);
 
 export const isVisitor = ({ role }: Entry): boolean => role === 'staff' || role === 'guest';
 

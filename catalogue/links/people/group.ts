@@ -11,3 +11,6 @@ export const meetingsOf = (group: Group): string => (group.body_id === null ? 'm
 
 /** An SQL condition on the person `p`. */
 export const peopleOf = (group: Group): string => (group.body_id === null ? 'p.only_meeting = ?1' : 'p.body_id = ?1');
+
+/** An SQL condition on a row of the meeting `m`. Its id begins with the meeting's, so the items need not be read. */
+export const isInMeeting = (row: string): string => `${row}.id > m.id || '.' AND ${row}.id < m.id || '/'`;

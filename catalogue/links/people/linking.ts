@@ -1,6 +1,7 @@
 // Links the names in the minutes of one body to people. An entry that fits several people stays unlinked.
+import { memoised } from '../../memoised.ts';
 import { byFrequency } from '../frequency.ts';
-import { abbreviates, fullness, type NameForm, nameForm } from '../name-forms.ts';
+import { abbreviates, fullness, type NameForm, nameForm, wordsOf } from '../name-forms.ts';
 import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import { type Draft, draftOf, type Entry, type Linked } from './drafts.ts';
@@ -58,11 +59,11 @@ const because = (reason: string, entries: readonly Entry[]): Linked[] => entries
 function spellingsOf(entries: readonly Entry[]): Spelling[] {
   const keys = new Set(entries.map(({ name }) => nameForm(name)?.key));
   // "AJ Holm" is "A.J. Holm" where both are printed.
-  const keyOf = ({ name }: Entry): string | undefined => {
+  const keyOf = memoised((name) => {
     const spaced = nameForm(name.replace(/^\p{Lu}{2,3}(?= \p{Lu}.{0,40}\p{Ll})/u, (run) => [...run].join(' ')))?.key;
     return keys.has(spaced) ? spaced : nameForm(name)?.key;
-  };
-  return [...Map.groupBy(entries, keyOf).values()]
+  });
+  return [...Map.groupBy(entries, ({ name }) => keyOf(name)).values()]
     .flatMap((same) => {
       const form = nameForm(same[0]?.name ?? '');
       return form === null ? [] : [{ form, entries: same }];
@@ -72,19 +73,20 @@ function spellingsOf(entries: readonly Entry[]): Spelling[] {
 
 /** "Holm Lind" is a list that lacks a comma, if Holm and Lind are more often listed side by side. */
 function runTogetherTest(entries: readonly Entry[]): (spelling: Spelling) => boolean {
-  const shortSurname = (form: NameForm | null): string | null => (form && fullness(form) < 2 ? form.family : null);
-  const meetingsOf = new Map<string | null | undefined, Set<string>>(
-    [...Map.groupBy(entries, ({ name }) => shortSurname(nameForm(name)))].map(([family, same]) => [
-      family,
-      new Set(same.flatMap(({ meeting, mention }) => (mention ? [] : meeting))),
-    ]),
-  );
-  return ({ form: { given, family }, entries: own }) => {
-    const [word, second] = given.filter(({ length }) => length > 1);
-    const [first, last] = [meetingsOf.get(word), meetingsOf.get(family)];
-    if (word === undefined || word === family || second !== undefined || !first || !last) return false;
-    const together = first.intersection(last).difference(new Set(own.map(({ meeting }) => meeting))).size;
-    return together >= rules.series && 2 * meetingCount(own) <= together;
+  const meetingsOf = new Map<string, Set<string>>();
+  for (const { name, meeting, mention } of entries) {
+    const form = mention ? null : nameForm(name);
+    const key = form && (fullness(form) < 2 ? form.family : wordsOf(form).join(' '));
+    if (key) meetingsOf.set(key, (meetingsOf.get(key) ?? new Set<string>()).add(meeting));
+  }
+  return ({ form, entries: own }) => {
+    const words = [...form.given.filter(({ length }) => length > 1), form.family];
+    return words.some((_, at) => {
+      const [first, last] = [words.slice(0, at), words.slice(at)].map((part) => meetingsOf.get(part.join(' ')));
+      if (!first || !last || first === last) return false;
+      const together = first.intersection(last).difference(new Set(own.map(({ meeting }) => meeting))).size;
+      return together >= rules.series && 2 * meetingCount(own) <= together;
+    });
   };
 }
 
@@ -96,7 +98,7 @@ function draftsOf({ form, entries }: Spelling, unlinked: Linked[]): Draft[] {
     return name === usual ? 'same full name' : 'same full name, spelled otherwise';
   };
   const linked = entries.map((entry) => ({ entry, reason: reasonOf(entry) }));
-  const partyOf = ({ party }: Entry): string => slug(party ?? '');
+  const partyOf = ({ party }: Entry): string => (party === null ? '' : slug(party));
   const clashes = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(
     (together) => new Set(together.map(partyOf)).size > 1,
   );

@@ -1,8 +1,10 @@
 // Matches the names in votes, dissent and elections to the attendance of their meeting.
 
+import { withinOneEdit } from '../../../extractors/text/similarity.ts';
 import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import {
   fullness,
+  hasSwappedLetters,
   isClipped,
   isMistyped,
   isRespelled,
@@ -11,7 +13,6 @@ import {
   omitsPart,
   standsFor,
 } from '../name-forms.ts';
-import { nameWords } from '../names.ts';
 import { type Entry, isVisitor } from './drafts.ts';
 
 /**
@@ -28,15 +29,20 @@ export function entriesOfMentions(
   const targets = edits.flatMap((edit) => (edit.subject === 'person' ? edit.targets : []));
   const edited = new Set(targets.flatMap(({ spellings }) => spellings));
   const isEdited = ({ name }: Entry): boolean => edited.has(digestOf(name));
+  const everListed = new Set(attendance.map(({ name }) => nameForm(name)?.key));
+  const entryOf = (mention: Entry): Entry => {
+    const listed = attendees.get(mention.meeting) ?? [];
+    const isSlip = !isEdited(mention) && !everListed.has(nameForm(mention.name)?.key);
+    return attendeeOf(mention, listed, isSlip) ?? (isEdited(mention) ? mention : byInitials(mention, listed));
+  };
   const entries = new Map<Entry, Entry>();
-  for (const found of Map.groupBy(mentions, ({ meeting, name }) => `${meeting} ${nameWords(name)}`).values()) {
+  for (const found of Map.groupBy(mentions, ({ meeting, name }) => `${meeting} ${digestOf(name)}`).values()) {
     // An election is the best evidence that a name is a person's, and a motion the weakest.
     const same = found.toSorted((one, other) => rankOf(one) - rankOf(other));
     const withParty = same.filter(({ party }) => party !== null);
     for (const mention of same) {
       const first = withParty.find(({ party }) => party === (mention.party ?? party)) ?? same[0] ?? mention;
-      const listed = attendees.get(first.meeting) ?? [];
-      entries.set(mention, attendeeOf(first, listed) ?? (isEdited(first) ? first : byInitials(first, listed)));
+      entries.set(mention, entries.get(first) ?? entryOf(first));
     }
   }
   return entries;
@@ -66,10 +72,25 @@ const tests: readonly ((mention: NameForm, listed: NameForm) => boolean)[] = [
   (mention, listed) => isMistyped(mention, fullness(mention) === 0 ? { ...listed, given: [] } : listed),
 ];
 
-function attendeeOf({ name, party, mention }: Entry, attendees: readonly Entry[]): Entry | undefined {
+/** Letters from which a name with one typing error is still recognised among the few people of a meeting. */
+const minMistyped = 5;
+
+/** One letter is added, lost, changed or swapped, but neither in a first name nor at the start. */
+function hasTypingError(mention: NameForm, listed: NameForm): boolean {
+  const isNear = (one: string, other: string): boolean =>
+    Math.max(one.length, other.length) >= minMistyped &&
+    one[0] === other[0] &&
+    (withinOneEdit(one, other) || hasSwappedLetters(one, other));
+  return (
+    (fullness(mention) === 0 || mention.given.join() === listed.given.join()) && isNear(mention.family, listed.family)
+  );
+}
+
+/** `isSlip` is true if no list of the body has this name. */
+function attendeeOf({ name, party, mention }: Entry, attendees: readonly Entry[], isSlip: boolean): Entry | undefined {
   const form = nameForm(name);
   // Someone who is elected need not be present, so a similar name among the attendees is weaker evidence.
-  const fitting = (mention === 'elected' ? tests.slice(0, 3) : tests)
+  const fitting = (mention === 'elected' ? tests.slice(0, 3) : isSlip ? [...tests, hasTypingError] : tests)
     .values()
     .map((test) =>
       attendees.filter((attendee) => {

@@ -4,12 +4,10 @@
 import { mayBeMisreadName } from '../../../extractors/text/misread-names.ts';
 import { wordsOf } from '../name-forms.ts';
 import { rules } from '../rules.ts';
-import { add, type Draft, type Entry, formsOf } from './drafts.ts';
+import { add, type Draft, type Entry, entriesOf, formsOf } from './drafts.ts';
 import { areNear } from './variants.ts';
 
 export const misreadReason = 'misread in a scan, and only this person fits';
-
-const entriesOf = ({ entries }: Draft): Entry[] => entries.map(({ entry }) => entry);
 
 /** The best attested people form the roster first. Each of the others joins one of them, or becomes a person too. */
 export function mergeMisread(drafts: readonly Draft[]): readonly Draft[] {

@@ -1,4 +1,5 @@
 // Decides which office an election or an attendance entry shows, whatever name it prints.
+import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
 import { hasBodyNoun, isAssembly, isBoard } from '../bodies/name-similarity.ts';
 import { nameWords, slug } from '../names.ts';
@@ -23,7 +24,12 @@ export const openingItems = 3;
 /** The offices whose holder may preside. */
 const leadingOffices = ['chair', 'president', 'mayor'];
 
-export const isLeadingTitle = (title: string): boolean => leadingOffices.includes(titleKey(title, new Set()) ?? '');
+export const isLeadingTitle = memoised((title) => leadingOffices.includes(titleKey(title, new Set()) ?? ''));
+
+/** An organization has one mayor at a time, and few deputies, whichever of its bodies they attend. */
+export const isMayoralTitle = memoised((title) =>
+  title.split(',').some((part) => officeKeys.get(slug(part))?.endsWith('mayor')),
+);
 
 /** The sightings of one body by the key of their office, in the given order. */
 export function byOffice(printed: readonly Sighting[], body: string): Map<string, Sighting[]> {
@@ -32,7 +38,8 @@ export function byOffice(printed: readonly Sighting[], body: string): Map<string
   const isOfMembers = isGeneral && !hasBodyNoun(body);
   const ownWords = new Set([...nameWords(body), ...(isGeneral || isBoard(body, null) ? associationWords : [])]);
   const sightings = printed.flatMap((sighting) => withOffice(sighting, body, isGeneral));
-  const titles = new Map(sightings.map((sighting) => [sighting, titleKey(sighting.office ?? '', ownWords)]));
+  const keyOf = memoised((office) => titleKey(office, ownWords) ?? null);
+  const titles = new Map(sightings.map((sighting) => [sighting, keyOf(sighting.office ?? '') ?? undefined]));
   const presiding = new Set(
     sightings.flatMap(({ meeting, person, role }) => (role === 'chair' ? meeting + person : [])),
   );

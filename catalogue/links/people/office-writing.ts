@@ -1,6 +1,7 @@
 // Writes the terms of office, from the elections and attendance lists of each body.
-import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
+import { memoised } from '../../memoised.ts';
 import { ineffective, sqlList } from '../../outcomes.ts';
 import { flag } from '../../rows/places.ts';
 import { type OfficeTermRow, officeTerms as officeTable } from '../../tables/terms.ts';
@@ -11,7 +12,7 @@ import { byFrequency } from '../frequency.ts';
 import { mayStandFor } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 import { numberOrNull, textOrNull } from '../values.ts';
-import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
+import { type Group, isInMeeting, keyOf, meetingsOf, peopleOf } from './group.ts';
 import { officeRoles } from './office-keys.ts';
 import { isConfirmed, type OfficeTerm, officeTerms, singleOffices } from './offices.ts';
 import type { Sighting } from './sighting.ts';
@@ -33,16 +34,17 @@ export function writeOffices(
     .map(({ id }) => String(id));
   const bodyName = db.prepare('SELECT name FROM bodies WHERE id = ?');
   const listings = db.prepare(
-    `SELECT count(DISTINCT m.id) AS count FROM attendance a JOIN meetings m ON m.id = a.meeting
-      WHERE a.person = ? AND +m.preferred AND +m.date BETWEEN ? AND ?`,
+    `SELECT json_group_array(date) AS dates FROM (SELECT DISTINCT m.id, m.date FROM attendance a
+      CROSS JOIN meetings m ON m.id = a.meeting WHERE a.person = ? AND m.preferred AND m.date NOT NULL)`,
   );
+  const listedOn = memoised((person): string[] => JSON.parse(String(listings.get(person)?.dates)));
   for (const group of [...groups.filter(({ body_id }) => !boards.includes(body_id ?? '')), ...boards.map(groupOf)]) {
     const elected = boards.includes(group.body_id ?? '') ? electedByAssemblies(db, keyOf(group)) : [];
     const body = textOrNull(bodyName.get(group.body_id)?.name) ?? '';
     const found = officeTerms([...elected, ...sightingsOf(db, group)], body);
     const terms = editOffices(found, edits, () => appearancesIn(db, group));
     const rows = [...Map.groupBy(terms, ({ key, sightings }) => `${sightings[0]?.person}.${key}`)].flatMap(
-      ([id, own]) => own.map((term, at) => officeRow(`${id}.${at + 1}`, term, listings)),
+      ([id, own]) => own.map((term, at) => officeRow(`${id}.${at + 1}`, term, listedOn)),
     );
     const old = db.prepare(`SELECT x.* FROM people p JOIN office_terms x ON x.person = p.id WHERE ${peopleOf(group)}`);
     replaceRows(db, officeTable, old.all(keyOf(group)), rows);
@@ -70,9 +72,15 @@ function electedByAssemblies(db: DatabaseSync, board: string): Sighting[] {
 
 /** The next meeting lists the elected person as a plain member, and a chair whose name fits several others. */
 const passedOver = `(SELECT 'passed-over' FROM attendance c JOIN people q ON q.id = c.person
-  WHERE c.meeting = (SELECT id FROM meetings WHERE body_id = m.body_id AND date > m.date AND preferred ORDER BY date, id)
+  WHERE c.meeting = (SELECT id FROM meetings WHERE body_id = m.body_id AND coalesce(date, '') > m.date AND preferred
+      ORDER BY coalesce(date, ''), id)
     AND c.role = 'chair' AND q.ambiguous AND instr(e.name, c.name) = 0
     AND EXISTS (SELECT 1 FROM attendance WHERE meeting = c.meeting AND +person = e.person AND role = 'member'))`;
+
+/** "Mayor Holm nominated Bo Lind": the decision has the office only as the title of someone else. */
+const isOnlyTitle = `EXISTS (SELECT 1 FROM attendance c WHERE c.meeting = m.id AND +c.person <> e.person
+  AND (c.title NOT NULL OR +c.role IN ('chair', 'vice-chair')) AND instr(x.text, e.office || ' ' || c.name)
+  AND NOT instr(replace(x.text, e.office || ' ' || c.name, ''), e.office))`;
 
 const isAway = "(+a.status IN ('absent', 'excused', 'substituted'))";
 const isReviewed = "(SELECT review = 'reviewed' FROM documents WHERE id = m.id)";
@@ -83,13 +91,14 @@ function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
     `SELECT e.person, m.id AS meeting, m.date AS date, e.office, NULL AS role, i.id AS item, e.id AS id, i.position, 0 AS votes,
         0 AS away, ${isReviewed} AS reviewed,
         ${passedOver} AS sign
-      FROM meetings m CROSS JOIN items i ON i.meeting = m.id CROSS JOIN decisions x ON x.item = i.id
-      CROSS JOIN elections e ON e.decision = x.id
+      FROM meetings m CROSS JOIN elections e ON ${isInMeeting('e')} CROSS JOIN decisions x ON x.id = e.decision
+      CROSS JOIN items i ON i.id = x.item
       WHERE ${meetingsOf(group)} AND m.preferred AND +e.person IS NOT NULL AND x.outcome NOT IN ${sqlList(ineffective)}
+        AND (x.confirmed_by NOT NULL OR NOT ${isOnlyTitle})
       UNION ALL
       SELECT a.person, m.id, m.date, a.title, a.role, NULL, a.id, NULL, EXISTS (SELECT 1 FROM ballots WHERE attendance = a.id),
         ${isAway}, ${isReviewed}, s.sign
-      FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id JOIN people p ON p.id = a.person
+      FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id CROSS JOIN people p ON p.id = a.person
       LEFT JOIN link_presiding s ON s.attendance = a.id
       WHERE ${meetingsOf(group)} AND m.preferred AND (NOT ${isAway} OR a.title NOT NULL)
         AND (a.role IN (SELECT value FROM json_each('${JSON.stringify(officeRoles)}')) OR coalesce(a.title, s.sign) NOT NULL AND a.role <> 'guest')
@@ -115,8 +124,8 @@ function sightingsOf(db: DatabaseSync, group: Group): Sighting[] {
 /** Oldest first. */
 function appearancesIn(db: DatabaseSync, group: Group): Appearance[] {
   const mentions = mentionTables.map(
-    ({ table, owner }) => `UNION ALL SELECT x.person, x.name, m.id, m.date, m.preferred FROM meetings m
-      CROSS JOIN items i ON i.meeting = m.id CROSS JOIN ${owner}s o ON o.item = i.id CROSS JOIN ${table} x ON x.${owner} = o.id
+    ({ table }) => `UNION ALL SELECT x.person, x.name, m.id, m.date, m.preferred FROM meetings m
+      CROSS JOIN ${table} x ON ${isInMeeting('x')}
       WHERE ${meetingsOf(group)} AND +x.attendance IS NULL AND +x.person NOT NULL`,
   );
   const rows = db.prepare(
@@ -132,11 +141,12 @@ function appearancesIn(db: DatabaseSync, group: Group): Appearance[] {
   }));
 }
 
-function officeRow(id: string, term: OfficeTerm, listings: StatementSync): OfficeTermRow {
+function officeRow(id: string, term: OfficeTerm, listedOn: (person: string) => string[]): OfficeTermRow {
   const { key, sightings, succeeded, given } = term;
   const person = sightings[0]?.person ?? '';
   const election = sightings.find(({ item }) => item !== null);
   const dates = sightings.flatMap(({ date }) => date ?? []);
+  const isDuring = (date: string): boolean => date >= (dates[0] ?? '') && date <= (dates.at(-1) ?? '');
   const usual = (field: 'office' | 'role'): string | null =>
     byFrequency(sightings.flatMap((sighting) => sighting[field] ?? []))[0] ?? null;
   return {
@@ -152,7 +162,7 @@ function officeRow(id: string, term: OfficeTerm, listings: StatementSync): Offic
     meeting: (election ?? sightings[0])?.meeting ?? null,
     item: election?.item ?? null,
     succeeded_on: succeeded,
-    confirmed: flag(isConfirmed(term, Number(listings.get(person, dates[0] ?? null, dates.at(-1) ?? null)?.count))),
+    confirmed: flag(isConfirmed(term, listedOn(person).filter(isDuring).length)),
     edited: flag(given !== undefined),
   };
 }

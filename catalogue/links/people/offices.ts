@@ -27,7 +27,8 @@ const standInDays = 120;
 
 export function officeTerms(sightings: readonly Sighting[], body: string): OfficeTerm[] {
   const sorted = sightings.toSorted((one, other) => (one.date ?? '').localeCompare(other.date ?? ''));
-  return [...byOffice(sorted, body)].flatMap(([key, printed]) => {
+  const offices = byOffice(sorted, body);
+  const termsIn = (key: string, printed: readonly Sighting[]): OfficeTerm[] => {
     const found = [...singleOffices, 'mayor', 'president'].includes(key) ? withoutJointElections(printed) : printed;
     if (key === 'secretary') return secretaries(found);
     if (!singleOffices.has(key)) return termsByPerson(key, found);
@@ -38,7 +39,22 @@ export function officeTerms(sightings: readonly Sighting[], body: string): Offic
       ...(key === 'chair' ? chairs(terms, own, sorted) : terms),
       ...termsByPerson(`other-${key}`, [...elsewhere]),
     ];
-  });
+  };
+  const chairing = termsIn('chair', offices.get('chair') ?? []);
+  const chaired = Map.groupBy(chairing, ({ key, sightings: [first] }) => key === 'chair' && first?.person);
+  // A list that gives the sitting chair the role of vice-chair, but not the title, is misread.
+  const isMisread = ({ person, date, office, item }: Sighting): boolean =>
+    office === null &&
+    item === null &&
+    date !== null &&
+    (chaired.get(person) ?? []).some(
+      ({ sightings: own }) => (own[0]?.date ?? date) < date && date < (own.at(-1)?.date ?? date),
+    );
+  return [...offices].flatMap(([key, printed]) =>
+    key === 'chair'
+      ? chairing
+      : termsIn(key, key === 'vice-chair' ? printed.filter((one) => !isMisread(one)) : printed),
+  );
 }
 
 /** One item cannot elect many people to a single office. The word is then someone's title, or names another body's office. */
@@ -142,7 +158,8 @@ function otherElections(sightings: readonly Sighting[], key: string): Set<Sighti
 function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] {
   const byPerson = Map.groupBy(sightings, ({ person }) => person);
   const meetings = [...Map.groupBy(sightings, ({ meeting }) => meeting).values()];
-  const presided = (person = ''): number => byPerson.get(person)?.filter(presides).length ?? 0;
+  const presiding = Map.groupBy(sightings.filter(presides), ({ person }) => person);
+  const presided = (person = ''): number => presiding.get(person)?.length ?? 0;
   const outranks = (person: string, holder = ''): boolean =>
     presided(person) > Math.max(2 * presided(holder), (byPerson.get(holder)?.length ?? 0) / 2);
   const runs: Sighting[][] = [];

@@ -1,4 +1,5 @@
 // The periods in which a name appears in the minutes of a body.
+import { memoised } from '../../memoised.ts';
 import { rules } from '../rules.ts';
 import { dayOrNull } from '../values.ts';
 import type { Entry } from './drafts.ts';
@@ -15,7 +16,9 @@ export interface Calendar {
   count(period: Period): number;
 }
 
-export const dayOf = ({ date }: Pick<Entry, 'date'>): number | null => dayOrNull(date);
+const parsedDay = memoised(dayOrNull);
+
+export const dayOf = ({ date }: Pick<Entry, 'date'>): number | null => (date === null ? null : parsedDay(date));
 
 export function calendarOf(entries: readonly Entry[]): Calendar {
   const days = sortedDays([...new Map(entries.map((entry) => [entry.meeting, entry])).values()]);
@@ -77,3 +80,7 @@ export const distance = (one: Period, other: Period): number =>
 
 export const meetingCount = (entries: readonly Pick<Entry, 'meeting'>[]): number =>
   new Set(entries.map(({ meeting }) => meeting)).size;
+
+/** Counts the meetings of one day as one, since they copy each other's list with its errors. */
+export const dayCount = (entries: readonly Pick<Entry, 'meeting' | 'date'>[]): number =>
+  new Set(entries.map(({ meeting, date }) => date ?? meeting)).size;

@@ -1,10 +1,10 @@
 // Decides who among the people of a body are its members, and in which terms.
 import type { Person } from '../edits/people.ts';
 import { fullness, nameForm } from '../name-forms.ts';
-import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
-import { type Entry, isVisitor } from './drafts.ts';
-import { type Calendar, calendarOf, distance, meetingCount, periodOf, termsOf } from './periods.ts';
+import { type Entry, entriesOf, isVisitor } from './drafts.ts';
+import { type Calendar, calendarOf, dayCount, dayOf, distance, meetingCount, periodOf, termsOf } from './periods.ts';
+import { fragmentTest, supportTest, sureEntry } from './weak-names.ts';
 
 export interface Roster {
   /** The entries of each term of a member, oldest first. Undated entries form a term if there is no other. */
@@ -18,48 +18,65 @@ export interface Roster {
 /** One term of a person who may be a member. */
 interface Candidate {
   readonly person: Person;
+  readonly whole: readonly Entry[];
+  /** Without the entries of joint meetings. */
   readonly term: readonly Entry[];
 }
 
 /** Share of the meetings between a person's first and last that list a member. A frequent visitor has less. */
 const minPresence = 0.5;
 
+/** The same for a member who votes or is listed among the members. One of another body who joins them at times has less. */
+const leastPresence = 0.2;
+
 /** A regular is no member if a member would have voted or moved by now with this probability. */
 const tellingSilence = 0.99;
-
-/** Letters of a surname. In a scan, a shorter last word is more often an initial or a speck. */
-const minSurname = 3;
-
-/** The confidence of an entry on which the tagger and the form of its list agree. */
-const sureEntry = 0.9;
-
-/** A longer name has often run into a title or an employer. */
-const maxNameWords = 3;
 
 const isAbsent = ({ status = '' }: Entry): boolean => ['absent', 'excused', 'substituted'].includes(status);
 
 const writesMinutes = ({ role }: Entry): boolean => role === 'secretary' || role === 'keeper-of-minutes';
 
-const hasGivenName = ({ name }: Entry): boolean => (nameForm(name)?.given.length ?? 0) > 0;
-
-const entriesOf = (person: Person): Entry[] => person.entries.map(({ entry }) => entry);
-
 /** `attendance` is in printed order. `voters` are the entries that also cast a ballot or moved a motion. */
 export function rosterOf(people: readonly Person[], attendance: readonly Entry[], voters: ReadonlySet<Entry>): Roster {
   const unknown = new Set(people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0)));
-  const calendar = calendarOf(attendance);
   const isFragment = fragmentTest(attendance);
+  const calendar = calendarOf(attendance);
+  const isOwn = ownMeetingTest(attendance);
   const candidates = people
     .filter((person) => person.isLinked && !unknown.has(person) && !isFragment(person))
-    .flatMap((person) => candidatesOf(person, voters, calendar));
-  const frequent = candidates.filter(
-    ({ term }) => meetingCount(term) >= Math.max(rules.series, minPresence * calendar.count(periodOf(term))),
-  );
+    .flatMap((person) =>
+      termsAsMember(person, voters, calendar).map((whole) => ({ person, whole, term: whole.filter(isOwn) })),
+    )
+    .filter(({ term }) => term.length > 0);
+  const isMember = memberTest(candidates, attendance.filter(isOwn), voters);
+  const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
+  const isSupported = supportTest(attendance, voters);
+  const unconfirmed = people.filter((each) => isFragment(each) || !isSupported(each, terms.has(each)));
+  return {
+    terms: new Map(Array.from(terms, ([person, own]) => [person, own.map(({ whole }) => whole)])),
+    unknown,
+    unconfirmed: new Set(unconfirmed),
+  };
+}
+
+function memberTest(
+  candidates: readonly Candidate[],
+  attendance: readonly Entry[],
+  voters: ReadonlySet<Entry>,
+): (candidate: Candidate) => boolean {
+  const calendar = calendarOf(attendance);
+  const attends = (term: readonly Entry[], share: number): boolean =>
+    meetingCount(term) >= share * calendar.count(periodOf(term));
+  const frequent = candidates.filter(({ term }) => dayCount(term) >= rules.series && attends(term, minPresence));
   const onlookers = onlookersAmong(frequent, voters);
   const regulars = new Set(frequent.flatMap((candidate) => (onlookers.has(candidate) ? [] : candidate.term)));
-  // In a general meeting, or in a few meetings, most members are listed only once or twice.
-  const listed = attendance.filter((entry) => !isVisitor(entry));
-  const isOpen = 2 * listed.filter((entry) => regulars.has(entry)).length <= listed.length;
+  const lists = Map.groupBy(attendance, (entry) => (isVisitor(entry) ? null : entry.meeting));
+  lists.delete(null);
+  // In general meetings, or in a few meetings, most members are listed only once or twice. A few long lists do not show that.
+  const isOfRegulars = (list: readonly Entry[]): boolean =>
+    2 * list.filter((entry) => regulars.has(entry)).length > list.length;
+  const isOpen =
+    !isOfRegulars([...lists.values()].flat()) && 2 * [...lists.values()].filter(isOfRegulars).length <= lists.size;
   // Frequent visitors are regulars too, so those who vote show better where the members are listed.
   const voting = frequent.filter(({ term }) => term.some((entry) => voters.has(entry)));
   const among = listedAmong(
@@ -68,46 +85,54 @@ export function rosterOf(people: readonly Person[], attendance: readonly Entry[]
   );
   // Where the members have no parties, what looks like one is a visitor's employer.
   const printsParties = 2 * [...regulars].filter(({ party }) => party !== null).length >= regulars.size;
-  const hasParty = ({ party }: Entry): boolean => printsParties && party !== null;
-  const isMember = (candidate: Candidate): boolean => {
+  const endOf = endFinder([...lists.values()], regulars);
+  return (candidate) => {
     const { term } = candidate;
     if (onlookers.has(candidate)) return false;
-    if (isOpen || term.some((entry) => regulars.has(entry) || voters.has(entry) || hasParty(entry))) return true;
+    if (isOpen || term.some((entry) => regulars.has(entry))) return true;
+    const hasParty = printsParties && term.some(({ party }) => party !== null);
+    const isAmong = 2 * term.filter((entry) => among.has(entry)).length >= term.length;
+    const hasSign = isAmong || term.some((entry) => voters.has(entry));
     // Someone who joins or leaves at an end of the archive has had no time to become a regular.
-    const isAtEnd = term.some(({ meeting }) => [attendance[0]?.meeting, attendance.at(-1)?.meeting].includes(meeting));
-    const isSteady = meetingCount(term) >= Math.max(2, minPresence * calendar.count(periodOf(term)));
+    const ends = term.flatMap((entry) => endOf(entry) ?? []);
+    if (dayCount(term) === 1) return ends.some((end) => hasParty || hasSign || end === 'vacancy');
     // Minutes note the absence of those who were expected.
     const wasMissed = term.length >= rules.series && term.some(isAbsent);
-    return (isAtEnd && isSteady) || wasMissed || 2 * term.filter((entry) => among.has(entry)).length >= term.length;
-  };
-  const terms = Map.groupBy(candidates.filter(isMember), ({ person }) => person);
-  const isSupported = supportTest(attendance, voters);
-  const unconfirmed = people.filter((each) => isFragment(each) || !isSupported(each, terms.has(each)));
-  return {
-    terms: new Map(Array.from(terms, ([person, own]) => [person, own.map(({ term }) => term)])),
-    unknown,
-    unconfirmed: new Set(unconfirmed),
+    if (hasParty || (ends.length > 0 && attends(term, minPresence))) return true;
+    return (hasSign || wasMissed) && (attends(term, leastPresence) || term.some(({ role }) => role === 'substitute'));
   };
 }
 
-/** A template repeats its misreadings, so recurring supports only a member's name, and only if it has the usual form. */
-function supportTest(
-  attendance: readonly Entry[],
-  voters: ReadonlySet<Entry>,
-): (person: Person, isMember: boolean) => boolean {
-  const isSeries = meetingCount(attendance) > rules.series;
-  const printsGivenNames = 2 * attendance.filter(hasGivenName).length > attendance.length;
-  const isSure = (entry: Entry): boolean =>
-    voters.has(entry) || ((entry.confidence ?? 0) >= sureEntry && nameWords(entry.name).length <= maxNameWords);
-  const hasSecondSign = (entry: Entry): boolean => voters.has(entry) || Boolean(entry.title ?? entry.party);
-  return (person, isMember) => {
-    const entries = entriesOf(person);
-    if (person.isEdited || entries.some(({ isConfirmed }) => isConfirmed)) return true;
-    // A member whom a series lists only once is more likely a visitor, or another member misspelled.
-    if (meetingCount(entries) === 1)
-      return entries.some(isSure) && (!isSeries || (!isMember && entries.some(hasSecondSign)));
-    return entries.some(isSure) || (isMember && (!printsGivenNames || entries.some(hasGivenName)));
+/** A joint meeting also lists the members of the other body, so it shows no membership where the body also meets alone. */
+function ownMeetingTest(attendance: readonly Entry[]): (entry: Entry) => boolean {
+  const alone = calendarOf(attendance.filter(({ isJoint }) => !isJoint));
+  const joint = new Set(attendance.flatMap(({ meeting, isJoint }) => (isJoint ? meeting : [])));
+  return (entry) => {
+    const day = joint.has(entry.meeting) ? dayOf(entry) : null;
+    return day === null || alone.count({ first: day - rules.termSlackDays, last: day + rules.termSlackDays }) === 0;
   };
+}
+
+/**
+ * Finds the entries on the first or last day of the archive, or of a long gap in it. One fills a `vacancy` if it is surely
+ * read, and the regulars who are missing since the neighbouring meeting are as many as the new names.
+ */
+function endFinder(
+  lists: readonly (readonly Entry[])[],
+  regulars: ReadonlySet<Entry>,
+): (entry: Entry) => 'end' | 'vacancy' | undefined {
+  const ends = new Map<string, boolean>();
+  for (const order of [lists, lists.toReversed()]) {
+    const days = [...Map.groupBy(order, ([first]) => first?.date ?? first?.meeting).values()];
+    const dayAt = (at: number): number => dayOf(days[at]?.[0]?.[0] ?? { date: null }) ?? Number.NaN;
+    for (const [at, day] of days.entries()) {
+      if (Math.abs(dayAt(at + 1) - dayAt(at)) <= rules.termGapDays) continue;
+      const seats = days[at - 1]?.[0]?.filter((entry) => regulars.has(entry)).length ?? 0;
+      for (const list of day) ends.set(list[0]?.meeting ?? '', list.length <= seats);
+    }
+  }
+  return ({ meeting, confidence = 0 }) =>
+    ends.get(meeting) && confidence >= sureEntry ? 'vacancy' : ends.has(meeting) ? 'end' : undefined;
 }
 
 /** A name in a sentence of apologies gets a low confidence. It is no longer doubtful once the person is a known member. */
@@ -117,50 +142,20 @@ export function confirmedEntries({ terms }: Roster, confident: ReadonlySet<Entry
   return new Set([...terms.values()].flat().filter(isKnown).flat());
 }
 
-/**
- * "Mre Jo", or "Oskar" among full names: what OCR has left of a name in one meeting. Or "OCMW" among full names, or
- * "Harbour Master" where more meetings have these words in a title.
- */
-function fragmentTest(attendance: readonly Entry[]): (person: Person) => boolean {
-  const printsGivenNames = 2 * attendance.filter(hasGivenName).length > attendance.length;
-  const isShort = ({ name }: Entry): boolean => (nameForm(name)?.family.length ?? 0) < minSurname;
-  const printsInitials = 2 * attendance.filter(isShort).length > attendance.length;
-  const isPartial = (entry: Entry): boolean =>
-    (isShort(entry) && !printsInitials) || (printsGivenNames && !hasGivenName(entry));
-  const spaced = (text: string): string => ` ${nameWords(text).join(' ')} `;
-  const titles = Array.from(
-    Map.groupBy(attendance, ({ title }) => title ?? ''),
-    ([title, holders]) => ({ words: spaced(title), holders }),
-  );
-  const isTitle = (entries: readonly Entry[]): boolean => {
-    if (entries.some(({ title, party, mention }) => title || party || mention)) return false;
-    const name = spaced(entries[0]?.name ?? '');
-    const holders = titles.flatMap((title) => (title.words.includes(name) ? title.holders : []));
-    return meetingCount(holders) > meetingCount(entries);
-  };
-  return (person) => {
-    const entries = entriesOf(person);
-    const isAcronym = printsGivenNames && entries.every(({ name }) => /^\p{Lu}{4,5}$/u.test(name));
-    const isMisread = meetingCount(entries) === 1 && entries.every((each) => each.isScanned && isPartial(each));
-    return !person.isEdited && (isAcronym || isMisread || isTitle(entries));
-  };
-}
-
 /** Leaves out the terms in which the person is mostly listed as staff or as a guest. */
-function candidatesOf(person: Person, voters: ReadonlySet<Entry>, calendar: Calendar): Candidate[] {
+function termsAsMember(person: Person, voters: ReadonlySet<Entry>, calendar: Calendar): Entry[][] {
   const all = entriesOf(person);
   const visits = all.filter(isVisitor);
   const own = all.filter((entry) => !isVisitor(entry) && (voters.has(entry) || entry.mention === undefined));
   const dated = termsOf(own, calendar);
-  return (dated.length > 0 || own.length === 0 ? dated : [own]).flatMap((term) => {
+  return (dated.length > 0 || own.length === 0 ? dated : [own]).filter((term) => {
     const period = periodOf(term);
     const near = visits.filter(
       (visit) => visit.date === null || distance(period, periodOf([visit])) <= rules.termSlackDays,
     );
     // Both members and clerks write minutes.
     const asMember = term.filter((entry) => !writesMinutes(entry));
-    const isOfficial = near.length > asMember.length;
-    return isOfficial ? [] : [{ person, term }];
+    return near.length <= asMember.length;
   });
 }
 

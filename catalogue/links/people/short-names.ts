@@ -2,9 +2,20 @@
 import { fullness, type NameForm, standsFor } from '../name-forms.ts';
 import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
-import { add, type Draft, draftOf, type Entry, formsOf, indexByWord, isVisitor, type Linked } from './drafts.ts';
+import {
+  add,
+  type Draft,
+  draftOf,
+  type Entry,
+  entriesOf,
+  formsOf,
+  indexByWord,
+  isVisitor,
+  type Linked,
+} from './drafts.ts';
 import {
   type Calendar,
+  dayCount,
   dayOf,
   daysAround,
   distance,
@@ -46,10 +57,10 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
     const fitting = near(draft.form).filter(({ form }) => standsFor(draft.form, form));
     const namesakes = [...new Set(fitting.flatMap((spelling) => spellings.get(spelling) ?? []))];
     const terms = namesakes.flatMap((namesake) => candidates.get(namesake) ?? []);
-    const all = draft.entries.map(({ entry }) => entry);
+    const all = entriesOf(draft);
     const reasonOf = new Map(draft.entries.map(({ entry, reason }) => [entry, reason]));
     const unmatched: Entry[] = [];
-    for (const run of [...termsOf(all, calendar), all.filter(({ date }) => date === null)]) {
+    for (const run of [...careersOf(all, calendar), all.filter(({ date }) => date === null)]) {
       const choose = chooser(draft.form, run, terms, calendar);
       for (const entry of run) {
         const [only, second] = choose(entry);
@@ -58,14 +69,10 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
         else links.push({ entry, draft: only, reason: reasonFor(draft.form, entry, only) });
       }
     }
-    const own = new Set(ownEntries(unmatched, namesakes, calendar));
-    if (own.size > 0)
-      result.people.push(
-        draftOf(
-          draft.form,
-          Array.from(own, (entry) => ({ entry, reason: reasonOf.get(entry) ?? '' })),
-        ),
-      );
+    const people = ownPeople(unmatched, namesakes, calendar);
+    const linkedOf = (entry: Entry): Linked => ({ entry, reason: reasonOf.get(entry) ?? '' });
+    result.people.push(...people.map((entries) => draftOf(draft.form, entries.map(linkedOf))));
+    const own = new Set(people.flat());
     for (const entry of unmatched)
       if (!own.has(entry)) result.unlinked.push({ entry, reason: 'the short name fits nobody for certain' });
   }
@@ -75,7 +82,7 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
 }
 
 function candidatesOf(draft: Draft, calendar: Calendar): Candidate[] {
-  const all = draft.entries.map(({ entry }) => entry);
+  const all = entriesOf(draft);
   const terms = termsOf(all, calendar);
   if (terms.length === 0) return [{ draft, period: null, entries: all }];
   return terms.map((entries) => ({ draft, period: steadyPeriodOf(entries), entries }));
@@ -100,10 +107,11 @@ function chooser(
   const whole = run[0]?.date ? periodOf(run) : null;
   const inReach = terms.filter(({ period }) => period === null || whole === null || distance(period, whole) <= reach);
   // Someone who is mostly listed beside the short name is another person.
-  const listed = new Set(run.flatMap(({ meeting, mention }) => (mention ? [] : meeting)));
-  const others = inReach.filter(
+  const listed = listingsOf(run);
+  const apart = inReach.filter(
     ({ entries }) => 2 * entries.filter(({ meeting }) => listed.has(meeting)).length <= entries.length,
   );
+  const others = withoutSlips(apart, form, run);
   const presenceOf = ({ period, entries }: Candidate): number => {
     if (period === null) return 1;
     const short = meetingCount(run.filter((entry) => isWithin(entry, period, 0)));
@@ -120,6 +128,8 @@ function chooser(
       },
     ]),
   );
+  // A vote may print a name in full that the list has shortened or broken in two.
+  const listings = new Map(others.map(({ draft }) => [draft, listingsOf(entriesOf(draft))]));
   const isMember = (term: Candidate): boolean => {
     const { meetings = 0, presence = 0 } = facts.get(term) ?? {};
     return meetings >= rules.series && presence >= memberPresence;
@@ -133,7 +143,7 @@ function chooser(
     if (entry.mention && present.length > 1) return present;
     const possible = others.filter(
       (term) =>
-        !term.draft.meetings.has(entry.meeting) &&
+        !(entry.mention ? term.draft.meetings : listings.get(term.draft))?.has(entry.meeting) &&
         (entry.party === null || term.draft.parties.size === 0 || term.draft.parties.has(slug(entry.party))) &&
         (isVisitor(entry) || !facts.get(term)?.isVisitor) &&
         (entry.mention !== undefined || facts.get(term)?.isListed),
@@ -153,23 +163,64 @@ function chooser(
   };
 }
 
+/**
+ * Names that are printed once or twice cannot make a far more frequent one ambiguous. Of several, one gives that name in
+ * full only if no other ends in the same word and is listed in the same period.
+ */
+function withoutSlips(terms: readonly Candidate[], form: NameForm, run: readonly Entry[]): readonly Candidate[] {
+  const most = Math.min(rules.series - 1, rules.slipPart * meetingCount(run));
+  const isAlone = (some: readonly Candidate[]): boolean => new Set(some.map(({ draft }) => draft)).size <= 1;
+  const rivals = terms.filter(({ entries }) =>
+    entries.some((entry) => (entry.mention ? entry.mention === 'elected' : !isVisitor(entry))),
+  );
+  const isSlip = ({ draft, entries }: Candidate): boolean =>
+    dayCount(entries) <= most && draft.meetings.size <= rules.series * most;
+  const { slips = [], supported = [] } = Object.groupBy(rivals, (term) => (isSlip(term) ? 'slips' : 'supported'));
+  const period = periodOf(run);
+  const fitting = slips.filter(
+    ({ draft, entries }) =>
+      draft.form.family === form.family && entries.some((entry) => !entry.mention && isWithin(entry, period, 0)),
+  );
+  const kept = isAlone(rivals) ? rivals : supported.length === 0 && isAlone(fitting) ? fitting : [];
+  return terms.filter((term) => !isSlip(term) || kept.includes(term) || term.entries.some(isVisitor));
+}
+
+const listingsOf = (entries: readonly Entry[]): Set<string> =>
+  new Set(entries.flatMap(({ meeting, mention }) => (mention ? [] : meeting)));
+
 function isWithin(entry: Entry, period: Period, slack: number): boolean {
   const day = dayOf(entry);
   return day !== null && distance(period, { first: day, last: day }) <= slack;
 }
 
+/** A regular may return after a term or two out of office. Any later, the short name is taken for a namesake's. */
+function careersOf(entries: readonly Entry[], calendar: Calendar): Entry[][] {
+  const careers: Entry[][] = [];
+  for (const term of termsOf(entries, calendar)) {
+    const earlier = isRegular(term) ? careers.findLast(isRegular) : undefined;
+    if (earlier && distance(periodOf(earlier), periodOf(term)) <= 2 * daysAround)
+      careers[careers.indexOf(earlier)] = earlier.concat(term);
+    else careers.push(term);
+  }
+  return careers;
+}
+
+const isRegular = (term: readonly Entry[]): boolean => dayCount(term) >= rules.series;
+
 /**
- * Of the entries that fit nobody, those that are a person of their own: all in one term, and none in a list that prints
- * the name twice. Beside a fuller name, they must also recur, and more often than a list repeats a member by mistake.
+ * Of the entries that fit nobody, those that are people of their own. Few may be in a list that prints the name twice.
+ * Beside a fuller name, they must also recur, and more often than a list repeats a member by mistake.
  */
-function ownEntries(entries: readonly Entry[], namesakes: readonly Draft[], calendar: Calendar): readonly Entry[] {
+function ownPeople(entries: readonly Entry[], namesakes: readonly Draft[], calendar: Calendar): Entry[][] {
   const doubled = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(({ length }) => length > 1);
   if (doubled.length > rules.outvotedPart * meetingCount(entries)) return [];
-  const terms = termsOf(entries, calendar);
-  const [term = [], second] = terms.length > 1 ? terms.filter((one) => meetingCount(one) > 1) : terms;
-  if (second !== undefined || (terms.length > 1 && term.length === 0)) return [];
-  const own = [...term, ...entries.filter(({ date }) => date === null)];
-  const met = namesakes.filter(({ meetings }) => own.some(({ meeting }) => meetings.has(meeting)));
-  const needed = Math.max(rules.series, ...met.map(({ meetings }) => rules.outvotedPart * meetings.size));
-  return namesakes.length > 0 && meetingCount(own) < needed ? [] : own;
+  const careers = careersOf(entries, calendar);
+  const recurring = careers.length > 1 ? careers.filter((career) => meetingCount(career) > 1) : careers;
+  const people = careers.length === 0 ? [[]] : recurring.length > 1 ? recurring.filter(isRegular) : recurring;
+  if (people.length === 1) people[0] = [...(people[0] ?? []), ...entries.filter(({ date }) => date === null)];
+  return people.filter((own) => {
+    const met = namesakes.filter(({ meetings }) => own.some(({ meeting }) => meetings.has(meeting)));
+    const needed = Math.max(rules.series, ...met.map(({ meetings }) => rules.outvotedPart * meetings.size));
+    return meetingCount(own) >= (namesakes.length > 0 ? needed : 1);
+  });
 }

@@ -6,15 +6,14 @@ import { maskedName } from '../../../schemas/redacted-text.ts';
 import { replaceRows } from '../../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
 import { formerBodyIds } from '../bodies/former-ids.ts';
-import { editPeople, mergedPrefix, type Person, printedName, removalTest } from '../edits/people.ts';
+import { editPeople, type Person, printedName, removalTest } from '../edits/people.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { byFrequency } from '../frequency.ts';
-import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import { isScannedPage } from '../signature.ts';
 import { textOrNull } from '../values.ts';
 import type { Entry } from './drafts.ts';
-import { type Group, keyOf, meetingsOf, peopleOf } from './group.ts';
+import { type Group, isInMeeting, keyOf, meetingsOf, peopleOf } from './group.ts';
 import { linkPeople } from './linking.ts';
 import { entriesOfMentions } from './mentions.ts';
 import { meetingCount } from './periods.ts';
@@ -47,21 +46,22 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
   const rows = db
     .prepare(
       `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.title, a.status, a.confidence, a.confirmed_by, a.person, a.person_reason, a.confirmed,
-        ${isScannedPage('a.page')} AS scanned
+        ${isScannedPage('a.page')} AS scanned,
+        m.classification IS 'joint' OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND position > 1) AS joint
         FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
         ORDER BY m.date, m.id, a.position`,
     )
     .all(keyOf(group));
   const isRemoved = removalTest(edits);
-  const listed = rows.map((row) => ({
-    ...entryOf(row),
+  const listed = rows.map((row) => Object.assign(entryOf(row), {
     confidence: Number(row.confidence),
     isConfirmed: row.confirmed_by === 'person',
     role: String(row.role),
     title: textOrNull(row.title),
     status: String(row.status),
     initials: printedInitials(String(row.verbatim)),
+    isJoint: row.joint === 1,
   }));
   const attendance = listed.filter((entry) => !isRemoved(entry));
   const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
@@ -124,19 +124,18 @@ function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Ro
 
 /** The names that the record matched to no attendance entry. `target` is the column that holds their person. */
 function mentionRows(db: DatabaseSync, group: Group): Row[] {
-  const items = 'FROM meetings m CROSS JOIN items i ON i.meeting = m.id';
   const selects = [
     ...mentionTables.map(
       ({ table, owner, mention, party, isPerson }) =>
-        `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, i.meeting, m.date AS date, x.name, ${party} AS party, x.person,
+        `SELECT '${table}.person' AS target, '${mention}' AS mention, x.id AS id, m.id AS meeting, m.date AS date, x.name, ${party} AS party, x.person,
           ${isScannedPage('o.page')} AS scanned
-          ${items} CROSS JOIN ${owner}s o ON o.item = i.id CROSS JOIN ${table} x ON x.${owner} = o.id
+          FROM meetings m CROSS JOIN ${table} x ON ${isInMeeting('x')} CROSS JOIN ${owner}s o ON o.id = x.${owner}
           WHERE +x.attendance IS NULL AND ${isPerson} AND ${meetingsOf(group)}`,
     ),
     ...proposers.map(
       (column) =>
-        `SELECT 'votes.${column}_person', 'mover', x.id, i.meeting, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
-          ${items} CROSS JOIN votes x ON x.item = i.id WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}`,
+        `SELECT 'votes.${column}_person', 'mover', x.id, m.id, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
+          FROM meetings m CROSS JOIN votes x ON ${isInMeeting('x')} WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}`,
     ),
   ];
   return db.prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id, target`).all(keyOf(group));
@@ -164,7 +163,7 @@ function entryOf(row: Row): Entry {
 
 function mentionOf(row: Row): Entry {
   const { mention } = row;
-  return { ...entryOf(row), mention: mention === 'voter' || mention === 'elected' ? mention : 'mover' };
+  return Object.assign(entryOf(row), { mention: mention === 'voter' || mention === 'elected' ? mention : 'mover' } as const);
 }
 
 function personRow(
@@ -192,24 +191,4 @@ function personRow(
     member: terms.has(person) ? 1 : 0,
     confirmed: unconfirmed.has(person) ? 0 : 1,
   };
-}
-
-/** People of several bodies of one organization are one person if they have the same name and party. */
-export function linkAcrossBodies(db: DatabaseSync, scope: string): void {
-  const rows = db
-    .prepare(
-      `SELECT p.id, p.body_id, p.name, iif(p.ambiguous, NULL, p.parties ->> 0) AS party, p.across
-        FROM people p JOIN bodies b ON b.id = p.body_id
-        WHERE b.scope = ? AND instr(coalesce(p.across, ''), ?) = 0`,
-    )
-    .all(scope, mergedPrefix);
-  const update = db.prepare('UPDATE people SET across = ? WHERE id = ?');
-  const groups = Map.groupBy(rows, ({ name, party }) =>
-    party === null ? null : `${scope}/${slug(String(name))}/${slug(String(party))}`,
-  );
-  for (const [key, same] of groups) {
-    const bodies = new Set(same.map(({ body_id }) => body_id));
-    const across = bodies.size > 1 && bodies.size === same.length ? key : null;
-    for (const row of same) if (row.across !== across) update.run(across, String(row.id));
-  }
 }

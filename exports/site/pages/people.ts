@@ -1,6 +1,7 @@
-// The optional pages of members: their attendance and named votes. Staff, guests and ambiguous names get none.
+// The optional pages of members: their bodies, offices, attendance and named votes. Staff, guests and ambiguous names get none.
 // Doubtful attendance is left out, and so is a name that may be a masked one.
 import type { SQLOutputValue } from 'node:sqlite';
+import { fullestName } from '../../../catalogue/browse/people.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';
 import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
@@ -15,7 +16,7 @@ import type { Site } from './site.ts';
 type Row = Record<string, SQLOutputValue>;
 
 const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM people p
-  WHERE NOT p.ambiguous AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
+  WHERE p.member AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM attendance a JOIN meetings m ON m.id = a.meeting
     WHERE a.person = p.id AND m.preferred AND ${isCertainAttendance}
     AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
   AND NOT instr(p.names, '█') AND NOT EXISTS (SELECT 1 FROM json_each(p.names) n
@@ -34,12 +35,17 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
     `SELECT i.meeting, v.item, v.motion, b."option" FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item
       WHERE ${ofPeople('b.person')} ORDER BY i.meeting, i.position, v.position, b.position`,
   );
+  const officesOf = archive.db.prepare(
+    `SELECT office, meeting, first_date, last_date FROM offices WHERE ${ofPeople('person')} AND confirmed AND office NOT NULL
+      ORDER BY first_date, office`,
+  );
   const pathOf = new Map<string, string>();
   const listed: { path: string; name: string; bodies: string }[] = [];
   for (const same of Map.groupBy(archive.db.prepare(members).all(), ({ id, across }) => across ?? id).values()) {
     const [first] = same;
     const path = paths.person(String(first?.id));
-    const name = first?.party ? `${first.name} (${first.party})` : String(first?.name);
+    const fullName = fullestName(same.map((row) => ({ name: String(row.name) })));
+    const name = first?.party ? `${fullName} (${first.party})` : fullName;
     const ids = JSON.stringify(same.map(({ id }) => id));
     const ballots = Map.groupBy(ballotsOf.all(ids), ({ meeting }) => meeting);
     const statuses = new Map(attendanceOf.all(ids).map(({ meeting, status }) => [meeting, status as AttendanceStatus]));
@@ -57,7 +63,11 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
       name,
       bodies: [...new Set(entries.map(({ meeting }) => site.bodyName(meeting.body)))].join(' · '),
     });
-    await folder.update(keyOf(site.key, path, name, entries), () => personPages(site, path, name, entries));
+    const offices = officesOf.all(ids).filter(({ meeting }) => archive.byId.has(String(meeting)));
+    const seats = seatsOf(site, entries, offices);
+    await folder.update(keyOf(site.key, path, name, entries, seats), () =>
+      personPages(site, path, name, entries, seats),
+    );
   }
   const { compare } = new Intl.Collator(site.locale);
   listed.sort((one, other) => compare(one.name, other.name));
@@ -77,8 +87,34 @@ interface Appearance {
   readonly ballots: readonly Row[];
 }
 
-function personPages(site: Site, path: string, title: string, appearances: readonly Appearance[]): Iterable<SiteFile> {
+/** The name of a body, and the periods in which it lists the person at all and with an office. */
+type Seat = readonly [body: string, periods: string];
+
+/** Takes the appearances newest first, and returns the bodies oldest first. */
+function seatsOf(site: Site, appearances: readonly Appearance[], offices: readonly Row[]): Seat[] {
+  const years = (first: unknown, last: unknown): string =>
+    [...new Set([first, last].flatMap((date) => (date ? String(date).slice(0, 4) : [])))].join('–');
+  const bodies = Map.groupBy(appearances.toReversed(), ({ meeting }) => meeting.body);
+  return Array.from(bodies, ([body, own]) => {
+    const dates = own.flatMap(({ meeting }) => meeting.date ?? []);
+    const held = offices.flatMap((row) =>
+      site.archive.byId.get(String(row.meeting))?.body === body
+        ? `${row.office} ${years(row.first_date, row.last_date)}`
+        : [],
+    );
+    return [site.bodyName(body), [years(dates[0], dates.at(-1)), ...held].filter(Boolean).join(' · ')];
+  });
+}
+
+function personPages(
+  site: Site,
+  path: string,
+  title: string,
+  appearances: readonly Appearance[],
+  seats: readonly Seat[],
+): Iterable<SiteFile> {
   const { text } = site;
+  const facts = seats.map(([body, periods]) => html`<div><dt>${body}</dt><dd>${periods}</dd></div>`);
   return listPages(site, { path, title, parents: [[paths.people, text.people]] }, appearances, (some) => {
     const entries = some.map(({ meeting, status, ballots }) => {
       const items = ballots.length > 0 ? site.itemsOf(meeting.id) : [];
@@ -90,6 +126,6 @@ function personPages(site: Site, path: string, title: string, appearances: reado
 <div><p>${joined([bodyLabel(site, meeting), status && status !== 'unknown' && text.statuses[status]])} ${sourceLabel(site, meeting)}</p>
 ${votes.length > 0 && html`<dl class="facts ballots">${votes}</dl>`}</div></li>\n`;
     });
-    return html`<p class="lead">${text.personLead}</p><ul class="rows dated">${entries}</ul>`;
+    return html`<p class="lead">${text.personLead}</p><dl class="facts">${facts}</dl><ul class="rows dated">${entries}</ul>`;
   });
 }

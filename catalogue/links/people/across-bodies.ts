@@ -1,0 +1,154 @@
+// Finds the people of several bodies who are one person. A name alone never shows that.
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { mergedPrefix } from '../edits/people.ts';
+import { fullness, type NameForm, nameForm, omitsPart, standsFor } from '../name-forms.ts';
+import { slug } from '../names.ts';
+import { rules } from '../rules.ts';
+import { dayOrNull, textOrNull } from '../values.ts';
+import { isMayoralTitle } from './office-keys.ts';
+import { distance, type Period } from './periods.ts';
+
+/** A person in one body. */
+interface Seat {
+  readonly id: string;
+  readonly body: string;
+  readonly form: NameForm;
+  readonly party: string | null;
+  readonly across: string | null;
+  /** The name and the party, if there is one. */
+  readonly partyKey: string | null;
+  readonly terms: readonly Period[];
+}
+
+type Pair = readonly [Seat, Seat];
+
+export function linkAcrossBodies(db: DatabaseSync, scope: string): void {
+  const seats = seatsOf(db, scope);
+  const people = new Map(seats.flatMap((seat) => (seat.across?.startsWith(mergedPrefix) ? [] : [[seat, [seat]]])));
+  const pairs = [...byParty(seats), ...byColleagues(db, scope, seats), ...byTitle(db, scope, seats)];
+  for (const [one, other] of pairs) {
+    const [first, second] = [people.get(one), people.get(other)];
+    if (!first || first === second || !second?.every((seat) => first.every((known) => mayBeOne(seat, known)))) continue;
+    first.push(...second);
+    for (const seat of second) people.set(seat, first);
+  }
+  const update = db.prepare('UPDATE people SET across = ? WHERE id = ?');
+  const ofParty = Map.groupBy(seats, ({ partyKey }) => partyKey);
+  for (const [seat, same] of people) {
+    const partyKey = same.find((each) => each.partyKey)?.partyKey ?? null;
+    const isWhole = partyKey !== null && ofParty.get(partyKey)?.every((each) => same.includes(each));
+    const across = same.length < 2 ? null : isWhole ? partyKey : (same.map(({ id }) => id).sort()[0] ?? null);
+    if (across !== seat.across) update.run(across, seat.id);
+  }
+}
+
+function seatsOf(db: DatabaseSync, scope: string): Seat[] {
+  const rows = db.prepare(
+    `SELECT p.id, p.body_id, p.name, p.parties ->> 0 AS party, p.across, t.first_date, t.last_date
+      FROM bodies b JOIN people p ON p.body_id = b.id LEFT JOIN roster t ON t.person = p.id
+      WHERE b.scope = ? AND NOT p.ambiguous ORDER BY p.id`,
+  );
+  return [...Map.groupBy(rows.all(scope), ({ id }) => String(id))].flatMap(([id, terms]) => {
+    const [row = {}] = terms;
+    const form = nameForm(String(row.name));
+    const party = row.party === null ? null : slug(String(row.party));
+    if (form === null) return [];
+    return {
+      id,
+      body: String(row.body_id),
+      form,
+      party,
+      across: textOrNull(row.across),
+      partyKey: party === null ? null : `${scope}/${slug(String(row.name))}/${party}`,
+      terms: terms.flatMap((term) => periodIn(term) ?? []),
+    };
+  });
+}
+
+function periodIn(row: Record<string, SQLOutputValue>): Period | null {
+  const [first, last] = [dayOrNull(row.first_date), dayOrNull(row.last_date)];
+  return first === null || last === null ? null : { first, last };
+}
+
+const pairsOf = <Each>(all: readonly Each[]): (readonly [Each, Each])[] =>
+  all.flatMap((each, at) => all.slice(0, at).map((earlier) => [earlier, each] as const));
+
+/** The same name and party, unless a body has two such people. */
+function byParty(seats: readonly Seat[]): Pair[] {
+  return [...Map.groupBy(seats, ({ partyKey }) => partyKey)].flatMap(([key, same]) =>
+    key === null || new Set(same.map(({ body }) => body)).size < same.length ? [] : pairsOf(same),
+  );
+}
+
+/** The mayor, or an official with a full name and a title such as "Town Clerk", whom several bodies list at one time. */
+function byTitle(db: DatabaseSync, scope: string, seats: readonly Seat[]): Pair[] {
+  const byId = new Map(seats.map((seat) => [seat.id, seat]));
+  const rows = db.prepare(
+    `SELECT a.person, a.title, min(m.date) AS first_date, max(m.date) AS last_date, max(a.role IN ('staff', 'secretary')) AS official
+      FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id WHERE m.scope = ? AND a.title NOT NULL GROUP BY +a.person, a.title`,
+  );
+  const posts = rows.all(scope).flatMap((row) => {
+    const [seat, period, title] = [byId.get(String(row.person)), periodIn(row), String(row.title)];
+    if (!seat || !period) return [];
+    if (isMayoralTitle(title)) return { seat, period, key: seat.form.family };
+    const isOfficial = row.official === 1 && seat.terms.length === 0 && fullness(seat.form) === 2;
+    return isOfficial ? { seat, period, key: `${seat.form.key}/${slug(title)}` } : [];
+  });
+  return [...Map.groupBy(posts, ({ key }) => key).values()]
+    .flatMap(pairsOf)
+    .flatMap(([one, other]): Pair[] =>
+      distance(one.period, other.period) <= rules.termSlackDays ? [[one.seat, other.seat]] : [],
+    );
+}
+
+function mayBeOne(one: Seat, other: Seat): boolean {
+  const fits = ({ form: short }: Seat, { form: full }: Seat): boolean =>
+    short.family === full.family && (short.key === full.key || standsFor(short, full) || omitsPart(short, full));
+  const partiesDiffer = one.party !== null && other.party !== null && one.party !== other.party;
+  return one.body !== other.body && !partiesDiffer && (fits(one, other) || fits(other, one));
+}
+
+/**
+ * A meeting that lists several sitting members of another body lists those very people. Short names agree by chance more
+ * often, so they must also make up most of the meeting or of that body. The pairs that most meetings show come first.
+ */
+function byColleagues(db: DatabaseSync, scope: string, seats: readonly Seat[]): Pair[] {
+  const members = seats.filter(({ terms }) => terms.length > 0);
+  const [ofBody, ofFamily] = [
+    Map.groupBy(members, ({ body }) => body),
+    Map.groupBy(members, ({ form }) => form.family),
+  ];
+  const candidates = new Map(
+    seats.map((seat) => [
+      seat.id,
+      (ofFamily.get(seat.form.family) ?? []).flatMap((other): Pair[] => (mayBeOne(seat, other) ? [[seat, other]] : [])),
+    ]),
+  );
+  const meetings = db.prepare(
+    `SELECT m.date, json_group_array(DISTINCT a.person) AS people FROM meetings m CROSS JOIN attendance a ON a.meeting = m.id
+      WHERE m.scope = ? AND +m.date NOT NULL AND +a.role <> 'staff' GROUP BY m.id`,
+  );
+  const support = new Map([...candidates.values()].flat().map((pair) => [pair, 0]));
+  for (const meeting of meetings.all(scope)) {
+    const day = dayOrNull(meeting.date) ?? 0;
+    const sits = ({ terms }: Seat): boolean =>
+      terms.some((term) => distance(term, { first: day, last: day }) <= rules.termSlackDays / 2);
+    const listed: string[] = JSON.parse(String(meeting.people));
+    const fitting = listed.flatMap((id) => candidates.get(id) ?? []).filter(([, other]) => sits(other));
+    for (const [body, pairs] of Map.groupBy(fitting, ([, other]) => other.body)) {
+      const sure = pairs.filter((pair) =>
+        pairs.every((each) => each === pair || (each[0] !== pair[0] && each[1] !== pair[1])),
+      );
+      if (sure.length < rules.sharedMembers) continue;
+      const full = sure.filter((pair) => pair.every(({ form }) => fullness(form) === 2));
+      const weight = full.length + rules.shortNameWeight * (sure.length - full.length);
+      const size = Math.min(listed.length, ofBody.get(body)?.filter(sits).length ?? 0);
+      const shown = weight > rules.sharedPart * size ? sure : full.length >= rules.sharedMembers ? full : [];
+      for (const pair of shown) support.set(pair, (support.get(pair) ?? 0) + 1);
+    }
+  }
+  return [...support]
+    .filter(([, count]) => count > 0)
+    .sort(([, one], [, other]) => other - one)
+    .map(([pair]) => pair);
+}
