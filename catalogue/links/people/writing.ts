@@ -54,15 +54,17 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     )
     .all(keyOf(group));
   const isRemoved = removalTest(edits);
-  const listed = rows.map((row) => Object.assign(entryOf(row), {
-    confidence: Number(row.confidence),
-    isConfirmed: row.confirmed_by === 'person',
-    role: String(row.role),
-    title: textOrNull(row.title),
-    status: String(row.status),
-    initials: printedInitials(String(row.verbatim)),
-    isJoint: row.joint === 1,
-  }));
+  const listed = rows.map((row) =>
+    Object.assign(entryOf(row), {
+      confidence: Number(row.confidence),
+      isConfirmed: row.confirmed_by === 'person',
+      role: String(row.role),
+      title: textOrNull(row.title),
+      status: String(row.status),
+      initials: printedInitials(String(row.verbatim)),
+      isJoint: row.joint === 1,
+    }),
+  );
   const attendance = listed.filter((entry) => !isRemoved(entry));
   const mentions = new Map(mentionRows(db, group).map((row) => [mentionOf(row), row]));
   const entryFor = entriesOfMentions(
@@ -163,7 +165,9 @@ function entryOf(row: Row): Entry {
 
 function mentionOf(row: Row): Entry {
   const { mention } = row;
-  return Object.assign(entryOf(row), { mention: mention === 'voter' || mention === 'elected' ? mention : 'mover' } as const);
+  return Object.assign(entryOf(row), {
+    mention: mention === 'voter' || mention === 'elected' ? mention : 'mover',
+  } as const);
 }
 
 function personRow(
