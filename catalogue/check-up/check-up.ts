@@ -18,6 +18,7 @@ import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';
 import { heldMeetings, rowsOf } from './rows.ts';
 import type { CheckUp, Doubt, Finding } from './schema.ts';
+import { questionOf, withSimilarFolded } from './similar.ts';
 
 /** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
 const listed = { total: 6, ofKind: 2, recurring: 3 } as const;
@@ -31,7 +32,7 @@ export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = fa
 
 /** With `all`, it lists every doubt, also the dismissed ones. */
 export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all = false): CheckUp {
-  const found = findDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed);
+  const found = withSimilarFolded(findDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed));
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
@@ -62,7 +63,14 @@ export function findDoubt(db: DatabaseSync, id: string): Doubt {
   throw new MinutebookError('bad_args', 'No doubt has this id. It may be settled already; run the check-up again.');
 }
 
-export const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
+/** The ids to store for a dismissal: the doubt's own, and `withSimilar` those that ask the same about other meetings. */
+export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false): string[] {
+  if (isRecurringDoubt(db, id)) return [id];
+  const question = questionOf(findDoubt(db, id));
+  return withSimilar ? findDoubts(db).flatMap((doubt) => (questionOf(doubt) === question ? doubt.id : [])) : [id];
+}
+
+const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
   recurringDoubts(db).some((doubt) => doubt.id === id);
 
 function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()): Doubt[] {

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { recurringDoubt } from '../../schemas/edits/look-alikes.ts';
 
-const doubt = z.strictObject({
+const single = z.strictObject({
   id: z.string(),
   kind: z.enum([
     'unknown-organization',
@@ -33,6 +33,12 @@ const doubt = z.strictObject({
     .describe('what settles it; name and date need an answer'),
   suggestions: z.array(z.string()).describe('likely answers'),
   dismissed: z.boolean(),
+});
+const doubt = single.extend({
+  similar: z
+    .array(single.pick({ id: true, body: true, dates: true, documents: true }))
+    .optional()
+    .describe('if there are many doubts about dates of this kind and reason, the others; they are not listed again'),
 });
 const officeDoubt = doubt.extend({ kind: z.literal('conflicting-office') });
 const chairDoubt = doubt.extend({ kind: z.literal('unknown-chair') });

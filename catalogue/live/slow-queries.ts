@@ -10,7 +10,7 @@ import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
 import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
 import { listWarnings } from '../browse/warnings.ts';
-import { checkUpOf, findDoubt, isRecurringDoubt } from '../check-up/check-up.ts';
+import { checkUpOf, findDoubt, idsToDismiss } from '../check-up/check-up.ts';
 import { settlementOf } from '../check-up/settlement.ts';
 import { listProposals } from '../links/edits/proposals.ts';
 import { editFor } from '../links/edits/requests.ts';
@@ -24,7 +24,7 @@ export const slowQueries = {
   editFor,
   facetsOf,
   findDoubt,
-  isRecurringDoubt,
+  idsToDismiss,
   listAmounts,
   listLargest,
   listOpenMatters,

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { checkUpAfterImport } from '../../apps/cli/check-up/after-import.ts';
 import { checkUpText } from '../../apps/cli/check-up/view.ts';
 import { updatedCheckUp } from '../../catalogue/check-up/after-import.ts';
-import { checkUpOf, findDoubt } from '../../catalogue/check-up/check-up.ts';
+import { checkUpOf, findDoubt, idsToDismiss } from '../../catalogue/check-up/check-up.ts';
 import { settlementOf } from '../../catalogue/check-up/settlement.ts';
 import { summaryText } from '../../catalogue/check-up/wording.ts';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
@@ -207,6 +207,18 @@ describe('the check-up', () => {
     await dismiss(archive.store, archive.doubt().id);
     expect((await archive.check()).doubts).toEqual([]);
     expect((await archive.check(true)).doubts).toMatchObject([{ kind: 'gap', dismissed: true }]);
+  });
+
+  it('asks once about many gaps, which can be dismissed one by one or together', async () => {
+    const archive = await archiveOf(
+      ...[2010, 2012, 2014, 2016, 2018, 2020, 2022].flatMap((year) => months(year, 6).map((date) => minutes(date))),
+    );
+    expect(archive.doubts.map(({ kind, similar }) => [kind, similar?.length])).toEqual([['gap', 5]]);
+    const { id } = archive.doubt();
+    await dismiss(archive.store, id);
+    expect((await archive.check()).doubts.map(({ similar }) => similar?.length)).toEqual([4]);
+    for (const each of reading(archive.file, (db) => idsToDismiss(db, id, true))) await dismiss(archive.store, each);
+    expect((await archive.check()).doubts).toEqual([]);
   });
 
   it('lists few doubts, those with the widest effect first', async () => {

@@ -1,6 +1,6 @@
 // `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
 import type { Command } from 'commander';
-import { checkUpOfStore, findDoubt, isRecurringDoubt } from '../../../catalogue/check-up/check-up.ts';
+import { checkUpOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
 import { type Settlement, saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
 import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
 import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
@@ -33,7 +33,7 @@ export function addCheckUp(program: Command): void {
       const store = await openStore(options.store, { create: false });
       const checkUp = await checkUpOfStore(store, await catalogueReader(options, command), options.all);
       if (settingsOf(command).json) printJson(checkUp);
-      else print(checkUpText(checkUp, options));
+      else print(checkUpText(checkUp, options, options.all));
     });
   command
     .command('settle <id> [answer]')
@@ -42,10 +42,12 @@ export function addCheckUp(program: Command): void {
   command
     .command('dismiss <id>')
     .description('change nothing, and stop listing a doubt')
-    .action(async (id: string) => {
+    .option('--similar', 'also dismiss the doubts about dates that have the same kind and reason')
+    .action(async (id: string, { similar }: { similar?: true }) => {
       const options = command.opts<CatalogueOptions>();
-      await withCatalogue(options, command, (db) => isRecurringDoubt(db, id) || findDoubt(db, id));
-      await dismiss(await openStore(options.store, { create: false }), id);
+      const ids = await withCatalogue(options, command, (db) => idsToDismiss(db, id, similar));
+      const store = await openStore(options.store, { create: false });
+      for (const each of ids) await dismiss(store, each);
       report({ dismissed: id }, 'Dismissed. `minutebook check-up --all` still lists it.', command);
     });
   addExamples(command, [

@@ -16,10 +16,11 @@ export interface Place {
 const maxLength = 400;
 const maxSuggestions = 4;
 
-export function checkUpText(checkUp: CheckUp, place: Place): string {
+/** With `all`, it also lists the similar doubts that stand under one. */
+export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
   const { moreDoubts, recurringDoubts, lookAlikes } = checkUp;
   const doubts = [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
-  const lines = [`The archive has ${summaryText(checkUp)}.`, ...doubts.map((doubt) => doubtLines(doubt, place))];
+  const lines = [`The archive has ${summaryText(checkUp)}.`, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)
     lines.push(
@@ -32,8 +33,8 @@ export function checkUpText(checkUp: CheckUp, place: Place): string {
   return lines.join('\n');
 }
 
-function doubtLines(doubt: Doubt, place: Place): string {
-  const { id, action, documents, suggestions, dismissed } = doubt;
+function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
+  const { id, action, documents, suggestions, dismissed, similar = [] } = doubt;
   const command = (label: string, ...words: string[]): string => `${label}: ${commandText(words, place)}`;
   const suggested = suggestions.slice(0, maxSuggestions).map((each) => `“${oneLine(each)}”`);
   const isLikely = doubt.kind === 'inferred-organization' || doubt.kind === 'overruled-date';
@@ -57,8 +58,15 @@ function doubtLines(doubt: Doubt, place: Place): string {
     ),
     ...(suggested.length > 0 && !isLikely ? [`It may be ${suggested.join(' or ')}.`] : []),
     commands[action ?? 'none'],
+    ...(similar.length > 0
+      ? [command(`${similar.length} more like it. If all are right`, 'dismiss', id, '--similar')]
+      : []),
+    ...(all ? similar : []).map((other) => `${pc.yellow(other.id)}  ${oneLine(similarText(other), maxLength)}`),
   ].join('\n    ');
 }
+
+const similarText = ({ body, dates, documents }: Pick<Doubt, 'body' | 'dates' | 'documents'>): string =>
+  [body, dates.join(', '), documents.map(({ name }) => name).join(', ')].filter(Boolean).join(' · ');
 
 function recurringLines(
   { id, role, text, before, places, meetings, document, fact }: RecurringDoubt,

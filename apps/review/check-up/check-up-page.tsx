@@ -114,7 +114,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const client = useQueryClient();
   const canReview = useCan('review');
   const textId = useId();
-  const { action, suggestions } = doubt;
+  const { action, suggestions, similar } = doubt;
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
   const { mutate, error, isPending } = useMutation({
     mutationFn: (body: DoubtRequest) => request(`/v1/check-up/${doubt.id}`, { body }),
@@ -139,6 +139,19 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
             </li>
           ))}
         </ul>
+        {similar && (
+          <details>
+            <summary>{t.similar(similar.length)}</summary>
+            <ul>
+              {similar.map(({ id, body, dates, documents: [first] }) => (
+                <li key={id}>
+                  {[body, dates.map(format.date).join(' – ')].filter(Boolean).join(' · ')}{' '}
+                  {first && <Link href={links.document(first.id)}>{first.name}</Link>}
+                </li>
+              ))}
+            </ul>
+          </details>
+        )}
       </div>
       {canReview && (
         <div className="row">
@@ -166,6 +179,11 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
           <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>
             {t.dismiss}
           </Button>
+          {similar && (
+            <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss', similar: true })}>
+              {t.dismissAll(similar.length + 1)}
+            </Button>
+          )}
         </div>
       )}
       <Failure error={error} />

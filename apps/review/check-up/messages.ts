@@ -61,6 +61,8 @@ export const messages = defineMessages({
     fields: { name: 'Name', date: 'Date' },
     actions: { name: 'Save the name', date: 'Save the date', merge: 'Merge', confirm: 'Confirm the dates' },
     dismiss: 'Leave as it is',
+    similar: (n: number) => `${n.toLocaleString('en')} more like it`,
+    dismissAll: (n: number) => `Leave all ${n.toLocaleString('en')} as they are`,
     done: { settle: 'Saved.', dismiss: 'It is no longer listed.' },
   },
   da: {
@@ -73,6 +75,8 @@ export const messages = defineMessages({
     fields: { name: 'Navn', date: 'Dato' },
     actions: { name: 'Gem navnet', date: 'Gem datoen', merge: 'Slå sammen', confirm: 'Bekræft datoerne' },
     dismiss: 'Lad det stå',
+    similar: (n) => `${n.toLocaleString('da')} flere af samme slags`,
+    dismissAll: (n) => `Lad alle ${n.toLocaleString('da')} stå`,
     done: { settle: 'Gemt.', dismiss: 'Det vises ikke længere.' },
   },
 });

@@ -1,7 +1,7 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 import * as z from 'zod';
 import { listWarnings, warningList } from '../../../catalogue/browse/warnings.ts';
-import { checkUpOfStore, findDoubt, isRecurringDoubt } from '../../../catalogue/check-up/check-up.ts';
+import { checkUpOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
 import { checkUp } from '../../../catalogue/check-up/schema.ts';
 import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
 import { portable } from '../../../catalogue/portable.ts';
@@ -13,7 +13,10 @@ import { addQueryRoute } from './query-route.ts';
 
 const doubtRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('settle'), answer: z.string().max(1_000).optional().describe('a name or date') }),
-  z.strictObject({ action: z.literal('dismiss') }),
+  z.strictObject({
+    action: z.literal('dismiss'),
+    similar: z.boolean().optional().describe('also its `similar` doubts'),
+  }),
 ]);
 export type DoubtRequest = z.infer<typeof doubtRequest>;
 
@@ -50,16 +53,15 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
     },
     async (request, reply) => {
       const { params, body } = request;
-      const isRecurring =
-        body.action === 'dismiss' && (await catalogue.read(false, portable(isRecurringDoubt, params.id)));
-      const doubt = isRecurring ? null : await catalogue.read(false, portable(findDoubt, params.id));
-      const settlement =
-        doubt && body.action === 'settle'
-          ? await catalogue.read(false, portable(settlementOf, doubt, body.answer))
-          : null;
-      if (settlement === null) await dismiss(store, params.id);
-      else await saveSettlement(settlement, { store, rebuilder, author: authorOf(request) });
-      if (settlement?.edits.length) catalogue.changed(null);
+      if (body.action === 'dismiss') {
+        for (const id of await catalogue.read(false, portable(idsToDismiss, params.id, body.similar ?? false)))
+          await dismiss(store, id);
+        return reply.code(204).send();
+      }
+      const doubt = await catalogue.read(false, portable(findDoubt, params.id));
+      const settlement = await catalogue.read(false, portable(settlementOf, doubt, body.answer));
+      await saveSettlement(settlement, { store, rebuilder, author: authorOf(request) });
+      if (settlement.edits.length > 0) catalogue.changed(null);
       return reply.code(204).send();
     },
   );
