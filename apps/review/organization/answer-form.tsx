@@ -5,6 +5,7 @@ import type { ProposalList } from '../../server/catalogue/organization-routes.ts
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { type BodyChanges, BodyList, nameAfter } from './body-list.tsx';
 import { organizationMessages } from './messages.ts';
 import { useOrganizationEdit } from './requests.ts';
 
@@ -25,13 +26,14 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
   const isOnly = !main.confirmed && others.every(({ named }) => !named);
   const [ticked, setTicked] = useState<readonly Proposal[]>(isOnly ? others : []);
   const [organization, setOrganization] = useState(main.organization ?? '');
-  const [names, setNames] = useState<Readonly<Record<string, string>>>({});
+  const [changes, setChanges] = useState<BodyChanges>({ names: {}, mergedInto: {} });
   const [typedBody, setBody] = useState<string | null>(null);
   const [currency, setCurrency] = useState(main.currency ?? '');
   const parts = [main, ...ticked];
   const bodies = parts.flatMap((part) => part.bodies);
   // The default follows its body when that is renamed.
-  const body = typedBody ?? names[bodies.find(({ name }) => name === main.body)?.id ?? ''] ?? main.body ?? '';
+  const usual = bodies.find(({ name }) => name === main.body);
+  const body = typedBody ?? (usual ? nameAfter(usual, bodies, changes) : main.body) ?? '';
   const unclear = {
     meetings: parts.reduce((sum, part) => sum + part.unclear.meetings, 0),
     examples: parts.flatMap((part) => part.unclear.examples).slice(0, 2),
@@ -43,7 +45,7 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
         action: 'confirm',
         proposals: parts.map(({ id }) => id),
         organization: organization.trim() || undefined,
-        bodies: bodies.map(({ id, name }) => ({ id, name: names[id]?.trim() || name })),
+        bodies: bodies.map((each) => ({ id: each.id, name: nameAfter(each, bodies, changes) })),
         body: body.trim() || undefined,
         currency: currency || undefined,
       },
@@ -77,20 +79,7 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
           ))}
         </fieldset>
       )}
-      {bodies.length > 0 && (
-        <fieldset>
-          <legend>{t.bodies}</legend>
-          {bodies.map((each) => (
-            <TextField
-              key={each.id}
-              hint={filesOf(each)}
-              value={names[each.id] ?? each.name}
-              onChange={(name) => setNames({ ...names, [each.id]: name })}
-            />
-          ))}
-          {bodies.length > 1 && <small className="muted">{t.bodiesHelp}</small>}
-        </fieldset>
-      )}
+      {bodies.length > 0 && <BodyList bodies={bodies} changes={changes} onChange={setChanges} />}
       <TextField
         label={t.defaultBody}
         hint={unclear.meetings > 0 ? filesOf(unclear) : t.defaultHelp}
@@ -126,7 +115,7 @@ function TextField({
   hint,
   value,
   onChange,
-}: FieldProps & { readonly label?: string; readonly hint?: string }): ReactNode {
+}: FieldProps & { readonly label: string; readonly hint?: string }): ReactNode {
   return (
     <label className="field">
       {label}
