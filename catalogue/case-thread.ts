@@ -4,6 +4,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { numberKey } from './links/cases.ts';
 import { textOrNull } from './links/values.ts';
 import { settledByUser } from './outcomes.ts';
+import { shownBodyName } from './tables/meeting-bodies.ts';
 import { organizationName } from './tables/views.ts';
 
 /** A referral to another body, or an earlier handling by one. */
@@ -86,7 +87,8 @@ export function caseThreads(db: DatabaseSync, number: string): CaseThread[] {
 
 export function stepReader(db: DatabaseSync): (id: string) => Step[] {
   const items = db.prepare(
-    `SELECT i.*, ${organizationName} AS organization, m.body, m.date, later.body AS next_body, later.date AS next_date,
+    `SELECT i.*, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.date,
+      ${shownBodyName('later')} AS next_body, later.date AS next_date,
       EXISTS (SELECT 1 FROM open_matters WHERE item = i.id) AS open
       FROM items i JOIN meetings m ON m.id = i.meeting
       LEFT JOIN items n ON n.id = i.next_item LEFT JOIN meetings later ON later.id = n.meeting

@@ -10,6 +10,7 @@ import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { limits } from './limits.ts';
+import { digestOfFilings } from './links/bodies/public.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { keepBusiness } from './links/kept-business.ts';
@@ -31,6 +32,8 @@ export interface Changes {
   readonly removed: readonly string[];
   readonly unchanged: number;
   readonly edits: readonly LinkEdit[];
+  /** Of the edits and, in the public catalogue, of the filing that it takes from the full one. */
+  readonly editsDigest: string;
   readonly editsChanged: boolean;
 }
 
@@ -38,17 +41,24 @@ export interface Changes {
 export interface Sources {
   readonly inventory: ReadonlyMap<string, Inputs>;
   readonly edits: readonly LinkEdit[];
+  readonly checked?: Checked | undefined;
 }
 
 export async function sourcesOf(store: Store, only?: readonly string[], checked?: Checked): Promise<Sources> {
   const inventory = await inventoryOf(store, only, checked);
-  return { inventory, edits: checked ? (await readPublicEdits({ ...store, checked })).edits : await readEdits(store) };
+  return {
+    inventory,
+    checked,
+    edits: checked ? (await readPublicEdits({ ...store, checked })).edits : await readEdits(store),
+  };
 }
 
-const digestOf = (edits: readonly LinkEdit[]): string => hash('sha256', JSON.stringify(edits));
-
 /** Compares the catalogue with the store's inventory. With `only`, the inventory covers just the files of those ids. */
-export function changesFor(db: DatabaseSync, { inventory, edits }: Sources, only?: readonly string[]): Changes {
+export function changesFor(
+  db: DatabaseSync,
+  { inventory, edits, checked }: Sources,
+  only?: readonly string[],
+): Changes {
   const where = `WHERE document IN (SELECT id FROM documents WHERE file_id IN
     (SELECT file_id FROM documents WHERE id IN (SELECT value FROM json_each(?))))`;
   const rows = db
@@ -56,13 +66,15 @@ export function changesFor(db: DatabaseSync, { inventory, edits }: Sources, only
     .all(...(only ? [JSON.stringify([...only, ...inventory.keys()])] : []));
   const known = new Map(rows.map(({ document, fingerprint }) => [String(document), String(fingerprint)]));
   const documents = [...inventory.values()];
+  const editsDigest = hash('sha256', JSON.stringify(edits) + (checked ? digestOfFilings(checked) : ''));
   return {
     added: documents.filter(({ id }) => !known.has(id)),
     changed: documents.filter(({ id, fingerprint }) => known.has(id) && known.get(id) !== fingerprint),
     removed: [...known.keys()].filter((id) => !inventory.has(id)),
     unchanged: documents.filter(({ id, fingerprint }) => known.get(id) === fingerprint).length,
     edits,
-    editsChanged: db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== digestOf(edits),
+    editsDigest,
+    editsChanged: db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsDigest,
   };
 }
 
@@ -108,8 +120,8 @@ export async function writeChanges(
   }
   index.finish();
   beforeLinks();
-  relink(db, changes.edits, stale, { restoreBusiness });
-  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(digestOf(changes.edits));
+  relink(db, changes.edits, stale, { restoreBusiness, checked });
+  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
 }
 
 /** Writes all rows of one document. Duplicate ids fail that document only. */

@@ -7,6 +7,10 @@ import { slug } from './links/names.ts';
 /** The present id of the only body that may have had this one. Any other text is returned as it is. */
 export function currentBodyId(db: DatabaseSync, id: string): string {
   if (!id.includes('/') || db.prepare('SELECT 1 FROM bodies WHERE id = ?').get(id)) return id;
+  // A body without an organization had the beginning of the id of one of its documents in its own.
+  const [, document] = /^-\/[^/]+\/([0-9a-f]{12})$/u.exec(id) ?? [];
+  const holder = document && db.prepare('SELECT body_id FROM meetings WHERE id GLOB ?').get(`${document}*`)?.body_id;
+  if (typeof holder === 'string') return holder;
   const at = id.indexOf('/');
   const bodies = db
     .prepare('SELECT id, scope FROM bodies')

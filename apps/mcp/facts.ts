@@ -1,6 +1,9 @@
 // Reads facts from the catalogue, each with its quotation, page and review status.
+
 import type { DatabaseSync, SQLInputValue, SQLOutputValue } from 'node:sqlite';
 import { summaryReader } from '../../catalogue/search/decision-summaries.ts';
+import { shownBodyName } from '../../catalogue/tables/meeting-bodies.ts';
+import { givenOrganization } from '../../catalogue/tables/views.ts';
 
 type Row = Record<string, SQLOutputValue>;
 
@@ -74,7 +77,8 @@ export function facts(db: DatabaseSync, table: FactTable, condition: string, id:
 
 /** What a citation needs of the meeting that a row belongs to. */
 export function sourceOf(db: DatabaseSync, id: string, moreColumns: readonly string[] = []): Row | undefined {
-  const sql = `SELECT ${['organization, body, date, name AS file, superseded_by', 'nullif(withheld_items, 0) AS withheld_items', ...moreColumns].join()},
+  const names = `${givenOrganization} AS organization, ${shownBodyName('m')} AS body`;
+  const sql = `SELECT ${[names, 'date, name AS file, superseded_by', 'nullif(withheld_items, 0) AS withheld_items', ...moreColumns].join()},
     (SELECT group_concat(role) FROM disputes WHERE document = m.id AND role IN ('date', 'body') AND NOT decided) AS disputed
     FROM meetings m JOIN documents d USING (id) WHERE id = ?`;
   return select(db, sql, documentOf(id))[0];

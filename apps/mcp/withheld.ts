@@ -1,7 +1,9 @@
 // Tells an assistant how much the public view leaves out, so that it does not conclude that nothing happened.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { parseFilter } from '../../catalogue/filter.ts';
 import { bodiesNamed, type Filters, scopesNamed } from '../../catalogue/search/filters.ts';
+import { meetingsOfBodies } from '../../catalogue/tables/meeting-bodies.ts';
 import { select } from './facts.ts';
 
 /** Meetings with withheld items that a search lists. */
@@ -26,7 +28,7 @@ export function withheldSummary(db: DatabaseSync, filters: Filters): object | un
     db,
     `SELECT id AS meeting, body, date, withheld_items FROM documents JOIN meetings USING (id)
       WHERE withheld_items > 0 AND preferred AND (?1 IS NULL OR date >= ?1) AND (?2 IS NULL OR date <= ?2)
-        AND (?3 IS NULL OR body_id IN (SELECT value FROM json_each(?3)))
+        AND (?3 IS NULL OR id IN ${meetingsOfBodies('SELECT value FROM json_each(?3)')})
         AND (?4 IS NULL OR scope IN (SELECT value FROM json_each(?4))) ORDER BY date DESC, id`,
     from,
     to,

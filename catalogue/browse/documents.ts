@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
+import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 
@@ -72,14 +73,18 @@ interface Scan {
   readonly tables: string;
   readonly date: string;
   readonly id: string;
+  /** The chosen body also has meetings that are filed under another, so its own index does not hold them all. */
+  readonly hasJoint?: boolean;
 }
 
-function scanFor({ q, body }: DocumentsQuery): Scan {
+function scanFor(db: DatabaseSync, { q, body }: DocumentsQuery): Scan {
+  const joint = db.prepare('SELECT 1 FROM meeting_bodies WHERE body_id = ? AND position > 1');
+  const hasJoint = !!body && joint.get(currentBodyId(db, body)) !== undefined;
   if (q && !body) return { tables: 'filter_texts t CROSS JOIN meetings m ON m.id = t.id', date: 't.date', id: 't.id' };
-  const meetings = `meetings m INDEXED BY ${body ? 'meetings_by_body_and_date' : 'meetings_by_date'}`;
+  const meetings = `meetings m INDEXED BY ${body && !hasJoint ? 'meetings_by_body_and_date' : 'meetings_by_date'}`;
   const tables = q ? `${meetings} CROSS JOIN filter_texts t ON t.id = m.id` : meetings;
   // The date must match the expression in `browseIndices`.
-  return { tables, date: "coalesce(m.date, '')", id: 'm.id' };
+  return { tables, date: "coalesce(m.date, '')", id: 'm.id', hasJoint };
 }
 
 /**
@@ -87,7 +92,7 @@ function scanFor({ q, body }: DocumentsQuery): Scan {
  * cursor, no later row is read.
  */
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?: string): DocumentPage {
-  const scan = scanFor(query);
+  const scan = scanFor(db, query);
   const conditions = [...conditionsOf(db, query, scan), ...(query.q ? textConditions(db, query.q) : [])];
   if (until) conditions.unshift(cursorCondition(until, query.order === 'newest' ? '>=' : '<=', scan));
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
@@ -119,7 +124,7 @@ export function cursorAfter(
   rows: number,
 ): string | undefined {
   const indexed = { body, year, order, cursor, limit };
-  const scan = scanFor(indexed);
+  const scan = scanFor(db, indexed);
   const conditions = conditionsOf(db, indexed, scan);
   const direction = order === 'newest' ? 'DESC' : 'ASC';
   const row = db
@@ -152,11 +157,12 @@ export function countPublication(db: DatabaseSync): Record<PublicationStatus, nu
 function conditionsOf(
   db: DatabaseSync,
   { body, year, grade, review, cleared, publication, order, cursor }: DocumentsQuery,
-  { date, id }: Scan,
+  { date, id, hasJoint }: Scan,
 ): Condition[] {
   const conditions: Condition[] = [];
   if (cursor) conditions.push(cursorCondition(cursor, order === 'newest' ? '<' : '>', { date, id }));
-  if (body) conditions.push(['m.body_id IS ?', body === 'none' ? null : currentBodyId(db, body)]);
+  const isOfBody = hasJoint ? `+m.id IN ${meetingsOfBodies('?')}` : 'm.body_id IS ?';
+  if (body) conditions.push([isOfBody, body === 'none' ? null : currentBodyId(db, body)]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
   if (grade) conditions.push(['d.grade = ?', grade]);
   if (review === 'disputed') conditions.push([`${undecided} > 0`]);

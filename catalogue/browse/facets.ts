@@ -43,7 +43,7 @@ export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
     truncated: items.length > maxCounted,
     body: count(
       'b.id AS value, b.name, b.organization',
-      `${indexed} CROSS JOIN meetings m ON m.id = s.meeting CROSS JOIN bodies b ON b.id = m.body_id`,
+      `${indexed} CROSS JOIN meeting_bodies m ON m.meeting = s.meeting CROSS JOIN bodies b ON b.id = m.body_id`,
     ),
     year: count('substr(s.date, 1, 4) AS value', `${indexed} AND s.date IS NOT NULL`, '1 DESC'),
     outcome: count(

@@ -2,12 +2,13 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { numberOrNull, textOrNull } from '../links/values.ts';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 
 const columns = {
   date: 'm.date',
   organization: organizationName,
-  body: 'm.body',
+  body: shownBodyName('m'),
   number: 'i.number',
   title: 'coalesce(i.title, m.title)',
   outcomes: "(SELECT group_concat(outcome, '; ' ORDER BY position) FROM decisions WHERE item = i.id)",

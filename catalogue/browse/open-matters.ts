@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { laterItems, similarItems } from '../facets/similar.ts';
 import { bodiesNamed } from '../search/filters.ts';
+import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 import { optionalText, pageSize, typedText, wordMatcher } from './parameters.ts';
 
@@ -52,7 +53,7 @@ export function listOpenMatters(
           case_number AS caseNumber, later_meetings AS laterMeetings
         FROM open_matters o WHERE decision IN (SELECT decision FROM open_matters
           WHERE has_words(concat_ws(' ', title, case_number, body, organization, date))
-            AND (?1 IS NULL OR body_id IN (SELECT value FROM json_each(?1)))
+            AND (?1 IS NULL OR meeting IN ${meetingsOfBodies('SELECT value FROM json_each(?1)')})
           ORDER BY date DESC, meeting, page, decision LIMIT ?2 OFFSET ?3)
         ORDER BY date DESC, meeting, page, decision`,
     )

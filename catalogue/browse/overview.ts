@@ -10,6 +10,10 @@ const bodyCoverage = z.object({
   organization: optionalText,
   meetings: z.int().describe('versions of one meeting count once'),
   years: z.record(z.string(), z.int()).describe('meetings by year; `none` for those without a date'),
+  jointYears: z
+    .record(z.string(), z.int())
+    .optional()
+    .describe('the same for joint meetings that count for another body'),
 });
 export type BodyCoverage = z.infer<typeof bodyCoverage>;
 
@@ -31,12 +35,18 @@ export function overviewOf(db: DatabaseSync, isPublic: boolean): Overview {
       FROM (SELECT body_id, substr(date, 1, 4) AS year, count(*) AS n FROM meetings WHERE meeting_key = id GROUP BY 1, 2)
       LEFT JOIN bodies b ON b.id = body_id GROUP BY body_id ORDER BY meetings DESC, body_id`,
   );
+  const joint = db.prepare(
+    `SELECT body_id, json_group_object(coalesce(year, 'none'), n) AS years
+      FROM (SELECT j.body_id, substr(m.date, 1, 4) AS year, count(*) AS n FROM meeting_bodies j CROSS JOIN meetings m ON m.id = j.meeting
+        WHERE j.position > 1 AND m.meeting_key = m.id GROUP BY 1, 2) GROUP BY body_id`,
+  );
+  const jointYears = new Map(joint.all().map((row) => [row.body_id, { jointYears: JSON.parse(String(row.years)) }]));
   return overview.parse({
     documents: count('meetings'),
     // The public catalogue lists withheld documents as unread.
     waiting: isPublic ? 0 : count("documents WHERE status = 'unread'"),
     failed: isPublic ? 0 : count('failures'),
     grades: Object.fromEntries(grades.map(({ grade, n }) => [grade, n])),
-    bodies: bodies.all().map((row) => ({ ...row, years: JSON.parse(String(row.years)) })),
+    bodies: bodies.all().map((row) => ({ ...row, years: JSON.parse(String(row.years)), ...jointYears.get(row.id) })),
   });
 }

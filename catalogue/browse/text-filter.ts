@@ -31,15 +31,17 @@ export function textConditions(db: DatabaseSync, typed: string): Condition[] {
     .all()
     .map(({ id, text }) => ({ id, text: foldCase(String(text)) }));
   const given = '(SELECT value FROM json_each(?))';
-  const meetings = db.prepare(
-    `SELECT id FROM meetings INDEXED BY meetings_by_body_and_date WHERE body_id IN ${given} LIMIT ${maxListed}`,
-  );
+  const meetings = db.prepare(`SELECT meeting AS id FROM meeting_bodies WHERE body_id IN ${given} LIMIT ${maxListed}`);
   return [...new Set(foldCase(typed).split(/\s/))].map((word) => {
     const named = JSON.stringify(bodies.filter(({ text }) => text.includes(word)).map(({ id }) => id));
     const ids = meetings.all(named).map(({ id }) => id);
     if (ids.length === 0) return ['instr(t.text, ?)', word];
     return ids.length < maxListed
       ? [`(instr(t.text, ?) OR t.id IN ${given})`, word, JSON.stringify(ids)]
-      : [`(instr(t.text, ?) OR m.body_id IN ${given})`, word, named];
+      : [
+          `(instr(t.text, ?) OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND +body_id IN ${given}))`,
+          word,
+          named,
+        ];
   });
 }

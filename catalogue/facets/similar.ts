@@ -6,6 +6,7 @@ import { rules } from '../links/rules.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { passagesSuffix } from '../search/definitions.ts';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 import { itemTerms } from './terms.ts';
 import { type Corpus, type CountedTerm, countTerms, termWeights } from './weights.ts';
@@ -50,7 +51,8 @@ export function similarItems(db: DatabaseSync, item: string, limit: number, amon
   if (forms.length === 0) return [];
   return db
     .prepare(
-      `SELECT i.id, i.meeting, i.title, i.page_start, ${organizationName} AS organization, m.body, m.date FROM (
+      `SELECT i.id, i.meeting, i.title, i.page_start, ${organizationName} AS organization,
+        ${shownBodyName('m')} AS body, m.date FROM (
         SELECT s.item FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid
           WHERE search_index MATCH ?1 AND s.language = ?2 AND s.preferred AND ${among.condition}
             AND s.item NOT IN (?3, s.meeting || '${passagesSuffix}') AND s.meeting IS NOT

@@ -41,6 +41,6 @@ function wordsIn(name: string): string[] {
 const cachedWords = memoised(wordsIn);
 
 /** A slug for ids: `Klithede Kommune` → `klithede-kommune`. */
-export function slug(name: string): string {
-  return nameWords(name).join('-');
-}
+export const slug = (name: string): string => slugOf(name.slice(0, longestName));
+
+const slugOf = memoised((name) => nameWords(name).join('-'));

@@ -1,11 +1,11 @@
 // Recomputes the bodies, versions, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
+import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { writeCounted } from './amount-writing.ts';
-import { resolveBodies } from './bodies/resolution.ts';
 import { type Placement, writeBodies } from './bodies/writing.ts';
 import { writeCases } from './case-writing.ts';
 import { writeDates } from './dates/writing.ts';
-import { editBodies, editsOfSpellings } from './edits/bodies.ts';
+import { fileMeetings } from './edits/bodies.ts';
 import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
@@ -17,6 +17,8 @@ import { textOrNull } from './values.ts';
 import { writeVersions } from './version-writing.ts';
 
 interface RelinkOptions {
+  /** For public output, whose meetings also move when the full catalogue files them elsewhere. */
+  readonly checked?: Checked | undefined;
   /** From `keepBusiness`. */
   readonly restoreBusiness?: () => boolean;
 }
@@ -29,13 +31,13 @@ export function relink(
   db: DatabaseSync,
   edits: readonly LinkEdit[],
   stale: readonly Placement[] = [],
-  { restoreBusiness }: RelinkOptions = {},
+  { restoreBusiness, checked }: RelinkOptions = {},
 ): void {
   const changed = changedEdits(db, edits);
   const bodiesBefore = bodyRows(db);
   const hasNewMeetings = db.prepare('SELECT 1 FROM meetings WHERE body_reason IS NULL').get() !== undefined;
-  const mayMove = stale.length > 0 || hasNewMeetings || changed.some(isOfBodies);
-  const moved = mayMove ? [...stale, ...writeDates(db), ...refile(db, edits)] : [];
+  const mayMove = stale.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
+  const moved = mayMove ? [...stale, ...writeDates(db), ...refile(db, edits, checked)] : [];
   unlinkMoved(db, distinct(moved, 'id'));
   writeVersions(db, moved);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
@@ -44,8 +46,8 @@ export function relink(
   relinkBusiness(db, [...(restoreBusiness?.() ? [] : moved), ...renamed, ...edited.matters], edits);
 }
 
-function refile(db: DatabaseSync, edits: readonly LinkEdit[]): Placement[] {
-  return writeBodies(db, editBodies(resolveBodies(readSignatures(db), editsOfSpellings(edits)), edits));
+function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
+  return writeBodies(db, fileMeetings(readSignatures(db), edits, checked));
 }
 
 const distinct = (places: readonly Placement[], column: string): string[] =>

@@ -38,6 +38,11 @@ export interface Signature {
   /** True unless an earlier meeting lies in the same file. */
   readonly opensFile: boolean;
   readonly fileName: string;
+  /** Where the file lay in its delivery, without its name. Public output has no folders. */
+  readonly folder: string;
+  readonly title: string | null;
+  /** A person has corrected, reviewed or supplied its body. */
+  readonly isBodyConfirmed: boolean;
   readonly location: string | null;
   /** Without staff and guests. */
   members(): Members;
@@ -114,7 +119,7 @@ export function readSignatures(db: DatabaseSync): Signature[] {
   });
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
-      s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence,
+      s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path,
       ${isScannedPage('coalesce(m.body_page, m.date_page, value)')} AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id ORDER BY m.date, m.id`,
   );
@@ -132,6 +137,9 @@ export function readSignatures(db: DatabaseSync): Signature[] {
     volume: textOrNull(row.volume),
     opensFile: row.id === row.file_id,
     fileName: String(row.name),
+    folder: String(row.path).split('/').slice(0, -1).join('/'),
+    title: textOrNull(row.title),
+    isBodyConfirmed: row.body !== null && row.body_confirmed_by !== null,
     location: textOrNull(row.location),
     members: () => members(String(row.id)),
     bodyPrefixes: () => JSON.parse(String(details.get(String(row.id))?.body_prefixes)),

@@ -17,6 +17,7 @@ import { documentState } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
+import { readFilings } from '../links/bodies/public.ts';
 import { textOrNull } from '../links/values.ts';
 import { inheritedClosures } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
@@ -63,8 +64,11 @@ export async function inheritProtection(
   const masks = await nameMasks(store, read);
   const documents: Record<string, CheckedDocument> = {};
   const work = await read((db) => {
-    for (const { id, file, version, fingerprint } of db.prepare(documentsSql).all())
-      documents[String(id)] = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
+    const filings = readFilings(db);
+    for (const { id, file, version, fingerprint } of db.prepare(documentsSql).all()) {
+      const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
+      documents[String(id)] = { ...row, filing: filings.get(String(id)) };
+    }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
     return Array.from(new Set([...pairs.keys(), ...spellings.keys()]), (id) => {

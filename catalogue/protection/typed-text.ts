@@ -4,7 +4,16 @@ import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { type LinkEdit, readEdits } from '../links/edits/repository.ts';
 
 /** These hold only codes and digests. Any other text counts as typed, so a new field is covered without being listed. */
-const untypedFields: ReadonlySet<string> = new Set(['subject', 'action', 'targets', 'others', 'key', 'currency']);
+const untypedFields: ReadonlySet<string> = new Set([
+  'subject',
+  'action',
+  'targets',
+  'others',
+  'key',
+  'currency',
+  'identity',
+  'followers',
+]);
 /** Without one of these, an edit keeps its effect, and the printed name is used. */
 const nameFields: ReadonlySet<string> = new Set(['name', 'names', 'organization']);
 
@@ -13,7 +22,7 @@ function textsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-const typedIn = (edit: LinkEdit): string[] =>
+export const typedIn = (edit: LinkEdit): string[] =>
   Object.entries(edit).flatMap(([field, value]) => (untypedFields.has(field) ? [] : textsIn(value)));
 
 interface PublicEdits {

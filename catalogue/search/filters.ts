@@ -3,6 +3,8 @@ import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { hasText, hasWords, parseFilter, type TypedFilter } from '../filter.ts';
+import { jointReason } from '../links/bodies/joint.ts';
+import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { entriesOfMeetings } from './definitions.ts';
 import { searchLimits } from './limits.ts';
 
@@ -57,7 +59,8 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
  */
 function meetingCondition(db: DatabaseSync, column: 'body_id' | 'scope', names: readonly string[]): Condition {
   const values = [JSON.stringify(names)];
-  const isNamed = `m.${column} IN (SELECT value FROM json_each(?))`;
+  const given = 'SELECT value FROM json_each(?)';
+  const isNamed = column === 'scope' ? `m.scope IN (${given})` : `m.id IN ${meetingsOfBodies(given)}`;
   const meetings = `FROM meetings m WHERE ${isNamed}`;
   const share = db
     .prepare(`SELECT (SELECT count(*) ${meetings}) * 1.0 / count(*) AS share FROM meetings`)
@@ -82,7 +85,10 @@ export function bodiesNamed(db: DatabaseSync, name: string): string[] {
   if (rows.some(({ id }) => id === current)) return [current];
   const byWords = rows.filter((row) => hasWords(String(row.name), name, String(row.language)));
   const fitting = byWords.length > 0 ? byWords : rows.filter((row) => hasText(String(row.name), name));
-  const found = [...new Set(fitting.map(({ id }) => String(id)))];
+  const joint = db.prepare('SELECT DISTINCT body_id AS id, body AS name FROM meetings WHERE body_reason = ?');
+  // The heading of a joint meeting was once the name of a body.
+  const headed = fitting.length > 0 ? fitting : joint.all(jointReason).filter((row) => hasText(String(row.name), name));
+  const found = [...new Set(headed.map(({ id }) => String(id)))];
   if (found.length === 0)
     throw unknown(
       'body',

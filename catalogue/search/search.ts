@@ -6,6 +6,7 @@ import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
 import { decided, ineffective } from '../outcomes.ts';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 import { summaryReader } from './decision-summaries.ts';
 import { isPassages, passagesSuffix } from './definitions.ts';
@@ -175,14 +176,16 @@ function matching(columns: string, { expression, conditions }: IndexQuery): { sq
 }
 
 const documentHead = `SELECT m.id AS meeting, coalesce(m.title, d.name) AS title, d.first_page AS page_start, NULL AS box,
-  ${organizationName} AS organization, m.body, m.date, d.language FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ?`;
+  ${organizationName} AS organization, ${shownBodyName('m')} AS body,
+   m.date, d.language FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ?`;
 
 export function hitReader(
   db: DatabaseSync,
   { wanted }: Pick<ExpandedQuery, 'wanted'>,
 ): (item: string, byCompound: boolean) => Hit {
   const head = db.prepare(
-    `SELECT i.*, ${organizationName} AS organization, m.body, m.date, d.language FROM items i JOIN meetings m ON m.id = i.meeting
+    `SELECT i.*, ${organizationName} AS organization, ${shownBodyName('m')} AS body,
+      m.date, d.language FROM items i JOIN meetings m ON m.id = i.meeting
       JOIN documents d ON d.id = m.id WHERE i.id = ?`,
   );
   const passagesOf = passageReader(db);

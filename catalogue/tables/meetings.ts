@@ -36,6 +36,7 @@ export const bodies = table({
     name: column('text', 'the name that a user gave, otherwise the most frequent spelling'),
     names: column('json', 'that name, then the other spellings by frequency'),
     organization_reason: column('text', 'where the name of the organization comes from, or why it is unknown'),
+    name_given: column('flag', '1 if a user has given or confirmed the name'),
   },
   indices: ['scope', 'organization_key'],
 });

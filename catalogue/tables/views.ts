@@ -11,7 +11,7 @@ export interface View {
 }
 
 /** The organization of the meeting `m`: the name that a user gave it, otherwise the printed one. */
-const givenOrganization = `coalesce((SELECT organization FROM bodies WHERE id = m.body_id AND organization_reason = '${givenByUser}'),
+export const givenOrganization = `coalesce((SELECT organization FROM bodies WHERE id = m.body_id AND organization_reason = '${givenByUser}'),
   m.organization)`;
 
 /** Context columns that most views share. */

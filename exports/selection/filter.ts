@@ -41,10 +41,12 @@ export function matchesInCatalogue(db: DatabaseSync, filter: Filter): ReadonlyMa
     `SELECT id, m.date, d.language, coalesce(m.body_id, id) AS body, coalesce(m.scope, id) AS scope
       FROM meetings m JOIN documents d USING (id)`,
   );
+  const joint = db.prepare('SELECT meeting, body_id FROM meeting_bodies WHERE position > 1').all();
+  const isJoint = new Set(joint.flatMap((row) => (bodies?.has(row.body_id) ? [row.meeting] : [])));
   return new Map(
     Array.from(rows.iterate(), (row) => {
       const meeting = { date: textOrNull(row.date), body: null, organization: null };
-      const isNamed = bodies?.has(row.body) !== false && scopes?.has(row.scope) !== false;
+      const isNamed = (bodies?.has(row.body) !== false || isJoint.has(row.id)) && scopes?.has(row.scope) !== false;
       return [
         String(row.id),
         isNamed && matches({ ...others, body: null }, { meeting, language: String(row.language) }),

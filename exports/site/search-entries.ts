@@ -5,7 +5,7 @@ import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { resultLines } from '../result-lines.ts';
-import type { Meeting } from './documents/archive.ts';
+import { bodyNamesOf, type Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
 import type { Site } from './pages/site.ts';
 import { itemAnchors, shortId } from './paths.ts';
@@ -24,7 +24,7 @@ const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** Appendices are on no page of the site, so they are indexed only if the meeting has a PDF. */
 export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[] {
-  const { id, body, year, date, reviewed, kind } = meeting;
+  const { id, bodies, year, date, reviewed, kind } = meeting;
   const { record, text, header, appendices } = site.archive.contentOf(meeting);
   /** `others` are added unless the printed text has them. */
   const entry = (
@@ -41,7 +41,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
       file: `${shortId(id)}${anchor}.html`,
       title: printable(title),
       text: printable(texts.filter(Boolean).join('\n')),
-      filters: [['body', body.key], ['year', year], ...filters],
+      filters: [...bodies.map(({ key }) => ['body', key]), ['year', year], ...filters],
       meta: { date, reviewed, lines },
     };
   };
@@ -74,7 +74,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   const { organization, title, location } = record.meeting;
   const whole = entry(
     '',
-    `${(kind === 'other' ? null : body.name) ?? title ?? site.text.kinds[kind]}, ${site.date(date)}`,
+    `${(kind === 'other' ? null : bodyNamesOf(meeting)) ?? title ?? site.text.kinds[kind]}, ${site.date(date)}`,
     [...text, ...header, ...(hasPdf ? appendices : [])],
     [...[...record.attendance, ...record.attachments].map(({ name }) => name), organization, location],
     items.length === 0 ? [listed] : [],

@@ -4,6 +4,25 @@ import type { Store } from '../store/objects/store.ts';
 /** Why a document is withheld for the present: until a repair, or until a record has been made again. */
 export type Hold = 'damaged' | 'outdated';
 
+/** Where the full catalogue has filed a meeting. Its names and ids may hold withheld words. */
+export interface Filing {
+  /** A digest of the names and the title that it prints. */
+  readonly heading: string;
+  readonly scope: string | null;
+  /** A joint meeting has several. */
+  readonly bodies: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly isNameGiven: boolean;
+    readonly organization: string | null;
+    readonly organizationReason: string;
+  }[];
+  readonly reason: string;
+  /** The number of the edit that confirmed its organization, and the currency that this gave. */
+  readonly answer: number | null;
+  readonly currency: string | null;
+}
+
 export interface CheckedDocument {
   readonly file: string;
   /** Of the record that was checked. Null if the document has none. */
@@ -13,6 +32,7 @@ export interface CheckedDocument {
   /** Set if it could not inherit from the files in `sources`. */
   readonly hold?: Hold;
   readonly sources?: readonly string[];
+  readonly filing?: Filing | undefined;
 }
 
 declare const brand: unique symbol;

@@ -1,8 +1,9 @@
 // A user's answer to "Whose minutes are these?": what it changes now, and for later deliveries.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   type Answer,
   checkedDefaults,
+  type Defaults,
   editForAnswer,
   editForSeries,
   seriesOf,
@@ -10,6 +11,7 @@ import {
 import { listProposals } from '../../catalogue/links/edits/proposals.ts';
 import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
+import { search } from '../../catalogue/search/search.ts';
 import { saveDefaults } from '../../operations/defaults.ts';
 import { reading } from './archive.ts';
 import { board, lines, strangers } from './club.ts';
@@ -45,9 +47,10 @@ async function proposed({ store, file }: Archive) {
 }
 async function answer(archive: Archive, given: Partial<Answer>) {
   const proposals = (await proposed(archive)).slice(0, 1).map(({ id }) => id);
+  const edits = await readEdits(archive.store);
   await appendEdit(
     archive.store,
-    reading(archive.file, (db) => editForAnswer(db, { proposals, ...given })),
+    reading(archive.file, (db) => editForAnswer(db, { proposals, ...given }, edits)),
   );
 }
 async function deliver(archive: Archive, ...meetings: Said[]) {
@@ -157,6 +160,84 @@ it('files a series, with its later meetings, under another body', async () => {
   );
   await deliver(archive, ...minutes('f', misnamed));
   expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abcf', 'Elm Park Owners | Committee | de']);
+});
+
+describe('a confirmed organization', () => {
+  const give = (archive: Archive, defaults: Defaults, letters?: string) =>
+    saveDefaults(archive.store, defaults, {
+      catalogue: archive.file,
+      ...(letters && { files: new Set(Array.from(letters, sha256)) }),
+    });
+  const rename = { subject: 'body', action: 'rename', targets: ['Board'], name: 'Trustees' } as const;
+  const confirmBodies = async (archive: Archive, given: Partial<Answer> = {}) =>
+    answer(archive, { bodies: (await proposed(archive)).flatMap((each) => each.bodies), ...given });
+
+  it('keeps later names when only the currency is given, or a delivery repeats the first answer', async () => {
+    const archive = await archiveOf(...minutes('a'));
+    await give(archive, elm, 'a');
+    await archive.edit({ ...rename, organization: 'Elm Park Trust' });
+    await give(archive, { currency: 'USD' });
+    await deliver(archive, ...minutes('b'));
+    await give(archive, elm, 'b');
+    expect(await filing(archive)).toEqual(['Elm Park Trust | Trustees | ab']);
+    expect(await proposed(archive)).toMatchObject([
+      { organization: 'Elm Park Trust', body: 'Trustees', currency: 'USD' },
+    ]);
+    await give(archive, elm);
+    expect(await filing(archive)).toEqual(['Elm Park Owners | Board | ab']);
+  });
+
+  it('does not take in a neighbour that is delivered alone under its name', async () => {
+    const archive = await archiveOf(...minutes('a', elm), ...minutes('b', oak));
+    await give(archive, { organization: elm.organization }, 'ab');
+    await deliver(archive, ...minutes('c', oak));
+    await give(archive, { organization: elm.organization }, 'c');
+    expect(await filing(archive)).toEqual(['Elm Park Owners | Board | a', 'Oak Rowing Club | Committee | bc']);
+  });
+
+  it('keeps the files that followed it when a second one is confirmed', async () => {
+    const archive = await archiveOf(...minutes('ab'));
+    await give(archive, elm, 'ab');
+    await deliver(archive, ...minutes('c', { attendance: [] }), ...minutes('d', oak));
+    await give(archive, { organization: oak.organization }, 'd');
+    expect(await filing(archive)).toEqual(['Elm Park Owners | Board | abc', 'Oak Rowing Club | Committee | d']);
+  });
+
+  it.each([[elm], [{ body: 'Board of Directors' }]])(
+    'keeps its names and ids when others outnumber %j',
+    async (printed) => {
+      const archive = await archiveOf(...minutes('ab', printed));
+      const state = () => lines(archive.file, 'SELECT id, scope, name FROM bodies');
+      const before = state();
+      await confirmBodies(archive, { organization: elm.organization });
+      const body = printed.body === 'Board' ? 'Board of Directors' : 'Board';
+      await deliver(archive, ...minutes('cdefg', { organization: 'Elm Park Owners Association', body }));
+      expect(await filing(archive)).toEqual([`Elm Park Owners | ${printed.body} | abcdefg`]);
+      expect(state()).toEqual(before);
+    },
+  );
+
+  it('keeps two confirmed bodies apart when the linking joins them', async () => {
+    const short = { ...elm, attendance: [] };
+    const long = { ...short, body: 'Board of Directors' };
+    const archive = await archiveOf(...minutes('ab', short), ...minutes('c', long));
+    await confirmBodies(archive);
+    await deliver(archive, ...minutes('d', elm), ...minutes('e', { ...elm, body: long.body }));
+    expect(await filing(archive)).toEqual([
+      'Elm Park Owners | Board | abd',
+      'Elm Park Owners | Board of Directors | ce',
+    ]);
+  });
+
+  it('shows the confirmed names in search results', async () => {
+    const archive = await archiveOf(...minutes('a', { ...elm, items: [item(1, 'Weir')] }));
+    const bodies = [{ id: 'elm-park-owners/board', name: 'Trustees' }];
+    await answer(archive, { organization: 'Elm Park Trust', bodies });
+    await filing(archive);
+    expect(reading(archive.file, (db) => search(db, 'weir', {}, 10)).hits).toMatchObject([
+      { organization: 'Elm Park Trust', body: 'Trustees' },
+    ]);
+  });
 });
 
 it('refuses an answer to a proposal that is out of date', async () => {

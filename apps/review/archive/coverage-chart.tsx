@@ -19,7 +19,15 @@ interface ChartProps {
   readonly filters: Filters<'body' | 'year'>;
 }
 
-export function CoverageChart({ bodies, filters }: ChartProps): ReactNode {
+/** A joint meeting counts for each of its bodies, as in the list that a cell opens. */
+function withJointMeetings(body: BodyCoverage): BodyCoverage {
+  const added = Object.entries(body.jointYears ?? {}).map(([year, count]) => [year, count + (body.years[year] ?? 0)]);
+  const meetings = Object.values(body.jointYears ?? {}).reduce((sum, count) => sum + count, body.meetings);
+  return { ...body, meetings, years: { ...body.years, ...Object.fromEntries(added) } };
+}
+
+export function CoverageChart({ bodies: counted, filters }: ChartProps): ReactNode {
+  const bodies = counted.map(withJointMeetings);
   const t = useMessages(messages);
   const [rowCount, setRowCount] = useState(initialRows);
   const shown = bodies.filter(({ id }, index) => index < rowCount || id === filters.values.body);

@@ -27,10 +27,12 @@ export function Toolbar(): ReactNode {
   const { meeting, file, supplied, closures, review } = record;
   const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
-  const title = joined(meeting.body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
+  const names = useCatalogue<Record<'name' | 'body', string | null>>('/v1/meeting-organization', { id: record.id });
+  const given = names.isPlaceholderData ? undefined : names.data;
+  const body = given?.body ?? meeting.body;
+  const title = joined(body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
   useTitle(title);
-  const given = useCatalogue<{ name: string | null }>('/v1/meeting-organization', { id: record.id });
-  const organization = (!given.isPlaceholderData && given.data?.name) || meeting.organization;
+  const organization = given?.name ?? meeting.organization;
   const models = transcribedBy(record);
   return (
     <div className="document-toolbar">

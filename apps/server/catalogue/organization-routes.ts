@@ -84,8 +84,9 @@ export function addOrganizationRoutes(app: App, { store, catalogue }: ServerCont
       else {
         // The edit remembers how each meeting names its body, which the user may just have corrected.
         await catalogue.caughtUp();
+        const edits = await readEdits(store);
         const edit = await catalogue.read(false, (db) =>
-          body.action === 'file' ? editForSeries(db, body.documents, body.body) : editForAnswer(db, body),
+          body.action === 'file' ? editForSeries(db, body.documents, body.body) : editForAnswer(db, body, edits),
         );
         await appendEdit(store, edit);
       }

@@ -23,7 +23,7 @@ import {
   listSpending,
   spendingYears,
 } from '../../../catalogue/browse/spending.ts';
-import { givenOrganization } from '../../../catalogue/links/edits/subjects.ts';
+import { givenBody, givenOrganization } from '../../../catalogue/links/edits/subjects.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
 import { byteOrderMark, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
@@ -80,11 +80,11 @@ export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/meeting-organization',
-    summary: "The name that a user gave a meeting's organization",
+    summary: "The names that a user gave a meeting's organization and body",
     query: byId,
-    response: z.strictObject({ name: z.string().nullable() }),
+    response: z.strictObject({ name: z.string().nullable(), body: z.string().nullable() }),
     hasPublicView: true,
-    run: (db, { id }) => ({ name: givenOrganization(db, id) }),
+    run: (db, { id }) => ({ name: givenOrganization(db, id), body: givenBody(db, id) }),
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/case',

@@ -5,6 +5,8 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';
 import { joinContinued } from './continued.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
+import { joinByFolder } from './folder-series.ts';
+import type { FolderOf } from './folders.ts';
 import { bodyName, compareBodies, isKindOfMeeting, stemmed } from './name-similarity.ts';
 import { languageOf, overlapInTime } from './series.ts';
 import { placeUnnamed } from './unnamed-meetings.ts';
@@ -16,9 +18,9 @@ export function groupBodies(
   organization: string | null,
   reasons: Reasons,
   editsOf: EditsOf,
+  folderOf: FolderOf,
 ): Signature[][] {
-  const cached = memoised((body) => bodyName(body, organization));
-  const printed: WordsOf = ({ body }) => cached(body ?? '');
+  const printed = printedWords(organization);
   const respelled = volumeSpellings(meetings, printed, editsOf);
   for (const { id } of respelled.keys()) reasons.set(id, 'similar name, same volume');
   const wordsOf: WordsOf = (meeting) => respelled.get(meeting) ?? printed(meeting);
@@ -31,12 +33,23 @@ export function groupBodies(
       (one.supplied.body && other.supplied.body) ||
       compareBodies(wordsOf(one), wordsOf(other), one.language) === 'different',
   };
-  const matches = named.flatMap((group, index) =>
-    named.slice(0, index).flatMap((other) => similarNames(other, group, wordsOf)),
-  );
+  const matches = relatedNames(named, wordsOf).flatMap(([one, other]) => similarNames(one, other, wordsOf));
   const unnamed = meetings.filter((meeting) => !isNamed(meeting));
-  const bodies = joinContinued(mergeGroups(named, matches, naming, reasons), reasons, editsOf);
-  return placeUnnamed(bodies, unnamed, reasons, editsOf);
+  const { bodies, hosts } = joinByFolder(
+    mergeGroups(named, matches, naming, reasons),
+    folderOf,
+    wordsOf,
+    editsOf,
+    reasons,
+  );
+  return placeUnnamed(joinContinued(bodies, reasons, editsOf), unnamed, reasons, editsOf, (one) =>
+    hosts.get(folderOf(one)),
+  );
+}
+
+export function printedWords(organization: string | null): WordsOf {
+  const cached = memoised((body) => bodyName(body, organization));
+  return ({ body }) => cached(body ?? '');
 }
 
 /** For meetings with a less frequent spelling of their body, the most frequent one of their volume. */
@@ -55,10 +68,34 @@ function volumeSpellings(
 }
 
 /** By stems in the language of most of the meetings, so that a suffixed article makes no difference. */
-function groupsByName(meetings: readonly Signature[], wordsOf: WordsOf): Signature[][] {
+export function groupsByName(meetings: readonly Signature[], wordsOf: WordsOf): Signature[][] {
   const language = languageOf(meetings);
   const keyOf = memoised((words) => stemmed(words.split(' '), language));
   return [...Map.groupBy(meetings, (meeting) => keyOf(wordsOf(meeting).join(' '))).values()];
+}
+
+/**
+ * The pairs of groups in which one name may hold all words of the other. A name is looked up by its rarest word, of which
+ * a misspelling or an inflection keeps the beginning or the end.
+ */
+function relatedNames(groups: readonly Signature[][], wordsOf: WordsOf): [Signature[], Signature[]][] {
+  const keysOf = (word: string): string[] => [`${word.slice(0, 3)}-`, `-${word.slice(-3)}`];
+  const names = groups.map(([first]) => (first ? wordsOf(first) : []));
+  const index = Map.groupBy(
+    names.flatMap((words, at) => words.flatMap(keysOf).map((key) => ({ key, at }))),
+    ({ key }) => key,
+  );
+  const countOf = (word: string): number => keysOf(word).reduce((sum, key) => sum + (index.get(key)?.length ?? 0), 0);
+  const pairs = names.flatMap((words, at) => {
+    const [rarest = ''] = words.toSorted((one, other) => countOf(one) - countOf(other));
+    const others = keysOf(rarest).flatMap((key) => index.get(key) ?? []);
+    return others.flatMap((other) =>
+      other.at === at ? [] : Math.max(at, other.at) * groups.length + Math.min(at, other.at),
+    );
+  });
+  return [...new Set(pairs)]
+    .sort((one, other) => one - other)
+    .map((pair) => [groups[pair % groups.length] ?? [], groups[Math.floor(pair / groups.length)] ?? []]);
 }
 
 function similarNames(group: readonly Signature[], others: readonly Signature[], wordsOf: WordsOf): Match[] {

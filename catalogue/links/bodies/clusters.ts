@@ -53,8 +53,9 @@ export function mergeGroups<Name>(
       clusterOf.set(meeting, large);
     }
   }
-  const order = ({ date, id }: Signature): string => `${date ?? ''} ${id}`;
-  return [...new Set(clusterOf.values())].map(({ meetings }) =>
-    meetings.sort((one, other) => (order(one) < order(other) ? -1 : 1)),
-  );
+  return [...new Set(clusterOf.values())].map(({ meetings }) => meetings.sort(inOrder));
 }
+
+/** Undated meetings come first. */
+export const inOrder = (one: Signature, other: Signature): number =>
+  (one.date === other.date ? one.id < other.id : (one.date ?? '') < (other.date ?? '')) ? -1 : 1;

@@ -1,7 +1,9 @@
 // Compares the members and templates of two meetings.
 import { fingerprintSimilarity } from '../../../extractors/annotators/profile/template/fingerprint.ts';
+import { memoised } from '../../memoised.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
+import { inOrder } from './clusters.ts';
 import { sharedMembers } from './members.ts';
 import { bodyName, compareBodies, isKindOfMeeting } from './name-similarity.ts';
 
@@ -17,6 +19,13 @@ export interface Evidence {
   readonly isCopy: boolean;
   /** Orders competing matches. */
   readonly strength: number;
+}
+
+/** Whether most of the shorter list attended both, without comparing their templates. */
+export function shareMembers(one: Signature, other: Signature): boolean {
+  const fewer = Math.min(one.members().keys.size, other.members().keys.size);
+  const { count, weight } = sharedMembers(one.members(), other.members());
+  return weight >= rules.sharedMembers && count >= rules.sharedPart * fewer;
 }
 
 export function evidenceOf(one: Signature, other: Signature): Evidence {
@@ -43,6 +52,15 @@ export function sampleOf(meetings: readonly Signature[]): readonly Signature[] {
     { length: size },
     (_, at) => meetings[Math.round((at * (meetings.length - 1)) / (size - 1))] ?? [],
   ).flat();
+}
+
+/** Compares a sample of a group with the meetings of another that are nearest to each in time. */
+export function evidenceNear(group: readonly Signature[], others: readonly Signature[]): Evidence[] {
+  const sorted = others.toSorted(inOrder);
+  return sampleOf(group).flatMap((meeting) => {
+    const at = sorted.findLastIndex((other) => inOrder(other, meeting) < 0) + 1;
+    return sorted.slice(Math.max(0, at - 2), at + 2).map((other) => evidenceOf(meeting, other));
+  });
 }
 
 /**
@@ -85,8 +103,10 @@ function featuresOf({ members, template, extractKey, date }: Signature): (string
 /** True unless both meetings name their bodies, and the names differ. */
 export function mayBeSameBody(one: Signature, other: Signature): boolean {
   if (one.body === null || other.body === null || isKindOfMeeting(one.body) || isKindOfMeeting(other.body)) return true;
-  const organization = one.organization ?? other.organization;
-  return (
-    compareBodies(bodyName(one.body, organization), bodyName(other.body, organization), one.language) === 'variant'
-  );
+  return areVariants(JSON.stringify([one.body, other.body, one.organization ?? other.organization, one.language]));
 }
+
+const areVariants = memoised((names) => {
+  const [one, other, organization, language]: [string, string, string | null, string] = JSON.parse(names);
+  return compareBodies(bodyName(one, organization), bodyName(other, organization), language) === 'variant';
+});

@@ -7,6 +7,7 @@ import { byFrequency } from '../frequency.ts';
 import { slug } from '../names.ts';
 import { textOrNull } from '../values.ts';
 import { withoutJurisdictions } from './name-similarity.ts';
+import { idDigits } from './resolution.ts';
 
 /** What an id may have had before and after its first slash: the present part, then the others by frequency. */
 export interface IdParts {
@@ -20,7 +21,12 @@ const maxForms = 24;
 /** Includes the present id. Depends only on the body's own meetings, so another body may have one of these ids. */
 export function formerBodyIds(db: DatabaseSync, id: string): string[] {
   const { scopes, names } = formerIdParts(db, id);
-  return scopes.slice(0, maxForms).flatMap((scope) => names.slice(0, maxForms).map((name) => `${scope}/${name}`));
+  const first = db.prepare('SELECT min(id) AS id FROM meetings WHERE body_id = ?').get(id)?.id;
+  const unnamed = id.startsWith('-/') ? [] : names.map((name) => `-/${name}/${String(first).slice(0, idDigits)}`);
+  const named = scopes
+    .slice(0, maxForms)
+    .flatMap((scope) => names.slice(0, maxForms).map((name) => `${scope}/${name}`));
+  return [...named, ...unnamed.slice(0, maxForms)];
 }
 
 export function formerIdParts(db: DatabaseSync, id: string): IdParts {

@@ -17,10 +17,14 @@ const neutral = new Set([...listOf('neutral'), ...qualifiers]);
 const genericOrganizations = new Set(listOf('organizations').flatMap((word) => [word, `${word}en`, `${word}n`]));
 const annual = new Set(listOf('annual'));
 const boards = new Set(listOf('boards'));
+const councils = new Set(listOf('councils'));
+const joint = new Set(listOf('joint'));
 const jurisdictions = listOf('jurisdictions');
 const meetingEnding = ending(listOf('meetings'));
 const assemblyEnding = ending(listOf('assemblies'));
 const bodyEnding = ending(listOf('bodies'));
+
+const wholeBodyNoun = new RegExp(`^${bodyEnding.source}`);
 
 const legalForm = /\s(?:\p{L}[./] ?\p{L}|aps|a[bs]|oy|gmbh|inc|ltd|llc|limited)\.?$/iu;
 
@@ -105,9 +109,10 @@ const address = /(?:, [\p{L}. ]{3,40} \d{1,3},(?= \d{4})|,)? \d{2,5},? \p{L}.{3,
 export const addsAddress = (long: string, short: string): boolean =>
   address.test(long) && organizationKey(long.replace(address, '')) === organizationKey(short);
 
-/** Without the kind of meeting: "Special Board Meeting" → board, but "Special Education Board" stays. */
+/** Without a year and the kind of meeting: "Special Board Meeting" → board, but "Special Education Board" stays. */
 const bodyWords = memoised((name) => {
-  const words = significantWords(name);
+  const all = significantWords(name);
+  const words = all.filter((word, at) => at > 0 || all.length === 1 || !/^(?:19|20)\d\d$/u.test(word));
   if (!words.some((word) => meetingEnding.test(word) || assemblyEnding.test(word))) return words;
   const rest = words.map((word) => word.replace(meetingEnding, '')).filter((word) => word !== '');
   const core = rest.filter((word, index) => !qualifiers.has(word) || isTopic(rest.slice(index + 1)));
@@ -130,6 +135,33 @@ export function isBoard(name: string, organization: string | null): boolean {
   const words = bodyName(name, organization).filter((word) => !neutral.has(word) && !genericOrganizations.has(word));
   return !isAssembly(name) && words.length > 0 && words.every((word) => boards.has(word));
 }
+
+/** True for a body of which an organization has only one: its board or its council. */
+export function isGoverning(name: string, organization: string | null): boolean {
+  const words = coreWords(name, organization);
+  return (
+    isBoard(name, organization) || (words.length > 0 && words.every((word) => councils.has(word) || boards.has(word)))
+  );
+}
+
+/** The words that tell a body from the others of its organization: "Regular Elm Town Council Meeting" → council. */
+export const coreWords = (name: string, organization: string | null): string[] =>
+  bodyName(name, organization).filter((word) => !neutral.has(word));
+
+/** What a body deals with: "Library Board" → library. */
+export const topicWords = (words: readonly string[]): string[] =>
+  words.filter((word) => !neutral.has(word) && !fillers.has(word) && !wholeBodyNoun.test(word));
+
+const isKindOfOrganization = (word: string): boolean => genericOrganizations.has(word) || jurisdictions.includes(word);
+
+/** The words that identify an organization: "Town of Elm" → elm. */
+export const ownWords = (name: string): string[] =>
+  significantWords(name).filter((word) => !isKindOfOrganization(word) && !joint.has(word));
+
+export const kindWords = (name: string): string[] => significantWords(name).filter(isKindOfOrganization);
+
+/** True if the name says what kind of organization it is: "Town of Elm", "Elm Water Ltd". */
+export const statesKind = (name: string): boolean => legalForm.test(name) || kindWords(name).length > 0;
 
 export const hasBodyNoun = (name: string): boolean => bodyWords(name).some((word) => bodyEnding.test(word));
 

@@ -1,11 +1,17 @@
 // Chooses the name of an organization from those that its meetings print.
-import { byFrequency } from '../frequency.ts';
+import { byFrequency, mostFrequent } from '../frequency.ts';
 import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { sampleOf } from './evidence.ts';
 import { memberKey } from './members.ts';
-import { addsAddress, compareOrganizations, organizationKey, withoutJurisdictions } from './name-similarity.ts';
+import {
+  addsAddress,
+  compareOrganizations,
+  organizationKey,
+  statesKind,
+  withoutJurisdictions,
+} from './name-similarity.ts';
 
 export interface OrganizationName {
   readonly name: string | null;
@@ -23,7 +29,7 @@ export function nameOfOrganization(meetings: readonly Signature[]): Organization
   const supplied = meetings.filter((meeting) => meeting.supplied.organization);
   if (supplied.length > 0) return { name: bestName(supplied, 'organization'), reason: 'supplied' };
   const named = meetings.filter(hasOrganization);
-  const [best] = supportedNames(named, meetings);
+  const best = withoutDepartment(supportedNames(named, meetings), named);
   if (best !== undefined) {
     const bare = printedNames(named, 'organization').find((name) => addsAddress(best, name));
     return { name: bare ?? best, reason: 'printed' };
@@ -31,6 +37,19 @@ export function nameOfOrganization(meetings: readonly Signature[]): Organization
   const inferred = nameFromBodyPrefixes(meetings);
   if (inferred !== null) return { name: inferred, reason: 'inferred from the text and the meeting place' };
   return { name: null, reason: named.length > 0 ? 'too few meetings print a name' : 'no name is printed' };
+}
+
+/** The first name, unless it is that of one body, as in "Elm Library [Board]", and others print "Town of Elm". */
+function withoutDepartment([first, ...rest]: readonly string[], named: readonly Signature[]): string | undefined {
+  const bodyUnder = (name: string): string =>
+    mostFrequent(
+      named.flatMap(({ organization, body }) => (organization === name ? slug(body ?? '') : [])),
+      '',
+    );
+  if (first === undefined || statesKind(first) || !bodyUnder(first).includes(slug(first))) return first;
+  const isRegular = (name: string): boolean =>
+    named.filter(({ organization }) => organization === name).length >= Math.max(2, rules.namingPart * named.length);
+  return rest.find((name) => statesKind(name) && isRegular(name) && bodyUnder(name) !== bodyUnder(first)) ?? first;
 }
 
 /** The most frequent first. */

@@ -5,10 +5,13 @@ import type { Signature } from '../signature.ts';
 import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
 import { continuedReason } from './continued.ts';
+import { type AreSeparated, organizationsOf } from './delivery.ts';
+import { folderReason } from './folder-series.ts';
+import { foldersOf } from './folders.ts';
+import { jointReason, withJointMeetings } from './joint.ts';
 import { respelled } from './misread.ts';
 import { isKindOfMeeting, withoutVaryingKind } from './name-similarity.ts';
-import { bestName, hasOrganization, nameOfOrganization } from './organization-names.ts';
-import { groupOrganizations } from './organizations.ts';
+import { bestName, hasOrganization, nameOfOrganization, type OrganizationName } from './organization-names.ts';
 import type { EditsOf } from './volumes.ts';
 
 export interface Body {
@@ -17,6 +20,8 @@ export interface Body {
   readonly organization: string | null;
   readonly organizationReason: string;
   readonly name: string;
+  /** A user has given or confirmed the name. */
+  readonly isNameGiven?: boolean | undefined;
   readonly meetings: readonly Signature[];
 }
 
@@ -28,41 +33,66 @@ export interface Resolution {
   readonly reasons: Reasons;
   /** By meeting id: the edit that confirmed its organization, and the currency that it gave. */
   readonly answers: ReadonlyMap<string, { readonly number: number; readonly currency: string | null }>;
+  /** By the id of a joint meeting: a meeting of each of its other bodies. */
+  readonly joint: ReadonlyMap<string, readonly Signature[]>;
 }
 
 /** Length of the document id prefix that distinguishes unnamed organizations. */
-const idDigits = 12;
+export const idDigits = 12;
 
 /** The name of a series of meetings that never prints one. */
 export const unnamedBody = 'Unnamed body';
 
-export function resolveBodies(meetings: readonly Signature[], editsOf: EditsOf): Resolution {
+export function resolveBodies(
+  meetings: readonly Signature[],
+  editsOf: EditsOf,
+  areSeparated: AreSeparated,
+): Resolution {
   const reasons: Reasons = new Map();
   const scopes = new Map<string, string>();
+  const joint = new Map<string, readonly Signature[]>();
   const printed = new Map(meetings.map((meeting) => [meeting.id, meeting]));
-  const bodies = groupOrganizations(respelled(meetings, 'organization', editsOf), reasons).flatMap((group) => {
-    const { name, reason } = nameOfOrganization(group);
-    const groups = groupBodies(respelled(group, 'body', editsOf), name, reasons, editsOf);
-    const scope = name === null ? unnamedScope(groups) : slug(name);
-    if (scope === undefined) return [];
-    for (const { id } of group) scopes.set(id, scope);
-    return groups.map((members) => ({
-      id:
-        name === null
-          ? unnamedId(members)
-          : `${scope}/${shortestSlug(members.filter(({ id }) => reasons.get(id) !== continuedReason))}`,
-      scope,
-      organization: name ?? genericName(group),
-      organizationReason: reason,
-      name: nameOfBody(members),
-      meetings: members.map((meeting) => printed.get(meeting.id) ?? meeting),
+  const folderOf = foldersOf(meetings);
+  const groups = organizationsOf(respelled(meetings, 'organization', editsOf), folderOf, areSeparated, reasons);
+  const bodies = groups.flatMap((group) => {
+    const organization = nameOfOrganization(group);
+    const found = withJointMeetings(respelled(group, 'body', editsOf), organization.name, folderOf, editsOf);
+    const parts = groupBodies(found.meetings, organization.name, reasons, editsOf, folderOf);
+    const named = namedBodies(group, parts, organization, reasons);
+    for (const [id, others] of found.others) {
+      joint.set(id, others);
+      reasons.set(id, jointReason);
+    }
+    if (named !== null) for (const { id } of group) scopes.set(id, named.scope);
+    return (named?.bodies ?? []).map((body) => ({
+      ...body,
+      meetings: body.meetings.map((one) => printed.get(one.id) ?? one),
     }));
   });
-  return { meetings, bodies: withUniqueIds(bodies), scopes, reasons, answers: new Map() };
+  return { meetings, bodies: withUniqueIds(bodies), scopes, reasons, answers: new Map(), joint };
+}
+
+/** Names the `parts` of an organization's meetings. Null if it has neither a name nor a body. */
+export function namedBodies(
+  group: readonly Signature[],
+  parts: readonly (readonly Signature[])[],
+  { name, reason }: OrganizationName,
+  reasons: Reasons = new Map(),
+): { scope: string; bodies: Body[] } | null {
+  const scope = name === null ? unnamedScope(parts) : slug(name);
+  if (scope === undefined) return null;
+  const organization = name ?? genericName(group);
+  const bodies = parts.map((meetings) => {
+    // A body keeps its id when it takes in another name.
+    const own = meetings.filter(({ id }) => ![continuedReason, folderReason].includes(reasons.get(id) ?? ''));
+    const id = name === null ? unnamedId(meetings) : `${scope}/${shortestSlug(own)}`;
+    return { id, scope, organization, organizationReason: reason, name: nameOfBody(meetings), meetings };
+  });
+  return { scope, bodies };
 }
 
 /** Numbers the later ones of equal ids. No slug contains a dot. */
-function withUniqueIds(bodies: readonly Body[]): Body[] {
+export function withUniqueIds(bodies: readonly Body[]): Body[] {
   return [...Map.groupBy(bodies, ({ id }) => id).values()].flatMap((same) =>
     same.map((body, index) => (index === 0 ? body : { ...body, id: `${body.id}.${index + 1}` })),
   );

@@ -42,7 +42,10 @@ export function shareSomeMembers(one: Series, other: Series): boolean {
 /** Both list their members, hardly any are the same, and too little time has passed for all to have been replaced. */
 export function haveOtherMembers(one: Series, other: Series): boolean {
   const fewer = Math.min(one.members().keys.size, other.members().keys.size);
-  if (fewer < rules.sharedMembers || shareSomeMembers(one, other)) return false;
+  return fewer >= rules.sharedMembers && !shareSomeMembers(one, other) && meetInSameYears(one, other);
+}
+
+export function meetInSameYears(one: Series, other: Series): boolean {
   const isNear = (year: number): boolean => [...other.years].some((near) => Math.abs(near - year) <= rules.yearsAround);
   return one.years.size === 0 || other.years.size === 0 || [...one.years].some(isNear);
 }

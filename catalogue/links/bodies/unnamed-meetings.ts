@@ -4,7 +4,8 @@ import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
 import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
-import { isAssembly, namesBody } from './name-similarity.ts';
+import { folderReason, type Host } from './folder-series.ts';
+import { isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
 import type { EditsOf } from './volumes.ts';
 
 type Group = readonly Signature[];
@@ -15,6 +16,7 @@ export function placeUnnamed(
   unnamed: Group,
   reasons: Reasons,
   editsOf: EditsOf,
+  hostOf: (meeting: Signature) => Host | undefined,
 ): Signature[][] {
   const series = [...named, unnamed].filter((group) => group.length >= rules.series);
   // A user who has edited a name takes it for a body.
@@ -32,8 +34,16 @@ export function placeUnnamed(
   );
   const main = mainBody(bodies, loose);
   const isMain = (meeting: Signature): boolean => !inBody.has(meeting) || main.has(meeting);
+  // The folder decides if it holds only one body, and otherwise where nothing else does.
+  const byFolder = loose.flatMap((meeting): Match[] => {
+    const host = meeting.body === null || isKindOfMeeting(meeting.body) ? hostOf(meeting) : undefined;
+    const strength = host?.isSole ? Number.MAX_VALUE : -2;
+    return host ? [{ pair: [host.meeting, meeting], strength, reason: `no name, ${folderReason}` }] : [];
+  });
+  const isDecided = loose.length === byFolder.filter(({ strength }) => strength > 0).length;
   const matches = [
-    ...[...candidatePairs(groups), ...sameDay].flatMap((pair) => matchOf(pair, pair.every(isMain))),
+    ...byFolder,
+    ...(isDecided ? [] : [...candidatePairs(groups), ...sameDay]).flatMap((pair) => matchOf(pair, pair.every(isMain))),
     ...byFileName(bodies, loose),
   ];
   const nameOf = ([first]: Group): Signature | null => (first !== undefined && inBody.has(first) ? first : null);

@@ -8,8 +8,14 @@ import { compareBodies } from './name-similarity.ts';
 
 export type WordsOf = (meeting: Signature) => readonly string[];
 
-/** Equal for groups of meetings that the same stored edits apply to. */
+/** The numbers of the stored edits that apply to a group of meetings, with commas between them. */
 export type EditsOf = (meetings: readonly Signature[]) => string;
+
+/** False if a user has edited the group as a body of its own. */
+export function mayJoin(editsOf: EditsOf, group: readonly Signature[], host: readonly Signature[]): boolean {
+  const own = editsOf(group);
+  return own === '' || !new Set(own.split(',')).isDisjointFrom(new Set(editsOf(host).split(',')));
+}
 
 /** Given a volume's meetings by spelling, returns the spellings of each body, the most frequent first. */
 export function sameBodies(spellings: readonly Signature[][], wordsOf: WordsOf, editsOf: EditsOf): Signature[][][] {

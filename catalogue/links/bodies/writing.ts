@@ -1,17 +1,23 @@
 // Writes the bodies that changed, and links their meetings.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
-import { type BodyRow, bodies as bodiesTable, meetingBodies } from '../../tables/meetings.ts';
+import { type BodyRow, bodies as bodiesTable, type MeetingBodyRow, meetingBodies } from '../../tables/meetings.ts';
 import { byFrequency } from '../frequency.ts';
+import type { Signature } from '../signature.ts';
 import type { Body, Resolution } from './resolution.ts';
 
 /** The `scope`, `body_id` and `date` that a meeting has or had. Links there must be recomputed. */
 export type Placement = Readonly<Record<string, SQLOutputValue>>;
 
 /** Returns the old and new placement of each meeting that is new or has moved. */
-export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers }: Resolution): Placement[] {
+export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers, joint }: Resolution): Placement[] {
   const bodyOf = new Map(bodies.flatMap((body) => body.meetings.map(({ id }) => [id, body] as const)));
   const update = db.prepare('UPDATE meetings SET scope = ?, body_id = ?, body_reason = ? WHERE id = ?');
+  const rows = new Map(Array.from(bodyOf.keys(), (id) => [id, bodyRowsOf(id, joint.get(id) ?? [], bodyOf)]));
+  const further = Map.groupBy(
+    db.prepare('SELECT meeting, body_id FROM meeting_bodies WHERE position > 1 ORDER BY position').all(),
+    ({ meeting }) => meeting,
+  );
   const moved: Placement[] = [];
   const answer = db.prepare('UPDATE link_signatures SET answer = ?, default_currency = ? WHERE meeting = ?');
   const meetings = db.prepare(
@@ -27,16 +33,36 @@ export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers
     const { number = null, currency = null } = answers.get(id) ?? {};
     const hasNewAnswer = old.answer !== number || old.default_currency !== currency;
     if (hasNewAnswer) answer.run(number, currency, id);
-    if (hasMoved || hasNewAnswer) moved.push(old, placed);
+    const [before = [], now = []] = [further.get(id), rows.get(id)?.slice(1)].map((own) =>
+      own?.map((row) => row.body_id),
+    );
+    const hasOtherBodies = before.join() !== now.join();
+    if (hasMoved || hasNewAnswer || hasOtherBodies) moved.push(old, placed);
   }
-  replaceRows(db, bodiesTable, db.prepare('SELECT * FROM bodies').all(), bodies.map(bodyRow));
-  const rows = Array.from(bodyOf, ([meeting, { id }]) => ({ id: `${meeting}.b1`, meeting, body_id: id, position: 1 }));
-  replaceRows(db, meetingBodies, db.prepare('SELECT * FROM meeting_bodies').all(), rows);
+  replaceRows(
+    db,
+    bodiesTable,
+    db.prepare('SELECT * FROM bodies').all(),
+    bodies.map((body) => bodyRow(body, joint)),
+  );
+  replaceRows(db, meetingBodies, db.prepare('SELECT * FROM meeting_bodies').all(), [...rows.values()].flat());
   return moved;
 }
 
-function bodyRow({ id, scope, organization, organizationReason, name, meetings }: Body): BodyRow {
-  const names = new Set([name, ...byFrequency(meetings.flatMap(({ body }) => body ?? []))]);
+function bodyRowsOf(
+  meeting: string,
+  others: readonly Signature[],
+  bodyOf: ReadonlyMap<string, Body>,
+): MeetingBodyRow[] {
+  const own = new Set([meeting, ...others.map(({ id }) => id)].flatMap((id) => bodyOf.get(id) ?? []));
+  return Array.from(own, ({ id }, at) => ({ id: `${meeting}.b${at + 1}`, meeting, body_id: id, position: at + 1 }));
+}
+
+/** The heading of a joint meeting is no spelling of any of its bodies. */
+function bodyRow(body: Body, joint: Resolution['joint']): BodyRow {
+  const { id, scope, organization, organizationReason, name, isNameGiven, meetings } = body;
+  const spellings = meetings.flatMap((meeting) => (joint.has(meeting.id) ? [] : (meeting.body ?? [])));
+  const names = new Set([name, ...byFrequency(spellings)]);
   return {
     id,
     scope,
@@ -45,5 +71,6 @@ function bodyRow({ id, scope, organization, organizationReason, name, meetings }
     name,
     names: JSON.stringify([...names]),
     organization_reason: organizationReason,
+    name_given: isNameGiven ? 1 : 0,
   };
 }

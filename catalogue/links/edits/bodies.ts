@@ -1,25 +1,41 @@
 // Replays users' edits on the automatically resolved bodies.
+import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import { typedIn } from '../../protection/typed-text.ts';
 import { givenByUser } from '../../tables/meetings.ts';
 import type { Reasons } from '../bodies/clusters.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
-import type { Body, Resolution } from '../bodies/resolution.ts';
+import { publicResolution } from '../bodies/public.ts';
+import { type Body, type Resolution, resolveBodies } from '../bodies/resolution.ts';
 import type { EditsOf } from '../bodies/volumes.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
 import { spellingOf } from './filing.ts';
+import { separationTest } from './identities.ts';
 import { withOrganization } from './organizations.ts';
 import { documentAnchor, type LinkEdit, type NameEdit, type Numbered, type Reference } from './repository.ts';
 
 /** Spellings that a user has edited apart are not joined, because the edit of one would then apply to both. */
-export function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
+function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
   const spellings = edits.flatMap((edit) =>
     edit.subject === 'body' ? [new Set(edit.targets.flatMap((target) => target.spellings))] : [],
   );
-  return (meetings) => spellings.map((own) => meetings.some((meeting) => own.has(spellingOf(meeting)))).join();
+  return (meetings) =>
+    spellings.flatMap((own, at) => (meetings.some((meeting) => own.has(spellingOf(meeting))) ? at : [])).join();
 }
 
-export function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): Resolution {
+/** For public output, `checked` says how the full catalogue has filed each meeting. */
+export function fileMeetings(
+  meetings: readonly Signature[],
+  edits: readonly LinkEdit[],
+  checked?: Checked,
+): Resolution {
+  const resolve = (): Resolution =>
+    editBodies(resolveBodies(meetings, editsOfSpellings(edits), separationTest(edits)), edits);
+  return checked ? publicResolution(meetings, checked, edits.flatMap(typedIn), resolve) : resolve();
+}
+
+function editBodies(resolution: Resolution, edits: readonly LinkEdit[]): Resolution {
   let { bodies, scopes, answers } = resolution;
   const named: NameEdit[] = [];
   for (const edit of edits) {
@@ -71,7 +87,7 @@ function withTargetsApart(
     const unique = bodies.some((other) => other.id === id) ? `${id}.split-${edit.number}-${holders.indexOf(body)}` : id;
     return [
       { ...body, meetings: rest },
-      { ...body, id: unique, scope, name, meetings: own },
+      { ...body, id: unique, scope, name, isNameGiven: false, meetings: own },
     ];
   });
 }
@@ -105,7 +121,9 @@ function merge(found: readonly Body[], edit: Numbered<NameEdit>, reasons: Reason
   for (const { id } of rest.flatMap(({ meetings }) => meetings)) reasons.set(id, 'merged by a user');
   const { name = first.name, organization = first.organization } = edit;
   const organizationReason = edit.organization === undefined ? first.organizationReason : givenByUser;
-  return [{ ...first, name, organization, organizationReason, meetings: found.flatMap(({ meetings }) => meetings) }];
+  const isNameGiven = first.isNameGiven || edit.name !== undefined || rest.length > 0;
+  const meetings = found.flatMap((body) => body.meetings);
+  return [{ ...first, name, isNameGiven, organization, organizationReason, meetings }];
 }
 
 function split(
@@ -126,7 +144,7 @@ function split(
   const id = `${scope}/${slug(name)}`;
   const rest = found.flatMap((body) => {
     const staying = body.meetings.filter((meeting) => !leaves(meeting));
-    const losesName = meetings.some((meeting) => meeting.body === body.name);
+    const losesName = !body.isNameGiven && meetings.some((meeting) => meeting.body === body.name);
     return staying.length === 0
       ? []
       : [{ ...body, name: losesName ? printedName(staying, body.name) : body.name, meetings: staying }];
@@ -134,7 +152,10 @@ function split(
   const unique = all.some((body) => body.id === id) ? `${id}.split-${edit.number}` : id;
   const { organization = source.organization } = edit;
   const organizationReason = edit.organization === undefined ? source.organizationReason : givenByUser;
-  return [...rest, { id: unique, scope, organization, organizationReason, name, meetings }];
+  return [
+    ...rest,
+    { id: unique, scope, organization, organizationReason, name, isNameGiven: edit.name !== undefined, meetings },
+  ];
 }
 
 function printedName(meetings: readonly Signature[], otherwise: string): string {

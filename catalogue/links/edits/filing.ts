@@ -14,12 +14,12 @@ export const spellingOf = ({ organization, body }: Pick<Signature, 'organization
 /** Each meeting keeps its body, which joins the organization's body of that name. */
 export function movedTo(resolution: Resolution, meetings: ReadonlySet<Signature>, home: Home): Resolution {
   const scopes = new Map([...resolution.scopes, ...Array.from(meetings, ({ id }) => [id, home.scope] as const)]);
-  const bodies = resolution.bodies.map((body) => (body.scope === home.scope ? { ...body, ...home } : body));
-  let next: Resolution = { ...resolution, scopes, bodies };
-  for (const body of bodies.filter(({ scope }) => scope !== home.scope)) {
+  let next: Resolution = { ...resolution, scopes };
+  for (const body of resolution.bodies.filter(({ scope }) => scope !== home.scope)) {
     const own = new Set(body.meetings).intersection(meetings);
-    if (own.size > 0)
-      next = filedUnder(next, own, { ...home, name: namesakeIn(next.bodies, { ...body, ...home })?.name ?? body.name });
+    if (own.size === 0) continue;
+    const { name, isNameGiven } = namesakeIn(next.bodies, { ...body, ...home }) ?? body;
+    next = filedUnder(next, own, { ...home, name, isNameGiven });
   }
   return next;
 }
@@ -28,11 +28,12 @@ export function movedTo(resolution: Resolution, meetings: ReadonlySet<Signature>
 export function filedUnder(
   resolution: Resolution,
   meetings: ReadonlySet<Signature>,
-  wanted: Home & Pick<Body, 'name'>,
+  { isExact = false, ...wanted }: Home & Pick<Body, 'name' | 'isNameGiven'> & { readonly isExact?: boolean },
   reason?: string,
 ): Resolution {
   const { bodies, reasons } = resolution;
-  const host = namesakeIn(bodies, wanted) ?? bodies.find((body) => body.meetings.every((one) => meetings.has(one)));
+  const host =
+    namesakeIn(bodies, wanted, isExact) ?? bodies.find((body) => body.meetings.every((one) => meetings.has(one)));
   if (reason) for (const { id } of meetings) reasons.set(id, reason);
   const others = bodies
     .filter((body) => body !== host)
@@ -46,12 +47,13 @@ export function filedUnder(
 function namesakeIn(
   bodies: readonly Body[],
   { scope, organization, name }: Home & Pick<Body, 'name'>,
+  isExact = false,
 ): Body | undefined {
   const own = bodies.filter((body) => body.scope === scope);
   const isVariant = (body: Body): boolean =>
     compareBodies(bodyName(body.name, organization), bodyName(name, organization), languageOf(body.meetings)) ===
     'variant';
-  return own.find((body) => slug(body.name) === slug(name)) ?? own.find(isVariant);
+  return own.find((body) => slug(body.name) === slug(name)) ?? (isExact ? undefined : own.find(isVariant));
 }
 
 function freeId(bodies: readonly Body[], wanted: string): string {

@@ -6,8 +6,10 @@ import { bodyName, compareOrganizations, isKindOfMeeting } from '../bodies/name-
 import { hasOrganization } from '../bodies/organization-names.ts';
 import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
-import { answerFor, type Filed, filedMeetings } from './proposals.ts';
-import { documentAnchor, type LinkEdit, type OrganizationEdit, type Reference } from './repository.ts';
+import { type Confirmation, confirmationsIn, documentsOf, identityOf } from './identities.ts';
+import { withoutClearBody } from './organizations.ts';
+import { answerFor, type Filed, filedMeetings, presentName } from './proposals.ts';
+import { digestOf, documentAnchor, type LinkEdit, type OrganizationEdit, type Reference } from './repository.ts';
 import { checkedName, referenceTo } from './requests.ts';
 
 export interface Defaults {
@@ -33,22 +35,62 @@ export function checkedDefaults({ organization, body, currency }: Defaults): Def
   return { organization: checkedName(organization), body: checkedName(body), currency: code };
 }
 
-const referenceOf = (meetings: readonly Filed[]): Reference =>
+const referenceOf = (meetings: readonly Filed[], id = ''): Reference =>
   referenceTo(
     'body',
-    '',
+    id,
     meetings.map(({ id, body, organization }) => ({ document: id, name: body, organization })),
   );
 
-function confirmation(own: readonly Filed[], others: readonly Filed[], defaults: Defaults): OrganizationEdit {
+const usualScope = (meetings: readonly Filed[]): string =>
+  mostFrequent(
+    meetings.map(({ scope }) => scope),
+    '',
+  );
+
+interface Confirmed extends Defaults {
+  /** The answer that this one changes or extends. */
+  readonly earlier: Confirmation | undefined;
+  /** The scope whose ids it keeps. */
+  readonly scope: string;
+  /** By the id of the body. */
+  readonly names?: ReadonlyMap<string | null, string>;
+}
+
+function confirmation(
+  own: readonly Filed[],
+  others: readonly Filed[],
+  edits: readonly LinkEdit[],
+  { earlier, scope, names = new Map(), ...defaults }: Confirmed,
+): OrganizationEdit {
   const { organization, body: name, currency } = checkedDefaults(defaults);
-  // A name keeps the others apart by itself.
-  const unnamed = others.flatMap(({ id, scope }) => (scope.startsWith('-') ? documentAnchor(id) : []));
+  const bodies = [...Map.groupBy(own, ({ bodyId }) => bodyId)]
+    .flatMap(([id, meetings]) =>
+      id === null || !(names.has(id) || meetings[0]?.scope === scope) ? [] : { id, meetings, name: names.get(id) },
+    )
+    .sort((one, other) => Number(!one.name) - Number(!other.name) || other.meetings.length - one.meetings.length);
+  // A meeting that does not name its body is left to the default.
+  const references = bodies.map(({ id, meetings }) => {
+    const unclear = new Set(withoutClearBody(meetings[0]?.bodyName ?? '', meetings));
+    return referenceOf(unclear.size < meetings.length ? meetings.filter((one) => !unclear.has(one)) : meetings, id);
+  });
+  const whole = referenceOf(own, scope);
+  const identity = earlier ? identityOf(earlier) : digestOf(`${edits.at(-1)?.number ?? 0} ${whole.documents[0]}`);
+  const followers = confirmationsIn(edits).flatMap((edit): [string, string[]][] => {
+    const stored = documentsOf(edit, edits);
+    const documents = others.flatMap(({ id, answer }) => (answer === edit.number ? documentAnchor(id) : []));
+    const added = documents.filter((document) => !stored.has(document));
+    return added.length > 0 ? [[identityOf(edit), added]] : [];
+  });
   return {
     subject: 'organization',
     action: 'confirm',
-    targets: [referenceOf(own)],
-    others: unnamed,
+    identity,
+    targets: [whole, ...references],
+    names: bodies.flatMap((body) => body.name ?? []),
+    // A name keeps the others apart by itself.
+    others: others.flatMap((one) => (one.scope.startsWith('-') ? documentAnchor(one.id) : [])),
+    followers: followers.length > 0 ? Object.fromEntries(followers) : undefined,
     organization,
     name,
     currency,
@@ -56,46 +98,53 @@ function confirmation(own: readonly Filed[], others: readonly Filed[], defaults:
 }
 
 /** Throws `conflict` if the archive no longer has what the user saw. */
-export function editForAnswer(db: DatabaseSync, answer: Answer): OrganizationEdit {
+export function editForAnswer(db: DatabaseSync, answer: Answer, edits: readonly LinkEdit[] = []): OrganizationEdit {
   const { own = [], others = [] } = Object.groupBy(filedMeetings(db), ({ scope }) =>
     answer.proposals.includes(scope) ? 'own' : 'others',
   );
-  const bodies = (answer.bodies ?? []).map(({ id, name }) => ({
-    name: checkedName(name) ?? '',
-    meetings: own.filter(({ bodyId }) => bodyId === id),
-  }));
+  const names = new Map((answer.bodies ?? []).map(({ id, name }) => [id, checkedName(name) ?? '']));
   if (
     answer.proposals.some((id) => !own.some(({ scope }) => scope === id)) ||
-    bodies.some(({ meetings }) => meetings.length === 0)
+    names.keys().some((id) => !own.some(({ bodyId }) => bodyId === id))
   )
     throw new MinutebookError('conflict', 'The archive has changed since this was proposed. Open the proposal again.');
-  const renamed = bodies.filter(({ name, meetings }) => name !== meetings[0]?.bodyName);
-  const edit = confirmation(own, others, answer);
-  const targets = [...edit.targets, ...renamed.map(({ meetings }) => referenceOf(meetings))];
-  return { ...edit, targets, names: renamed.map(({ name }) => name) };
+  const main = own.filter(({ scope }) => scope === answer.proposals[0]);
+  return confirmation(own, others, edits, {
+    ...answer,
+    names,
+    scope: usualScope(own),
+    earlier: answerFor(main, edits),
+  });
 }
 
 /**
  * For the files of a delivery, or without them for the archive. Beside its main organization, one that is named
- * differently stays apart. What is not given stays as it was answered before. Null if nothing would change.
+ * differently stays apart. What is not given stays as it is. Null if nothing would change.
  */
 export function editForDelivery(
   db: DatabaseSync,
   edits: readonly LinkEdit[],
-  given: Defaults,
+  defaults: Defaults,
   files?: ReadonlySet<string | null>,
 ): OrganizationEdit | null {
+  const given = checkedDefaults(defaults);
   const all = filedMeetings(db);
   const isSimilar = (name: string | null | undefined): boolean =>
     !!name && given.organization !== undefined && compareOrganizations(name, given.organization) === 'similar';
+  const isGiven = (name: string | null | undefined): boolean => !!name && slug(name) === slug(given.organization ?? '');
   const delivered = all
     .filter(({ fileId }) => files?.has(fileId) ?? true)
     .filter((one) => !one.supplied.organization || given.organization === undefined || isSimilar(one.organization));
-  const similar = delivered.filter(({ organizationName }) => isSimilar(organizationName));
-  const main = mostFrequent(
-    (similar.length > 0 ? similar : delivered).map(({ scope }) => scope),
-    '',
+  // The organization may be in the archive already, also under a name that it has been given since.
+  const identities = confirmationsIn(edits).flatMap((edit) => (isGiven(edit.organization) ? identityOf(edit) : []));
+  const numbers = new Set(
+    confirmationsIn(edits).flatMap((edit) => (identities.includes(identityOf(edit)) ? edit.number : [])),
   );
+  const isMeant = ({ answer, organizationName }: Filed): boolean =>
+    numbers.has(answer ?? 0) || isGiven(organizationName);
+  const known = all.filter(isMeant);
+  const similar = delivered.filter((one) => isMeant(one) || isSimilar(one.organizationName));
+  const main = usualScope([similar, known].find(({ length }) => length > 0) ?? delivered);
   const own = delivered.filter(
     (one) =>
       one.scope === main ||
@@ -103,24 +152,21 @@ export function editForDelivery(
       isSimilar(one.organizationName) ||
       (files && one.answer !== null && !hasOrganization(one)),
   );
-  const scopes = new Set(own.map(({ scope }) => scope));
-  const found = answerFor(own, edits);
-  const answered = new Set(found?.targets[0]?.documents);
+  const found = answerFor(known, edits) ?? answerFor(own, edits);
+  const answered = new Set(found && documentsOf(found, edits));
   const isAnswered = ({ id }: Filed): boolean => answered.has(documentAnchor(id));
-  const isSame = !given.organization || !found?.organization || slug(given.organization) === slug(found.organization);
-  const earlier = isSame || own.some(isAnswered) ? found : undefined;
-  const {
-    organization = earlier?.organization,
-    body = earlier?.name,
-    currency = earlier?.currency,
-  } = checkedDefaults(given);
-  const isRepeat = organization === earlier?.organization && body === earlier?.name && currency === earlier?.currency;
+  const isSame = !given.organization || !found?.organization || known.length > 0;
+  const earlier = isSame || 2 * own.filter(isAnswered).length > answered.size ? found : undefined;
+  // A delivery that repeats the names of the last one does not take back a renaming since then.
+  const isRenamed = !files && own.some(({ organizationName }) => organizationName !== given.organization);
+  const organization = given.organization === earlier?.organization && !isRenamed ? undefined : given.organization;
+  const body = given.body === (files ? earlier?.name : presentName(earlier?.name, own)) ? undefined : given.body;
+  const currency = given.currency ?? earlier?.currency;
+  const isRepeat = organization === undefined && body === undefined && currency === earlier?.currency;
   if (own.length === 0 || (isRepeat && own.every(isAnswered))) return null;
-  return confirmation(
-    own,
-    all.filter(({ scope }) => !scopes.has(scope)),
-    { organization, body, currency },
-  );
+  const scopes = new Set([main, ...own.map(({ scope }) => scope)]);
+  const { kept = [], others = [] } = Object.groupBy(all, ({ scope }) => (scopes.has(scope) ? 'kept' : 'others'));
+  return confirmation(own, others, edits, { organization, body, currency, earlier, scope: usualScope(kept) });
 }
 
 /** The other meetings that are filed with this one and print the same name of a body, or none. Corrected ones are left out. */

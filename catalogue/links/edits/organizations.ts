@@ -6,9 +6,11 @@ import { mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
 import type { Signature } from '../signature.ts';
 import { filedUnder, movedTo, spellingOf } from './filing.ts';
-import { documentAnchor, type LinkEdit, type Numbered, type OrganizationEdit } from './repository.ts';
+import { answersAbout, confirmationsIn, documentsOf, type Confirmation as Edit, identityOf } from './identities.ts';
+import { keptScope, withKeptIds } from './kept-ids.ts';
+import { documentAnchor, type LinkEdit, type Reference } from './repository.ts';
 
-type Edit = Numbered<OrganizationEdit>;
+export const defaultReason = 'the default that a user gave';
 
 /** A name that its meetings never print more confidently than this may be a mention in passing. */
 const clearName = 0.5;
@@ -21,33 +23,87 @@ export function withOrganization(resolution: Resolution, edit: Edit, all: readon
   if (members.size === 0) return resolution;
   const answers = new Map(resolution.answers);
   for (const { id } of members) answers.set(id, { number: edit.number, currency: edit.currency ?? null });
-  const home = homeOf(resolution, members, edit);
-  let next = movedTo({ ...resolution, answers }, members, home);
-  const ownBodies = (): Body[] => next.bodies.filter(({ scope }) => scope === home.scope);
+  // The first answer about an organization decides its ids.
+  const earlier = answersAbout(edit, all).filter(({ identity, number }) => identity && number <= edit.number);
+  const home = homeOf(resolution, members, edit, earlier[0]?.targets[0]);
+  const isOwn = ({ scope }: Body): boolean => scope === home.scope;
+  const bodies = resolution.bodies.map((body) => (isOwn(body) && edit.organization ? { ...body, ...home } : body));
+  let next = movedTo({ ...resolution, bodies, answers }, members, home);
+  const ownBodies = (): Body[] => next.bodies.filter(isOwn);
   const placed = new Set(ownBodies().flatMap(({ meetings }) => meetings));
+  const given = givenNames(edit);
   const unclear = new Set([
     ...members.difference(placed),
     ...ownBodies()
       .flatMap(({ name, meetings }) => withoutClearBody(name, meetings))
-      .filter(({ id }) => !/^(?:merged|split|filed) by a user$/u.test(next.reasons.get(id) ?? '')),
+      .filter(({ id }) => !/^(?:merged|split|filed) by a user$/u.test(next.reasons.get(id) ?? ''))
+      .filter((one) => edit.identity === undefined || given(one) === undefined),
   ]);
-  const renamed = (edit.names ?? []).map((name, at) => {
-    const [documents, spellings] = [new Set(edit.targets[at + 1]?.documents), new Set(edit.targets[at + 1]?.spellings)];
-    const isMeant = (one: Signature): boolean =>
-      documents.has(documentAnchor(one.id)) && spellings.has(spellingOf(one));
-    return { name, meetings: ownBodies().flatMap(({ meetings }) => (meetings.some(isMeant) ? meetings : [])) };
-  });
-  for (const { name, meetings } of renamed)
-    next = filedUnder(next, new Set(meetings), { ...home, name }, 'named by a user');
+  const moves = ownBodies().flatMap((body) => namedParts(body, given, edit));
+  for (const { name, meetings, isRenamed } of moves) {
+    const wanted = { ...home, name, isNameGiven: true, isExact: edit.identity !== undefined };
+    next = filedUnder(next, new Set(meetings), wanted, isRenamed ? 'named by a user' : undefined);
+  }
   const name = edit.name ?? (placed.size === 0 && edit.organization !== undefined ? unnamedBody : undefined);
-  if (name === undefined) return next;
-  // A name that one meeting prints did not name its whole series. That meeting keeps it when the others leave.
-  const outvoted = ownBodies().flatMap((body) =>
-    isPlaceholder(body.name) && !edit.names?.includes(body.name) ? body.meetings : [],
+  if (name !== undefined) {
+    // A name that one meeting prints did not name its whole series. That meeting keeps it when the others leave.
+    const outvoted = ownBodies().flatMap((body) =>
+      isPlaceholder(body.name) && !edit.names?.includes(body.name) ? body.meetings : [],
+    );
+    for (const one of new Set(outvoted).difference(unclear))
+      if (one.body !== null) next = filedUnder(next, new Set([one]), { ...home, name: one.body });
+    next = filedUnder(next, unclear, { ...home, name, isNameGiven: edit.name !== undefined }, defaultReason);
+  }
+  return {
+    ...next,
+    bodies: withKeptIds(
+      next.bodies,
+      earlier.flatMap(({ targets }) => targets.slice(1)),
+    ),
+  };
+}
+
+type NameOf = (meeting: Signature) => string | undefined;
+
+/** The name of the body under which the answer lists a meeting. One whose heading has since been corrected has none. */
+function givenNames({ names = [], targets }: Edit): NameOf {
+  const listed = new Map(
+    names.flatMap((name, at) => {
+      const entry = { name, spellings: new Set(targets[at + 1]?.spellings) };
+      return (targets[at + 1]?.documents ?? []).map((document) => [document, entry] as const);
+    }),
   );
-  for (const one of new Set(outvoted).difference(unclear))
-    if (one.body !== null) next = filedUnder(next, new Set([one]), { ...home, name: one.body });
-  return filedUnder(next, unclear, { ...home, name }, 'the default that a user gave');
+  return (meeting) => {
+    const entry = listed.get(documentAnchor(meeting.id));
+    return entry?.spellings.has(spellingOf(meeting)) ? entry.name : undefined;
+  };
+}
+
+/**
+ * Divides a body by the names that its meetings were given. A later meeting follows those with its spelling, or else most
+ * of those that the user saw. So a named body neither takes in a larger one nor is lost in it, if the linking joins them.
+ */
+function namedParts(
+  body: Body,
+  given: NameOf,
+  edit: Edit,
+): { name: string; meetings: Signature[]; isRenamed: boolean }[] {
+  const named = body.meetings.filter((one) => given(one) !== undefined);
+  if (named.length === 0) return [];
+  const seen = new Set(edit.targets[0]?.documents);
+  const usualAmong = (meetings: readonly Signature[]): string =>
+    mostFrequent(
+      meetings.map((one) => given(one) ?? ''),
+      '',
+    );
+  const usual = usualAmong(body.meetings.filter((one) => seen.has(documentAnchor(one.id)) && one.body !== null));
+  const bySpelling = new Map(Array.from(Map.groupBy(named, spellingOf), ([key, same]) => [key, usualAmong(same)]));
+  const parts = Map.groupBy(body.meetings, (one) => given(one) ?? bySpelling.get(spellingOf(one)) ?? usual);
+  parts.delete('');
+  // The largest goes last, so that it keeps the id.
+  return Array.from(parts, ([name, meetings]) => ({ name, meetings, isRenamed: name !== body.name })).sort(
+    (one, other) => one.meetings.length - other.meetings.length,
+  );
 }
 
 /**
@@ -63,16 +119,16 @@ export function withoutClearBody(name: string, meetings: readonly Signature[]): 
 
 /** The documents that the user answered for, those that are linked to them, and later ones that name no organization. */
 function membersOf({ meetings, bodies, scopes }: Resolution, edit: Edit, all: readonly LinkEdit[]): Set<Signature> {
-  const [own, spellings] = [new Set(edit.targets[0]?.documents), new Set(edit.targets[0]?.spellings)];
+  const own = documentsOf(edit, all);
+  const spellings = new Set(answersAbout(edit, all).flatMap(({ targets }) => targets[0]?.spellings ?? []));
   const keyOf = (name: string): string => organizationKey(name) || slug(name);
   const isSameName = (name: string | null | undefined): boolean =>
     !!name && keyOf(name) === keyOf(edit.organization ?? '');
-  const rivals = all
-    .flatMap((other) =>
-      other.action === 'confirm' && !isSameName(other.organization) ? other.targets.slice(0, 1) : [],
-    )
-    .filter(({ documents }) => !documents.some((document) => own.has(document)));
-  const foreign = new Set([...(edit.others ?? []), ...rivals.flatMap(({ documents }) => documents)]);
+  const rivals = confirmationsIn(all)
+    .filter((other) => identityOf(other) !== identityOf(edit) && !isSameName(other.organization))
+    .map((other) => documentsOf(other, all))
+    .filter((documents) => documents.isDisjointFrom(own));
+  const foreign = new Set([...(edit.others ?? []), ...rivals.flatMap((documents) => [...documents])]).difference(own);
   const bodyOf = new Map(bodies.flatMap((body) => body.meetings.map((meeting) => [meeting, body] as const)));
   const isOwn = (one: Signature): boolean =>
     own.has(documentAnchor(one.id)) && (!one.supplied.organization || spellings.has(spellingOf(one)));
@@ -90,7 +146,7 @@ function membersOf({ meetings, bodies, scopes }: Resolution, edit: Edit, all: re
   });
   const meetingsIn = (found: typeof linked): Signature[] => found.flatMap(([, group]) => group);
   // In an archive of many organizations, a file without a name could be anyone's.
-  const isDefault = rivals.length === 0 && meetingsIn(linked).length > meetingsIn(other).length;
+  const isDefault = rivals.length === 0 && meetingsIn(linked).length >= meetingsIn(other).length;
   const followers = meetingsIn(isDefault ? [...linked, ...unnamed] : linked).filter(
     (one) =>
       !isForeign(one) && (!one.supplied.organization || isSameName(one.organization) || spellings.has(spellingOf(one))),
@@ -98,11 +154,12 @@ function membersOf({ meetings, bodies, scopes }: Resolution, edit: Edit, all: re
   return new Set([...meetings.filter(isOwn), ...followers]);
 }
 
-/** The organization keeps the scope that most of its meetings have, and thereby its ids, unless others share that scope. */
+/** The organization keeps the scope that it was confirmed with, or else that of most of its meetings, unless others share it. */
 function homeOf(
   { meetings, bodies, scopes }: Resolution,
   members: ReadonlySet<Signature>,
   edit: Edit,
+  confirmed?: Reference,
 ): Pick<Body, 'scope' | 'organization' | 'organizationReason'> {
   const scopeOf = new Map([
     ...scopes,
@@ -110,11 +167,13 @@ function homeOf(
   ]);
   const taken = new Set(meetings.filter((one) => !members.has(one)).map(({ id }) => scopeOf.get(id)));
   const free = [...members].flatMap(({ id }) => scopeOf.get(id) ?? []).filter((scope) => !taken.has(scope));
-  const scope = mostFrequent(free, `${slug(edit.organization ?? 'organization')}.${edit.number}`);
+  const kept = confirmed && keptScope(confirmed, free, bodies);
+  const usual = mostFrequent(free, `${slug(edit.organization ?? 'organization')}.${edit.number}`);
+  const scope = kept === undefined || taken.has(kept) ? usual : kept;
   if (edit.organization !== undefined)
     return { scope, organization: edit.organization, organizationReason: givenByUser };
   const { organization = null, organizationReason = 'no name is printed' } =
-    bodies.find((body) => body.scope === scope) ?? {};
+    bodies.find((body) => body.scope === scope) ?? bodies.find((body) => body.scope === usual) ?? {};
   return { scope, organization, organizationReason };
 }
 
@@ -135,7 +194,7 @@ function withSeries(resolution: Resolution, edit: Edit): Resolution {
   return filedUnder(
     resolution,
     series,
-    { ...(holders[0] ?? homeOf(resolution, series, edit)), name: edit.name },
+    { ...(holders[0] ?? homeOf(resolution, series, edit)), name: edit.name, isNameGiven: true },
     'filed by a user',
   );
 }

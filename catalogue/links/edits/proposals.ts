@@ -4,10 +4,12 @@ import * as z from 'zod';
 import { rowsOf } from '../../check-up/rows.ts';
 import { givenByUser } from '../../tables/meetings.ts';
 import { isAssembly } from '../bodies/name-similarity.ts';
-import { byFrequency } from '../frequency.ts';
+import { byFrequency, mostFrequent } from '../frequency.ts';
+import { slug } from '../names.ts';
 import { readSignatures, type Signature } from '../signature.ts';
-import { isPlaceholder, withoutClearBody } from './organizations.ts';
-import type { LinkEdit, OrganizationEdit } from './repository.ts';
+import { answersAbout, type Confirmation, confirmationsIn } from './identities.ts';
+import { defaultReason, isPlaceholder, withoutClearBody } from './organizations.ts';
+import type { LinkEdit } from './repository.ts';
 
 const files = z.object({ meetings: z.int(), examples: z.array(z.string()).describe('names of some files') });
 
@@ -30,6 +32,7 @@ export interface Filed extends Signature {
   readonly fileId: string;
   readonly bodyId: string | null;
   readonly bodyName: string | null;
+  readonly reason: string;
   readonly organizationName: string | null;
   readonly isNamed: number;
   /** The number of the answer that applies to it. */
@@ -40,6 +43,7 @@ export function filedMeetings(db: DatabaseSync): Filed[] {
   const rows = rowsOf<Omit<Filed, keyof Signature> & { id: string }>(
     db,
     `SELECT m.id, coalesce(m.scope, '-') AS scope, d.file_id AS fileId, b.id AS bodyId, b.name AS bodyName, z.answer,
+        m.body_reason AS reason,
         iif(b.id IS NULL, m.organization, b.organization) AS organizationName,
         coalesce(m.scope NOT LIKE '-/%', 0) OR b.organization_reason IS '${givenByUser}' AS isNamed
       FROM meetings m JOIN documents d ON d.id = m.id JOIN link_signatures z ON z.meeting = m.id LEFT JOIN bodies b ON b.id = m.body_id`,
@@ -51,10 +55,23 @@ export function filedMeetings(db: DatabaseSync): Filed[] {
   });
 }
 
-/** The latest answer that applies to any of the meetings. */
-export function answerFor(meetings: readonly Filed[], edits: readonly LinkEdit[]): OrganizationEdit | undefined {
+/** The latest answer that applies to any of the meetings, with the names that it leaves to earlier ones. */
+export function answerFor(meetings: readonly Filed[], edits: readonly LinkEdit[]): Confirmation | undefined {
   const numbers = new Set(meetings.map(({ answer }) => answer));
-  return edits.filter((edit) => edit.subject === 'organization').findLast(({ number }) => numbers.has(number));
+  const latest = confirmationsIn(edits).findLast(({ number }) => numbers.has(number));
+  const given = (field: 'organization' | 'name'): string | undefined =>
+    latest && answersAbout(latest, edits).findLast((edit) => edit[field] !== undefined)?.[field];
+  return latest && { ...latest, organization: given('organization'), name: given('name') };
+}
+
+/** The default body may have been renamed since the answer. */
+export function presentName(name: string | undefined, meetings: readonly Filed[]): string | undefined {
+  if (name === undefined || meetings.some(({ bodyName }) => bodyName === name)) return name;
+  const own = meetings.filter(({ reason, body }) => reason === defaultReason || slug(body ?? '') === slug(name));
+  return mostFrequent(
+    own.flatMap(({ bodyName }) => bodyName ?? []),
+    name,
+  );
 }
 
 export function isConfirmed(db: DatabaseSync, meeting: string): boolean {
@@ -85,7 +102,7 @@ export function listProposals(db: DatabaseSync, edits: readonly LinkEdit[]): Pro
         confirmed: answer !== undefined,
         bodies,
         unclear,
-        body: (answer ? answer.name : likeliest) ?? null,
+        body: (answer ? presentName(answer.name, meetings) : likeliest) ?? null,
         currency: (answer ? answer.currency : usualCurrency.get(id)) ?? null,
       };
     },

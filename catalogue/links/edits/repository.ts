@@ -74,7 +74,7 @@ export type MatterEdit = z.infer<typeof matterEdit>;
 const organizationEdit = z.strictObject({
   subject: z.literal('organization'),
   action: z.enum(['confirm', 'file', 'undo']),
-  /** The meetings, then each body that gets one of `names`. */
+  /** The meetings, then each body that gets one of `names`. With an `identity`, the other bodies follow. */
   targets: z.array(reference),
   /** Documents that the user left out, and that would otherwise follow. */
   others: digests.optional(),
@@ -87,17 +87,28 @@ const organizationEdit = z.strictObject({
     .regex(/^[A-Z]{3}$/)
     .optional(),
 });
-export type OrganizationEdit = z.infer<typeof organizationEdit>;
+
+/** What format 4 adds to a confirmation. Its references also keep the ids of the organization and its bodies. */
+const identified = z.strictObject({
+  /** The same in all answers about one organization. A name that an answer leaves out stays as it is. */
+  identity: digest,
+  /** By identity: the documents that had followed the answer about another organization, and stay with it. */
+  followers: z.record(digest, digests).optional(),
+});
+export type OrganizationEdit = z.infer<typeof organizationEdit> & Partial<z.infer<typeof identified>>;
 
 /** Each edit has the oldest format that can hold it. A release that meets a newer format asks for an upgrade. */
 const formatOf = { body: 1, person: 1, roster: 2, matter: 2, organization: 3 } as const;
-const latestFormat = 3;
+const latestFormat = 4;
 
 const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.person), ...nameEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.roster), ...rosterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
-  z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
+  z.discriminatedUnion('formatVersion', [
+    z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
+    z.strictObject({ formatVersion: z.literal(latestFormat), ...organizationEdit.shape, ...identified.shape }),
+  ]),
 ]);
 export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit;
 export type Numbered<Edit> = Edit & { readonly number: number };
@@ -135,9 +146,8 @@ function parseEdit(bytes: Uint8Array, key: string): NewEdit {
 }
 
 export async function appendEdit(store: Store, edit: NewEdit): Promise<void> {
-  const bytes = Buffer.from(
-    `${JSON.stringify(storedEdit.parse({ formatVersion: formatOf[edit.subject], ...edit }))}\n`,
-  );
+  const formatVersion = 'identity' in edit ? latestFormat : formatOf[edit.subject];
+  const bytes = Buffer.from(`${JSON.stringify(storedEdit.parse({ formatVersion, ...edit }))}\n`);
   let number = ((await editNumbers(store)).at(-1) ?? 0) + 1;
   while ((await store.putIfAbsent(editKey(number), bytes)) === 'present') number += 1;
 }

@@ -4,6 +4,7 @@ import { currentBodyId, currentPersonId } from '../../current-ids.ts';
 import { hasWords } from '../../filter.ts';
 import { onlyMatch } from '../../lookup.ts';
 import { bodiesNamed } from '../../search/filters.ts';
+import { givenBodyName } from '../../tables/meeting-bodies.ts';
 import { givenByUser } from '../../tables/meetings.ts';
 import { slug } from '../names.ts';
 import { mentionTables, proposers } from '../people/writing.ts';
@@ -84,6 +85,11 @@ export function givenOrganization(db: DatabaseSync, meeting: string): string | n
     'SELECT b.organization FROM meetings m JOIN bodies b ON b.id = m.body_id WHERE m.id = ? AND b.organization_reason = ?',
   );
   return textOrNull(named.get(meeting, givenByUser)?.organization);
+}
+
+/** Null unless a user has given or confirmed the name of the meeting's body. */
+export function givenBody(db: DatabaseSync, meeting: string): string | null {
+  return textOrNull(db.prepare(`SELECT ${givenBodyName('m')} AS name FROM meetings m WHERE id = ?`).get(meeting)?.name);
 }
 
 export function spellingsOf({ name, appearances }: Subject): string[] {

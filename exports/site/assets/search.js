@@ -102,7 +102,12 @@ function resultOf({ raw_url, meta, content, filters }, source) {
     'li',
     {},
     element('a', { href: `meetings/${meeting}.html${anchor && `#${anchor}`}`, lang }, meta.title || '…'),
-    element('small', {}, `${labelOf('body', filters.body[0]) ?? ''} · ${date} `, ...badges),
+    element(
+      'small',
+      {},
+      `${filters.body.flatMap((key) => labelOf('body', key) ?? []).join(', ')} · ${date} `,
+      ...badges,
+    ),
     element('p', { lang }, ...excerptOf(content, source)),
     ...lines.map(factsOf),
   );

@@ -24,6 +24,8 @@ export interface Meeting {
   /** Characters of its text. */
   readonly size: number;
   readonly body: Body;
+  /** That body, then the others of a joint meeting. */
+  readonly bodies: readonly Body[];
   readonly date: string | null;
   /** Four digits, or `undated`. */
   readonly year: string;
@@ -45,6 +47,10 @@ export interface Archive {
 /** A budget or a letter has a page and can be searched, but is not listed or counted as a meeting. */
 export const isOfMeeting = ({ kind }: Meeting): boolean => kind !== 'other';
 
+/** The names of all its bodies. Null if it has none. */
+export const bodyNamesOf = ({ bodies }: Meeting): string | null =>
+  bodies.flatMap(({ name }) => name ?? []).join(', ') || null;
+
 const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
 export function readArchive(db: DatabaseSync): Archive {
@@ -61,6 +67,10 @@ export function readArchive(db: DatabaseSync): Archive {
       }),
   );
   const other = { id: null, key: bodyKey(null), name: null, organization: null };
+  const joint = Map.groupBy(
+    db.prepare('SELECT meeting, body_id FROM meeting_bodies WHERE position > 1 ORDER BY position').all(),
+    ({ meeting }) => meeting,
+  );
   const rows = db.prepare(
     `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
         d.withheld_items
@@ -74,6 +84,7 @@ export function readArchive(db: DatabaseSync): Archive {
     digest: String(row.digest),
     size: Number(row.size),
     body: bodies.get(row.body_id) ?? other,
+    bodies: [row, ...(joint.get(row.id) ?? [])].map(({ body_id }) => bodies.get(body_id) ?? other),
     date: textOrNull(row.date),
     year: /^\d{4}/.exec(String(row.date))?.[0] ?? undated,
     language: String(row.language),

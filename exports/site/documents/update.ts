@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { deflateRawSync } from 'node:zlib';
 import { inTransaction } from '../../../catalogue/database.ts';
 import { insertInto } from '../../../catalogue/inserts.ts';
+import { digestOfFilings } from '../../../catalogue/links/bodies/public.ts';
 import type { Placement } from '../../../catalogue/links/bodies/writing.ts';
 import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
 import { relink } from '../../../catalogue/links/relinking.ts';
@@ -37,7 +38,8 @@ export async function updateCache(
   const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
   const incoming = [...files.values()].filter((file) => known.get(file.id) !== fingerprintOf(file));
   const outgoing = [...known.keys()].filter((id) => !files.has(id)).concat(incoming.map(({ id }) => id));
-  const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== keyOf(edits);
+  const editsKey = keyOf(edits, digestOfFilings(run.store.checked));
+  const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsKey;
   if (outgoing.length === 0 && !editsChanged) return;
   await inTransaction(db, async () => {
     const stale = deleteFiles(db, outgoing);
@@ -49,8 +51,8 @@ export async function updateCache(
       for (const verdict of verdicts) write(file, verdict);
     });
     run.announce?.('links', incoming.length);
-    relink(db, edits, stale);
-    db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(keyOf(edits));
+    relink(db, edits, stale, { checked: run.store.checked });
+    db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(editsKey);
   });
 }
 

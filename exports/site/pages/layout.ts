@@ -1,6 +1,6 @@
 // The frame of every page, and the small parts that several pages share.
 import type { Outcome } from '../../../schemas/record.ts';
-import type { Meeting } from '../documents/archive.ts';
+import { type Body, bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';
 import { withPlainBullets } from './bullets.ts';
@@ -93,8 +93,10 @@ export function* listPages<Entry>(
 export const langOf = ({ language }: Pick<Meeting, 'language'>): Html =>
   html`lang="${language === 'und' ? '' : language}"`;
 
-export function bodyLabel({ text }: Site, meeting: Meeting): Part {
-  return meeting.body.name === null ? text.otherMeetings : html`<span ${langOf(meeting)}>${meeting.body.name}</span>`;
+/** Without `body`, all bodies of the meeting. */
+export function bodyLabel({ text }: Site, meeting: Meeting, body?: Body): Part {
+  const name = body ? body.name : bodyNamesOf(meeting);
+  return name === null ? text.otherMeetings : html`<span ${langOf(meeting)}>${name}</span>`;
 }
 
 /** Says so if a document is not the final minutes. */

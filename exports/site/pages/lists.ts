@@ -14,7 +14,7 @@ const latestCount = 8;
 export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
-    keyOf(path, site.key, ...meetings.map(({ digest, body }) => [digest, body]));
+    keyOf(path, site.key, ...meetings.map(({ digest, bodies }) => [digest, bodies]));
   const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
   const held = site.archive.meetings.filter(isOfMeeting);
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
@@ -34,7 +34,7 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
   for (const [body, meetings] of site.bodies) {
     const [latest] = meetings;
     if (latest === undefined) continue;
-    const label = bodyLabel(site, latest);
+    const label = bodyLabel(site, latest, body);
     const headOf = (name: string, title: string) => ({
       path: paths.body(body.key, name),
       title: `${site.bodyName(body)}: ${title}`,
@@ -52,7 +52,7 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
     const matterPages =
       own.length === 0 ? [] : listPages(site, headOf('matters', text.matters), own, (some) => matterList(site, some));
     folder.add(keyOf('matters', body.key), matterPages);
-    folder.add(keyOf('body', body.key), [bodyPage(site, latest, meetings, own.length > 0)]);
+    folder.add(keyOf('body', body.key), [bodyPage(site, body, latest, meetings, own.length > 0)]);
   }
 }
 
@@ -75,7 +75,7 @@ export function bodyList(site: Site): Html {
   const entries = [...site.bodies].map(([body, meetings]) => {
     const years = meetings.map(({ year }) => year).filter((year) => year !== undated);
     const period = [...new Set([years.at(-1), years[0]])].join('–');
-    const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest));
+    const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest, body));
     return html`<li><a href="${paths.body(body.key)}">${label}</a> <small>${joined([site.organizationOf(body), site.text.meetingCount(meetings.length), period])}</small></li>\n`;
   });
   const others = html`<li><a href="${paths.documents}">${site.text.otherDocuments}</a></li>`;
@@ -94,16 +94,22 @@ function yearLinks(site: Site, years: readonly string[], linkOf: (year: string) 
   return html`<ul class="links">${years.map((year) => html`<li><a href="${linkOf(year)}">${site.year(year)}</a></li>`)}${more}</ul>`;
 }
 
-function bodyPage(site: Site, latest: Meeting, meetings: readonly Meeting[], hasMatters: boolean): SiteFile {
+function bodyPage(
+  site: Site,
+  body: Body,
+  latest: Meeting,
+  meetings: readonly Meeting[],
+  hasMatters: boolean,
+): SiteFile {
   const { text } = site;
-  const { key, name, organization } = latest.body;
+  const { key, name, organization } = body;
   const lang = name !== null && langOf(latest);
   const heading = html`${organization !== null && html`<p class="kicker" ${lang}>${organization}</p>`}<h1 ${lang}>${name ?? text.otherMeetings}</h1>`;
   const years = [...new Set(meetings.map(({ year }) => year))];
   const content = html`<p class="lead">${text.meetingCount(meetings.length)}</p>
 ${yearLinks(site, years, (year) => `${year}.html`, hasMatters && html`<li><a href="matters.html">${text.mattersOfBody}</a></li>`)}
 <h2>${text.latest}</h2>${agendaList(site, meetings.slice(0, latestCount))}`;
-  return page(site, { path: paths.body(key), title: site.bodyName(latest.body), heading }, content);
+  return page(site, { path: paths.body(key), title: site.bodyName(body), heading }, content);
 }
 
 function meetingList(site: Site, root: string, meetings: readonly Meeting[]): Html {
@@ -122,7 +128,7 @@ function agendaList(site: Site, meetings: readonly Meeting[]): Html {
       ({ link, number, title }) =>
         html`<li><a href="../../${link}"><span class="number">${number}</span> <span>${title}</span></a></li>`,
     );
-    return html`<li><p><a href="../../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a>${kindLabel(site, meeting)}</p>
+    return html`<li><p><a href="../../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a>${meeting.bodies.length > 1 && html` <small>${bodyLabel(site, meeting)}</small>`}${kindLabel(site, meeting)}</p>
 ${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}${meeting.withheldItems > 0 && html`<p class="withheld">${site.text.withheldItems(meeting.withheldItems)}</p>`}</li>\n`;
   });
   return html`<ul class="rows dated">${entries}</ul>`;

@@ -57,7 +57,7 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
       meetingCount: meetings.filter(isOfMeeting).length,
     };
     for (const body of new Set(meetings.filter(isOfMeeting).map(({ body }) => body))) byBody.get(body)?.push(matter);
-    const inputs = steps.map(({ item, meeting }) => [item, meeting.digest, meeting.body]);
+    const inputs = steps.map(({ item, meeting }) => [item, meeting.digest, meeting.bodies]);
     const linkedBy = row.by_user === 0 ? 'program' : Number(row.by_user) < steps.length - 1 ? 'both' : 'user';
     await site.folder.update(keyOf('matter', site.key, path, inputs, linkedBy), () => [
       render(matter, steps, linkedBy),
@@ -92,7 +92,7 @@ function matterRenderer(
     const heading = html`<p class="kicker">${number === null ? text.matter : `${text.caseNumber} ${number}`}</p><h1 ${langOf(latest)}>${title}</h1>`;
     const { key } = latest.body;
     const parents = [
-      [paths.body(key), bodyLabel(site, latest)],
+      [paths.body(key), bodyLabel(site, latest, latest.body)],
       [paths.body(key, 'matters'), text.matters],
     ] as const;
     return page(

@@ -4,7 +4,7 @@ import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { itemAnchors, paths } from '../paths.ts';
@@ -37,7 +37,7 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
     `SELECT id, person FROM attendance a WHERE meeting = ? AND ${isCertainAttendance} ORDER BY position`,
   );
   for (const meeting of archive.meetings) {
-    const { id, digest, body } = meeting;
+    const { id, digest, bodies } = meeting;
     const entries = [
       ...cases.all(id).map((row) => [row.id, matterPath(site, String(row.case_id))]),
       ...(site.hasPeople ? people.all(id) : []).map((row) => [row.id, targets.people.get(String(row.person)) ?? null]),
@@ -46,7 +46,7 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
       pdfPages: targets.pdfPages.get(id),
       paths: Object.fromEntries(entries.map(([entry, path]) => [String(entry).slice(id.length + 1), textOrNull(path)])),
     };
-    await folder.update(keyOf('meeting', site.key, digest, body, links), () => {
+    await folder.update(keyOf('meeting', site.key, digest, bodies, links), () => {
       const content = archive.contentOf(meeting);
       return [
         [paths.meeting(id, 'json'), `${JSON.stringify(content.record)}\n`],
@@ -99,7 +99,7 @@ function meetingPage(site: Site, meeting: Meeting, content: Content, links: Link
     });
   });
   const organization = body.organization ?? record.meeting.organization;
-  const printedName = (isOfMeeting(meeting) ? body.name : null) ?? record.meeting.title;
+  const printedName = (isOfMeeting(meeting) ? bodyNamesOf(meeting) : null) ?? record.meeting.title;
   const name = printedName ?? text.kinds[meeting.kind];
   const heading = html`<header class="title">
 <p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
@@ -109,7 +109,7 @@ ${headerFacts(site, meeting, record)}
 ${notes(site, meeting, content, links)}</header>`;
   const parents = isOfMeeting(meeting)
     ? ([
-        [paths.body(body.key), bodyLabel(site, meeting)],
+        [paths.body(body.key), bodyLabel(site, meeting, body)],
         [paths.body(body.key, year), site.year(year)],
       ] as const)
     : ([[paths.documents, text.otherDocuments]] as const);

@@ -63,7 +63,8 @@ export function siteOf(
   const dates = new Intl.DateTimeFormat(text.dateLocale, { dateStyle: 'long', timeZone: 'UTC' });
   const formatDate = memoised((date) => (isDay(date) ? dates.format(new Date(date)) : date));
   const { compare } = new Intl.Collator(locale);
-  const bodies = [...Map.groupBy(meetings.filter(isOfMeeting), ({ body }) => body)].sort(
+  const held = meetings.filter(isOfMeeting).flatMap((meeting) => meeting.bodies.map((body) => ({ body, meeting })));
+  const bodies = [...Map.groupBy(held, ({ body }) => body)].sort(
     ([one], [other]) =>
       Number(one.organization === null) - Number(other.organization === null) ||
       Number(one.id === null) - Number(other.id === null) ||
@@ -79,7 +80,7 @@ export function siteOf(
     folder,
     text,
     key: keyOf(siteVersion, shared, hasSeveral),
-    bodies: new Map(bodies),
+    bodies: new Map(bodies.map(([body, own]) => [body, own.map(({ meeting }) => meeting)])),
     years: Map.groupBy(meetings, ({ year }) => year),
     organizationOf,
     bodyName: (body) => [body.name ?? text.otherMeetings, organizationOf(body)].filter(Boolean).join(', '),

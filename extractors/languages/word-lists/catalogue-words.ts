@@ -30,6 +30,12 @@ export const catalogueWords = z.strictObject({
   bodies: words,
   /** The words in the name of the body whose officers a general meeting elects: "Executive Committee". */
   boards: words,
+  /** The words in the name of the body that governs a public authority: "Town Council", "byrådet". */
+  councils: words.default([]),
+  /** Words that mark a meeting of several bodies: "Joint", "fællesmøde". */
+  joint: words.default([]),
+  /** Words that stand between the bodies of such a meeting: "and", "with". */
+  conjunctions: words.default([]),
   /** Nouns that do not identify an organization on their own. */
   organizations: words,
   /** The levels of government that a letterhead lists, the largest first: "State of …, County of …". */

@@ -1,0 +1,38 @@
+// The identity of a confirmed organization, which all answers about it share, whatever its name and its meetings become.
+import type { Signature } from '../signature.ts';
+import { digestOf, documentAnchor, type LinkEdit, type Numbered, type OrganizationEdit } from './repository.ts';
+
+export type Confirmation = Numbered<OrganizationEdit>;
+
+export const confirmationsIn = (edits: readonly LinkEdit[]): Confirmation[] =>
+  edits.flatMap((edit) => (edit.subject === 'organization' && edit.action === 'confirm' ? edit : []));
+
+/** An answer of format 3 has its own, which later answers take over. */
+export const identityOf = ({ identity, number }: Confirmation): string => identity ?? digestOf(`answer ${number}`);
+
+/** All answers about the organization of this one, oldest first. */
+export const answersAbout = (edit: Confirmation, edits: readonly LinkEdit[]): Confirmation[] =>
+  confirmationsIn(edits).filter((other) => identityOf(other) === identityOf(edit));
+
+/** The documents that are stored as those of the answer's organization. */
+export function documentsOf(edit: Confirmation, edits: readonly LinkEdit[]): Set<string> {
+  const followers = confirmationsIn(edits).flatMap((other) => other.followers?.[identityOf(edit)] ?? []);
+  return new Set([...answersAbout(edit, edits).flatMap(({ targets }) => targets[0]?.documents ?? []), ...followers]);
+}
+
+/** Returns a test of whether a user has said that two groups of meetings are not of one organization. */
+export function separationTest(
+  edits: readonly LinkEdit[],
+): (one: readonly Signature[], other: readonly Signature[]) => boolean {
+  const answers = confirmationsIn(edits).map((edit) => ({
+    own: documentsOf(edit, edits),
+    others: new Set(edit.others),
+  }));
+  const has = (documents: ReadonlySet<string>, meetings: readonly Signature[]): boolean =>
+    documents.size > 0 && meetings.some(({ id }) => documents.has(documentAnchor(id)));
+  return (one, other) => {
+    const [first = [], second = []] = [one, other].map((meetings) => answers.filter(({ own }) => has(own, meetings)));
+    if (first.length > 0 && second.length > 0) return !first.some((answer) => second.includes(answer));
+    return first.some(({ others }) => has(others, other)) || second.some(({ others }) => has(others, one));
+  };
+}
