@@ -64,6 +64,12 @@ describe('a frequent surname', () => {
     expect(found).toEqual(terms.map((term) => `elm-rowing-club/board/${term}`));
   });
 
+  it('is the same person at two more meetings three years later', async () => {
+    const between = [6, 12, 18].map((month) => meeting(month, rest));
+    const file = await catalogueOf(...months(0, 4, surnames), ...between, ...months(40, 2, surnames));
+    expect(lines(file, "SELECT last_date, ambiguous FROM people WHERE name = 'Quill'")).toEqual(['2023-06-10 | 0']);
+  });
+
   it.each([
     ['Qiull', ['Quill']],
     ['Quil', ['Quill']],

@@ -193,12 +193,16 @@ function isWithin(entry: Entry, period: Period, slack: number): boolean {
   return day !== null && distance(period, { first: day, last: day }) <= slack;
 }
 
-/** A regular may return after a term or two out of office. Any later, the short name is taken for a namesake's. */
+/**
+ * A regular may return for two meetings after one term out of office, and as a regular after two terms. Any later, the
+ * short name is taken for a namesake's.
+ */
 function careersOf(entries: readonly Entry[], calendar: Calendar): Entry[][] {
   const careers: Entry[][] = [];
+  const recurs = (term: readonly Entry[]): boolean => dayCount(term) > 1;
   for (const term of termsOf(entries, calendar)) {
-    const earlier = isRegular(term) ? careers.findLast(isRegular) : undefined;
-    if (earlier && distance(periodOf(earlier), periodOf(term)) <= 2 * daysAround)
+    const earlier = recurs(term) ? careers.findLast(recurs) : undefined;
+    if (earlier && distance(periodOf(earlier), periodOf(term)) <= daysAround * [earlier, term].filter(isRegular).length)
       careers[careers.indexOf(earlier)] = earlier.concat(term);
     else careers.push(term);
   }
