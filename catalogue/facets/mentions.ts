@@ -55,7 +55,8 @@ const classifyName = memoised((name): Mention[] => {
   if (organizationNoun.test(name)) return [['organizations', name]];
   // Loaded on first use: it is slow to load, and only English needs it.
   const nlp: typeof compromise = require('compromise');
-  const phrase = nlp.tokenize(name).compute(taggingSteps);
+  const phrase = nlp.tokenize(name);
+  phrase.compute(taggingSteps);
   // Reading the tags of the last word takes far less time than a search by compromise.
   const last = phrase.termList().findLast(({ text }) => text !== '');
   const endsAs = (...tags: string[]): boolean => tags.some((tag) => last?.tags?.has(tag));

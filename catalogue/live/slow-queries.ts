@@ -5,7 +5,7 @@ import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
 import { overviewOf } from '../browse/overview.ts';
 import { listPeople } from '../browse/people.ts';
-import { listRecurringSums, listRecurringSums } from '../browse/recurring-sums.ts';
+import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
 import { listSimilar } from '../browse/similar.ts';
 import { amountTable, listAmounts, listSpending } from '../browse/spending.ts';
@@ -30,7 +30,6 @@ export const slowQueries = {
   listOpenMatters,
   listPeople,
   listProposals,
-  listRecurringSums,
   listRecurringSums,
   listSimilar,
   listSpending,

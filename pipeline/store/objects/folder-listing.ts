@@ -47,7 +47,8 @@ async function* walk(place: string, folderKey: string, prefix: string): AsyncIte
   const keys = await keysIn(folderKey, false);
   let isQuick = false;
   for (let start = 0; start < keys.length; start += concurrentEntries) {
-    const [started, blocks] = [performance.now(), isQuick];
+    const started = performance.now();
+    const blocks = isQuick;
     const objects = await Promise.all(
       keys.slice(start, start + concurrentEntries).map((key) => objectsAt(key, blocks)),
     );
