@@ -1,4 +1,5 @@
 // Finds the people with a given name, with their attendance, offices, votes and dissent.
+
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { currentPersonId } from './current-ids.ts';
@@ -6,6 +7,7 @@ import { mayStandFor } from './links/name-forms.ts';
 import { nameWords } from './links/names.ts';
 import { textOrNull } from './links/values.ts';
 import { dissentReader, type Office, officeReader, type PersonDissent } from './person-record.ts';
+import { shownBodyName } from './tables/meeting-bodies.ts';
 
 export interface AttendanceYear {
   /** Null for meetings without a date. */
@@ -91,7 +93,8 @@ export function peopleNamed(db: DatabaseSync, name: string): NamedPeople {
 
 function unlinkedNamed(db: DatabaseSync, fits: (spelling: string) => boolean): NamedPeople['unlinked'] {
   const rows = db.prepare(
-    `SELECT a.name, a.meeting, m.date, m.body, a.person_reason FROM attendance a JOIN meetings m ON m.id = a.meeting
+    `SELECT a.name, a.meeting, m.date, ${shownBodyName('m')} AS body, a.person_reason
+      FROM attendance a JOIN meetings m ON m.id = a.meeting
       WHERE a.person IN (SELECT id FROM people WHERE ambiguous) ORDER BY m.date, a.id`,
   );
   return rows

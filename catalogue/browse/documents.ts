@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
-import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
+import { bodyNames, meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 
@@ -98,7 +98,8 @@ export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
   const rows = db
     .prepare(
-      `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, coalesce(b.name, m.body) AS body,
+      `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization,
+          coalesce(${bodyNames('m')}, m.body) AS body,
           m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
           d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
           (SELECT count(*) FROM items WHERE meeting = d.id) AS items,

@@ -4,10 +4,13 @@
 export const meetingsOfBodies = (bodies: string): string =>
   `(SELECT meeting FROM meeting_bodies WHERE body_id IN (${bodies}))`;
 
-/** The name that a user gave the body of a meeting, with the other bodies of a joint one. Otherwise null. */
-export const givenBodyName = (meeting: string): string =>
-  `(SELECT iif(max(gb.name_given), group_concat(gb.name, ', ' ORDER BY gm.position), NULL)
+/** The names of all bodies of a meeting, with commas between them. Null if it has none, or if the `condition` fails. */
+export const bodyNames = (meeting: string, condition = 'true'): string =>
+  `(SELECT iif(${condition}, group_concat(gb.name, ', ' ORDER BY gm.position), NULL)
     FROM meeting_bodies gm JOIN bodies gb ON gb.id = gm.body_id WHERE gm.meeting = ${meeting}.id)`;
+
+/** The same, but null unless a user has given or confirmed one of them. */
+export const givenBodyName = (meeting: string): string => bodyNames(meeting, 'max(gb.name_given)');
 
 /** That name, or else the printed one. */
 export const shownBodyName = (meeting: string): string => `coalesce(${givenBodyName(meeting)}, ${meeting}.body)`;

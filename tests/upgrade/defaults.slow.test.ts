@@ -1,4 +1,4 @@
-// The frozen store 0.13.0-defaults (see fixtures/stores/README.md).
+// The frozen stores 0.13.0-defaults and 0.13.0-identities (see fixtures/stores/README.md).
 import { expect, it } from 'vitest';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 
@@ -11,4 +11,17 @@ it('keeps the organization, body, currency and counted sum, also in a new extrac
     json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
   );
   expect(await json('spending')).toMatchObject({ years });
+});
+
+it('keeps two confirmed organizations, their ids and their later names', async () => {
+  const { json, upgrade } = cliFor(copyFrozen('0.13.0-identities'));
+  const bodies = [
+    { id: 'elm-park-owners.1/board', organization: 'Elm Park Trust', name: 'Trustees', meetings: 2 },
+    { id: 'oak-rowing-club/committee-meeting', organization: 'Oak Rowing Club', meetings: 1 },
+  ];
+  expect(await json('bodies')).toMatchObject({ bodies });
+  await upgrade('0.13.0-identities', () =>
+    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
+  );
+  expect(await json('bodies')).toMatchObject({ bodies });
 });

@@ -1,5 +1,7 @@
 // Routes that estimate, send, cancel and undo a run of the language model. A server keeps its latest runs.
+
 import * as z from 'zod';
+import { shownBodyName } from '../../../catalogue/tables/meeting-bodies.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { App } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
@@ -86,7 +88,7 @@ export function addRunRoutes(app: App, service: ModelService): void {
     { config, schema: { summary, params, response: { 200: runDocuments, ...errorResponses } } },
     async ({ params: { id } }) => {
       const ids = JSON.stringify(runOf(id).planned.slice(0, maxListed));
-      const sql = `SELECT d.id, d.name, m.date, m.body FROM documents d JOIN meetings m USING (id)
+      const sql = `SELECT d.id, d.name, m.date, ${shownBodyName('m')} AS body FROM documents d JOIN meetings m USING (id)
         WHERE d.id IN (SELECT value FROM json_each(?)) ORDER BY m.date, d.id`;
       return runDocuments.parse({ documents: await context.catalogue.read(false, (db) => db.prepare(sql).all(ids)) });
     },

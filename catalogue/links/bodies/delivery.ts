@@ -169,7 +169,8 @@ function joinCompatible(
   if (one && other && !third && isLoneBoard(one, other)) return clusters;
   const allowed = rules.outvotedPart * clusters.filter(isSeries).length;
   // A few files without a name may just list nobody.
-  const isEvidence = (cluster: Cluster): boolean => hasName(cluster) || sizeOf(cluster) > rules.namingPart * sizeOf(first);
+  const isEvidence = (cluster: Cluster): boolean =>
+    hasName(cluster) || sizeOf(cluster) > rules.namingPart * sizeOf(first);
   for (const cluster of rest) {
     const differs = (own: Profile): boolean =>
       main.some((known) => areDistinct(own, known, false) || areSeparated(own.meetings, known.meetings));

@@ -20,8 +20,13 @@ function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
   const spellings = edits.flatMap((edit) =>
     edit.subject === 'body' ? [new Set(edit.targets.flatMap((target) => target.spellings))] : [],
   );
-  return (meetings) =>
-    spellings.flatMap((own, at) => (meetings.some((meeting) => own.has(spellingOf(meeting))) ? at : [])).join();
+  const known = new WeakMap<readonly Signature[], string>();
+  return (meetings) => {
+    const applies = (own: Set<string>): boolean => meetings.some((meeting) => own.has(spellingOf(meeting)));
+    const numbers = known.get(meetings) ?? spellings.flatMap((own, at) => (applies(own) ? at : [])).join();
+    known.set(meetings, numbers);
+    return numbers;
+  };
 }
 
 /** For public output, `checked` says how the full catalogue has filed each meeting. */
