@@ -111,8 +111,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
   };
   const termOf = reader(shownTerm);
   const rateOf = reader(attendancePercent(chosenIds));
-  const unknownOf = reader(`SELECT total((SELECT total(unknown) FROM attendance_rate WHERE person = x.value)) AS count
-    FROM json_each(?) x`);
+  const unknown = db.prepare('SELECT total(unknown) AS count FROM attendance_rate WHERE person = ?');
   const keyOf = {
     name: fullestName,
     meetings: meetingsIn,
@@ -150,7 +149,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
         office: termOf(seats) ?? null,
         meetingCount: meetingsIn(seats),
         attendancePercent: rateOf(seats)?.percent ?? null,
-        unknownMeetings: unknownOf(seats)?.count,
+        unknownMeetings: seats.reduce((sum, { id }) => sum + Number(unknown.get(id)?.count), 0),
         bodies: seats,
       };
     }),

@@ -36,9 +36,9 @@ const single = z.strictObject({
 });
 const doubt = single.extend({
   similar: z
-    .array(single.pick({ id: true, body: true, dates: true, documents: true }))
+    .array(single.pick({ id: true, body: true, names: true, dates: true, documents: true }))
     .optional()
-    .describe('if there are many doubts about dates of this kind and reason, the others; they are not listed again'),
+    .describe('if there are many of this kind about dates or rare names, the others; they are not listed again'),
 });
 const officeDoubt = doubt.extend({ kind: z.literal('conflicting-office') });
 const chairDoubt = doubt.extend({ kind: z.literal('unknown-chair') });

@@ -1,4 +1,5 @@
-// Asks once about what recurs: many doubts about dates for one reason are listed as the first, with the others under it.
+// Asks once about what recurs: many doubts about dates for one reason, or about rare names, are listed as the first, with the others under it.
+import { rules } from '../links/rules.ts';
 import type { Doubt } from './schema.ts';
 
 const recurringKinds: ReadonlySet<Doubt['kind']> = new Set([
@@ -9,12 +10,23 @@ const recurringKinds: ReadonlySet<Doubt['kind']> = new Set([
   'gap',
 ]);
 
+/** These recur too, but one that affects a series of meetings is asked about by itself. */
+const nameKinds: ReadonlySet<Doubt['kind']> = new Set([
+  'unknown-voter',
+  'ambiguous-name',
+  'duplicate-person',
+  'conflicting-office',
+]);
+
 /** Fewer are listed one by one. */
 const minSimilar = 5;
 
 /** Equal for the doubts that ask the same about different meetings. */
-export const questionOf = ({ id, kind, reason }: Doubt): string =>
-  recurringKinds.has(kind) ? `${kind} ${reason}` : id;
+export function questionOf({ id, kind, reason, meetings, suggestions }: Doubt): string {
+  if (recurringKinds.has(kind)) return `${kind} ${reason}`;
+  // A name that may be a member's is not dismissed together with those that fit nobody.
+  return nameKinds.has(kind) && meetings < rules.series ? `${kind} ${suggestions.length > 0}` : id;
+}
 
 /** Keeps the order of the doubts. */
 export function withSimilarFolded(doubts: readonly Doubt[]): Doubt[] {
@@ -24,6 +36,9 @@ export function withSimilarFolded(doubts: readonly Doubt[]): Doubt[] {
     const [first, ...others] = groups.get(keyOf(doubt)) ?? [];
     if (others.length + 1 < minSimilar) return doubt;
     if (doubt !== first) return [];
-    return { ...doubt, similar: others.map(({ id, body, dates, documents }) => ({ id, body, dates, documents })) };
+    return {
+      ...doubt,
+      similar: others.map(({ id, body, names, dates, documents }) => ({ id, body, names, dates, documents })),
+    };
   });
 }

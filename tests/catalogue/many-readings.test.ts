@@ -156,3 +156,12 @@ describe('the chair', () => {
     expect(officesOf(file)).toEqual(['Finch | chair']);
   });
 });
+
+it('asks once about the rare names in votes, and separately about one that recurs', async () => {
+  const records = [...strangers, 'Ames', 'Ames', 'Ames'].map((name, at) => meeting(at, surnames, votedBy(name)));
+  const { doubts } = reading(await catalogueOf(...records), (db) => checkUpOf(db, new Set(), true));
+  expect(doubts.map(({ names, similar = [] }) => [...names, ...similar.flatMap((other) => other.names)])).toEqual([
+    ['Ames'],
+    strangers,
+  ]);
+});

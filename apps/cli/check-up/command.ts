@@ -42,7 +42,7 @@ export function addCheckUp(program: Command): void {
   command
     .command('dismiss <id>')
     .description('change nothing, and stop listing a doubt')
-    .option('--similar', 'also dismiss the doubts about dates that have the same kind and reason')
+    .option('--similar', 'also dismiss the similar doubts that are listed under it')
     .action(async (id: string, { similar }: { similar?: true }) => {
       const options = command.opts<CatalogueOptions>();
       const ids = await withCatalogue(options, command, (db) => idsToDismiss(db, id, similar));

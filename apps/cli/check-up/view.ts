@@ -65,8 +65,13 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
   ].join('\n    ');
 }
 
-const similarText = ({ body, dates, documents }: Pick<Doubt, 'body' | 'dates' | 'documents'>): string =>
-  [body, dates.join(', '), documents.map(({ name }) => name).join(', ')].filter(Boolean).join(' · ');
+const similarText = ({
+  body,
+  names,
+  dates,
+  documents,
+}: Pick<Doubt, 'body' | 'names' | 'dates' | 'documents'>): string =>
+  [names.join(', '), body, dates.join(', '), documents.map(({ name }) => name).join(', ')].filter(Boolean).join(' · ');
 
 function recurringLines(
   { id, role, text, before, places, meetings, document, fact }: RecurringDoubt,

@@ -143,9 +143,9 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
           <details>
             <summary>{t.similar(similar.length)}</summary>
             <ul>
-              {similar.map(({ id, body, dates, documents: [first] }) => (
+              {similar.map(({ id, body, names, dates, documents: [first] }) => (
                 <li key={id}>
-                  {[body, dates.map(format.date).join(' – ')].filter(Boolean).join(' · ')}{' '}
+                  {[names.join(', '), body, dates.map(format.date).join(' – ')].filter(Boolean).join(' · ')}{' '}
                   {first && <Link href={links.document(first.id)}>{first.name}</Link>}
                 </li>
               ))}

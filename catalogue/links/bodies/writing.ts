@@ -4,6 +4,7 @@ import { replaceRows } from '../../inserts.ts';
 import { type BodyRow, bodies as bodiesTable, type MeetingBodyRow, meetingBodies } from '../../tables/meetings.ts';
 import { byFrequency } from '../frequency.ts';
 import type { Signature } from '../signature.ts';
+import { jointReason } from './joint.ts';
 import type { Body, Resolution } from './resolution.ts';
 
 /** The `scope`, `body_id` and `date` that a meeting has or had. Links there must be recomputed. */
@@ -36,7 +37,8 @@ export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers
     const [before = [], now = []] = [further.get(id), rows.get(id)?.slice(1)].map((own) =>
       own?.map((row) => row.body_id),
     );
-    const hasOtherBodies = before.join() !== now.join();
+    const hasOtherBodies =
+      before.join() !== now.join() || (old.body_reason === jointReason) !== (reason === jointReason);
     if (hasMoved || hasNewAnswer || hasOtherBodies) moved.push(old, placed);
   }
   replaceRows(

@@ -6,6 +6,7 @@ import { maskedName } from '../../../schemas/redacted-text.ts';
 import { replaceRows } from '../../inserts.ts';
 import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
 import { formerBodyIds } from '../bodies/former-ids.ts';
+import { jointReason } from '../bodies/joint.ts';
 import { editPeople, type Person, printedName, removalTest } from '../edits/people.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { byFrequency } from '../frequency.ts';
@@ -47,7 +48,8 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
     .prepare(
       `SELECT a.id, a.meeting, m.date, a.name, a.verbatim, a.party, a.role, a.title, a.status, a.confidence, a.confirmed_by, a.person, a.person_reason, a.confirmed,
         ${isScannedPage('a.page')} AS scanned,
-        m.classification IS 'joint' OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND position > 1) AS joint
+        m.classification IS 'joint' OR m.body_reason IS '${jointReason}'
+          OR EXISTS (SELECT 1 FROM meeting_bodies WHERE meeting = m.id AND position > 1) AS joint
         FROM attendance a
         JOIN meetings m ON m.id = a.meeting WHERE ${meetingsOf(group)} AND a.name <> '${maskedName}'
         ORDER BY m.date, m.id, a.position`,
