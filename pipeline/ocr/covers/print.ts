@@ -4,8 +4,8 @@ import type { PixelBounds } from '../engine/hocr.ts';
 import { quantile } from '../lines/text-lines.ts';
 import type { GreyImage } from '../preprocess/grey-image.ts';
 import { type PlacedImage, pixelsOfBox } from '../render/placed-image.ts';
-import { usualContrast } from './tape.ts';
 import { tallWords } from './thresholds.ts';
+import { usualContrast } from './traces.ts';
 
 export interface Print {
   /** As it was scanned. Cleaning takes streaks for grain, and faint ink for paper. */

@@ -4,8 +4,9 @@ import { quantile } from '../lines/text-lines.ts';
 import type { GreyImage } from '../preprocess/grey-image.ts';
 import type { Print } from './print.ts';
 import { hasLightStreaks, isStreaked } from './streaks.ts';
-import { isFaint, traceIn } from './tape.ts';
+import { isFaint } from './tape.ts';
 import { unreadPlaces as t } from './thresholds.ts';
+import { traceIn } from './traces.ts';
 
 /** A square of the height of a word. */
 interface Cell {

@@ -1,6 +1,7 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
-import { isFaint, traceIn } from '../../covers/tape.ts';
+import { isFaint } from '../../covers/tape.ts';
 import { unreadPlaces } from '../../covers/thresholds.ts';
+import { traceIn } from '../../covers/traces.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
 import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
