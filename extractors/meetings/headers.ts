@@ -59,7 +59,8 @@ export function headerAt(text: RowText, title: number, after: number, earlier: r
   const endsPrevious = (own: TextRow): boolean =>
     isBodyText(text, own) ||
     (isContinuous && !own.isRunning && keyOf(text, own) !== '' && !isAppendixLabel(own, lexicon));
-  const opensPage = isHigh && !rows.slice(row.pageStart, from).some(endsPrevious);
+  const above = isHigh ? rows.slice(row.pageStart, from) : [];
+  const opensPage = isHigh && !above.some(endsPrevious) && !holdsParagraph(above);
   if ((opensPage ? row.pageStart : from) <= after) return null;
   if (opensPage)
     return isKnown || !isRepeatedBefore(row.pageEnd) ? headerOf(text, row.pageStart, title, row.pageEnd) : null;
@@ -130,9 +131,10 @@ export function headerOf(text: RowText, from: number, title: number, limit: numb
   const end = below.findIndex((row, i) => i > 0 && isItemHeading(text, row));
   const own = rows.slice(from, title + (end < 0 ? below.length : end));
   const dates = [...datesIn(own.slice(title - from), lexicon), ...datesIn(own.slice(0, title - from), lexicon)];
-  // `Minutes of the continued meeting of 4 May⏎11 May` are those of the later day.
+  // `Minutes of the continued meeting of 4 May⏎11 May` are those of the later day, unlike those of `4 May, continued to 11 May`.
   const heading = (dates[0] ?? '') < (dates[1] ?? '') ? headingOf(text, { from, title, rows: own }) : [];
-  if (mentions('resumed', heading[0]?.folded ?? '', lexicon) && datesIn(heading, lexicon).length === 2) dates.shift();
+  const [lead = ''] = heading[0]?.folded.split(/\d/u) ?? [];
+  if (mentions('resumed', lead, lexicon) && datesIn(heading, lexicon).length === 2) dates.shift();
   const keys = rows.slice(from, title + 1).map((row) => keyOf(text, row));
   return { from, title, limit, rows: own, opensPage: rows[from]?.pageStart === from, dates, keys };
 }
@@ -196,6 +198,13 @@ export function isItemTitle(text: RowText, { title, opensPage }: Pick<Header, 't
 
 function isBodyText(text: RowText, row: TextRow): boolean {
   return isProse(row) || isClosing(row, text.lexicon) || (/^\d/u.test(row.folded) && isItemHeading(text, row));
+}
+
+/** Several long rows of plain type in succession are no letterhead, even if no sentence ends in them. */
+function holdsParagraph(rows: readonly TextRow[]): boolean {
+  const isText = (row: TextRow): boolean =>
+    !row.isRunning && row.lines.length === 1 && row.printed.length >= 2 * t.fullRow && !isEmphasised(row);
+  return rows.some((_, i) => rows.slice(i, i + t.paragraphRows).filter(isText).length === t.paragraphRows);
 }
 
 /** Extends a header upwards over rows that earlier headers have above their title, and over adjoining headings. */

@@ -1,4 +1,5 @@
 // Tells another meeting on the same day from a further part of the current one.
+import { followsMark, isMarkedClosed, isStillClosed } from './closed-parts.ts';
 import { datesIn, fieldCount, isAttendance, isClosing, isEmphasised, isTitle, mentions, timeIn } from './cues.ts';
 import { type Header, headingOf } from './headers.ts';
 import { foldedText, keyOf, type RowText, type TextRow, wordsOf } from './rows.ts';
@@ -37,7 +38,10 @@ export function hasOwnTitlePage(text: RowText, header: Header, current: Header):
   if (time === other && !(isAttended && !title.isRunning && hasOtherTitle(text, header, current))) return false;
   const isSigned = rowsBefore(text, header, current).some(({ folded }) => mentions('signatures', folded, lexicon));
   if (!isAttended && !isSigned) return false;
-  return followsEnd(text, header, current) && !isResumed(text, header) && !isClosedPart(text, header, current);
+  if (!followsEnd(text, header, current) || isResumed(text, header)) return false;
+  if (isClosedPart(text, header, current)) return false;
+  if (saysClosed(text, header.rows)) return true;
+  return ![current, header].some((each) => isMarkedClosed(text, each)) && !isStillClosed(text, header, current);
 }
 
 /** The time beside the date of a heading, alone or with a label. Below a running header, the page's text has other times. */
@@ -51,13 +55,16 @@ function hourOf(text: RowText, header: Header): string | null {
 }
 
 /**
- * A closed session is part of its meeting. But a meeting may open in public after another has ended, and go into closed
- * session once its attendees are listed.
+ * A closed session is part of its meeting, also if it only repeats the title. But a meeting may open in public after
+ * another has ended, and go into closed session once its attendees are listed.
  */
 function isClosedPart(text: RowText, header: Header, current: Header): boolean {
-  if (!saysClosed(text, header.rows)) return false;
+  if (followsMark(text, header, current)) return true;
+  if (!saysClosed(text, header.rows))
+    return !hasOtherTitle(text, header, current) && isStillClosed(text, header, current);
   const attendance = header.rows.findIndex((row) => isAttendance(row, text.lexicon));
   if (!header.opensPage || attendance < 0 || saysClosed(text, header.rows.slice(0, attendance + 1))) return true;
+  if ([current, header].some((each) => isMarkedClosed(text, each))) return true;
   return !followsEnd(text, header, current) || isResumed(text, header);
 }
 

@@ -52,6 +52,8 @@ export const splitThresholds = {
   formulas: 40,
   /** Characters from which a row may fill the line, so that its sentence goes on below. */
   fullRow: 32,
+  /** So many long rows in succession are a paragraph. */
+  paragraphRows: 4,
   /** Less text below a dated line makes it an entry of a calendar. */
   entryCharacters: 100,
   /** The probability from which a printed date is the meeting's, and the same for one between the neighbours' dates. */

@@ -15,11 +15,10 @@ import { maskLines } from './targets.ts';
 
 /**
  * The runs of lines in `layout` that gave `record`, which covered `range`, no fact: those above its first item, or else
- * those below its last. One closed run withholds all the text outside the items, and the later ones may touch an item.
+ * those of the last gap below an item. One closed run withholds all the text outside the items, and the later ones may touch an item.
  */
 export function textOutsideItems(record: MinutesRecord, range: MeetingRange, layout: Layout): Span[] {
   const { items, meeting, attendance, attachments } = record;
-  const [first, last] = [items[0]?.evidence[0], items.at(-1)?.sections.at(-1)?.evidence.at(-1)];
   const edgeOf = ({ page, box: [x, y, width, height] }: Evidence, share: number): Position =>
     positionOfPlace(layout.origins, { page, box: [x, y + share * height, width, 0] });
   const quoted = new Set(
@@ -35,8 +34,16 @@ export function textOutsideItems(record: MinutesRecord, range: MeetingRange, lay
     const spans = lines.map(({ words }) => hull(words));
     return runsOf(spans, (one, next) => layout.text.slice(one.end, next.start).trim() === '').map(hull);
   };
-  const header = runsIn({ from: range.from, to: first ? edgeOf(first, 0) : range.to });
-  return header.length > 0 || !last ? header : runsIn({ from: edgeOf(last, 1), to: range.to });
+  const topOf = (heading: Evidence | undefined): Position | null => (heading ? edgeOf(heading, 0) : range.to);
+  const gaps = items.flatMap(({ evidence, sections }, i): MeetingRange[] => {
+    const last = sections.at(-1)?.evidence.at(-1) ?? evidence.at(-1);
+    return last ? [{ from: edgeOf(last, 1), to: topOf(items[i + 1]?.evidence[0]) }] : [];
+  });
+  for (const gap of [{ from: range.from, to: topOf(items[0]?.evidence[0]) }, ...gaps.reverse()]) {
+    const runs = runsIn(gap);
+    if (runs.length > 0) return runs;
+  }
+  return [];
 }
 
 /** Masks the titles and file names that `record` blacked out. A meeting does so itself for those in its `withheld` text. */

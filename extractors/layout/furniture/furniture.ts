@@ -15,7 +15,7 @@ import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts'
 import { restatedTitles } from './restated-titles.ts';
 import { isMisread, isRecognised, runningKey, withoutLogo } from './running-keys.ts';
 import { scannedFurniture } from './scanned-headers.ts';
-import { restOfFooter } from './small-footers.ts';
+import { restOfFooters } from './small-footers.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
@@ -31,7 +31,7 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
   for (const line of innerPageNumbers(pages, found)) found.set(line, 'page-number');
   for (const [line, kind] of pages.flatMap((page) => unrepeatedFurniture(page, found))) found.set(line, kind);
   for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
-  for (const line of pages.flatMap((page) => restOfFooter(page, found))) found.set(line, 'running-line');
+  for (const line of restOfFooters(pages, found)) found.set(line, 'running-line');
   for (const [line, kind] of scannedFurniture(pages, found)) found.set(line, kind);
   return found;
 }

@@ -8,22 +8,23 @@ import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 import { endsSentence } from '../transcriptions/transcriptions.ts';
 import type { PageRows } from './page-labels.ts';
-import { sizeOfText, smallFooter } from './small-footers.ts';
+import { isMostlyIn, sizeOfText, smallFooter, titleLines, wordsIn } from './small-footers.ts';
 
 /** Given the furniture found so far, returns the further header and footer lines. */
 export function restatedTitles(pages: readonly PageRows[], found: ReadonlyMap<Line, FurnitureKind>): Line[] {
   const [first] = pages;
   if (!first) return [];
   const title = new Set(wordsOf(first.rows.filter(({ baseline }) => baseline < t.titleZone * first.height)));
+  const heading = new Set(titleLines(first).flatMap(({ text }) => wordsIn(text)));
   const textRows = ({ rows }: PageRows): Row[] =>
     rows.map((row) => ({ ...row, lines: row.lines.filter((line) => !found.has(line)) })).filter(hasLines);
   const firstTextAt = textRows(first)[0]?.baseline ?? 0;
   return pages.flatMap((page) => {
     const rows = textRows(page);
     const header = page === first ? [] : inMargin(rows, ({ baseline }) => baseline / page.height);
-    // Further from the edge, a single small line may be a signature or a caption.
+    // Further from the edge, a single small line may be a caption, and the names of attendees are signatures.
     const block = smallFooter({ ...page, rows });
-    const small = block.length > 1 ? block : [];
+    const small = block.length > 1 && restates(heading)(block) ? block : [];
     const footer = inMargin(rows.toReversed(), ({ baseline }) => 1 - baseline / page.height);
     return [header, footer, small].filter(restates(title)).flatMap((own) => {
       const lines = own.flatMap((row) => row.lines);
@@ -58,15 +59,12 @@ function restates(title: ReadonlySet<string>): (rows: readonly Row[]) => boolean
     const isProse = rows.some(({ lines }) => lines.some(({ text }) => endsSentence(text)));
     // A word in front makes it a heading: "Appendix to …".
     if (isProse || words[0] !== shared[0]) return false;
-    // Counted in letters, as any two texts share short words.
-    return shared.length > 1 && shared.join('').length >= t.titleShare * words.join('').length;
+    return shared.length > 1 && isMostlyIn(title, words);
   };
 }
 
 function wordsOf(rows: readonly Row[]): string[] {
-  return rows.flatMap(({ lines }) =>
-    lines.flatMap(({ text }) => text.toLowerCase().match(/[\p{L}\p{N}]{1,60}/gu) ?? []),
-  );
+  return rows.flatMap(({ lines }) => lines.flatMap(({ text }) => wordsIn(text)));
 }
 
 function textSize(rows: readonly Row[]): number {

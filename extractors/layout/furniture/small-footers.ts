@@ -31,12 +31,38 @@ export function smallFooter({ rows, height }: PageRows): Row[] {
   return !isProse && size < textSize - t.sameSizePt ? footer : [];
 }
 
-/** Given a page and the furniture found so far, returns the other lines of a small footer that ends in a running line. */
-export function restOfFooter(page: PageRows, found: ReadonlyMap<Line, FurnitureKind>): Line[] {
+/** Given the furniture found so far, returns the other lines of the small footers that hold a running line. */
+export function restOfFooters(pages: readonly PageRows[], found: ReadonlyMap<Line, FurnitureKind>): Line[] {
   const isRunning = (line: Line): boolean => found.get(line) === 'running-line' && /\p{L}/u.test(line.text);
-  if (!page.rows.slice(-t.smallFooterRows).some(({ lines }) => lines.some(isRunning))) return [];
-  const lines = smallFooter(page).flatMap((row) => row.lines);
-  return lines.some(isRunning) ? lines.filter((line) => !found.has(line)) : [];
+  const footers = pages.map((page) => {
+    if (!page.rows.slice(-t.smallFooterRows).some(({ lines }) => lines.some(isRunning))) return [];
+    const lines = smallFooter(page).flatMap((row) => row.lines);
+    return lines.some(isRunning) ? lines : [];
+  });
+  return pages.flatMap((page, i) => {
+    const rest = footers[i]?.filter((line) => !found.has(line)) ?? [];
+    if (rest.length === 0) return [];
+    const nearby = [-2, -1, 1, 2].flatMap((step) => footers[i + step] ?? []);
+    const known = new Set([...nearby, ...titleLines(page)].flatMap(({ text }) => wordsIn(text)));
+    // A note, a decision or a signature directly above the footer has words of its own.
+    return rest.filter(({ text }) => isMostlyIn(known, wordsIn(text.replaceAll(/\d/gu, ''))));
+  });
+}
+
+/** The lines at the top of a page, above the first sentence or label, so without the names of attendees. */
+export function titleLines({ rows, height }: PageRows): Line[] {
+  const lines = rows.flatMap((row) => (row.baseline < t.titleZone * height ? row.lines : []));
+  const end = lines.findIndex(({ text }, i) => i > 0 && /\p{L}:|\p{Ll}{3}\.$/u.test(text));
+  return end < 0 ? lines : lines.slice(0, end);
+}
+
+export function wordsIn(text: string): string[] {
+  return text.toLowerCase().match(/[\p{L}\p{N}]{1,60}/gu) ?? [];
+}
+
+/** Counted in letters, as any two texts share short words. */
+export function isMostlyIn(known: ReadonlySet<string>, words: readonly string[]): boolean {
+  return words.filter((word) => known.has(word)).join('').length >= t.titleShare * words.join('').length;
 }
 
 export function sizeOfText(lines: readonly Line[]): number {

@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
+import { firstHeader } from '../../../extractors/meetings/headers.ts';
+import { rowTextOf } from '../../../extractors/meetings/rows.ts';
 import { closedBusiness, dayFile, heading, type Page, rollCall, signed, sitting, talk } from './day-files.ts';
 import { slicesOf } from './samples.ts';
 
@@ -25,6 +27,12 @@ describe('a meeting on the same day starts', () => {
       [special(...heading('Continued 6 April 1987 Harbour Commission', '6.00'), ...rollCall, ...talk(0), ...signed)],
     ],
   ])('%s', (_, pages) => expect(starts(...regular, ...pages)).toEqual([5]));
+
+  it('on its own day, not the one to which it was continued', () => {
+    const title = '!MINUTES OF THE COUNCIL MEETING OF 27 APRIL 1987, CONTINUED TO 4 MAY 1987';
+    const { dates } = firstHeader(rowTextOf(layOut(dayFile(special(title, '', ...rollCall, ...talk(0), ...signed)))));
+    expect(dates[0]).toBe('1987-04-27');
+  });
 
   it('after each of several closed meetings', () => {
     const closed = ['5.00', '5.30', '6.00'].flatMap((time) => sitting('Special Council', time, 1, closedBusiness));
@@ -51,6 +59,24 @@ describe('no meeting starts at', () => {
       [...unfinished, special(...talk(5), ...closing), later('Special Council', ...talk(0))],
     ],
     ['the same meeting, reconvened', [...regular, later('Reconvened Council', ...talk(0))]],
+    [
+      'an item below a paragraph that runs on from the page before',
+      [
+        special(...heading('Special Council', '6.00'), ...rollCall, ...closedBusiness),
+        special(
+          ...['Dockers', 'Pilots', 'Porters', 'Wardens'].map(
+            (trade) => `the Eastby and District Amalgamated ${trade} and Allied Trades, and also`,
+          ),
+          '',
+          'Conference with the Surveyor',
+          'The inspection took place on 11 December 1985.',
+          'Present: Ann Reed, Tom Hale',
+          '',
+          ...talk(1),
+          ...signed,
+        ),
+      ],
+    ],
     ['a second copy', [...regular, ...regular]],
     [
       'an appendix',
@@ -84,6 +110,17 @@ describe('a footer that names the meeting and its date', () => {
     for (const word of document.pages[0]?.words ?? []) if (word.text === '1') word.style = 0;
     const { text, bodyEnd } = layOut(document);
     expect(text.slice(0, bodyEnd)).toMatch(/Town Clerk$/u);
+  });
+
+  it.each(['Carried by 5 votes to 2', 'Signed: Iris Penn', 'Vedtaget enstemmigt'])('leaves "%s" above it', (footer) => {
+    const { text, bodyEnd } = layOut(dayFile(...regular.map((page, i) => (i === 1 ? { ...page, footer } : page))));
+    expect(text.slice(0, bodyEnd)).toContain(footer);
+  });
+
+  it('is not the small signature of an attendee, with place and date', () => {
+    const lines = ['!Eastby', ...heading('Council', '7.00'), ...rollCall, ...talk(0)];
+    const { text, bodyEnd } = layOut(dayFile({ lines, footer: 'Ann Reed, Mayor' }));
+    expect(text.slice(0, bodyEnd)).toContain('Ann Reed, Mayor');
   });
 
   it('leaves other small print in the text', () => {

@@ -19,7 +19,15 @@ import { selectForRetry } from '../../../pipeline/store/records/retry-selection.
 import { processTask } from '../../../pipeline/workers/parts.ts';
 import type { Edit } from '../../../schemas/edits/correction.ts';
 import { answerTo, pointerTo, settings, textOf } from '../../assist/samples.ts';
-import { closedBusiness, dayFile, type Page, sitting, talk } from '../../extractors/meetings/day-files.ts';
+import {
+  closedBusiness,
+  dayFile,
+  heading,
+  type Page,
+  signed,
+  sitting,
+  talk,
+} from '../../extractors/meetings/day-files.ts';
 import { sampleContext, sha256 } from '../samples.ts';
 import { fileOf, importFile, meetingsIn, runFile } from './samples.ts';
 
@@ -91,6 +99,33 @@ it.each([
   expect(await shownIn(store)).toContain('roof');
 });
 
+describe('a new import does not publish a later title page', () => {
+  const page = (...lines: string[]): Page => ({ lines, footer: 'Council Meeting' });
+  const first = sitting('Council', '7.00')[0]?.lines ?? [];
+  const unattended = page(...heading('Council', '9.10'), ...grant, ...signed);
+  const excluded = page(...first.toSpliced(-signed.length, 0, 'RESOLVED that the press and public be excluded.'));
+  const heard = ['Dexter Oakes was heard.', '', ...closedBusiness];
+
+  it.each<[string, Page[]]>([
+    ['of a confidential file', [page('!CONFIDENTIAL', ...first), unattended]],
+    ['that lists attendees', [page('!CONFIDENTIAL', ...first), ...sitting('Staffing Committee', '9.00', 1, grant)]],
+    [
+      'after a marked sheet',
+      [page(...first), page('!CONFIDENTIAL'), ...sitting('Staffing Committee', '9.00', 1, grant)],
+    ],
+    ['that repeats the title after the exclusion of the public', [excluded, ...sitting('Council', '9.10', 1, grant)]],
+    ['with the same hour', [page('!CONFIDENTIAL', ...first), ...sitting('Staffing Committee', '7.00', 1, grant)]],
+    ['with a closed session', [page('!CONFIDENTIAL', ...first), ...sitting('Staffing Committee', '9.00', 1, heard)]],
+    ['below the heading of a closed part', [page(...first, '', '!PART II'), unattended]],
+    ['after the public was excluded', [excluded, unattended]],
+  ])('%s', async (_, pages) => {
+    const store = openMemoryStore();
+    await importFile(store, fileWith(pages));
+    expect(await meetingsIn(store)).toHaveLength(1);
+    expect(await shownIn(store)).not.toContain('Dexter');
+  });
+});
+
 describe('once the file is divided', () => {
   it('its id is that of the first meeting', async () => {
     const archive = await undivided(...regular, ...open);
@@ -123,6 +158,18 @@ describe('once the file is divided', () => {
     const [first] = await archive.retry();
     expect(await shownIn(archive.store)).not.toContain('Dexter');
     for (const fact of ['1987-05-04', 'Tom Hale', 'Repair of the wall']) expect(first?.shown).toContain(fact);
+  });
+
+  it('an appendix between the items stays withheld, although each line of the header gave a fact', async () => {
+    const pages = [
+      [...heading('Regular Council', '7.00'), 'Present: Ann Reed, Tom Hale, Mary Lowe', '', ...talk(0)],
+      ['!Appendix A', '', 'The debts of Dexter Oakes are set out in this paper.'],
+      [...talk(1), ...signed.slice(0, 1)],
+    ].map((lines) => ({ lines, footer: 'Regular Council Meeting' }));
+    const archive = await undivided(...closed, ...pages);
+    expect(await shownIn(archive.store)).not.toContain('debts');
+    await archive.retry();
+    expect(await shownIn(archive.store)).not.toContain('debts');
   });
 
   it('a closed title stays blacked out where the open meeting repeats it', async () => {
