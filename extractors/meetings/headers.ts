@@ -202,8 +202,8 @@ function isBodyText(text: RowText, row: TextRow): boolean {
 
 /** Several long rows of plain type in succession are no letterhead, even if no sentence ends in them. */
 function holdsParagraph(rows: readonly TextRow[]): boolean {
-  const isText = (row: TextRow): boolean =>
-    !row.isRunning && row.lines.length === 1 && row.printed.length >= 2 * t.fullRow && !isEmphasised(row);
+  const isText = ({ isRunning, printed, lines }: TextRow): boolean =>
+    !isRunning && lines.length === 1 && !lines[0].bold && printed.length >= 2 * t.fullRow && /\p{Ll}/u.test(printed);
   return rows.some((_, i) => rows.slice(i, i + t.paragraphRows).filter(isText).length === t.paragraphRows);
 }
 

@@ -40,12 +40,15 @@ export function restOfFooters(pages: readonly PageRows[], found: ReadonlyMap<Lin
     return lines.some(isRunning) ? lines : [];
   });
   return pages.flatMap((page, i) => {
-    const rest = footers[i]?.filter((line) => !found.has(line)) ?? [];
-    if (rest.length === 0) return [];
+    const own = footers[i] ?? [];
+    if (own.every((line) => found.has(line))) return [];
     const nearby = [-2, -1, 1, 2].flatMap((step) => footers[i + step] ?? []);
     const known = new Set([...nearby, ...titleLines(page)].flatMap(({ text }) => wordsIn(text)));
     // A note, a decision or a signature directly above the footer has words of its own.
-    return rest.filter(({ text }) => isMostlyIn(known, wordsIn(text.replaceAll(/\d/gu, ''))));
+    const start = own.findIndex(
+      (line) => isRunning(line) || (/\p{L}/u.test(line.text) && isMostlyIn(known, wordsIn(line.text))),
+    );
+    return own.slice(start).filter((line) => !found.has(line));
   });
 }
 

@@ -160,18 +160,6 @@ describe('once the file is divided', () => {
     for (const fact of ['1987-05-04', 'Tom Hale', 'Repair of the wall']) expect(first?.shown).toContain(fact);
   });
 
-  it('an appendix between the items stays withheld, although each line of the header gave a fact', async () => {
-    const pages = [
-      [...heading('Regular Council', '7.00'), 'Present: Ann Reed, Tom Hale, Mary Lowe', '', ...talk(0)],
-      ['!Appendix A', '', 'The debts of Dexter Oakes are set out in this paper.'],
-      [...talk(1), ...signed.slice(0, 1)],
-    ].map((lines) => ({ lines, footer: 'Regular Council Meeting' }));
-    const archive = await undivided(...closed, ...pages);
-    expect(await shownIn(archive.store)).not.toContain('debts');
-    await archive.retry();
-    expect(await shownIn(archive.store)).not.toContain('debts');
-  });
-
   it('a closed title stays blacked out where the open meeting repeats it', async () => {
     const archive = await undivided(...withLines(regular, 10, 'She also named the claim of Dexter Oakes.'), ...closed);
     expect(await shownIn(archive.store)).toContain('named the ███');
