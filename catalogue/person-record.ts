@@ -21,6 +21,10 @@ export const office = z.object({
 });
 export type Office = z.infer<typeof office>;
 
+/** An SQL condition on `offices`: confirmed, and more than the title of any member, such as "Councillor". */
+export const isHeldOffice = `confirmed AND (role IS NOT 'member' OR basis = 'election' OR edited
+  OR office_key IN ('chair', 'vice-chair', 'treasurer', 'secretary', 'mayor', 'president', 'deputy-mayor'))`;
+
 /** Oldest first. Includes the offices of the same person in other bodies. */
 export function officeReader(db: DatabaseSync): (person: string) => Office[] {
   const same = db.prepare(

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { currentPersonId } from '../current-ids.ts';
 import { nameForm } from '../links/name-forms.ts';
 import { personSummary } from '../person-account.ts';
-import { office, personDissent } from '../person-record.ts';
+import { isHeldOffice, office, personDissent } from '../person-record.ts';
 import { isCertainAttendance } from '../tables/views.ts';
 import { optionalText } from './parameters.ts';
 import { fullestName, listedPerson, readSeats, seat } from './people.ts';
@@ -17,6 +17,9 @@ export const personDetails = listedPerson.extend({
     .array(
       seat.extend({
         terms: z.array(z.object({ firstDate: optionalText, lastDate: optionalText })).describe('as a member'),
+        offices: z
+          .array(office.pick({ office: true, role: true, firstDate: true, lastDate: true }))
+          .describe('the confirmed ones, without the titles of ordinary members'),
       }),
     )
     .describe('every body of the person, this one too, by the first meeting'),
@@ -82,13 +85,17 @@ export function personById(db: DatabaseSync, typed: string): PersonDetails | nul
   const terms = db.prepare(
     'SELECT first_date AS firstDate, last_date AS lastDate FROM roster WHERE person = ? ORDER BY first_date',
   );
+  const offices = db.prepare(
+    `SELECT office, role, first_date AS firstDate, last_date AS lastDate FROM offices WHERE person = ? AND ${isHeldOffice}
+      ORDER BY first_date, office_key`,
+  );
   const fullName = fullestName(seats);
   return personDetails.parse({
     ...account,
     elsewhere,
     fullName,
     timeline: seats
-      .map((each) => ({ ...each, terms: terms.all(each.id) }))
+      .map((each) => ({ ...each, terms: terms.all(each.id), offices: offices.all(each.id) }))
       .sort((one, other) => (one.firstDate ?? '').localeCompare(other.firstDate ?? '')),
     namesakes: account.ambiguous ? [] : namesakesOf(db, id, fullName),
     meetings: meetings.all(id),

@@ -64,6 +64,15 @@ describe('a frequent surname', () => {
     expect(found).toEqual(terms.map((term) => `elm-rowing-club/board/${term}`));
   });
 
+  it('has two terms if it is missing from thirty meetings in a year and a half', async () => {
+    const twice = months(4, 16, rest).flatMap((record, at) => [
+      record,
+      meeting(4 + at, rest, { name: `late-${at}`, date: record.meeting.date?.replace(/10$/, '24') ?? null }),
+    ]);
+    const file = await catalogueOf(...months(0, 4, surnames), ...twice, ...months(20, 4, surnames));
+    expect(lines(file, "SELECT meetings FROM members WHERE name = 'Quill'")).toEqual(['4', '4']);
+  });
+
   it('is the same person at two more meetings three years later', async () => {
     const between = [6, 12, 18].map((month) => meeting(month, rest));
     const file = await catalogueOf(...months(0, 4, surnames), ...between, ...months(40, 2, surnames));

@@ -22,11 +22,11 @@ interface Axis {
 /** More would overlap. */
 const maxYearLabels = 10;
 
-export function Timeline({ id, timeline, offices }: PersonDetails): ReactNode {
+export function Timeline({ id, timeline }: PersonDetails): ReactNode {
   const t = useMessages(messages);
   const term = useTerm();
   const format = useFormat();
-  const held = offices.filter(({ confirmed }) => confirmed);
+  const held = timeline.flatMap(({ offices }) => offices);
   const years = [...timeline, ...held].flatMap(({ firstDate, lastDate }) =>
     [firstDate, lastDate].flatMap((date) => (date ? Number(date.slice(0, 4)) : [])),
   );
@@ -63,10 +63,7 @@ export function Timeline({ id, timeline, offices }: PersonDetails): ReactNode {
               <Bars axis={axis} kind={seat.member ? 'member' : 'visitor'} periods={seat.member ? seat.terms : [seat]} />
             </tr>
             {Array.from(
-              Map.groupBy(
-                held.filter(({ person }) => person === seat.id),
-                ({ office, role }) => office ?? (role ? term('role', role) : t.noOffice),
-              ),
+              Map.groupBy(seat.offices, ({ office, role }) => office ?? (role ? term('role', role) : t.noOffice)),
               ([label, terms]) => (
                 <tr key={label} className="person-office">
                   <th scope="row">{label}</th>

@@ -13,7 +13,7 @@ import { mayStandFor } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 import { numberOrNull, textOrNull } from '../values.ts';
 import { type Group, isInMeeting, keyOf, meetingsOf, peopleOf } from './group.ts';
-import { officeRoles } from './office-keys.ts';
+import { keyOfOffice, officeRoles } from './office-keys.ts';
 import { isConfirmed, type OfficeTerm, officeTerms, singleOffices } from './offices.ts';
 import type { Sighting } from './sighting.ts';
 import { mentionTables } from './writing.ts';
@@ -147,14 +147,16 @@ function officeRow(id: string, term: OfficeTerm, listedOn: (person: string) => s
   const election = sightings.find(({ item }) => item !== null);
   const dates = sightings.flatMap(({ date }) => date ?? []);
   const isDuring = (date: string): boolean => date >= (dates[0] ?? '') && date <= (dates.at(-1) ?? '');
-  const usual = (field: 'office' | 'role'): string | null =>
-    byFrequency(sightings.flatMap((sighting) => sighting[field] ?? []))[0] ?? null;
+  const usual = (field: 'office' | 'role'): string[] => byFrequency(sightings.flatMap((each) => each[field] ?? []));
+  // A list may print the chair under the title of all members.
+  const titles = usual('office');
+  const title = (singleOffices.has(key) && titles.find((each) => keyOfOffice(each, []) === key)) || titles[0];
   return {
     id,
     person,
     office_key: key,
-    office: given?.office ?? usual('office'),
-    role: usual('role'),
+    office: given?.office ?? title ?? null,
+    role: usual('role')[0] ?? null,
     basis: election ? 'election' : 'attendance',
     first_date: dates[0] ?? null,
     last_date: dates.at(-1) ?? null,

@@ -37,6 +37,9 @@ export function calendarOf(entries: readonly Entry[]): Calendar {
 const sortedDays = (entries: readonly Entry[]): number[] =>
   entries.flatMap((entry) => dayOf(entry) ?? []).sort((one, other) => one - other);
 
+/** So many meetings without a name end a term after only a year. */
+const manyMeetings = 30;
+
 /**
  * Divides the dated entries into terms, oldest first. A term ends where a long time and several meetings pass without
  * the name. Where the archive has a gap instead, it ends after one term of office.
@@ -50,7 +53,9 @@ export function termsOf(entries: readonly Entry[], calendar: Calendar): Entry[][
   for (const entry of dated) {
     const day = dayOf(entry) ?? 0;
     const missed = calendar.count({ first: last + 1, last: day - 1 });
-    if (day - last > (missed >= rules.termGapMeetings ? rules.termGapDays : daysAround)) terms.push([]);
+    const longest =
+      missed >= manyMeetings ? rules.termSlackDays : missed >= rules.termGapMeetings ? rules.termGapDays : daysAround;
+    if (day - last > longest) terms.push([]);
     terms.at(-1)?.push(entry);
     last = day;
   }

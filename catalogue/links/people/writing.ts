@@ -115,8 +115,11 @@ export function writePeople(db: DatabaseSync, group: Group, edits: readonly Link
 function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Row; person: string | null }[]): void {
   for (const [target, own] of Map.groupBy(links, ({ row }) => String(row.target))) {
     const [table, column] = target.split('.');
-    const update = db.prepare(`UPDATE ${table} SET ${column} = ? WHERE id = ?`);
-    for (const { row, person } of own) if (row.person !== person) update.run(person, String(row.id));
+    const proposer = proposers.find((name) => column === `${name}_person`);
+    const rows = proposer ? `${proposer} = :name AND id > :meeting || '.' AND id < :meeting || '/'` : 'id = :id';
+    const update = db.prepare(`UPDATE ${table} SET ${column} = :person WHERE ${rows}`);
+    update.setAllowUnknownNamedParameters(true);
+    for (const { row, person } of own) if (row.person !== person) update.run({ ...row, person });
   }
   for (const { table } of mentionTables)
     db.prepare(
@@ -126,7 +129,10 @@ function writeMentions(db: DatabaseSync, group: Group, links: readonly { row: Ro
     ).run(keyOf(group));
 }
 
-/** The names that the record matched to no attendance entry. `target` is the column that holds their person. */
+/**
+ * The names that the record matched to no attendance entry. `target` is the column that holds their person. One row stands
+ * for all motions that a name moves, or seconds, in a meeting.
+ */
 function mentionRows(db: DatabaseSync, group: Group): Row[] {
   const selects = [
     ...mentionTables.map(
@@ -138,8 +144,9 @@ function mentionRows(db: DatabaseSync, group: Group): Row[] {
     ),
     ...proposers.map(
       (column) =>
-        `SELECT 'votes.${column}_person', 'mover', x.id, m.id, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
-          FROM meetings m CROSS JOIN votes x ON ${isInMeeting('x')} WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}`,
+        `SELECT 'votes.${column}_person', 'mover', min(x.id), m.id, m.date, x.${column}, NULL, x.${column}_person, ${isScannedPage('x.page')}
+          FROM meetings m CROSS JOIN votes x ON ${isInMeeting('x')} WHERE x.${column} <> '${maskedName}' AND ${meetingsOf(group)}
+          GROUP BY m.id, x.${column}`,
     ),
   ];
   return db.prepare(`${selects.join(' UNION ALL ')} ORDER BY date, id, target`).all(keyOf(group));

@@ -3,6 +3,7 @@
 import type { SQLOutputValue } from 'node:sqlite';
 import { fullestName } from '../../../catalogue/browse/people.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { isHeldOffice } from '../../../catalogue/person-record.ts';
 import { isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';
 import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
 import { isOfMeeting, type Meeting } from '../documents/archive.ts';
@@ -36,7 +37,7 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
       WHERE ${ofPeople('b.person')} ORDER BY i.meeting, i.position, v.position, b.position`,
   );
   const officesOf = archive.db.prepare(
-    `SELECT office, meeting, first_date, last_date FROM offices WHERE ${ofPeople('person')} AND confirmed AND office NOT NULL
+    `SELECT office, meeting, first_date, last_date FROM offices WHERE ${ofPeople('person')} AND ${isHeldOffice} AND office NOT NULL
       ORDER BY first_date, office`,
   );
   const pathOf = new Map<string, string>();

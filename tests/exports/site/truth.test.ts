@@ -140,3 +140,24 @@ it('says whether a person has linked a matter', async () => {
   expect(pages.find((page) => page.includes('Havnebroen'))).toContain(danish.linkedBy.user);
   expect(pages.find((page) => page.includes('Skolen'))).toContain(danish.linkedBy.program);
 });
+
+it('gives a member one page with all bodies and offices, and a speaker none', async () => {
+  const chair = person(1, 'Anna Holm', { party: 'A', role: 'chair', title: 'Borgmester' });
+  const records = [2021, 2022, 2023, 2024].map((year) =>
+    meeting(`council-${year}`, {
+      date: `${year}-03-04`,
+      attendance: [chair, ...(year === 2022 ? [member(2, 'Bo Lind', 0.9)] : [])],
+    }),
+  );
+  const out = emptyFolder();
+  await publish(
+    await storeWith(...records, meeting('committee', { body: 'Teknisk Udvalg', date: '2023-05-02' })),
+    out,
+    {
+      people: true,
+    },
+  );
+  const pages = filesOf(out, 'people/*').map((file) => read(out, file));
+  expect(pages).toHaveLength(1);
+  expect(pages[0]).toMatch(/Byrådet<\/dt><dd>2021–2024 · Borgmester 2021–2024<.*Teknisk Udvalg<\/dt><dd>2023</s);
+});
