@@ -33,7 +33,10 @@ export function besideBlanks(wording: string): string[] {
 
 /** The words that say what an amount is for: those of its clause, within a few words on either side. */
 export function aroundAmount(text: string, verbatim: string): string {
-  const at = text.search(new RegExp(String.raw`(?<![\d.,])${RegExp.escape(verbatim)}(?![.,]?\d)`, 'u'));
+  const isInNumber = (start: number): boolean =>
+    /[\d.,]/u.test(text.charAt(start - 1)) || /^[.,]?\d/u.test(text.slice(start + verbatim.length));
+  let at = text.indexOf(verbatim);
+  while (at >= 0 && at < text.length && isInNumber(at)) at = text.indexOf(verbatim, at + 1);
   if (at < 0) return verbatim;
   const clauseEnd = /[;\n•]|\.\s(?=\p{Lu})/u;
   const before = text.slice(0, at).split(clauseEnd).at(-1) ?? '';
