@@ -159,6 +159,16 @@ describe('the chair', () => {
     expect(reading(file, (db) => checkUpOf(db, new Set())).officeDoubts).toHaveLength(rivals.length);
   });
 
+  it('stays in office when another member chairs the three sittings of one day', async () => {
+    const sittings = ['10:00', '14:00', '19:00'].map((startTime) => {
+      const listed: Listed[] = [['Plum', { role: 'chair' }], ...surnames.slice(2)];
+      const record = meeting(3, listed, { name: startTime, items: [item(1, `At ${startTime}`)] });
+      return { ...record, meeting: { ...record.meeting, startTime } };
+    });
+    const file = await catalogueOf(...months(0, 3, led), ...sittings, ...months(4, 3, led));
+    expect(officesOf(file)).toEqual(['Finch | chair']);
+  });
+
   it('is not also vice-chair because a list gives that role without a title', async () => {
     const misread = led.with(0, ['Finch', { role: 'vice-chair' }]);
     const file = await catalogueOf(...months(0, 3, led), ...months(3, 2, misread), ...months(5, 3, led));

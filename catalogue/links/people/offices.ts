@@ -1,7 +1,7 @@
 // Joins the elections of a body and the offices in its attendance lists into terms of office.
 import { rules } from '../rules.ts';
 import { byOffice, isLeadingTitle } from './office-keys.ts';
-import { dayOf, daysAround, meetingCount } from './periods.ts';
+import { dayCount, dayOf, daysAround, meetingCount } from './periods.ts';
 import { presides } from './rival-offices.ts';
 import type { Sighting } from './sighting.ts';
 
@@ -154,7 +154,7 @@ function otherElections(sightings: readonly Sighting[], key: string): Set<Sighti
   return new Set(elected.filter(isElsewhere));
 }
 
-/** The terms of an office with one holder at a time. Someone who stands in for a meeting or two does not hold it. */
+/** The terms of an office with one holder at a time. Someone who stands in for a day or two does not hold it. */
 function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] {
   const byPerson = Map.groupBy(sightings, ({ person }) => person);
   const meetings = [...Map.groupBy(sightings, ({ meeting }) => meeting).values()];
@@ -183,9 +183,9 @@ function successions(sightings: readonly Sighting[]): Omit<OfficeTerm, 'key'>[] 
   for (const [at, run] of runs.entries()) {
     const holder = terms.at(-1);
     const returns = runs.slice(at + 1, at + 1 + rules.series).some(([next]) => next?.person === holder?.[0]?.person);
-    const isBrief = run.length < rules.series && run.every(({ item }) => item === null);
+    const isBrief = dayCount(run) < rules.series && run.every(({ item }) => item === null);
     if (holder !== undefined && holder[0]?.person === run[0]?.person) holder.push(...run);
-    else if (!(isBrief && (returns || (run.length === 1 && isEstablished(holder))))) terms.push([...run]);
+    else if (!(isBrief && (returns || (dayCount(run) === 1 && isEstablished(holder))))) terms.push([...run]);
   }
   return terms.flatMap((term, at) =>
     withoutLongGaps(term).map((own, index, parts) => ({
