@@ -1,4 +1,4 @@
-// Finds the unconfirmed sums that stand among the same words as one of them, so that one answer settles them all.
+// Finds the unconfirmed sums with the same words and item title as one of them, so that one answer settles them all.
 //
 //   Approved the bills of March in the amount of $212,400.16.      Approved the bills of May in the amount of $98,020.
 import { hash } from 'node:crypto';
@@ -44,16 +44,24 @@ export function listRecurringSums(db: DatabaseSync, query: z.infer<typeof recurr
       WHERE i.id IN (SELECT value FROM json_each(?)) AND NOT i.closed AND d.review <> 'reviewed'`,
     peers.map(({ item }) => item),
   );
-  const decisions = byId<{ id: string; text: string }>(
-    `SELECT a.id, concat_ws(char(10), x.text, x.operative) AS text FROM amounts a JOIN decisions x ON x.id = a.decision
-      WHERE a.id IN (SELECT value FROM json_each(?))`,
+  const decisions = byId<{ id: string; text: string; hasTwin: number }>(
+    `SELECT a.id, concat_ws(char(10), x.text, x.operative) AS text,
+        EXISTS (SELECT 1 FROM amounts b WHERE b.decision = a.decision AND b.verbatim = a.verbatim AND b.id <> a.id) AS hasTwin
+      FROM amounts a JOIN decisions x ON x.id = a.decision WHERE a.id IN (SELECT value FROM json_each(?))`,
     peers.map(({ id }) => id),
   );
   const textOf = ({ id, line, title, verbatim }: SumRow): string =>
     aroundAmount(`${decisions.get(id)?.text ?? line}\n${title}`, verbatim);
-  const wordingAt = (row: SumRow): string => wordingOf(textOf(row), settings.get(row.item)?.language ?? 'und');
-  const wording = example && settings.has(example.item) ? wordingAt(example) : '';
-  const same = fixedWords(wording).length < minWords ? [] : peers.filter((row) => wordingAt(row) === wording);
+  const wordingAt = (row: SumRow, text: string): string => wordingOf(text, settings.get(row.item)?.language ?? 'und');
+  // The words around a sum are often a formula, such as "not to exceed", so the title must say the same too.
+  const keyOf = (row: SumRow): string | null => {
+    const wording = wordingAt(row, textOf(row));
+    // If a decision prints one figure twice, the words may be those of the other sum.
+    if (!settings.has(row.item) || decisions.get(row.id)?.hasTwin || fixedWords(wording).length < minWords) return null;
+    return JSON.stringify([wording, wordingAt(row, row.title), row.value < 0]);
+  };
+  const key = example && keyOf(example);
+  const same = key ? peers.filter((row) => keyOf(row) === key) : [];
   const lookAlikes = same.flatMap((row): LookAlike[] => {
     const { document, date, title, start, end, status } = row;
     const setting = settings.get(row.item);
@@ -82,5 +90,5 @@ export function listRecurringSums(db: DatabaseSync, query: z.infer<typeof recurr
       },
     ];
   });
-  return { total: totalOf(same.filter(({ item }) => settings.has(item))), lookAlikes };
+  return { total: totalOf(same), lookAlikes };
 }
