@@ -7,7 +7,6 @@ import { sharedLength } from '../extractors/annotations/spans.ts';
 import { answeredPersons } from '../extractors/annotators/model/private-persons.ts';
 import { exposedPeople } from '../extractors/privacy/masks/subjects.ts';
 import { inputsIn } from '../pipeline/edits/plan.ts';
-import { isCleared } from '../pipeline/public/clearance.ts';
 import { type Archive, laidOut, saveCorrection } from '../pipeline/review/corrections/save.ts';
 import { dismiss, undoDismissal } from '../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
@@ -39,7 +38,7 @@ export function openPlaces(
     const wanted = byDocument.get(id) ?? [];
     const { record, layout } = await laidOut(archive, state);
     const current = closedPlaces(record, layout.text).filter((place) =>
-      wanted.some((chosen) => chosen.id === place.id && (chosen.cleared || !isCleared(record))),
+      wanted.some((chosen) => chosen.id === place.id),
     );
     const matters = exposedPeople(record, layout.text, answeredPersons(layout, inputsIn(range, inputs))).flatMap(
       (person) => person.matters.map(({ sentence }) => sentence),

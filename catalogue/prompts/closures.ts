@@ -27,10 +27,14 @@ const leadingWords = new RegExp(String.raw`\p{L}{2,60}(?:[ \t\n'’-]{1,3}\p{L}{
 
 const digest = (...parts: unknown[]): string => hash('sha256', JSON.stringify(parts)).slice(0, 16);
 
-/** None in a reviewed meeting, or where the closure covers the whole document. `text` is the canonical text. */
+/**
+ * None in a reviewed meeting, or where the closure covers the whole document. None in an approved meeting either, because
+ * its appendices would go on the website with its last withheld item. `text` is the canonical text.
+ */
 export function closedPlaces(record: MinutesRecord, text: string): ClosedPlace[] {
   const { closures = [], review } = record;
-  if (closures.length === 0 || review?.status === 'reviewed' || isClosedDocument(record, closures)) return [];
+  const isSettled = review?.status === 'reviewed' || review?.clearance !== undefined;
+  if (closures.length === 0 || isSettled || isClosedDocument(record, closures)) return [];
   const closed = new Set(closures.flatMap(({ items }) => items));
   const unmarked = {
     ...record,

@@ -61,10 +61,10 @@ export async function findPrompt(store: Store, read: ReadCatalogue, id: string):
   );
 }
 
-type PlaceRow = Row & Pick<PromptPlace, 'name' | 'date'> & { cleared: number; version: string; sha256: string };
+type PlaceRow = Row & Pick<PromptPlace, 'name' | 'date'> & { version: string; sha256: string };
 
 function placeRows(db: DatabaseSync, prompt: string): PlaceRow[] {
-  const query = `SELECT ${columns}, d.name, d.cleared, d.version, d.text_sha256 AS sha256, m.date FROM privacy_prompts p
+  const query = `SELECT ${columns}, d.name, d.version, d.text_sha256 AS sha256, m.date FROM privacy_prompts p
     JOIN documents d ON d.id = p.document JOIN meetings m ON m.id = d.id WHERE prompt = ? ORDER BY m.date, d.id, start`;
   return rowsOf<PlaceRow>(db, query, prompt);
 }
@@ -78,9 +78,9 @@ export async function placesOfPrompt(store: Store, read: ReadCatalogue, prompt: 
     const bytes = await store.get(keys.text(document, own[0]?.version ?? ''));
     if (bytes === null || hash('sha256', bytes) !== own[0]?.sha256) continue;
     const whole = Buffer.from(bytes).toString();
-    for (const { id, kind, name, date, start, end, cleared } of own) {
+    for (const { id, kind, name, date, start, end } of own) {
       const text = kind === 'closure' ? whole.slice(start, end).trim() : around(whole, { start, end });
-      places.push({ id, document, name, date, start, end, text, cleared: cleared === 1 });
+      places.push({ id, document, name, date, start, end, text });
     }
   }
   return places;

@@ -19,12 +19,11 @@ export type Prompt = z.infer<typeof prompt>;
 export const promptPlace = lookAlike.pick({ document: true, name: true, date: true, start: true, end: true }).extend({
   id: promptId,
   text: z.string().describe('the words around the value, or the whole text of the item'),
-  cleared: z.boolean().describe('whether the meeting is approved for publication'),
 });
 export type PromptPlace = z.infer<typeof promptPlace>;
 
 /** Less than a listed place, because the text of an item can be long. */
-export const chosenPlace = z.object(promptPlace.pick({ id: true, document: true, cleared: true }).shape);
+export const chosenPlace = z.object(promptPlace.pick({ id: true, document: true }).shape);
 export type ChosenPlace = z.infer<typeof chosenPlace>;
 
 const opening = batchMark.pick({ id: true }).extend({

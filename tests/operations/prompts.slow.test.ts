@@ -10,7 +10,7 @@ import { contactId } from '../../pipeline/review/corrections/contacts.ts';
 import { findMaskSuggestions } from '../../pipeline/review/corrections/mask-suggestions.ts';
 import type { PromptPlace } from '../../schemas/edits/prompts.ts';
 import { openArchive } from './archive.ts';
-import { officeMinutes } from './parish.ts';
+import { officeMinutes, parishMinutes } from './parish.ts';
 
 let [imported, first, second, third] = ['', '', '', ''];
 beforeAll(async () => {
@@ -77,6 +77,13 @@ it('never dismisses a prompt about a person, nor their number', async () => {
   expect(await asked(ids[0] ?? '')).toEqual(['01632 960123']);
 });
 
+it('asks about a dismissed number that a sensitive sentence groups differently', async () => {
+  const { store, read, add, idOf, asked } = await open();
+  await setDismissed(store, read, await idOf('phone'), true);
+  const later = await add(officeMinutes(2024, 'Mrs Alma Quill, on telephone 01632 960 123, suffers from asthma.'));
+  expect(await asked(later)).toEqual(['01632 960123']);
+});
+
 it('opens only the chosen items, and withholds them again on undo', async () => {
   const { add, places, makePublic, publicYears, published, openings, undo } = await open();
   const listed = await places();
@@ -107,11 +114,25 @@ it('skips an item that a person has closed, or whose meeting was approved after 
   expect(await publicYears()).toEqual(['2023']);
 });
 
-it('opens an item of an approved meeting if it was listed as such', async () => {
-  const { correct, places, makePublic, publicYears } = await open();
-  await correct(second, { op: 'clear' });
-  await makePublic((await places()).filter(({ cleared }) => cleared));
-  expect(await publicYears()).toEqual(['2022']);
+it('offers no item of an approved meeting, whose appendices nobody would read again', async () => {
+  const { add, correct, places } = await open();
+  await correct(await add(officeMinutes(2024)), { op: 'clear' });
+  expect((await places()).map(({ document }) => document)).toEqual([first, second, third]);
+});
+
+it('withholds an item again in a version that came while it was public', async () => {
+  const { store, read, add, makePublic, published, undo } = await open();
+  const exclusion = 'Resolved that the press and public be excluded.';
+  const secret = 'Resolved that the caretaker be paid a bonus for clearing the snow.';
+  const minutes = (year: number, ...closing: string[]) => parishMinutes(year, ...closing, '!4. Caretaker', secret);
+  const [draft] = await Array.fromAsync([2024, 2025, 2026], (year) => add(minutes(year, exclusion)));
+  const prompts = await listPrompts(store, read, draft);
+  const listed = (await Array.fromAsync(prompts, ({ id }) => placesOfPrompt(store, read, id))).flat();
+  const chosen = listed.filter(({ document, text }) => document === draft && text.includes('snow'));
+  expect(await makePublic(chosen)).toMatchObject({ places: 1 });
+  expect(await published(await add(minutes(2024)))).toContain('snow');
+  await undo();
+  expect(await published()).not.toContain('snow');
 });
 
 it('leaves an item withheld that has a second closure, or tells of a person’s circumstances', async () => {

@@ -84,7 +84,7 @@ function listText({ prompts, openings }: PromptList): string {
   return rows.length > 0 ? tableText(['id', 'kind', 'places', 'words', 'answer'], rows) : 'No privacy prompt recurs.';
 }
 
-function placeText({ id, date, name, cleared, text }: PromptPlace): string {
-  const heading = [id, date, oneLine(name), cleared && 'approved'].filter(Boolean).join('  ');
+function placeText({ id, date, name, text }: PromptPlace): string {
+  const heading = [id, date, oneLine(name)].filter(Boolean).join('  ');
   return `${heading}\n    ${oneLine(text, Infinity)}`;
 }

@@ -44,7 +44,7 @@ export function useAnswering(onDone: () => void): Answering {
     else if (answer === 'mask') setMasked(prompt.words[0] ?? '');
     else {
       const id = newBatchId();
-      const places = answer.map(({ id, document, cleared }) => ({ id, document, cleared }));
+      const places = answer.map(({ id, document }) => ({ id, document }));
       dismissal.reset();
       setLatest({ id, documents: [...new Set(places.map(({ document }) => document))] });
       batch.run(byMeeting(places).map((own) => ({ action: 'open', batch: { id }, places: own }))).then(onDone);

@@ -23,18 +23,16 @@ export const promptMessages = defineMessages({
     show: 'Show the places',
     contactHelp: 'Your answer applies to exactly this number or address, also in minutes that you import later.',
     closureHelp:
-      'Read the items, and tick those that were not closed business. Only these are made public, and minutes that you import later stay withheld.',
+      'Read the items, and tick those that were not closed business. Other items stay withheld, also in minutes that you import later. A meeting with nothing left to withhold shows its appendices and footnotes too, so read those before you approve it.',
     places: 'Places',
-    whole: 'The whole item',
     items: 'Withheld items',
-    cleared: 'In approved meetings, which need no new approval',
     leave: 'Leave it public everywhere',
     mask: 'Mask in whole archive',
     keep: 'Keep them all withheld',
     open: (n: number) => `Make ${counted(n, 'item', 'items')} public`,
     opened: (n: number) => `${counted(n, 'item was', 'items were')} made public.`,
     skipped: (n: number) =>
-      `Still withheld: ${counted(n, 'item', 'items')}. An item is skipped if it tells of a person’s circumstances, if a correction has closed something in its meeting, or if the meeting has changed.`,
+      `Still withheld: ${counted(n, 'item', 'items')}. An item is skipped if it tells of a person’s circumstances, if a correction has closed something in its meeting, or if the meeting has been changed or approved.`,
     dismissed: (prompt: Prompt): string =>
       prompt.kind === 'closure'
         ? `Items stay withheld for ${quoted(prompt, 'together with')}.`
@@ -60,18 +58,16 @@ export const promptMessages = defineMessages({
     show: 'Vis stederne',
     contactHelp: 'Dit svar gælder præcis dette nummer eller denne adresse, også i referater, som du importerer senere.',
     closureHelp:
-      'Læs punkterne, og sæt flueben ved dem, der ikke var lukkede. Kun de bliver offentlige, og referater, som du importerer senere, forbliver tilbageholdt.',
+      'Læs punkterne, og sæt flueben ved dem, der ikke var lukkede. Andre punkter tilbageholdes fortsat, også i referater, som du importerer senere. Et møde, hvor intet længere tilbageholdes, viser også sine bilag og fodnoter, så læs dem, før du godkender det.',
     places: 'Steder',
-    whole: 'Hele punktet',
     items: 'Tilbageholdte punkter',
-    cleared: 'I godkendte møder, som ikke skal godkendes igen',
     leave: 'Lad det være offentligt overalt',
     mask: 'Maskér i hele arkivet',
     keep: 'Tilbagehold dem alle fortsat',
     open: (n) => `Gør ${counted(n, 'punkt offentligt', 'punkter offentlige')}`,
     opened: (n) => `${counted(n, 'punkt er gjort offentligt', 'punkter er gjort offentlige')}.`,
     skipped: (n) =>
-      `Stadig tilbageholdt: ${counted(n, 'punkt', 'punkter')}. Et punkt springes over, hvis det omtaler en persons forhold, hvis en rettelse har lukket noget i mødet, eller hvis mødet er ændret.`,
+      `Stadig tilbageholdt: ${counted(n, 'punkt', 'punkter')}. Et punkt springes over, hvis det omtaler en persons forhold, hvis en rettelse har lukket noget i mødet, eller hvis mødet er ændret eller godkendt.`,
     dismissed: (prompt) =>
       prompt.kind === 'closure'
         ? `Punkter tilbageholdes fortsat på grund af ${quoted(prompt, 'sammen med')}.`

@@ -14,9 +14,6 @@ import { promptRoute } from './requests.ts';
 /** A list is the items to make public. */
 export type Answer = 'dismiss' | 'mask' | readonly PromptPlace[];
 
-/** Characters of an item that are shown before it is unfolded. */
-const maxLength = 500;
-
 interface PlacesProps {
   readonly prompt: Prompt;
   onAnswer(answer: Answer): void;
@@ -39,31 +36,11 @@ export function PlacesDialog({ prompt, onAnswer, onClose }: PlacesProps & { onCl
   );
 }
 
-/** Nothing is ticked in advance, so that no slip of a key makes an item public. */
+/** Items are shown whole and none is ticked in advance, so that no text becomes public unseen. */
 function Places({ prompt, places, onAnswer }: PlacesProps & { readonly places: readonly PromptPlace[] }): ReactNode {
   const t = useMessages(promptMessages);
   const ticks = useTicks<PromptPlace>([]);
   const isClosure = prompt.kind === 'closure';
-  const group = (label: string, members: readonly PromptPlace[]): ReactNode => (
-    <PlaceGroup
-      {...{ label, members }}
-      ticks={isClosure ? ticks : undefined}
-      showsAll={isClosure}
-      textOf={({ text }) => (text.length > maxLength ? `${text.slice(0, maxLength)}…` : text)}
-      detailsOf={(place) => (
-        <>
-          {place.text.length > maxLength && (
-            <details>
-              <summary>{t.whole}</summary>
-              {place.text}
-            </details>
-          )}
-          <PlaceLink place={place} />
-        </>
-      )}
-    />
-  );
-  const isApart = ({ cleared }: PromptPlace): boolean => isClosure && cleared;
   return (
     <AnswerList
       buttons={
@@ -80,11 +57,14 @@ function Places({ prompt, places, onAnswer }: PlacesProps & { readonly places: r
         </>
       }
     >
-      {group(
-        isClosure ? t.items : t.places,
-        places.filter((place) => !isApart(place)),
-      )}
-      {group(t.cleared, places.filter(isApart))}
+      <PlaceGroup
+        label={isClosure ? t.items : t.places}
+        members={places}
+        ticks={isClosure ? ticks : undefined}
+        showsAll={isClosure}
+        textOf={({ text }) => text}
+        detailsOf={(place) => <PlaceLink place={place} />}
+      />
     </AnswerList>
   );
 }

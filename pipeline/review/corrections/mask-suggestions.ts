@@ -5,6 +5,7 @@ import { findWords } from '../../../extractors/annotators/model/pointers.ts';
 import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
 import { evidenceOf } from '../../../extractors/layout/evidence.ts';
 import { isClosedDocument } from '../../../extractors/privacy/closures/closed-text.ts';
+import { contactsIn } from '../../../extractors/privacy/masks/contacts.ts';
 import { covers } from '../../../extractors/privacy/masks/matches.ts';
 import { closedPassages } from '../../../extractors/privacy/publication/clearance.ts';
 import { type Span, sliceOf } from '../../../extractors/text/span.ts';
@@ -40,7 +41,7 @@ export async function readMaskSuggestions(store: Store, state: CorrectionState):
   );
   return {
     textSha256,
-    suggestions: await unanswered(store, maskSuggestions(source), people),
+    suggestions: await unanswered(store, source, people),
     sensitiveNames,
     people: [...people, ...rest.map(nameAlone)],
     ...(further.length > 0 && { privatePersons: further }),
@@ -87,10 +88,18 @@ export function maskSuggestions({ record, layout }: LaidOutRecord): MaskSuggesti
 /** An answer for the whole archive does not apply within a sentence about a person's circumstances. */
 async function unanswered(
   store: Store,
-  suggestions: readonly MaskSuggestion[],
+  source: LaidOutRecord,
   people: readonly PersonToProtect[],
 ): Promise<MaskSuggestion[]> {
-  const personal = people.flatMap(({ parts }) => parts.filter(({ kind }) => kind === 'sentence'));
+  const { record, layout } = source;
+  const suggestions = maskSuggestions(source);
   const isAnswered = await Promise.all(suggestions.map(({ text }) => isDismissed(store, contactId(text))));
-  return suggestions.filter(({ text }, i) => !isAnswered[i] || personal.some((part) => part.text.includes(text)));
+  if (!isAnswered.includes(true)) return suggestions;
+  const sentences = people.flatMap(({ parts }) =>
+    parts.flatMap((part) => (part.kind === 'sentence' ? part.selection : [])),
+  );
+  const personal = contactsIn(layout.text, record.language)
+    .filter((contact) => sharedLength([contact], sentences) > 0)
+    .map((contact) => contactId(sliceOf(layout.text, contact)));
+  return suggestions.filter(({ text }, i) => !isAnswered[i] || personal.includes(contactId(text)));
 }

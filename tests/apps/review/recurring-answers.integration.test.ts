@@ -8,12 +8,16 @@ import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { openDocument, press, recordOf, typeAt } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
 
+const longItem = Array.from(
+  { length: 9 },
+  () => 'The clerk went through the prices of the firm, one line after another.',
+);
+const minutesOf = (year: number) =>
+  officeMinutes(year).flatMap((line) => (line.includes('price list') ? [...longItem, line] : line));
+
 const [folder, cli] = [newFolder(), cliFor(newFolder())];
 for (const year of [2021, 2022, 2023])
-  fs.writeFileSync(
-    path.join(folder, `${year}.pdf`),
-    await textPdf([officeMinutes(year).flatMap((line) => [line, ''])]),
-  );
+  fs.writeFileSync(path.join(folder, `${year}.pdf`), await textPdf([minutesOf(year).flatMap((line) => [line, ''])]));
 await cli.json('import', folder, '--jobs', '1');
 const ids = fs.readdirSync(path.join(cli.store, 'records'));
 
@@ -73,6 +77,7 @@ it.each(wordings)('answers once and undoes that in $locale', async ({ locale, ..
   await go('/check-up');
   await typeAt(page.locator('.doubt', { hasText: 'Confidential Shredding' }).getByRole('button', { name: t.show }));
   await typeAt(page.getByRole('dialog').getByRole('checkbox').first(), ' ');
+  expect(await page.getByRole('dialog').getByText('price list of 2023').isVisible()).toBe(true);
   await expectAccessible('closure-places');
   await typeAt(button(t.open));
   await notice(t.opened).waitFor();
