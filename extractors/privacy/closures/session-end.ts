@@ -100,7 +100,11 @@ function resultIn(later: readonly string[], isMotion: boolean, lexicon: Lexicon)
     const isResult = isShort(text) || namesMotion || isFormal;
     if (isResult && hasPhrase(failures(lexicon), text)) return 'doubtful';
     const success = isResult ? successIn(text, approvals(lexicon)) : null;
-    const objections = [accessPhrases('hypothetical'), accessPhrases('reservations'), ...(isFormal ? [] : [opposing])];
+    const objections: PhraseMatcher<unknown>[] = [
+      accessPhrases('hypothetical'),
+      accessPhrases('reservations'),
+      ...(isFormal ? [] : [opposing]),
+    ];
     isInterrupted ||= objections.some((phrases) => hasPhrase(phrases, text));
     // After a debate or a refusal, "The offer was approved" is about something else, unlike "Carried".
     if (success !== null && (!isInterrupted || namesMotion || success === 0)) return 'pass';
