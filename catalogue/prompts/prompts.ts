@@ -1,12 +1,12 @@
 // Lists the privacy prompts that recur in an archive, their places, and the items that were made public together.
-import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { hull } from '../../extractors/annotations/spans.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readVerifiedText } from '../../pipeline/store/records/repository.ts';
+import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Opening, Prompt, PromptPlace } from '../../schemas/edits/prompts.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
@@ -75,8 +75,8 @@ export async function placesOfPrompt(store: Store, read: ReadCatalogue, prompt: 
   const rows = (await read((db) => placeRows(db, prompt))).filter(({ id }) => !dismissals.has(id));
   const places: PromptPlace[] = [];
   for (const [document, own] of Map.groupBy(rows, (row) => row.document)) {
-    const bytes = await store.get(keys.text(document, own[0]?.version ?? ''));
-    if (bytes === null || hash('sha256', bytes) !== own[0]?.sha256) continue;
+    const bytes = await orCorruption(readVerifiedText(store, document, own[0]?.version ?? '', own[0]?.sha256 ?? ''));
+    if (bytes instanceof Error) continue;
     const whole = Buffer.from(bytes).toString();
     for (const { id, kind, name, date, start, end } of own) {
       const text = kind === 'closure' ? whole.slice(start, end).trim() : around(whole, { start, end });

@@ -173,9 +173,14 @@ export async function isRecordIntact(store: Store, ref: RecordRef): Promise<bool
 
 /** The canonical text that a record's evidence points into. Throws `store_corrupt` if it is missing or modified. */
 export async function readText(store: Store, record: MinutesRecord, version: string): Promise<Uint8Array> {
-  const key = keys.text(record.id, version);
+  return readVerifiedText(store, record.id, version, record.extraction.textSha256);
+}
+
+/** The same, for a caller that knows the text's checksum without the record. */
+export async function readVerifiedText(store: Store, id: string, version: string, sha256: string): Promise<Uint8Array> {
+  const key = keys.text(id, version);
   const text = await store.get(key);
-  if (text !== null && hash('sha256', text) === record.extraction.textSha256) return text;
+  if (text !== null && hash('sha256', text) === sha256) return text;
   throw new MinutebookError('store_corrupt', `${key} ${text === null ? 'is missing' : 'does not match its record'}.`);
 }
 
