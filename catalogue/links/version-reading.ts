@@ -2,6 +2,7 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
+import { isKindOfMeeting } from './bodies/name-similarity.ts';
 import { slug } from './names.ts';
 import { rules } from './rules.ts';
 import { textOrNull } from './values.ts';
@@ -41,6 +42,7 @@ export function versionReader(db: DatabaseSync): VersionReader {
   };
   const contentOf = contentReader(db);
   const attendance = db.prepare('SELECT name FROM attendance WHERE meeting = ?');
+  const bodies = db.prepare('SELECT body_id FROM meeting_bodies WHERE meeting = ?');
   return {
     daysAround,
     versionOf(row) {
@@ -50,6 +52,8 @@ export function versionReader(db: DatabaseSync): VersionReader {
         id,
         body,
         isStray: around.length === 0,
+        isUnnamed: row.body === null || isKindOfMeeting(String(row.body)),
+        bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),
         isAgenda: row.kind === 'agenda',
         statusRank: Number(row.status_rank),
         header: {

@@ -16,7 +16,7 @@ const sameDayWarning = 'another meeting of the body has the same date, but other
 /** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
 export function writeVersions(db: DatabaseSync, affected: readonly Placement[]): void {
   const documents = db.prepare(
-    `SELECT m.id, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
+    `SELECT m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
       m.next_meeting, m.superseded_by, m.meeting_key, m.version_reason, m.version_warning, m.same_day_as,
       d.kind, d.characters, ${statusRank} AS status_rank
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,

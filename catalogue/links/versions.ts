@@ -24,6 +24,10 @@ export interface Version {
   readonly body: string | null;
   /** It has no body, or one that meets on no other day: the name may be misread. */
   readonly isStray: boolean;
+  /** It prints no name of a body, so it may have got its body from the folder that it lies in. */
+  readonly isUnnamed: boolean;
+  /** Its body, and the others of a joint meeting. */
+  bodies(): ReadonlySet<string>;
   readonly isAgenda: boolean;
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
@@ -112,7 +116,7 @@ function supersedes(preferred: Version, other: Version, isDated: boolean): strin
   if (isContained && sharesTitle() && hasSameBusiness(preferred, other, rules.sameBusiness))
     return 'its text is in the preferred version';
   const isRevised =
-    isSameBody &&
+    (isSameBody || mayBeMisfiled(preferred, other)) &&
     shared >= rules.revisedText * Math.min(others.shingles.size, own.shingles.size) &&
     matched >= rules.sameItems * Math.max(1, others.headings.length, own.headings.length);
   return isRevised && hasSameBusiness(preferred, other, rules.sameBusiness) ? 'same items, revised text' : null;
@@ -122,8 +126,16 @@ function supersedes(preferred: Version, other: Version, isDated: boolean): strin
 function mayBeOneBody(one: Version, other: Version): boolean {
   if (headersDiffer(one, other)) return false;
   if (one.isStray !== other.isStray || one.body === null || other.body === null) return true;
+  if (mayBeMisfiled(one, other) || !one.bodies().isDisjointFrom(other.bodies())) return true;
   const [own, others] = [one.attendees(), other.attendees()];
   return own.size >= rules.sameAttendees && own.symmetricDifference(others).size === 0;
+}
+
+/** One of the two names no body, and their attendance does not show that they are of different ones. */
+function mayBeMisfiled(one: Version, other: Version): boolean {
+  if (![one, other].some(({ isUnnamed, body }) => isUnnamed && body !== null)) return false;
+  const [own, others] = [one.attendees(), other.attendees()];
+  return 2 * own.intersection(others).size >= Math.min(own.size, others.size);
 }
 
 /**

@@ -11,35 +11,9 @@ import { search } from '../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
-import { board, lines, meeting, strangers } from './club.ts';
+import { board, lines, strangers } from './club.ts';
+import { filed, readers, rowers } from './folders.ts';
 import { item, type Said, storeOf } from './invented.ts';
-
-const readers = ['Kay Ness', 'Leo Prior', 'Mia Roth', 'Ned Sloan', 'Ola Tamm'];
-const rowers = ['Pia Ulm', 'Rex Voss', 'Sue Wren', 'Tom York', 'Una Zell'];
-
-/** Monthly meetings on a day that depends on the body. `{year}` and `{date}` in the folder stand for theirs. */
-function filed(
-  folder: string,
-  body: string | null,
-  from: number,
-  count: number,
-  listed: string[],
-  more: Partial<Said> = {},
-) {
-  return Array.from({ length: count }, (_, at) => {
-    const date = new Date(Date.UTC(2020, from + at, 1 + ((body?.length ?? 0) % 27))).toISOString().slice(0, 10);
-    const record = meeting(0, listed, {
-      name: `${folder} ${body} ${date} ${listed[0]}`,
-      organization: null,
-      body,
-      date,
-      ...more,
-    });
-    const name = `${date}.pdf`;
-    const place = folder.replace('{year}', date.slice(0, 4)).replace('{date}', date);
-    return { ...record, file: { ...record.file, name, ...(place && { path: `${place}/${name}` }) } };
-  });
-}
 
 const elm = { organization: 'Town of Elm' };
 const summary =

@@ -4,7 +4,7 @@ import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { groupsByName, printedWords } from './bodies.ts';
 import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
-import { mayBeSameBody, sampleOf, shareMembers } from './evidence.ts';
+import { evidenceOf, mayBeSameBody, sampleOf, shareMembers } from './evidence.ts';
 import { type FolderOf, parentOf, seriesAmong } from './folders.ts';
 import { isKindOfMeeting } from './name-similarity.ts';
 import { keyOf } from './organization-names.ts';
@@ -13,8 +13,8 @@ import { areDistinct, isLoneBoard, type Profile, profileOf } from './profiles.ts
 
 type Group = readonly Signature[];
 
-/** True if a user has said that the two are not of one organization. */
-export type AreSeparated = (one: Group, other: Group) => boolean;
+/** True if a user has said that the two are not of one organization. `byDefault` says that only their delivery joins them. */
+export type AreSeparated = (one: Group, other: Group, byDefault?: boolean) => boolean;
 
 const longRun = 2 * rules.sampledMeetings;
 
@@ -28,9 +28,9 @@ export function organizationsOf(
   reasons: Reasons,
 ): Group[] {
   const folders = seriesFolders(meetings, folderOf, areSeparated);
-  const inFolders = new Set(folders.flat());
+  const joined = withoutCopies(joinDelivered(folders, folderOf, areSeparated, new Map()), meetings);
+  const inFolders = new Set(joined.flat());
   const loose = meetings.filter((meeting) => !inFolders.has(meeting));
-  const joined = joinDelivered(folders, folderOf, areSeparated, new Map());
   if (joined.length === 1 && loose.length === 0) return joined;
   const runs = longRuns(loose);
   const inRuns = new Set(runs.flat());
@@ -78,6 +78,22 @@ function seriesFolders(meetings: Group, folderOf: FolderOf, areSeparated: AreSep
     const excluded = new Set(foreign.flatMap((part) => part.meetings));
     return excluded.size > rules.outvotedPart * own.length ? [] : [own.filter((one) => !excluded.has(one))];
   });
+}
+
+/** Leaves out the meetings with a copy outside their group. Only versions in one organization share their masks. */
+function withoutCopies(groups: readonly Group[], meetings: Group): Group[] {
+  const groupOf = new Map(groups.flatMap((group) => group.map((meeting) => [meeting, group] as const)));
+  const byDate = Map.groupBy(meetings, ({ date }) => date);
+  byDate.delete(null);
+  const areCopies = (one: Signature, other: Signature): boolean => {
+    if (groupOf.get(one) === groupOf.get(other) || keyOf(one) !== keyOf(other) || !mayBeSameBody(one, other))
+      return false;
+    const { isCopy, otherMembers } = evidenceOf(one, other);
+    return isCopy && !otherMembers;
+  };
+  return groups
+    .map((group) => group.filter((one) => !byDate.get(one.date)?.some((other) => areCopies(one, other))))
+    .filter(({ length }) => length > 0);
 }
 
 /** Meetings that print the same names and follow each other with shared members. A sample can stand for a long run. */
@@ -173,7 +189,7 @@ function joinCompatible(
     hasName(cluster) || sizeOf(cluster) > rules.namingPart * sizeOf(first);
   for (const cluster of rest) {
     const differs = (own: Profile): boolean =>
-      main.some((known) => areDistinct(own, known, false) || areSeparated(own.meetings, known.meetings));
+      main.some((known) => areDistinct(own, known, false) || areSeparated(own.meetings, known.meetings, true));
     // A file or two must neither name a whole archive nor lose their own name in it.
     const isOnlyName = !isSeries(cluster) && hasName(cluster) && !hasName(main);
     if (!isOnlyName && !cluster.some(differs)) {

@@ -133,10 +133,14 @@ function publicTest(typed: ReadonlySet<string>, printed: readonly (string | null
     typed.has(slug(name)) || slug(name) === slug(unnamedBody) || nameWords(name).every((word) => words.has(word));
 }
 
-/** An id has up to three parts: organization, body and document. A dot in one of them is followed by a running number. */
+/**
+ * The parts of an id are organization, body and document. If the organization has no name, that of another body may
+ * follow. A dot in a part is followed by a running number.
+ */
 function isPublicId(id: string, meetings: readonly Signature[], isOrganization: NameTest, isBody: NameTest): boolean {
-  const [organization = '', body = '', document = ''] = id.split('/').map((part) => part.split('.')[0]);
-  return isOrganization(organization) && isBody(body) && meetings.some((meeting) => meeting.id.startsWith(document));
+  const [organization = '', body = '', document = '', ...names] = id.split('/').map((part) => part.split('.')[0]);
+  const hasDocument = meetings.some((meeting) => meeting.id.startsWith(document));
+  return isOrganization(organization) && [body, ...names].every(isBody) && hasDocument;
 }
 
 /** A meeting without a filing follows those that its public text links it to. */

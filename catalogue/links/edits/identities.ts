@@ -1,4 +1,6 @@
 // The identity of a confirmed organization, which all answers about it share, whatever its name and its meetings become.
+import type { AreSeparated } from '../bodies/delivery.ts';
+import { nameOfOrganization } from '../bodies/organization-names.ts';
 import type { Signature } from '../signature.ts';
 import { digestOf, documentAnchor, type LinkEdit, type Numbered, type OrganizationEdit } from './repository.ts';
 
@@ -21,18 +23,21 @@ export function documentsOf(edit: Confirmation, edits: readonly LinkEdit[]): Set
 }
 
 /** Returns a test of whether a user has said that two groups of meetings are not of one organization. */
-export function separationTest(
-  edits: readonly LinkEdit[],
-): (one: readonly Signature[], other: readonly Signature[]) => boolean {
+export function separationTest(edits: readonly LinkEdit[]): AreSeparated {
   const answers = confirmationsIn(edits).map((edit) => ({
     own: documentsOf(edit, edits),
     others: new Set(edit.others),
+    // Format 3 lists no organization with a name among the others, because a delivery did not yet join them.
+    excludesNamed: edit.identity === undefined,
   }));
   const has = (documents: ReadonlySet<string>, meetings: readonly Signature[]): boolean =>
     documents.size > 0 && meetings.some(({ id }) => documents.has(documentAnchor(id)));
-  return (one, other) => {
+  return (one, other, byDefault = false) => {
     const [first = [], second = []] = [one, other].map((meetings) => answers.filter(({ own }) => has(own, meetings)));
     if (first.length > 0 && second.length > 0) return !first.some((answer) => second.includes(answer));
-    return first.some(({ others }) => has(others, other)) || second.some(({ others }) => has(others, one));
+    const leaveOut = (own: typeof answers, meetings: readonly Signature[]): boolean =>
+      own.some(({ others }) => has(others, meetings)) ||
+      (byDefault && own.some(({ excludesNamed }) => excludesNamed) && nameOfOrganization(meetings).name !== null);
+    return leaveOut(first, other) || leaveOut(second, one);
   };
 }
