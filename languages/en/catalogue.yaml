@@ -35,7 +35,7 @@ councils: [council, commission, commissioners, aldermen, selectmen, governing, b
   county]
 joint: [joint, combined]
 conjunctions: [and, with, between]
-organizations: [association, homeowners, hoa, society, club, city, town, township, parish, council]
+organizations: [association, homeowners, hoa, society, club, city, town, township, parish, council, district]
 jurisdictions: [commonwealth, state, province, county, city, town, township, borough, village]
 derivations: [age]
 compoundParts: []

@@ -78,6 +78,24 @@ describe('an answer of format 3 about one of two organizations', () => {
   });
 });
 
+it('does not give the confirmed name of unnamed minutes to a later series that prints another', async () => {
+  const harbour = filed('harbour', 'Harbour Board', 0, 4, strangers);
+  const store = await storeOf(...harbour, ...council);
+  const answer = { targets: [reference(harbour)], others: [], organization: 'Port Trust', identity: digestOf('port') };
+  await appendEdit(store, { subject: 'organization', action: 'confirm', ...answer });
+  const { file } = await updated(store, path.join(testFolder(), 'catalogue.sqlite'));
+  expect(lines(file, 'SELECT organization FROM bodies ORDER BY 1')).toEqual(['Port Trust', 'Town of Elm']);
+});
+
+it('keeps a district apart from the town that it is named after', async () => {
+  const schools = filed('schools', 'School Board', 0, 5, strangers, { organization: 'Elm Unified School District' });
+  const file = await catalogueOf(...council, ...schools);
+  expect(lines(file, 'SELECT organization FROM bodies ORDER BY 1')).toEqual([
+    'Elm Unified School District',
+    'Town of Elm',
+  ]);
+});
+
 it('keeps a withheld name out of the public id of a body whose organization has no name', async () => {
   const [main, part] = [filed('', 'Board', 0, 6, board), filed('', 'Board of Directors', 6, 2, board)];
   const store = await storeOf(...main, ...part);

@@ -35,9 +35,11 @@ export function separationTest(edits: readonly LinkEdit[]): AreSeparated {
   return (one, other, byDefault = false) => {
     const [first = [], second = []] = [one, other].map((meetings) => answers.filter(({ own }) => has(own, meetings)));
     if (first.length > 0 && second.length > 0) return !first.some((answer) => second.includes(answer));
-    const leaveOut = (own: typeof answers, meetings: readonly Signature[]): boolean =>
+    const isNamed = (meetings: readonly Signature[]): boolean => nameOfOrganization(meetings).name !== null;
+    // A name that a user gave to unnamed minutes must not replace the one that others print.
+    const leaveOut = (own: typeof answers, confirmed: readonly Signature[], meetings: readonly Signature[]): boolean =>
       own.some(({ others }) => has(others, meetings)) ||
-      (byDefault && own.some(({ excludesNamed }) => excludesNamed) && nameOfOrganization(meetings).name !== null);
-    return leaveOut(first, other) || leaveOut(second, one);
+      (byDefault && own.some(({ excludesNamed }) => (excludesNamed || !isNamed(confirmed)) && isNamed(meetings)));
+    return leaveOut(first, one, other) || leaveOut(second, other, one);
   };
 }
