@@ -138,7 +138,7 @@ function publicTest(typed: ReadonlySet<string>, printed: readonly (string | null
  * follow. A dot in a part is followed by a running number.
  */
 function isPublicId(id: string, meetings: readonly Signature[], isOrganization: NameTest, isBody: NameTest): boolean {
-  const [organization = '', body = '', document = '', ...names] = id.split('/').map((part) => part.split('.')[0]);
+  const [organization = '', body = '', document = '', ...names] = id.split('/').map((part) => part.split('.')[0] ?? '');
   const hasDocument = meetings.some((meeting) => meeting.id.startsWith(document));
   return isOrganization(organization) && [body, ...names].every(isBody) && hasDocument;
 }
