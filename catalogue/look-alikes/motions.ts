@@ -1,5 +1,5 @@
 // Reads the text around a decision, because its own words may say neither what was moved nor whether it was carried.
-import { lexiconFor } from '../../extractors/parse/closures/phrases.ts';
+import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
 import { decisionMatchers } from '../../extractors/parse/decisions/matchers.ts';
 import { resultMatchers } from '../../extractors/parse/decisions/rulings.ts';
 import { countsIn } from '../../extractors/parse/votes/counts.ts';

@@ -1,7 +1,7 @@
 // Loads the facts and the text of one organisation's meetings from the catalogue, each with its wording.
 import type { DatabaseSync } from 'node:sqlite';
 import { hull } from '../../extractors/annotations/spans.ts';
-import { lexiconFor } from '../../extractors/parse/closures/phrases.ts';
+import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
 import { fold } from '../../extractors/text/folding.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
 import { overlaps, type Span } from '../../extractors/text/span.ts';

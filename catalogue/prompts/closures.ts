@@ -2,7 +2,7 @@
 //
 //   Contract with the Confidential Shredding Company, 2019   →   "Confidential Shredding Company"
 import { hash } from 'node:crypto';
-import { signalOf } from '../../extractors/parse/closures/signals.ts';
+import { signalOf } from '../../extractors/languages/closures/signals.ts';
 import { isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';

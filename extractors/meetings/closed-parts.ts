@@ -1,5 +1,5 @@
 // Finds wording that withholds the text below it. A new meeting would not inherit it, and so would publish that text.
-import { isOpening, type Signal, signalOf } from '../parse/closures/signals.ts';
+import { isOpening, type Signal, signalOf } from '../languages/closures/signals.ts';
 import { isAttendance } from './cues.ts';
 import type { Header } from './headers.ts';
 import type { RowText, TextRow } from './rows.ts';

@@ -2,7 +2,7 @@
 
 import { type Annotation, closedScopes } from '../annotations/annotation.ts';
 import { hull, spansIn } from '../annotations/spans.ts';
-import { accessPhrases } from '../parse/closures/phrases.ts';
+import { accessPhrases } from '../languages/closures/phrases.ts';
 import { bestValue } from '../tagger/decode/candidates.ts';
 import { accepted, sourced, type Tagging } from '../tagger/decode/choice.ts';
 import { wordCount } from '../text/characters.ts';

@@ -1,8 +1,8 @@
 // The public view of the text that belongs to no item: the header, appendices, or a whole document without items.
 
-import { blanked, harmlessIn } from '../../extractors/parse/closures/harmless.ts';
-import { lexiconFor } from '../../extractors/parse/closures/phrases.ts';
-import { isOpening, signalOf } from '../../extractors/parse/closures/signals.ts';
+import { blanked, harmlessIn } from '../../extractors/languages/closures/harmless.ts';
+import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
+import { isOpening, signalOf } from '../../extractors/languages/closures/signals.ts';
 import { sentencesIn } from '../../extractors/text/sentences.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { recordText } from '../../apps/cli/views/record-view.ts';
-import { signalOf } from '../../extractors/parse/closures/signals.ts';
+import { signalOf } from '../../extractors/languages/closures/signals.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { publicView } from '../../pipeline/public/view.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';

@@ -4,12 +4,12 @@
 //   Oak    Reduce crown   Approved.
 //   Ash    Fell           Exempt.     ← from consent, not from publication
 
+import { accessPhrases, triggerPhrases } from '../../languages/closures/phrases.ts';
 import type { Block, Layout } from '../../layout/model.ts';
 import { rowsOf, tablesOf } from '../../layout/tables/table-view.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
-import { accessPhrases, triggerPhrases } from './phrases.ts';
 
 export interface TableValue extends Span {
   /** False if the table may also say what is public. */

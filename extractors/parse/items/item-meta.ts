@@ -2,11 +2,11 @@
 //
 //   Punkt 21: Lukket: Køb af ejendom     ← closed
 import type { Item } from '../../../schemas/record.ts';
+import { harmlessIn } from '../../languages/closures/harmless.ts';
+import { signalOf } from '../../languages/closures/signals.ts';
 import type { ItemSegment, Segmented } from '../../outline/model.ts';
 import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { harmlessIn } from '../closures/harmless.ts';
-import { signalOf } from '../closures/signals.ts';
 import { tableValuesIn } from '../closures/table-values.ts';
 import { itemNumbersOf, metaLines } from './case-numbers.ts';
 import { handlingMatchers } from './matchers.ts';

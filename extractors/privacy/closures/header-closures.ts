@@ -4,8 +4,8 @@
 //   Lukkede punkter           ← agenda: closes the items listed below it
 //   5. Salg af grund
 
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
-import { isOpening, signalOf } from '../../parse/closures/signals.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import { isOpening, signalOf } from '../../languages/closures/signals.ts';
 import { statementsIn } from '../../parse/closures/statements.ts';
 import { fold } from '../../text/folding.ts';
 import { wholeIn } from '../../text/phrases/matcher.ts';

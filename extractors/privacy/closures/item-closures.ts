@@ -3,9 +3,10 @@
 //   2. Playground
 //   It was resolved that the swings be repaired.
 //   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
+
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import { isOpening, type Position, type Signal, signalOf } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
-import { isOpening, type Position, type Signal, signalOf } from '../../parse/closures/signals.ts';
 import { statementsIn } from '../../parse/closures/statements.ts';
 import { tableValuesIn } from '../../parse/closures/table-values.ts';
 import { fold } from '../../text/folding.ts';

@@ -2,7 +2,7 @@
 //
 //   Punkt 3, 5 og 7-9 blev behandlet for lukkede døre.
 
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, wholeIn } from '../../text/phrases/matcher.ts';
 import type { Scanned, ScannedItem } from './source.ts';

@@ -4,8 +4,8 @@
 //   Key: P = public, C = confidential
 //   Items marked * are exempt.
 
-import { closedWordsIn } from '../../parse/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
+import { closedWordsIn } from '../../languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span } from '../../text/span.ts';

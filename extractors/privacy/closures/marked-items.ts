@@ -1,8 +1,8 @@
 // Applies legends and mixed statuses: they close the items with a symbol, and not the whole document.
 import { overlapIndex } from '../../annotations/spans.ts';
-import { blanked, harmlessIn, linesOf, maxFormLine, titleWords } from '../../parse/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
-import { isOpening, signalOf } from '../../parse/closures/signals.ts';
+import { blanked, harmlessIn, linesOf, maxFormLine, titleWords } from '../../languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import { isOpening, signalOf } from '../../languages/closures/signals.ts';
 import { fold } from '../../text/folding.ts';
 import { startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../../text/span.ts';

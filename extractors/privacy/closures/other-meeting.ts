@@ -3,10 +3,11 @@
 //   At 6.30 pm the Chair welcomed the surveyor to a private meeting. She explained the plans.   ← closed
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
+
+import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
+import type { Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { closedWordsIn, linesOf, titleWords } from '../../parse/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
-import type { Signal } from '../../parse/closures/signals.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';

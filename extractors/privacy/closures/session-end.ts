@@ -4,8 +4,8 @@
 //   The board moved out of closed session at 8:40 pm.
 
 import { detailWords } from '../../assemble/details/words.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
 import { countsIn, filledIn, noCounts } from '../../parse/votes/counts.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';

@@ -1,6 +1,6 @@
 // Turns closing wording that the tagger found into signals. The phrase lists come first, since they know what is public.
 import { overlap } from '../../annotations/spans.ts';
-import type { Signal } from '../../parse/closures/signals.ts';
+import type { Signal } from '../../languages/closures/signals.ts';
 import type { Span } from '../../text/span.ts';
 import type { Source } from './source.ts';
 

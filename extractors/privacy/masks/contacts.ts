@@ -6,7 +6,7 @@ import {
   parsePhoneNumberFromString,
 } from 'libphonenumber-js/max';
 import { byStart, disjoint } from '../../annotations/spans.ts';
-import { accessPhrases, lexiconFor } from '../../parse/closures/phrases.ts';
+import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';

@@ -2,7 +2,7 @@
 
 import { type Token, textKey, tokenize } from '../../annotations/quotes.ts';
 import { byStart, overlap } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../parse/closures/phrases.ts';
+import { lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Span } from '../../text/span.ts';
 
 /** Letters of a quote for each letter that may differ. Shorter names are compared word by word, in matches.ts. */

@@ -1,8 +1,8 @@
 // Divides minutes into sentences, and finds the private people whom each one names or gives an address of.
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { byStart, hull, overlap } from '../../annotations/spans.ts';
+import { lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
-import { lexiconFor } from '../../parse/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { nameParticles } from '../../text/international.ts';
 import { findPhrases, type PhraseMatcher } from '../../text/phrases/matcher.ts';

@@ -1,8 +1,8 @@
 // Compares the words of names across spellings (Bjørn, Bjoern, BJORN) and inflections (Lahti, Lahden).
 
+import { lexiconFor } from '../../languages/closures/phrases.ts';
 import { lexicons } from '../../languages/languages.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
-import { lexiconFor } from '../../parse/closures/phrases.ts';
 import { normaliseName } from '../../text/normalisation.ts';
 import type { Span } from '../../text/span.ts';
 

@@ -5,7 +5,7 @@
 import { type PersonalSubject, personalSubject } from '../../../schemas/edits/masks.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { byStart, hull } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../parse/closures/phrases.ts';
+import { lexiconFor } from '../../languages/closures/phrases.ts';
 import { fold } from '../../text/folding.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { privacyMatchers } from './privacy-matchers.ts';

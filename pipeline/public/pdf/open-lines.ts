@@ -1,10 +1,10 @@
 // Decides which printed lines of a meeting are public. If anything is closed, only lines known to be open are.
 
 import { overlap } from '../../../extractors/annotations/spans.ts';
+import { isOpening, signalOf } from '../../../extractors/languages/closures/signals.ts';
 import { linesIn } from '../../../extractors/layout/evidence.ts';
 import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import type { FurnitureKind, Layout, Line } from '../../../extractors/layout/model.ts';
-import { isOpening, signalOf } from '../../../extractors/parse/closures/signals.ts';
 import type { Span } from '../../../extractors/text/span.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 import { publicTextOutsideItems } from '../outside-items.ts';

@@ -1,12 +1,12 @@
 // Turns the edit of a line into changes, which also keep masked and closed text from the public.
 
 import { hull, overlap } from '../../../extractors/annotations/spans.ts';
+import { isOpening, signalOf } from '../../../extractors/languages/closures/signals.ts';
 import { displayedBox, pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { enclosing, type Layout, type PlacedWord } from '../../../extractors/layout/model.ts';
 import { positionAt } from '../../../extractors/meetings/position.ts';
 import { volumeOf } from '../../../extractors/meetings/volume.ts';
-import { isOpening, signalOf } from '../../../extractors/parse/closures/signals.ts';
 import { closedTextTest, isClosedDocument } from '../../../extractors/privacy/closures/closed-text.ts';
 import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import {

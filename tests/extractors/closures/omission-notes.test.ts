@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { signalOf } from '../../../extractors/parse/closures/signals.ts';
+import { signalOf } from '../../../extractors/languages/closures/signals.ts';
 import { publicView } from '../../../pipeline/public/view.ts';
 import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';

@@ -1,8 +1,8 @@
 // Selects the markings of a text that matter for publication, and draws them in the top margin of their pages.
 
+import { blanked, harmlessIn } from '../../../../extractors/languages/closures/harmless.ts';
+import { isOpening, signalOf } from '../../../../extractors/languages/closures/signals.ts';
 import { watermarkStatus } from '../../../../extractors/languages/watermark-status.ts';
-import { blanked, harmlessIn } from '../../../../extractors/parse/closures/harmless.ts';
-import { isOpening, signalOf } from '../../../../extractors/parse/closures/signals.ts';
 import type { PageModel } from '../../../../schemas/pages.ts';
 import type { Marking } from '../formatted/model.ts';
 import type { MarkedPage } from '../formatted/pages.ts';

@@ -2,10 +2,11 @@
 //
 //   Confidential: No          Not confidential          ☒ Public ☐ Confidential
 //   Minutes (public version, confidential items removed)
-import { perLexicon } from '../../languages/lexicon.ts';
+
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { perLexicon } from '../lexicon.ts';
 import { accessPhrases, lexiconFor, type PhraseKind, triggerPhrases } from './phrases.ts';
 
 /** Characters of a line that may be a title or a row of a form. */

@@ -1,10 +1,10 @@
 // Compiles the access phrases. Those of all languages apply to every document, because a wrongly detected language
 // must not publish closed business. Only the short markers depend on the language.
 
-import { fallbackLexicon, lexicons } from '../../languages/languages.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { AccessWords } from '../../languages/word-lists/access-words.ts';
 import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { fallbackLexicon, lexicons } from '../languages.ts';
+import type { Lexicon } from '../lexicon.ts';
+import type { AccessWords } from '../word-lists/access-words.ts';
 
 export type PhraseKind = keyof AccessWords | 'openMarkers';
 

@@ -2,9 +2,10 @@
 //
 //   7. Restancer (udelades i det referat, der sendes til beboerne)
 //                 ^ omission     ^ copy
-import { lexicons } from '../../languages/languages.ts';
+
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
+import { lexicons } from '../languages.ts';
 import { accessPhrases } from './phrases.ts';
 
 /** A note is in brackets, or follows a dash or colon. A sentence may be one note. */
