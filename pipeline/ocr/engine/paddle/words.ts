@@ -36,6 +36,8 @@ const missedSpaces = {
 const neighbourDistance = 0.2;
 /** In letter widths: how far ink may be from the position of a word's first or last character. */
 const reach = 1.3;
+/** In letter widths, to the left and right of a letter's position. That of a narrow one can be between its stem and the next word. */
+const letterExtent = { narrow: [0.9, 0.3], other: [0.5, 0.5] } as const;
 /** Later stages expect Tesseract's scale, on which a clean word has this confidence. */
 const fullConfidence = 0.96;
 /** Of the strip's height: the columns beside a character that count for its threshold, and the rows that do not. */
@@ -107,9 +109,8 @@ function startsWord(
 function isEdgeOfTape(pair: readonly ReadCharacter[], pitch: number, strip: GreyImage): boolean {
   if (!pair.every(({ text }) => /[\p{L}\p{N}]/u.test(text))) return false;
   const contrasts = pair.map(({ text, x }) => {
-    // The position of a narrow letter can be to the right of its stem, on bare paper.
-    const left = (/[ijlI1]/u.test(text) ? 0.9 : 0.5) * pitch;
-    return traceIn(strip, [Math.round(x - left), 0, Math.round(x + pitch / 2), strip.height]).most;
+    const [left, right] = letterExtent[/[ijlI1]/u.test(text) ? 'narrow' : 'other'];
+    return traceIn(strip, [Math.round(x - left * pitch), 0, Math.round(x + right * pitch), strip.height]).most;
   });
   const faintest = Math.min(...contrasts);
   return faintest >= unreadPlaces.trace.least && isFaint(faintest, Math.max(...contrasts));
