@@ -11,9 +11,9 @@ import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.t
 import { type Update, type UpdateOptions, updateCatalogue } from '../../catalogue/update.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
-import { withCatalogueProgress } from './catalogue-progress.ts';
 import { boundaryOf } from './masks/inheritance.ts';
 import { storeOption } from './options.ts';
+import { withCatalogueProgress } from './progress/catalogue-progress.ts';
 import { settingsOf } from './settings.ts';
 import { counted, notice, printable } from './terminal.ts';
 

@@ -12,7 +12,7 @@ import { openWork, type Scope, selectDocuments } from '../../../assist/runs/sele
 import { openModelTeaching } from '../../../learning/store/from-model.ts';
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
-import { startCounting } from '../counting.ts';
+import { startCounting } from '../progress/counting.ts';
 import type { Settings } from '../settings.ts';
 import { notice, printable } from '../terminal.ts';
 import { costText, estimateText } from './report.ts';

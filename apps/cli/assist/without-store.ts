@@ -3,7 +3,7 @@ import type { ModelPlan } from '../../../assist/endpoint/settings.ts';
 import type { AssistReport } from '../../../assist/runs/report.ts';
 import { importTemporarily, type TemporaryImport } from '../../../assist/runs/temporary-store.ts';
 import type { RunOptions } from '../../../pipeline/intake/local/run.ts';
-import { startCounting } from '../counting.ts';
+import { startCounting } from '../progress/counting.ts';
 import type { Settings } from '../settings.ts';
 import { runModel } from './run.ts';
 

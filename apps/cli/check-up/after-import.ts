@@ -3,7 +3,7 @@ import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
-import { withCatalogueProgress } from '../catalogue-progress.ts';
+import { withCatalogueProgress } from '../progress/catalogue-progress.ts';
 import type { Settings } from '../settings.ts';
 
 /** The store may hold `perNew` documents for each new one and `max` in all. A folder may always hold `folder`. */

@@ -8,9 +8,9 @@ import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts
 import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
 import { storeOf } from '../corrections/reports.ts';
-import { type Counting, startCounting } from '../counting.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
+import { type Counting, startCounting } from '../progress/counting.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';

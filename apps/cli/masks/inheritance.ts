@@ -8,7 +8,7 @@ import type { Protect } from '../../../pipeline/public/protected-store.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { inputNumber } from '../../../pipeline/store/records/history.ts';
 import { allHistoryObjects } from '../../../pipeline/store/records/history-listing.ts';
-import { withCatalogueProgress } from '../catalogue-progress.ts';
+import { withCatalogueProgress } from '../progress/catalogue-progress.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';

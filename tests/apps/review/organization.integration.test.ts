@@ -12,7 +12,13 @@ async function served() {
   const names = ['Harbour Board', 'Port Commission', 'Harbour Board', 'Library Board', 'Quay Committee'];
   const files = await Array.fromAsync(names, async (body, at) => {
     const file = path.join(folder, `${at}.txt`);
-    const lines = ['Town of Elm', `${body} Minutes`, `March ${at + 11}, 2024`, '1. Weir', 'Resolved to mend the weir.'];
+    const lines = [
+      'Town of Elm',
+      `${body} Minutes`,
+      `March ${at + 11}, 2024`,
+      '1. Weir',
+      'Resolved to repair the weir.',
+    ];
     await fs.writeFile(file, lines.join('\n\n'));
     return file;
   });

@@ -13,11 +13,11 @@ import { publishSite } from '../../../../exports/site/publish.ts';
 import { keepHeapSmall } from '../../../../exports/small-heap.ts';
 import { errorTable } from '../../../../pipeline/errors.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { type Counting, startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { boundaryOf } from '../../masks/inheritance.ts';
 import { storeOption } from '../../options.ts';
+import { type Counting, startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 

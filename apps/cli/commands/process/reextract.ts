@@ -17,7 +17,6 @@ import {
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import type { Profile } from '../../../../schemas/learning/profile.ts';
 import { addCatalogueOptions, type CatalogueOptions, catalogueFile } from '../../catalogue-access.ts';
-import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf, tell } from '../../exit.ts';
 import { type Interruption, listenForInterruption } from '../../interruption.ts';
@@ -25,6 +24,7 @@ import { showLostApprovals } from '../../lost-approvals.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption } from '../../options.ts';
 import { upgradeProfiles } from '../../profile-upgrade.ts';
+import { startCounting } from '../../progress/counting.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, print, printJson } from '../../terminal.ts';
 import { changesText, differencesText } from '../../views/differences-view.ts';

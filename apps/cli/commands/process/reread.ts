@@ -10,10 +10,10 @@ import { type RereadFile, rereadFiles } from '../../../../pipeline/review/reread
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../../pipeline/store/objects/store.ts';
 import { openRebuilder } from '../../../../pipeline/workers/rebuild.ts';
-import { startCounting } from '../../counting.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
+import { startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 import { poorPagesText, row } from '../../views/report-view.ts';

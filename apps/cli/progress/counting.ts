@@ -1,7 +1,7 @@
 // Documents as they pass into a progress bar on a terminal, or into plain lines elsewhere. All on standard error.
 import { Presets, SingleBar } from 'cli-progress';
-import type { Settings } from './settings.ts';
-import { counted, notice } from './terminal.ts';
+import type { Settings } from '../settings.ts';
+import { counted, notice } from '../terminal.ts';
 
 /** Seconds between two plain lines. */
 const lineEvery = 10;

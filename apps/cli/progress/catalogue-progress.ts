@@ -1,8 +1,8 @@
 // Shows how far a large update of the catalogue is, on standard error.
-import type { UpdateOptions } from '../../catalogue/update.ts';
+import type { UpdateOptions } from '../../../catalogue/update.ts';
+import type { Settings } from '../settings.ts';
+import { counted, notice } from '../terminal.ts';
 import { type Counting, startCounting } from './counting.ts';
-import type { Settings } from './settings.ts';
-import { counted, notice } from './terminal.ts';
 
 /** Updates of fewer documents are over before their progress could be read. */
 const minShown = 50;
