@@ -83,7 +83,8 @@ resumptions: [
 expected: [forvent*, planlagt, kan, bagefter, efterfølgende]
 requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skulle, bør, burde, nægtede, hvorvidt, medmindre,
   afviste, aldrig]
-granted: [efter (ønske|anmodning|opfordring), 'og dørene blev [herefter|igen] åbnet']
+granted: [efter (ønske|anmodning|opfordring), 'og dørene blev [herefter|igen] åbnet',
+  (det|dette) (tilsluttede|tilslutter) (*rådet|*udvalget|*bestyrelsen|man|alle) sig]
 reservations: [men, efter, så snart, 'om # minutter']
 closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
 publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']

@@ -131,9 +131,13 @@ function isShort(sentence: string): boolean {
   return sentence.length <= maxResultLength;
 }
 
-/** The offset of the first phrase that no denial precedes: "The motion passed, with Lund not voting". */
+/**
+ * The offset of the first phrase that no denial precedes: "The motion passed, with Lund not voting". A denial that is
+ * the last word also applies to what precedes it: "Det godkendte rådet ikke".
+ */
 function successIn(folded: string, phrases: PhraseMatcher<unknown>): number | null {
   const denials = findPhrases(accessPhrases('hypothetical'), folded);
+  if (denials.some(({ end }) => !/[\p{L}\p{N}]/u.test(folded.slice(end)))) return null;
   const starts = [...findPhrases(phrases, folded), ...findPhrases(accessPhrases('granted'), folded)].flatMap(
     ({ start, end }) => (denials.every((denial) => denial.start >= end) ? start : []),
   );
