@@ -16,6 +16,9 @@ export interface ReadCharacter {
   readonly variants: readonly Variant[];
 }
 
+/** From this probability the model's space stands, however narrow the gap: thin type has wide gaps between its letters too. */
+export const sureSpace = 0.5;
+
 const channels: Normalisation = Array.from({ length: 3 }, () => ({ mean: 0.5, deviation: 0.5 }));
 const inputHeight = 48;
 /** The model gives one set of probabilities for so many columns. */

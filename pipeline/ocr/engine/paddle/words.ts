@@ -1,14 +1,12 @@
 // Groups the characters of a line into words, and gives each word the box of its ink.
-import { isFaint } from '../../covers/tape.ts';
-import { unreadPlaces } from '../../covers/thresholds.ts';
-import { traceIn } from '../../covers/traces.ts';
 import { type Blob, blobsOf } from '../../preprocess/blobs.ts';
 import { cropped, type GreyImage, white } from '../../preprocess/grey-image.ts';
 import { type Ink, thresholdOf, withoutRules } from '../../preprocess/ink.ts';
 import { boundsOf, type HocrLine, type HocrWord, type PixelBounds } from '../hocr.ts';
 import { withHeavyStops } from './heavy-stops.ts';
-import type { ReadCharacter } from './recognition.ts';
+import { type ReadCharacter, sureSpace } from './recognition.ts';
 import { type LineRegion, topOfColumn } from './strip.ts';
+import { type TapedCharacter, withTape } from './tape-edges.ts';
 
 /** Columns of the strip without ink; `end` is exclusive. */
 interface Gap {
@@ -16,8 +14,6 @@ interface Gap {
   readonly end: number;
 }
 
-/** From this probability the model's space stands, however narrow the gap: thin type has wide gaps between its letters too. */
-const sureSpace = 0.5;
 /**
  * The model leaves out spaces. Each pair is a gap in letter widths, and the probability from which it is a space.
  * Within a number the gaps are wider, because a 1 takes as much room as any other digit.
@@ -36,8 +32,6 @@ const missedSpaces = {
 const neighbourDistance = 0.2;
 /** In letter widths: how far ink may be from the position of a word's first or last character. */
 const reach = 1.3;
-/** In letter widths, to the left and right of a letter's position. That of a narrow one can be between its stem and the next word. */
-const letterExtent = { narrow: [0.9, 0.3], other: [0.5, 0.5] } as const;
 /** Later stages expect Tesseract's scale, on which a clean word has this confidence. */
 const fullConfidence = 0.96;
 /** Of the strip's height: the columns beside a character that count for its threshold, and the rows that do not. */
@@ -53,11 +47,11 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   const row = baselineRow(ink, blobs);
   const pitch = pitchOf(characters, strip.height);
   const groups: { characters: ReadCharacter[]; start: number; end: number }[] = [];
-  for (const character of withHeavyStops(withoutFillers(characters), blobs, row)) {
+  for (const character of withTape(withHeavyStops(withoutFillers(characters), blobs, row), pitch, strip)) {
     const group = groups.at(-1);
     const gap = widestGap(ink, group?.characters.at(-1)?.x ?? character.x, character.x);
     const end = Math.min(strip.width, Math.ceil(character.x + reach * pitch));
-    if (group && !startsWord(character, group.characters, gap, pitch, strip)) {
+    if (group && !startsWord(character, group.characters, gap, pitch)) {
       group.characters.push(character);
       group.end = end;
       continue;
@@ -85,35 +79,16 @@ export function lineOf(characters: readonly ReadCharacter[], strip: GreyImage, r
   return { bounds, baseline: [baselineAt(bounds[0]), baselineAt(bounds[2])], words };
 }
 
-function startsWord(
-  character: ReadCharacter,
-  before: readonly ReadCharacter[],
-  gap: Gap,
-  pitch: number,
-  strip: GreyImage,
-): boolean {
+function startsWord(character: TapedCharacter, before: readonly ReadCharacter[], gap: Gap, pitch: number): boolean {
   if (character.spaceBefore >= sureSpace) return true;
+  // Ink under tape is too faint for its gaps to be measured.
+  if (character.tape !== null) return character.tape === 'edge';
   const last = before.at(-1);
   if (!last || character.x - last.x <= pitch) return false;
-  if (isEdgeOfTape([last, character], pitch, strip)) return true;
   const isInNumber = /\d[.,:]?\d$/u.test([...before.slice(-2), character].map(({ text }) => text).join(''));
   return missedSpaces[isInNumber ? 'number' : 'text'].some(
     ([width, probability]) => gap.end - gap.start >= width * pitch && character.spaceBefore >= probability,
   );
-}
-
-/**
- * Whether one of two letters is only a trace beside the other. On tinted paper the edge of correction tape fills the
- * space, and a short covered word would go unnoticed as a part of its neighbour.
- */
-function isEdgeOfTape(pair: readonly ReadCharacter[], pitch: number, strip: GreyImage): boolean {
-  if (!pair.every(({ text }) => /[\p{L}\p{N}]/u.test(text))) return false;
-  const contrasts = pair.map(({ text, x }) => {
-    const [left, right] = letterExtent[/[ijlI1]/u.test(text) ? 'narrow' : 'other'];
-    return traceIn(strip, [Math.round(x - left * pitch), 0, Math.round(x + right * pitch), strip.height]).most;
-  });
-  const faintest = Math.min(...contrasts);
-  return faintest >= unreadPlaces.trace.least && isFaint(faintest, Math.max(...contrasts));
 }
 
 /** That of its least likely letter or digit. Doubt between two kinds of dash or quotation mark does no harm. */

@@ -73,6 +73,12 @@ it.each([
     ],
   ],
   ['Ali Emil', ['A letter from [Ali] was read.', 'A card from [Emil] bore no date.']],
+  [
+    'Ali Emil jail',
+    ['A letter from [Ali] was read.', 'A card from [Emil] bore no date.', 'The man is in [jail] since June.'],
+  ],
+  ['jail', ['The man is in [jail] since June.']],
+  ['ill Jill', ['The tenant was [ill] during May.', 'A letter from [Jill] about the pond.']],
 ])('keeps the short words "%s" under white tape on tinted paper apart, and withholds them', async (withheld, lines) => {
   const covered = lines.map((line) => [line, tape(0.1)] as const);
   const sheet = { dpi: 200, paper: '#f4f1e8', face: 'serif' } as const;
