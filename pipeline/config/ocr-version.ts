@@ -25,5 +25,5 @@ export const ocrStages = {
   withOneEngine: 8,
   /** It also withholds the words under correction tape and under a streaky marker. */
   withTape: 9,
-  current: 10,
+  current: 11,
 } as const;

@@ -210,7 +210,7 @@ describe('the version of recognised pages', () => {
 
   it('is fixed under the default engine, since a new one repeats the OCR of every archive', () => {
     const build = describeBuild(pipeline.stages, defaultConfiguration);
-    expect(build.ocrVersion).toBe('cd3e172d');
+    expect(build.ocrVersion).toBe('ae0a76d0');
     expect([6, 7].flatMap((stage) => formerOcrVersions(stage, defaultConfiguration))).toEqual(['d389841e', 'a828b4cd']);
     expect(build.configHash.slice(0, 8)).toBe('fcc76698');
     expect(describeBuild(pipeline.stages, { ...defaultConfiguration, ocrEngine: 'tesseract.js' })).toEqual(build);
