@@ -118,10 +118,21 @@ describe('a new import does not publish a later title page', () => {
     ['with a closed session', [page('!CONFIDENTIAL', ...first), ...sitting('Staffing Committee', '9.00', 1, heard)]],
     ['below the heading of a closed part', [page(...first, '', '!PART II'), unattended]],
     ['after the public was excluded', [excluded, unattended]],
+    [
+      'that is announced as not for publication',
+      [page(...first, '', 'The following minutes are not for publication.'), ...sitting('Council', '9.00', 1, grant)],
+    ],
   ])('%s', async (_, pages) => {
     const store = openMemoryStore();
     await importFile(store, fileWith(pages));
     expect(await meetingsIn(store)).toHaveLength(1);
+    expect(await shownIn(store)).not.toContain('Dexter');
+  });
+
+  it('of a private meeting', async () => {
+    const store = openMemoryStore();
+    await importFile(store, fileWith([page(...first), ...sitting('Private Council', '9.00', 1, grant)]));
+    expect(await shownIn(store)).toContain('Tom Hale');
     expect(await shownIn(store)).not.toContain('Dexter');
   });
 });
