@@ -14,7 +14,7 @@ import type { Replacement } from '../schemas/replacement.ts';
 import type { ReturnedFile } from '../schemas/returned-file.ts';
 import type { LostApproval } from './approvals.ts';
 
-interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome' | 'offerModels'> {
+interface Controls extends Pick<RunOptions, 'jobs' | 'signal' | 'onOutcome' | 'onLeftOut' | 'offerModels'> {
   /** Called when no more outcomes will come, before the language model starts. */
   readonly onProcessed?: () => void;
 }
@@ -50,23 +50,32 @@ export interface RunReport extends Report {
 
 export interface CompletedRun extends RunResult {
   readonly report: RunReport;
+  /** Those of the plan, without the ones that were skipped during the run. */
+  readonly sources: readonly Source[];
 }
 
 export async function completeRun(plan: RunPlan, controls: Controls): Promise<CompletedRun> {
-  const result = await runDocuments({ ...plan, ...controls }).finally(controls.onProcessed);
+  const leftOut = new Map<Source, Skipped>();
+  const onLeftOut: Controls['onLeftOut'] = (source, file) => {
+    leftOut.set(source, file);
+    return controls.onLeftOut?.(source, file);
+  };
+  const result = await runDocuments({ ...plan, ...controls, onLeftOut }).finally(controls.onProcessed);
   if (result.stop === null && !controls.signal.aborted) await plan.saveDefaults?.(result.outcomes);
   const assist = result.stop === null ? await plan.assist?.(result.outcomes, controls.signal) : undefined;
   const outcomes =
     assist && plan.store !== null
       ? await currentOutcomes(await openStore(plan.store, { create: false }), result.outcomes)
       : result.outcomes;
-  const { sources = [], skipped, aid, replacements = [], returned = [] } = plan;
+  const { aid, replacements = [], returned = [] } = plan;
+  const sources = (plan.sources ?? []).filter((source) => !leftOut.has(source));
+  const skipped = [...plan.skipped, ...leftOut.values()];
   const lostApprovals = (await plan.lostApprovals?.(result.stop !== null)) ?? [];
   const separated = new Set(outcomes.flatMap(({ source }) => source.folder?.path ?? []));
   const { joined, notJoined } = Object.groupBy(joinedFolders(sources), ({ path }) =>
     separated.has(path) ? 'notJoined' : 'joined',
   );
-  const total = (notJoined ?? []).reduce((sum, { images }) => sum + images - 1, plan.total);
+  const total = (notJoined ?? []).reduce((sum, { images }) => sum + images - 1, plan.total - leftOut.size);
   const report = {
     ...reportOn(outcomes, total),
     ...(result.hadProfiles && { profiles: profileUsage(outcomes.map(profileOfOutcome)) }),
@@ -79,5 +88,5 @@ export async function completeRun(plan: RunPlan, controls: Controls): Promise<Co
     ...(returned.length > 0 && { returned }),
     ...(lostApprovals.length > 0 && { lostApprovals }),
   };
-  return { ...result, outcomes, report };
+  return { ...result, outcomes, sources, report };
 }

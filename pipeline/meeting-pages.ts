@@ -126,9 +126,9 @@ async function readPages<Content>(
     inputs,
     showsRecord: true,
     signal: new AbortController().signal,
-    async read(path, signal, styleSheets) {
+    async read(path, signal, companions) {
       const readers = await openReaderPool({ size: 1, limits: configuration.limits });
-      return readers.read(path, signal, styleSheets).finally(readers.close);
+      return readers.read(path, signal, companions).finally(readers.close);
     },
     async recognise(request, signal) {
       started.ocr ??= openOcrPool({ size: 1, engine: configuration.ocrEngine, limits: configuration.ocrLimits ?? {} });

@@ -224,6 +224,14 @@ const typeset = z.strictObject({
 });
 export type Typeset = z.infer<typeof typeset>;
 
+/** What is stored with the PDF of a text, and decides its pages. Both are in base64. */
+export interface Companions {
+  /** Of a web page, as gzipped JSON. */
+  readonly styleSheets?: string | undefined;
+  /** Of a file that LibreOffice has converted. See pipeline/formats/office/conversion.ts. */
+  readonly conversion?: string | undefined;
+}
+
 /** What is known of the file as a whole. */
 export const documentInfo = z.strictObject({
   pageCount: z.int().nonnegative(),

@@ -8,7 +8,7 @@ import { writeBelow } from './out-folder.ts';
 import { targetsOf } from './targets.ts';
 
 /** Takes each outcome as it comes; resolves when its result is written. */
-export type Delivery = (outcome: Outcome, result: Result | null) => Promise<void>;
+export type Delivery = (outcome: Pick<Outcome, 'source'>, result: Result | null) => Promise<void>;
 
 /**
  * Writes `NAME.json` (and `NAME.txt` if `text`) for each `NAME.pdf`, in the folders of the input. A document that failed

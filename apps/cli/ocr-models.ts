@@ -1,11 +1,10 @@
 // Downloads the OCR models in a terminal, and offers that when an import meets its first scan.
-import { createInterface } from 'node:readline/promises';
 import { Presets, SingleBar } from 'cli-progress';
 import { downloadBytes, downloadModels } from '../../pipeline/config/ocr-models/download.ts';
-import { offerMilliseconds } from '../../pipeline/config/ocr-models/engine-choice.ts';
 import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { checkPaddleModels } from '../../pipeline/workers/self-test.ts';
+import { agrees } from './intake/question.ts';
 import type { Settings } from './settings.ts';
 import { notice, printable } from './terminal.ts';
 
@@ -23,7 +22,7 @@ export async function offerModels(settings: Settings, signal: AbortSignal): Prom
   notice('These minutes include scans. minutebook reads scans much better with its OCR models.');
   notice('They are downloaded once from Hugging Face. Your documents are not sent anywhere.');
   try {
-    if (await agrees(signal)) {
+    if (await agrees(`Download them now (${megabytes(downloadBytes)} MB)?`, signal)) {
       await downloadWithProgress(modelsFolder(), settings, signal);
       await checkPaddleModels();
       return;
@@ -33,22 +32,6 @@ export async function offerModels(settings: Settings, signal: AbortSignal): Prom
     else if (!signal.aborted) throw error;
   }
   if (!signal.aborted) notice('Reading without the models. `minutebook download-ocr-models` gets them later.');
-}
-
-async function agrees(interruption: AbortSignal): Promise<boolean> {
-  // Without readline's line editing, Ctrl-C still reaches the import.
-  using terminal = createInterface({ input: process.stdin, output: process.stderr, terminal: false });
-  const ended = new AbortController();
-  terminal.once('close', () => ended.abort());
-  using _timer = setTimeout(() => ended.abort(), offerMilliseconds);
-  const signal = AbortSignal.any([interruption, ended.signal]);
-  // Enter alone is no answer, since it may have been pressed before the question.
-  for (;;) {
-    const answer = await terminal
-      .question(`Download them now (${megabytes(downloadBytes)} MB)? [y/n] `, { signal })
-      .catch(() => 'no');
-    if (answer.trim() !== '') return /^(?:y|yes|j|ja)$/i.test(answer.trim());
-  }
 }
 
 /** The progress is a bar on a terminal, and a line every few seconds elsewhere. */

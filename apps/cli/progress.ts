@@ -12,7 +12,8 @@ const lineEvery = 10;
 const estimateOver = 200;
 
 export interface Progress {
-  add(outcome: Outcome): void;
+  /** Null for a file that was skipped after all. */
+  add(outcome: Outcome | null): void;
   /** Hides the bar while `talk` uses the terminal. */
   pause?(talk: () => Promise<void>): Promise<void>;
   end(): void;
@@ -34,13 +35,13 @@ interface Pace {
 }
 
 /** Counts documents and pages from now on. */
-function startPace(): (outcome: Outcome) => Pace {
+function startPace(): (outcome: Outcome | null) => Pace {
   const started = performance.now();
   let documents = 0;
   let pages = 0;
-  return ({ summary }) => {
+  return (outcome) => {
     documents += 1;
-    pages += summary?.pages ?? 0;
+    pages += outcome?.summary?.pages ?? 0;
     const seconds = (performance.now() - started) / 1000;
     return { documents, pages, pagesPerSecond: (pages / seconds).toFixed(pages < 10 * seconds ? 1 : 0), seconds };
   };
@@ -82,7 +83,7 @@ function startLines(total: number): Progress {
   return {
     add(outcome) {
       const { documents, pagesPerSecond, seconds } = pace(outcome);
-      if (outcome.status === 'failed' && !outcome.failedBefore) notice(failedLine(outcome));
+      if (outcome?.status === 'failed' && !outcome.failedBefore) notice(failedLine(outcome));
       if (seconds - lastLine < lineEvery) return;
       lastLine = seconds;
       const left = Math.round((seconds / documents) * Math.max(0, total - documents));

@@ -3,12 +3,13 @@
 import pc from 'picocolors';
 import { type CompletedRun, completeRun, type RunPlan } from '../../operations/run.ts';
 import { errorTable } from '../../pipeline/errors.ts';
-import type { RunOptions, RunResult } from '../../pipeline/intake/local/run.ts';
+import type { RunResult } from '../../pipeline/intake/local/run.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
 import { checkUpAfterImport } from './check-up/after-import.ts';
 import { checkUpText, commandText } from './check-up/view.ts';
+import type { Delivery } from './delivery.ts';
 import { exitCodeOf, tell } from './exit.ts';
 import { checkReportFile, rowsOfRun, writeReport } from './intake/file-report.ts';
 import { warnNotJoined } from './intake/join-pages.ts';
@@ -35,7 +36,7 @@ export interface ReportedRun extends RunPlan {
   /** Given if the command already listens for Ctrl+C. */
   readonly interruption?: Interruption | undefined;
   /** Writes the result of each document to standard output or a file, before the document counts as done. */
-  readonly deliver?: RunOptions['onOutcome'];
+  readonly deliver?: Delivery;
   /** Standard output carries the records, so the report goes to standard error as text. */
   readonly besideResults: boolean;
 }
@@ -56,6 +57,10 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
       progress.add(outcome);
       ocrPages += result?.ocrPageCount ?? 0;
     },
+    async onLeftOut(source) {
+      await run.deliver?.({ source }, null);
+      progress.add(null);
+    },
     offerModels: canAsk(settings) ? () => progress.pause?.(offer) ?? offer() : undefined,
     onProcessed: progress.end,
   });
@@ -65,7 +70,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const checkUp = checked !== null &&
     settings.json && { checkUp: await checkUpAfterImport(checked, end.outcomes, settings, interruption.signal) };
   show({ ...end, report: { ...end.report, ...checkUp } }, run);
-  for (const line of skipWarnings(run.skipped)) notice(line);
+  for (const line of skipWarnings(end.report.skipped)) notice(line);
   const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
   if (tip) notice(tip);
   for (const path of notJoined) warnNotJoined(path);
@@ -79,7 +84,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
       notice(`${pc.yellow('warning')} ${oneLine(source.path, 300)}: ${oneLine(message, 400)}`);
   if (run.reportFile !== undefined) {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
-    await writeReport(run.reportFile, rowsOfRun(run.sources ?? [], end.outcomes), run.skipped, store);
+    await writeReport(run.reportFile, rowsOfRun(end.sources, end.outcomes), end.report.skipped, store);
   }
   if (checked !== null && !settings.json) await showCheckUp(checked, end, settings, interruption.signal);
   if (checked !== null) await warnOfIgnoredWeights(checked, settings);

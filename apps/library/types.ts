@@ -110,7 +110,13 @@ export interface ImportReport {
   readonly assist?: ModelReport;
   /** In order of completion. */
   readonly documents: readonly ImportedDocument[];
-  readonly skipped: readonly { readonly path: string; readonly reason: string; readonly warning?: string }[];
+  readonly skipped: readonly {
+    readonly path: string;
+    readonly reason: string;
+    readonly warning?: string;
+    /** The file can be imported once LibreOffice is installed. */
+    readonly needsLibreOffice?: true;
+  }[];
   /** Only with `joinPages`, or for transcribed folders. */
   readonly joined?: readonly {
     readonly path: string;

@@ -23,6 +23,8 @@ export async function serveReview({ author, ...options }: ReviewOptions): Promis
     keys: [accessKey],
     host: '127.0.0.1',
     loopbackOnly: true,
+    // The only user is the operator, who could import the same files on the command line.
+    convertUploads: true,
     redis: null,
     takeFrom: null,
     publicEndpoint: null,

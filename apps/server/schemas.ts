@@ -58,7 +58,14 @@ export const uploadResponse = z.strictObject({
     .optional()
     .describe('indexes in `documents` of files that were in the store before; only for a key that may read'),
   skipped: z
-    .array(z.strictObject({ path: z.string(), reason: z.string(), warning: z.string().optional() }))
+    .array(
+      z.strictObject({
+        path: z.string(),
+        reason: z.string(),
+        warning: z.string().optional(),
+        needsLibreOffice: z.literal(true).optional(),
+      }),
+    )
     .optional()
     .describe('other files in ZIP files'),
   metadata: metadataReport.optional(),

@@ -36,6 +36,8 @@ export interface ServeOptions {
   readonly model?: ModelSettings | undefined;
   /** With `modelReads` or `transcribe`, uploads go to the model. */
   readonly modelChoice?: ModelChoice | undefined;
+  /** Lets LibreOffice convert uploaded files. */
+  readonly convertUploads?: boolean | undefined;
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
@@ -74,7 +76,13 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   const store = await openStore(options.store, { create: true });
   const bucket = await importBucketOf(options, store.place, limits);
   const queue = redis ?? { address: options.store, jobs: options.jobs, graceSeconds: limits.graceSeconds };
-  const intake = await openIntake({ store, queue, configuration: options.configuration, command: 'serve' });
+  const intake = await openIntake({
+    store,
+    queue,
+    configuration: options.configuration,
+    command: 'serve',
+    mayConvert: options.convertUploads === true,
+  });
   const { version } = intake.build;
   const closing = new AbortController();
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));

@@ -2,7 +2,7 @@
 import { slug } from '../../catalogue/links/names.ts';
 import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
+import { companionsIn, entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
 import { readWithheldParts } from '../../pipeline/public/view.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
 import { checkBytes } from '../../pipeline/store/objects/checked-pieces.ts';
@@ -81,6 +81,8 @@ export function fileWriter(store: Store, bag: Bag): (file: DocumentState) => Pro
     );
     for (const { number, ...input } of inputs)
       await bag.add(`${folder}/input-${padded(number)}-${input.kind}.json`, json(input));
+    const { conversion } = companionsIn(inputs);
+    if (conversion) await bag.add(`${folder}/conversion.pdf`, Buffer.from(conversion, 'base64'));
     const transcribed = inputs.filter(isTranscription).flatMap(entriesOf);
     for (const [digest, { name: own, format }] of new Map(transcribed.map((entry) => [entry.sha256, entry]))) {
       const key = keys.transcriptionFile(id, digest);

@@ -9,6 +9,7 @@ export const extensions = {
   text: ['txt'],
   markdown: ['md', 'markdown'],
   docx: ['docx'],
+  word: ['doc', 'docm', 'rtf', 'odt'],
   html: ['html', 'htm', 'xhtml', 'xhtm'],
   tei: ['tei'],
   xml: ['xml'],
@@ -22,8 +23,18 @@ export const extensionOf = (...formats: Format[]): RegExp =>
 
 export const hasExtension = (name: string, ...formats: Format[]): boolean => extensionOf(...formats).test(name);
 
-export const mayBeText = (name: string): boolean =>
-  hasExtension(name, 'text', 'markdown', 'docx', 'html', 'tei', 'xml', 'transcription');
+export const importedExtension: RegExp = new RegExp(`\\.(?:${Object.values(extensions).flat().join('|')})$`, 'i');
+
+/** In a folder, such a file needs the option `textFiles`. */
+export const isTextName = (name: string): boolean =>
+  hasExtension(name, 'text', 'markdown', 'docx', 'word', 'html', 'tei');
+
+export const mayBeText = (name: string): boolean => isTextName(name) || hasExtension(name, 'xml', 'transcription');
+
+/** Ends the error of a ZIP file that has nothing but texts. */
+export const zipTextsAdvice = 'To import its texts, add --text-files.';
+
+export const mailExtension: RegExp = /\.(?:eml|emlx|msg|mbox)$/i;
 
 export const fileKinds = ['pdf', 'scan', 'zip'] as const;
 export type FileKind = (typeof fileKinds)[number];

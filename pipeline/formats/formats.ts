@@ -30,7 +30,8 @@ export const isTypesetPdf = (bytes: Uint8Array): boolean =>
   Buffer.from(typesetStart, 'latin1').equals(bytes.subarray(0, typesetStart.length));
 
 const asPdf = 'Save it as PDF, DOCX or plain text, and import that.';
-const asWord = 'Save it as DOCX and import that with --text-files. If it is not a text document, save it as PDF.';
+const asWord =
+  'If it is a text document, give it the ending .doc, .rtf or .odt; an upload needs textFiles=true. Otherwise save it as PDF.';
 const asScan = 'Convert it to TIFF, PNG, JPEG or PDF, and import that.';
 const asDocx = 'Save it as PDF. A DOCX file is read if its name ends in .docx; an upload needs textFiles=true.';
 const asXml =
@@ -43,7 +44,7 @@ const otherFormats: readonly (readonly [RegExp, string, string])[] = [
   [/^PK.{28}mimetypeapplication\/epub/s, 'an EPUB book', asPdf],
   [/^PK.{28}(?:\[Content_Types\]|_rels\/|docProps\/|word\/|xl\/|ppt\/)/s, 'an Office document', asDocx],
   [/^\{\\rtf/, 'in Rich Text Format', asWord],
-  [/^ÿWPC/, 'a WordPerfect document', asWord],
+  [/^ÿWPC/, 'a WordPerfect document', asPdf],
   [/^AT&TFORM/, 'a DjVu document', asScan],
   [/^(?:GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:hei[cx]|mif1|avif))/s, 'a GIF, WebP, HEIC or AVIF image', asScan],
   [/^.{0,9}<\?xml(?!.{0,500}<html)/is, 'XML', asXml],
@@ -60,4 +61,10 @@ export function notPdfError(start: string): MinutebookError {
   const format = otherFormat(start);
   if (format) return new MinutebookError('not_pdf', `The file is ${format.name}, not a PDF.`, format);
   return new MinutebookError('not_pdf', start === '' ? 'The file is empty.' : 'The file does not begin like a PDF.');
+}
+
+/** An e-mail is not read, because its own text is usually private. */
+export function mailError(): MinutebookError {
+  const advice = 'Open it in your mail program, save its attachments, and import those.';
+  return new MinutebookError('not_pdf', `The file is a saved e-mail. ${advice}`, { advice });
 }

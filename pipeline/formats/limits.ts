@@ -17,6 +17,10 @@ export const sourceLimits = {
   wordCharacters: 100_000,
   /** A Word document with its pictures. Its XML may unpack to `transcriptionBytes`. */
   docxBytes: 128 * mebibyte,
+  /** For one `.doc`, `.rtf` or `.odt` file. Ordinary minutes take a second and 200 MiB. */
+  libreOffice: { totalSeconds: 120, memoryBytes: 2_048 * mebibyte },
+  /** The typeset PDF of such a file, which has no pictures. */
+  conversionBytes: 24 * mebibyte,
   /** Open elements of an HTML file. Browsers stop at the same depth. */
   htmlDepth: 512,
   /** Steps of parsing HTML and of applying its styles: 10 to 30 seconds. */

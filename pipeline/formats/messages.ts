@@ -1,11 +1,15 @@
 // The messages between the converter process and its parent.
 import * as z from 'zod';
+import type { Companions } from '../../schemas/pages.ts';
 import { fileKinds } from './file-kind.ts';
+import { wordFormats } from './office/word-format.ts';
 
 export type Operation =
   | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' }
   | { readonly kind: 'transcription'; readonly withPages: boolean }
-  | { readonly kind: 'revise'; readonly output?: string; readonly styleSheets?: string | undefined }
+  | { readonly kind: 'revise'; readonly output?: string; readonly companions?: Companions }
+  | { readonly kind: 'uncover'; readonly output: string }
+  | ({ readonly kind: 'typeset-converted'; readonly isNote: boolean } & Conversion)
   | { readonly kind: 'style-sheets'; readonly pages: readonly WebPage[] }
   | { readonly kind: 'holds-meeting'; readonly name: string }
   | { readonly kind: 'unzip'; readonly entry: readonly number[]; readonly output: string; readonly maxBytes: number }
@@ -43,6 +47,7 @@ export const zipEntry = z.object({
   entry: z.array(z.int()),
   size: z.number(),
   kind: z.enum([...fileKinds, 'markup', 'text', 'formatted', 'hidden', 'not a file', 'not a PDF by its name']),
+  wordFormat: z.enum(wordFormats).optional(),
   problem: problem.optional(),
 });
 export type ZipEntry = z.infer<typeof zipEntry>;

@@ -8,14 +8,14 @@ import { keys } from '../store/objects/keys.ts';
 import type { Store } from '../store/objects/store.ts';
 import { acquireConverter, type Converter } from './converter.ts';
 import { isTypesetPdf, typesetStart } from './formats.ts';
-import { styleSheetsIn } from './transcriptions/repository.ts';
+import { companionsIn } from './transcriptions/repository.ts';
 
 /** The pages that are read and shown. Null unless the file is a typeset text. */
 export function revisedPdf(store: Store, fileId: string): Promise<Buffer | null> {
   return withTypesetPdf(store, fileId, async (file, converter) => {
-    const styleSheets = styleSheetsIn(await readInputs(store, fileId));
+    const companions = companionsIn(await readInputs(store, fileId));
     const output = converter.temporaryFile();
-    await converter.run(file, { kind: 'revise', output, styleSheets }, z.boolean());
+    await converter.run(file, { kind: 'revise', output, companions }, z.boolean());
     return readFile(output);
   });
 }

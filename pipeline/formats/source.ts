@@ -2,6 +2,7 @@
 import type { ErrorCode } from '../../schemas/failure.ts';
 import { MinutebookError } from '../errors.ts';
 import type { FileKind } from './file-kind.ts';
+import type { WordFormat } from './office/word-format.ts';
 
 export interface Source {
   /** Its place for messages and logs. A ZIP file counts as a folder. Use `openSource` to read it. */
@@ -18,6 +19,12 @@ export interface Source {
   readonly kind?: FileKind | 'text';
   /** A text in TEI, Markdown, HTML or DOCX. */
   readonly isFormatted?: true;
+  /** What a Word or OpenDocument file is by its content. Not set for a DOCX file that is named so. */
+  readonly wordFormat?: WordFormat | undefined;
+  /** Of such a file in a folder or ZIP file: if it cannot be read, it is skipped and does not fail. */
+  readonly isOptional?: true;
+  /** It is named like a README, and is read only if it holds a meeting. */
+  readonly isNote?: true;
   /** Of a text on disk: the folder that the user named, or the one that holds the named file. Its style sheets may be there. */
   readonly delivery?: string;
   /** Its `path` is the sender's name for it. */
@@ -68,6 +75,8 @@ export interface Skipped {
   readonly reason: keyof typeof skipReasons;
   /** The option `textFiles` would take it. */
   readonly isText?: true;
+  /** It can be read only once LibreOffice is installed. */
+  readonly needsLibreOffice?: true;
   /** Why a file of a kind that is read was left out. */
   readonly warning?: string;
 }
@@ -90,6 +99,19 @@ export class NotJoined extends MinutebookError {
     super('not_pdf', 'The images of the folder cannot be joined.');
   }
 }
+
+/** Tells the caller to list an optional source among the skipped files. */
+export class LeftOut extends MinutebookError {
+  readonly skipped: Skipped;
+
+  constructor({ path }: Source, cause: MinutebookError, needsLibreOffice: boolean) {
+    super(cause.code, cause.message, { cause });
+    const waits = needsLibreOffice && { needsLibreOffice };
+    this.skipped = { path, reason: 'not a PDF by its name', warning: cause.message, ...waits };
+  }
+}
+
+export const noMeeting = 'It seems to hold no meeting. To import it anyway, name it.';
 
 /** The sources as they were imported: a folder that was not joined is replaced by its images. */
 export function asImported(sources: readonly Source[], wasImported: (source: Source) => boolean): Source[] {

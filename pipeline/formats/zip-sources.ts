@@ -3,6 +3,7 @@
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
 import { acquireConverter } from './converter.ts';
+import { zipTextsAdvice } from './file-kind.ts';
 import { zipEntry } from './messages.ts';
 import { ownFoldersIn, skippedOutput } from './own-output.ts';
 import { type Find, pathSegments, type Source } from './source.ts';
@@ -48,7 +49,7 @@ export async function findInNamedZip(
 ): Promise<Find[]> {
   const finds = await findInZip(zip, folder);
   if (finds.some((find) => 'source' in find || (textFiles && (find.text ?? find.markup)))) return finds;
-  const advice = finds.some(({ text }) => text) ? ' To import its texts, add --text-files.' : '';
+  const advice = finds.some(({ text }) => text) ? ` ${zipTextsAdvice}` : '';
   return [
     ...finds.filter((find) => 'skipped' in find && find.skipped.path !== zip.path),
     { source: { ...zip, problem: { code: 'not_pdf', message: `The ZIP file contains no PDF or scan.${advice}` } } },

@@ -4,7 +4,7 @@ import PQueue from 'p-queue';
 import type { NamedFile } from '../edits/metadata/matching.ts';
 import { MinutebookError } from '../errors.ts';
 import { type Fault, faultOf } from '../faults.ts';
-import { NotJoined } from '../formats/source.ts';
+import { LeftOut, NotJoined } from '../formats/source.ts';
 import type { Priority } from '../queue/jobs.ts';
 import { queueLimits } from '../queue/limits.ts';
 import { isS3Address } from '../store/objects/s3/address.ts';
@@ -130,5 +130,6 @@ async function acceptOne(file: InputFile, options: EnqueueOptions, turn: Turn): 
     aid?.match(file.singles);
     return acceptAll(file.singles, options);
   }
+  if (result instanceof LeftOut) return options.onSkipped?.(result.skipped);
   onResult(result instanceof Error ? { file, fault: faultOf(result, 'intake') } : { file, receipt: result });
 }

@@ -93,13 +93,15 @@ export interface IntakeOptions {
   readonly configuration: Configuration;
   /** These profiles are added to the store. */
   readonly offer?: ProfileOffer | undefined;
+  /** False keeps files away from LibreOffice. */
+  readonly mayConvert?: boolean;
   /** Name of the command, for the run log. */
   readonly command: string;
 }
 
 /** Rejects if the store is unavailable, and with `queue_unavailable` if Redis does not answer or may evict jobs. */
 export async function openIntake(options: IntakeOptions): Promise<Intake> {
-  const { store, configuration, offer, command } = options;
+  const { store, configuration, offer, command, mayConvert } = options;
   if (options.queue instanceof URL) await demandFitRedis(options.queue);
   if (offer) await addProfiles(store, offer.profiles);
   const build = buildWith(configuration);
@@ -119,7 +121,16 @@ export async function openIntake(options: IntakeOptions): Promise<Intake> {
     accept: async (file, own) =>
       accept(
         file,
-        { store, build, configuration, maxBytes, offer, log: logs.of(own.batch), modelJobs: intake.modelJobs },
+        {
+          store,
+          build,
+          configuration,
+          maxBytes,
+          offer,
+          mayConvert,
+          log: logs.of(own.batch),
+          modelJobs: intake.modelJobs,
+        },
         queue,
         own,
       ),

@@ -6,8 +6,8 @@ import type { Build } from '../config/build.ts';
 import type { FindingAid } from '../edits/metadata/finding-aid.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { type Fault, faultOf, isTransient } from '../faults.ts';
-import { NotJoined } from '../formats/source.ts';
-import { pathsOf, supplyStyleSheets, supplyTranscription } from '../formats/transcriptions/repository.ts';
+import { LeftOut, NotJoined, type Skipped, type Source } from '../formats/source.ts';
+import { pathsOf, supplyCompanions, supplyTranscription } from '../formats/transcriptions/repository.ts';
 import type { ProfileOffer } from '../profiles/offer.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { Original } from '../store/originals/original.ts';
@@ -28,6 +28,10 @@ export interface IntakeContext {
   readonly log: RunLog | null;
   /** Profiles that the user named. They must be in the store. */
   readonly offer?: ProfileOffer | undefined;
+  /** False keeps files away from LibreOffice. */
+  readonly mayConvert?: boolean | undefined;
+  /** Called in a local run for an optional source that cannot be read. It gets no outcome. */
+  readonly onLeftOut?: ((source: Source, skipped: Skipped) => void | Promise<void>) | undefined;
 }
 
 type Opened<Value> =
@@ -52,7 +56,7 @@ export async function withOpenFile<Value>(
     await opened?.release();
     const fault = faultOf(error, 'intake');
     if (isTransient(fault.code) || (opened && fault.code !== 'store_corrupt')) throw error;
-    if (!(error instanceof NotJoined))
+    if (!(error instanceof NotJoined || error instanceof LeftOut))
       context.log?.write({ event: 'refused', path: file.path, code: fault.code, message: fault.message });
     return { error, fault, id: opened?.original.sha256 ?? null };
   }
@@ -84,7 +88,7 @@ export interface Registration {
 /** Stores what comes with the file, logs its name and requests this version of its record. */
 export async function register(
   file: InputFile,
-  { original, transcription, styleSheets, replaces = [] }: OpenSource,
+  { original, transcription, companions, replaces = [] }: OpenSource,
   { store, build, log, offer }: IntakeContext,
   {
     aid,
@@ -99,8 +103,8 @@ export async function register(
   // Metadata goes first, so that no record is made without a supplied restriction.
   const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
   const correction = await holdIfRemoved(store, id);
-  const hasNewStyles = await supplyStyleSheets(store, id, styleSheets);
-  const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewStyles;
+  const hasNewCompanions = await supplyCompanions(store, id, companions);
+  const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
   const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
   log?.write({ event: 'taken', id, name, size, ...paths });

@@ -5,7 +5,7 @@ import { supplyAtIntake } from '../edits/metadata/supply.ts';
 import { MinutebookError } from '../errors.ts';
 import { hasExtension, mayBeText } from '../formats/file-kind.ts';
 import { sourceLimits } from '../formats/limits.ts';
-import { NotJoined, type Skipped, type Source } from '../formats/source.ts';
+import { LeftOut, NotJoined, type Skipped, type Source } from '../formats/source.ts';
 import { rebuildExtracted, type StoredFile } from '../review/metadata.ts';
 import type { Store } from '../store/objects/store.ts';
 import type { ModelsOffer } from '../workers/engine-offer.ts';
@@ -108,6 +108,10 @@ export class UploadBatch {
         .catch(asValue);
       if (receipt instanceof NotJoined && 'singles' in file && file.singles) {
         await this.#accept(file.singles, []);
+        continue;
+      }
+      if (receipt instanceof LeftOut) {
+        this.skipped.push(receipt.skipped);
         continue;
       }
       const isRejected = receipt instanceof Error;

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../errors.ts';
-import { type FileKind, headBytes, kindOf } from '../formats/file-kind.ts';
-import { notPdfError } from '../formats/formats.ts';
+import { type FileKind, headBytes, kindOf, mailExtension } from '../formats/file-kind.ts';
+import { mailError, notPdfError } from '../formats/formats.ts';
 import type { Original } from '../store/originals/original.ts';
 import { storeFault } from '../system-errors.ts';
 import { temporaryPrefix } from '../temporary-folders.ts';
@@ -37,7 +37,7 @@ export async function saveUpload(
   const detect = (head: Buffer): UploadKind => {
     if (other === 'markup' || kindOf(name, head) === other) return other;
     if (head.includes('%PDF')) return 'pdf';
-    throw notPdfError(head.toString('latin1'));
+    throw mailExtension.test(name) ? mailError() : notPdfError(head.toString('latin1'));
   };
   const folder = await mkdtemp(temporaryPrefix('minutebook-upload-')).catch((error: unknown) => {
     throw storeFault(error, 'Taking the upload');

@@ -1,4 +1,5 @@
 // What a reader process is asked, and the errors that it may report.
+import type { Companions } from '../../schemas/pages.ts';
 import type { ReadLimits } from '../limits.ts';
 
 export const documentFaults = ['not_pdf', 'encrypted', 'malformed', 'unsupported', 'limit'] as const;
@@ -9,5 +10,5 @@ export interface ReaderRequest {
   readonly path: string;
   readonly limits: ReadLimits;
   /** Those that are stored with a web page. */
-  readonly styleSheets?: string | undefined;
+  readonly companions?: Companions | undefined;
 }

@@ -1,5 +1,7 @@
 // Requests one document from a PDF reader process and validates the pages it sends back.
+
 import * as z from 'zod';
+import type { Companions } from '../../schemas/pages.ts';
 import { documentInfo, type PageModel, type ReadDocument } from '../../schemas/pages.ts';
 import { pagesPerTimeLimit, type ReadLimits } from '../limits.ts';
 import { maxProcessorSeconds } from '../processes/sandbox/sandbox.ts';
@@ -16,13 +18,13 @@ const retireAt = { memory: 0.6, cpu: 0.5 };
 /** After this many pages a reader is ended: it would idle with its grown heap for longer than a new one takes to start. */
 const retireAfterPages = 200;
 
-export function readCall(path: string, limits: ReadLimits, styleSheets?: string): SandboxCall<ReadDocument> {
+export function readCall(path: string, limits: ReadLimits, companions?: Companions): SandboxCall<ReadDocument> {
   // Validated pages stay text until the document is complete: a reader that floods us then costs the least memory.
   // They are not kept as buffers, whose memory the C allocator would not give back.
   const pages: string[] = [];
   return {
     method: 'read',
-    input: { path, limits, styleSheets } satisfies ReaderRequest,
+    input: { path, limits, companions } satisfies ReaderRequest,
     timeout: { name: 'totalSeconds', seconds: limits.totalSeconds },
     stallTimeout: { name: 'stallSeconds', seconds: limits.stallSeconds },
     onEvent(event, { restartTimeout }) {

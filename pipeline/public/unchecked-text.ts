@@ -6,5 +6,5 @@ import { hasExtension } from '../formats/file-kind.ts';
 /** The unchecked pages of a web page or a Word file. They share one cause, so they are released together. */
 export function uncheckedText(record: MinutesRecord): number[] {
   const { name, producer } = record.file;
-  return producer === null && hasExtension(name, 'html', 'markdown', 'docx') ? uncheckedPages(record) : [];
+  return producer === null && hasExtension(name, 'html', 'markdown', 'docx', 'word') ? uncheckedPages(record) : [];
 }

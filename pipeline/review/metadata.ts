@@ -14,7 +14,7 @@ import { runEvents } from '../store/records/run-log.ts';
 import { orCorruption } from '../system-errors.ts';
 import type { Rebuilder } from '../workers/rebuild.ts';
 
-export type StoredFile = Required<Omit<NamedFile, 'pages' | 'folder'>>;
+export type StoredFile = Required<Omit<NamedFile, 'pages' | 'folder' | 'isOptional'>>;
 
 export interface UpdateOptions extends Dropped {
   readonly store: Store;

@@ -40,9 +40,9 @@ export async function openFetching(original: Original, context: Omit<Context, 'n
     original: { ...original, path: file },
     context: {
       ...context,
-      read: async (source, signal, styleSheets) => {
+      read: async (source, signal, companions) => {
         await demand();
-        return context.read(source, signal, styleSheets);
+        return context.read(source, signal, companions);
       },
       recognise: async (order, signal) => {
         await demand();

@@ -1,10 +1,10 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { type PageModel, pageModel, type ReadDocument, readDocument } from '../../schemas/pages.ts';
+import { type Companions, type PageModel, pageModel, type ReadDocument, readDocument } from '../../schemas/pages.ts';
 import { labelOf } from '../config/stage-versions.ts';
 import { withTranscription } from '../formats/transcriptions/apply.ts';
-import { styleSheetsIn } from '../formats/transcriptions/repository.ts';
+import { companionsIn } from '../formats/transcriptions/repository.ts';
 import { recoverGlyphs } from '../ocr/glyphs/recovery.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import { gzipped, readCache } from '../store/objects/cache.ts';
@@ -23,11 +23,12 @@ export const read: Stage<Original, Carried<ReadDocument>> = {
   ...labelOf('read'),
   async run(original, context) {
     const inputs = context.inputs ?? (await readInputs(context.store, original.sha256));
-    const styleSheets = styleSheetsIn(inputs);
-    const variant = styleSheets ? `-${hash('sha256', styleSheets).slice(0, 12)}` : '';
+    const companions = companionsIn(inputs);
+    const companion = companions.conversion ?? companions.styleSheets;
+    const variant = companion ? `-${hash('sha256', companion).slice(0, 12)}` : '';
     const key = keys.pages(original.sha256, context.build.readVersion + variant);
     const kept = await readCache(key, cachedDocument, context);
-    const document = kept ?? (await readAndKeep(original, key, context, styleSheets));
+    const document = kept ?? (await readAndKeep(original, key, context, companions));
     const recovered = await recoverGlyphs(document, original, context);
     return { original, content: await withTranscription(recovered, original, { ...context, inputs }) };
   },
@@ -37,9 +38,9 @@ async function readAndKeep(
   original: Original,
   key: string,
   { store, read, signal }: Context,
-  styleSheets?: string,
+  companions: Companions,
 ): Promise<ReadDocument> {
-  const document = await read(original.path, signal, styleSheets);
+  const document = await read(original.path, signal, companions);
   if (isWhole(document)) await keep(store, key, document);
   return document;
 }

@@ -4,7 +4,7 @@ import type { Found } from '../../extractors/annotators/annotators.ts';
 import type { Annotated } from '../../extractors/assemble/draft.ts';
 import type { CalibrationTable } from '../../extractors/confidence/confidence.ts';
 import type { DocumentInput } from '../../schemas/edits/input.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { Companions, ReadDocument } from '../../schemas/pages.ts';
 import type { StageLabel } from '../config/build.ts';
 import type { ReadingContext } from '../edits/kept-scans.ts';
 import type { PlannedMeeting } from '../edits/plan.ts';
@@ -46,8 +46,8 @@ export interface Context extends DocumentOptions, ReadingContext {
   readonly offer?: ProfileOffer | undefined;
   /** Is given the candidates and annotations of each meeting, for `extract --explain` and suggestions. */
   readonly onAnnotated?: ((found: Found, annotated: Annotated) => void) | undefined;
-  /** Reads a PDF in the sandbox; rejects with a MinutebookError. `styleSheets` are those stored with a web page. */
-  read(path: string, signal: AbortSignal, styleSheets?: string): Promise<ReadDocument>;
+  /** Reads a PDF in the sandbox; rejects with a MinutebookError. `companions` are stored with a text. */
+  read(path: string, signal: AbortSignal, companions?: Companions): Promise<ReadDocument>;
   /** Called as each stage starts, which in a volume is several times per meeting. */
   readonly onProgress?: (() => void) | undefined;
 }

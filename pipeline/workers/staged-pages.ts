@@ -34,10 +34,10 @@ export function stagedPages({ sha256 }: Original, context: Context): StagedPages
   return {
     context: {
       ...context,
-      async read(path, signal, styleSheets) {
+      async read(path, signal, companions) {
         const handed = await readCache(key, readDocument, context);
         taken = handed !== null;
-        return handed ?? context.read(path, signal, styleSheets);
+        return handed ?? context.read(path, signal, companions);
       },
     },
     async release() {

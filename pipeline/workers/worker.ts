@@ -105,10 +105,10 @@ async function openWorker({
     configuration,
     offer,
     onProgress: heartbeat,
-    async read(file, signal, styleSheets) {
+    async read(file, signal, companions) {
       // The reader has time limits of its own, which grow with the number of pages.
       using _heartbeat = setInterval(heartbeat, heartbeatInterval.reading);
-      return await readers.read(file, signal, styleSheets);
+      return await readers.read(file, signal, companions);
     },
   };
   return {

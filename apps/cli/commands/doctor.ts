@@ -11,6 +11,8 @@ import { ocrLanguage } from '../../../pipeline/config/ocr-languages.ts';
 import { hasPaddleModels, modelsFolder, requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { configuredServices } from '../../../pipeline/config/services.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
+import { findLibreOffice, installAdvice } from '../../../pipeline/formats/office/installed.ts';
+import { testLibreOffice } from '../../../pipeline/formats/office/self-test.ts';
 import { installedLanguages } from '../../../pipeline/ocr/engine/language-data.ts';
 import { describeSandbox } from '../../../pipeline/processes/sandbox/sandbox.ts';
 import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
@@ -41,7 +43,7 @@ export function addDoctor(program: Command): void {
     .summary('check this machine and the store')
     .description(
       'Runs the PDF reader, the offline reader and OCR on a test page. Reports the sandbox protections of this machine, the OCR languages, ' +
-        'whether the store is writable, a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
+        'whether LibreOffice converts Word files, whether the store is writable, a safe number of jobs, and the state of the queue server if MINUTEBOOK_REDIS_URL is set. ' +
         'Exits with 10 if an import or a worker would fail.',
     )
     .addOption(storeOption())
@@ -54,6 +56,7 @@ export function addDoctor(program: Command): void {
         await ofOcr(options.ocrEngine),
         ofNativeOcr(options.ocrEngine === 'native'),
         await ofPaddle(options.ocrEngine === 'paddle' || (options.ocrEngine === 'auto' && hasPaddleModels())),
+        await ofLibreOffice(),
         ...(await ofStore(options.store)),
         ...(await ofQueue()),
       ];
@@ -190,6 +193,25 @@ async function ofPaddle(required: boolean): Promise<Finding> {
   });
   if (required || finding.verdict === 'good') return finding;
   return { ...finding, verdict: 'good', says: `not available (optional). ${finding.says}` };
+}
+
+/** An import works without it, so it is never `bad`. */
+async function ofLibreOffice(): Promise<Finding> {
+  const [subject, program] = ['Word files', findLibreOffice()];
+  if (program === null)
+    return {
+      subject,
+      verdict: 'good',
+      says: `.doc, .rtf and .odt need LibreOffice, which was not found (optional). ${installAdvice()}`,
+    };
+  const finding = await findingOf(
+    subject,
+    async () => `${await testLibreOffice()} converts .doc, .rtf and .odt (${program})`,
+  );
+  if (finding.verdict === 'good') return finding;
+  const advice =
+    'Install LibreOffice with Writer, not as a snap or Flatpak, or name another in MINUTEBOOK_LIBREOFFICE.';
+  return { subject, verdict: 'poor', says: `${program} failed to convert a test file. ${advice}` };
 }
 
 async function checkBucket(address: string): Promise<string> {

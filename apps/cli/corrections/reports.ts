@@ -4,6 +4,7 @@ import pc from 'picocolors';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
 import { recordFacts } from '../../../pipeline/edits/record-facts.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
+import { readablePdf } from '../../../pipeline/formats/office/conversion.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
@@ -11,7 +12,6 @@ import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
 import { findMaskSuggestions, readMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
 import { type CorrectedMeeting, findCorrections, readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { currentRecords } from '../../../pipeline/store/records/repository.ts';
 import { inputsOfVersion } from '../../../pipeline/store/records/versions.ts';
@@ -167,7 +167,7 @@ export async function exportGold(folder: string, command: Command): Promise<void
   for await (const { state, range, document } of correctedMeetings(store, command)) {
     if (state.status !== 'reviewed') continue;
     const file = `${document.fileId.slice(0, shownDigits)}.pdf`;
-    const pdf = pdfs.has(file) ? null : await store.get(keys.original(document.fileId));
+    const pdf = pdfs.has(file) ? null : await readablePdf(store, document.fileId);
     if (pdf !== null) await writeBelow(folder, file, pdf);
     pdfs.add(file);
     const name = `${state.id.slice(0, shownDigits)}.gold.json`;

@@ -1,5 +1,7 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
+import { mailExtension } from '../../../pipeline/formats/file-kind.ts';
+import { installAdvice } from '../../../pipeline/formats/office/installed.ts';
 import { type Skipped, skipReasons } from '../../../pipeline/formats/source.ts';
 import type { Report } from '../../../pipeline/intake/local/report.ts';
 import type { ProfileUsage } from '../../../pipeline/profiles/usage.ts';
@@ -116,15 +118,22 @@ function duplicatesText(duplicates: Report['duplicates']): string {
 }
 
 const unsupportedFormats = [
-  [/\.(?:doc|odt|rtf|wpd|pages)$/, 'Save them as DOCX, and add --text-files.'],
+  [/\.(?:wpd|wps|pages)$/, 'Save them as DOCX, and add --text-files.'],
+  [mailExtension, 'Open these e-mails in your mail program, save their attachments, and import those.'],
   [/\.(?:epub|djvu?|gif|webp|heic|avif|bmp)$/, 'Save them as PDF.'],
 ] as const;
 
 export function skipWarnings(skipped: readonly Skipped[]): string[] {
-  return skipped.flatMap(({ path, warning }) =>
-    warning ? `${pc.yellow('warning')} ${oneLine(path, 300)} was skipped. ${oneLine(warning, 400)}` : [],
+  const lines = skipped.flatMap(({ path, warning, needsLibreOffice }) =>
+    warning && !needsLibreOffice ? `${oneLine(path, 300)} was skipped. ${oneLine(warning, 400)}` : [],
   );
+  const waiting = skipped.filter(({ warning, needsLibreOffice }) => warning && needsLibreOffice).length;
+  if (waiting > 0) lines.push(`${waitingText(waiting)} Then run the same command again.`);
+  return lines.map((line) => `${pc.yellow('warning')} ${line}`);
 }
+
+export const waitingText = (files: number): string =>
+  `${counted(files, 'Word or OpenDocument file')} ${files === 1 ? 'is' : 'are'} waiting for LibreOffice. ${printable(installAdvice())}`;
 
 /** Files that could not be opened are all named, because they may be minutes. */
 export function skippedText(skipped: readonly Skipped[]): string {
@@ -133,6 +142,7 @@ export function skippedText(skipped: readonly Skipped[]): string {
       const named = reason === skipReasons['cannot be opened'] ? files : files.slice(0, maxSkipped);
       const more = files.length - named.length;
       const texts = files.filter(({ isText }) => isText).length;
+      const waiting = files.filter(({ isText, needsLibreOffice }) => isText && needsLibreOffice).length;
       const unsupported = unsupportedFormats.flatMap(([pattern, advice]) => {
         const extensions = new Set(files.flatMap(({ path }) => pattern.exec(path.toLowerCase()) ?? []));
         return extensions.size > 0 ? `    Formats that are not read: ${[...extensions].join(', ')}. ${advice}` : [];
@@ -142,6 +152,7 @@ export function skippedText(skipped: readonly Skipped[]): string {
         ...named.map(({ path }) => `    ${printable(path)}`),
         ...(more > 0 ? [pc.dim(`    and ${more} more; --report FILE.csv lists all`)] : []),
         ...(texts > 0 ? [`    Add --text-files to import ${counted(texts, 'text file')} among them.`] : []),
+        ...(waiting > 0 ? [`    ${waitingText(waiting)}`] : []),
         ...unsupported,
       ];
     })

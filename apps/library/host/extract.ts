@@ -41,7 +41,7 @@ export async function extractFile(input: unknown, { signal }: CallContext): Prom
     const maxBytes = configuration.limits.fileBytes ?? readLimits.fileBytes;
     const opened = await openSource(await onlySource(file), { maxBytes });
     const original = { ...opened.original, name: options.name ?? opened.original.name };
-    const [text] = inlineInputs(opened.transcription, opened.styleSheets);
+    const [text] = inlineInputs(opened.transcription, opened.companions);
     const shared = poolFor(configuration, offer, prepared);
     shared.users += 1;
     const { delivered, fault } = await shared.pool

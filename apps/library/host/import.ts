@@ -6,7 +6,7 @@ import { planImport } from '../../../operations/import.ts';
 import { completeRun } from '../../../operations/run.ts';
 import { resolveConfiguration } from '../../../pipeline/config/options.ts';
 import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { asImported } from '../../../pipeline/formats/source.ts';
+import { asImported, type Source } from '../../../pipeline/formats/source.ts';
 import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
 import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
@@ -39,7 +39,10 @@ export async function importPaths(
     if (source.folder && !imported.includes(source)) imported = asImported(imported, (single) => single === source);
     for (const document of documentOf(outcome)) emit({ done: ++done, total: imported.length, document });
   };
-  const { stop, outcomes, report } = await completeRun(plan, { jobs, signal, onOutcome });
+  const onLeftOut = (source: Source): void => {
+    imported = imported.filter((other) => other !== source);
+  };
+  const { stop, outcomes, report } = await completeRun(plan, { jobs, signal, onOutcome, onLeftOut });
   if (stop !== null) throw new MinutebookError(stop.code, stop.message);
   const { read, partlyRead, failed, known, skipped, profiles, assist, joined, notJoined, metadata, replacements } =
     report;

@@ -4,8 +4,10 @@ import { defineMessages, useMessages } from '../frame/language.tsx';
 const advice = defineMessages({
   en: {
     not_pdf:
-      'Check that it is a complete PDF, scan, transcription, text, DOCX or ZIP file. Texts in folders and ZIP files need “Include text files in folders”.',
-    text: 'To add it, tick “Include text files in folders” and upload again.',
+      'Check that it is a complete PDF, scan, transcription, text, Word or ZIP file. Texts in folders and ZIP files need “Include text files in folders”.',
+    text: 'To add it, choose “Include them”.',
+    libreoffice: 'Install LibreOffice from libreoffice.org on the computer that runs minutebook, and upload again.',
+    mail: 'Open the e-mail in your mail program, save its attachments, and upload those.',
     sheet:
       'If this spreadsheet describes your files, drop it on the page by itself. You must be allowed to review documents.',
     encrypted: 'Save a copy without a password and upload that.',
@@ -23,8 +25,10 @@ const advice = defineMessages({
   },
   da: {
     not_pdf:
-      'Kontrollér, at det er en hel PDF, scanning, transskription, tekst, DOCX- eller ZIP-fil. Tekster i mapper og ZIP-filer kræver “Medtag tekstfiler i mapper”.',
-    text: 'Sæt kryds ved “Medtag tekstfiler i mapper”, og upload igen for at få den med.',
+      'Kontrollér, at det er en hel PDF, scanning, transskription, tekst, Word- eller ZIP-fil. Tekster i mapper og ZIP-filer kræver “Medtag tekstfiler i mapper”.',
+    text: 'Vælg “Medtag dem” for at få den med.',
+    libreoffice: 'Installér LibreOffice fra libreoffice.org på den computer, der kører minutebook, og upload igen.',
+    mail: 'Åbn e-mailen i dit mailprogram, gem de vedhæftede filer, og upload dem.',
     sheet:
       'Hvis regnearket beskriver dine filer, så træk det ind på siden for sig. Du skal have lov til at gennemgå dokumenter.',
     encrypted: 'Filen er låst. Gem en kopi uden adgangskode, og upload den.',

@@ -27,7 +27,7 @@ const files = metadataParts.extend({
 
 const uploadQuery = z.object({
   textFiles: flag.describe(
-    'also take text, Markdown, HTML, DOCX and TEI files; a transcription outside a ZIP file is then a document of its own',
+    'also take text, Markdown, HTML, Word, OpenDocument and TEI files; a transcription outside a ZIP file is then a document of its own',
   ),
   joinPages: flag.describe('make the images, or the texts, of each folder in a ZIP file one document'),
 });

@@ -5,7 +5,7 @@ import { combine, conflicts, restrictionOf } from './combination.ts';
 import type { SheetRow } from './sheet.ts';
 import { cleanText, type Warn } from './values.ts';
 
-export interface NamedFile extends Pick<Source, 'path' | 'relative'> {
+export interface NamedFile extends Pick<Source, 'path' | 'relative' | 'isOptional'> {
   /** Known only for files in a store. */
   readonly id?: string;
   /** The images of a joined folder. A row for one of them is a row for the folder, so that no restriction is lost. */
@@ -100,6 +100,13 @@ function best(matches: readonly Match[]): Match[] {
 function unambiguous(row: SheetRow, matches: readonly Match[], warn: Warn): readonly Match[] {
   const files = [...new Map(matches.map(({ file }) => [file.id ?? file.path, file.relative])).values()];
   if (files.length === 1) return matches;
+  // A row without an extension still means the PDF when its Word original lies beside it.
+  const others = matches.filter(({ file }) => !file.isOptional);
+  if (others.length > 0 && others.length < matches.length) {
+    const restricted = { ...row, values: restrictionOf(row.values) };
+    const originals = matches.filter(({ file }) => file.isOptional).map((match) => ({ ...match, row: restricted }));
+    return [...unambiguous(row, others, warn), ...originals];
+  }
   const effect = row.values.restricted ? 'Only its restriction was applied, to all of them.' : 'It was not applied.';
   const examples = files.slice(0, 2).join(' and ');
   warn(`${row.place}: "${row.file}" matches ${files.length} files, such as ${examples}. ${effect} Add the folder.`);

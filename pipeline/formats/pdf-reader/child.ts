@@ -11,14 +11,14 @@ import { isTypesetPdf } from '../formats.ts';
 
 /** Emits null at once, so that loading this program does not count towards the first page's stall time. */
 async function read(
-  { path, limits, styleSheets }: ReaderRequest,
+  { path, limits, companions }: ReaderRequest,
   { emit }: CallContext<object | null>,
 ): Promise<object> {
   emit(null);
   const bytes = bytesOf(path);
   const onPage = (page: PageModel | null): void => emit(page && packed(page));
   const info = isTypesetPdf(bytes)
-    ? await (await import('./typeset-reading.ts')).readTypesetPdf(bytes, limits, onPage, styleSheets)
+    ? await (await import('./typeset-reading.ts')).readTypesetPdf(bytes, limits, onPage, companions)
     : await readPdf(bytes, limits, onPage);
   return { info, processorSeconds: processorSeconds() };
 }

@@ -1,7 +1,8 @@
 // Reads PDFs into page models in a pool of sandboxed processes.
+
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import type { ReadDocument } from '../../../schemas/pages.ts';
+import type { Companions, ReadDocument } from '../../../schemas/pages.ts';
 import { programPath } from '../../config/installation.ts';
 import { onPinnedRuntime } from '../../config/runtime.ts';
 import { MinutebookError } from '../../errors.ts';
@@ -18,7 +19,7 @@ export interface ReaderPool {
    * try in a fresh process. A document whose `info.pageCount` exceeds its `pages.length` was cut at a limit. When
    * `signal` is aborted, rejects with its reason, and the process that reads is gone.
    */
-  read(source: string, signal?: AbortSignal, styleSheets?: string): Promise<ReadDocument>;
+  read(source: string, signal?: AbortSignal, companions?: Companions): Promise<ReadDocument>;
   /** Ends every process, at work or not. No process is left when it resolves. */
   close(): Promise<void>;
 }
@@ -51,13 +52,13 @@ export async function openReaderPool({ size, program, ...options }: ReaderPoolOp
   });
   await pool.warmUp();
   return {
-    async read(source, signal, styleSheets) {
+    async read(source, signal, companions) {
       const file = path.resolve(source);
       signal?.throwIfAborted();
       const start = await checkFile(file, limits);
       // A text's attached file is parsed before its first page, in one step.
       const stallSeconds = start.startsWith(typesetStart) ? limits.totalSeconds : limits.stallSeconds;
-      return pool.call(() => readCall(file, { ...limits, stallSeconds }, styleSheets), signal);
+      return pool.call(() => readCall(file, { ...limits, stallSeconds }, companions), signal);
     },
     close: pool.close,
   };

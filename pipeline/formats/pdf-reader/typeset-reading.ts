@@ -1,5 +1,5 @@
 // Reads the PDF of a text as its attached file shows it.
-import type { DocumentInfo, PageModel } from '../../../schemas/pages.ts';
+import type { Companions, DocumentInfo, PageModel } from '../../../schemas/pages.ts';
 import type { ReadLimits } from '../../limits.ts';
 import { DocumentError, readPdf } from '../../pdf/document/document-reading.ts';
 import { problemOf } from '../sandboxed/problems.ts';
@@ -11,9 +11,9 @@ export async function readTypesetPdf(
   bytes: Uint8Array,
   limits: ReadLimits,
   emit: (page: PageModel | null) => void,
-  styleSheets?: string,
+  companions?: Companions,
 ): Promise<DocumentInfo> {
-  const { pdf, typeset, links } = await revise(Buffer.from(bytes.buffer), () => emit(null), styleSheets).catch(
+  const { pdf, typeset, links } = await revise(Buffer.from(bytes.buffer), () => emit(null), companions).catch(
     (error: unknown) => {
       const { code, message } = problemOf(error, 'text');
       throw new DocumentError(code, message);

@@ -11,6 +11,8 @@ const subjects: Readonly<Record<string, string>> = {
   wrap: 'scan',
   typeset: 'text',
   revise: 'text',
+  uncover: 'text',
+  'typeset-converted': 'text',
   'style-sheets': 'text',
   'one-page': 'scan',
   'page-count': 'scan',
@@ -24,6 +26,9 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   const file = Buffer.from(request.file, 'base64');
   if (request.kind === 'typeset') return (await import('./typeset.ts')).typeset(file, request, progress);
   if (request.kind === 'revise') return (await import('./revision/revise.ts')).reviseFile(file, request, progress);
+  if (request.kind === 'uncover') return (await import('./office/cover.ts')).uncover(file, request.output);
+  if (request.kind === 'typeset-converted')
+    return (await import('./office/converted.ts')).typesetConverted(file, request);
   if (request.kind === 'style-sheets') return (await import('./saved-sheets.ts')).savedSheets(file, request);
   if (request.kind === 'wrap') return (await import('./scan.ts')).wrapScan(file, request, progress);
   if (request.kind === 'one-page') return (await import('./one-page.ts')).hasOnePage(file);

@@ -29,7 +29,7 @@ export interface TypedLine {
 
 export interface TextFile {
   readonly bytes: Buffer;
-  readonly extension: 'txt' | 'xml' | 'hocr' | 'md' | 'html' | 'docx';
+  readonly extension: 'txt' | 'xml' | 'hocr' | 'md' | 'html' | 'docx' | 'doc' | 'rtf' | 'odt';
   readonly pages: readonly TextPage[];
 }
 

@@ -5,6 +5,7 @@ import { isPlainText } from '../file-kind.ts';
 import { headOf, textFormatOf } from '../formats.ts';
 import { sourceLimits } from '../limits.ts';
 import type { Operation } from '../messages.ts';
+import { isConverted, wordFormatOf } from '../office/word-format.ts';
 import { readTranscription } from '../transcriptions/sandboxed/parse.ts';
 import { readFormatted } from './formatted/read.ts';
 import { plainTextPages } from './plain-text.ts';
@@ -33,9 +34,11 @@ export async function typeset(
 }
 
 export async function readText(file: Buffer, name: string): Promise<TextFile> {
-  const format = textFormatOf(name, await headOf(file));
-  if (format) return readFormatted(file, format);
-  if (isPlainText(name)) {
+  const head = await headOf(file);
+  const format = wordFormatOf(name, head) ?? textFormatOf(name, head);
+  if (isConverted(format)) return (await import('./office/cover.ts')).coverOf(file, format);
+  if (format && format !== 'txt') return readFormatted(file, format);
+  if (format === 'txt' || isPlainText(name)) {
     if (statSync(file).size > sourceLimits.textBytes)
       throw new MinutebookError('limit', `The text is larger than ${sourceLimits.textBytes / 2 ** 20} MiB. Split it.`);
     const bytes = readFileSync(file);

@@ -13,8 +13,9 @@ import { isPlainText, kindByName, kindOf } from '../file-kind.ts';
 import { textFormatOf } from '../formats.ts';
 import { sourceLimits as limits } from '../limits.ts';
 import type { Operation, ZipEntry } from '../messages.ts';
+import { wordFormatOf } from '../office/word-format.ts';
 import { pathSegments } from '../source.ts';
-import { isTranscriptionFile } from '../transcriptions/detect.ts';
+import { isTranscriptionFile, markupHeadBytes } from '../transcriptions/detect.ts';
 import { checkSize, problemOf } from './problems.ts';
 
 interface Zip extends Disposable {
@@ -60,8 +61,8 @@ async function* walk(zip: Zip, parent: Pick<ZipEntry, 'path' | 'entry'>, budget:
     budget.progress();
     const found = { path: `${parent.path}/${name}`, entry: [...parent.entry, index], size: entry.uncompressedSize };
     try {
-      const kind = await kindOfEntry(zip, entry, name);
-      if (kind !== 'zip') yield { ...found, kind };
+      const detected = await kindOfEntry(zip, entry, name);
+      if (detected.kind !== 'zip') yield { ...found, ...detected };
       else if (found.entry.length >= limits.zipDepth) throw exceeded(`is nested more than ${limits.zipDepth} deep`);
       else {
         using nested = await openNested(zip, entry);
@@ -81,18 +82,23 @@ function nameOf({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entry): str
     : decodeText(fileNameRaw, 'cp850');
 }
 
-async function kindOfEntry({ reader }: Zip, entry: Entry, name: string): Promise<ZipEntry['kind']> {
-  if (pathSegments(name).some(isHidden)) return 'hidden';
-  if (entry.externalFileAttributes >>> 28 === unixSymbolicLink) return 'not a file';
-  if (kindByName(name) === 'pdf') return 'pdf';
-  for await (const head of contentOf(reader, entry)) return kindOf(name, head) ?? otherKind(name, head);
-  return kindByName(name) ?? otherKind(name, Buffer.alloc(0));
+type Detected = Pick<ZipEntry, 'kind' | 'wordFormat'>;
+
+async function kindOfEntry({ reader }: Zip, entry: Entry, name: string): Promise<Detected> {
+  if (pathSegments(name).some(isHidden)) return { kind: 'hidden' };
+  if (entry.externalFileAttributes >>> 28 === unixSymbolicLink) return { kind: 'not a file' };
+  if (kindByName(name) === 'pdf') return { kind: 'pdf' };
+  for await (const head of contentOf(reader, entry)) return detect(name, head);
+  return detect(name, Buffer.alloc(0));
 }
 
-function otherKind(name: string, head: Buffer): ZipEntry['kind'] {
-  if (isTranscriptionFile(name, head)) return 'markup';
-  if (textFormatOf(name, head)) return 'formatted';
-  return isPlainText(name) ? 'text' : 'not a PDF by its name';
+function detect(name: string, head: Buffer): Detected {
+  const kind = kindOf(name, head) ?? (isTranscriptionFile(name, head) ? 'markup' : null);
+  if (kind) return { kind };
+  const wordFormat = wordFormatOf(name, head.subarray(0, markupHeadBytes));
+  if (wordFormat) return { kind: 'formatted', wordFormat };
+  if (textFormatOf(name, head)) return { kind: 'formatted' };
+  return { kind: isPlainText(name) ? 'text' : 'not a PDF by its name' };
 }
 
 /** Returns a function that unpacks an entry by its name, in any case. Those that it reads must fit into `maxBytes`. */

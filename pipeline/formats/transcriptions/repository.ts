@@ -8,11 +8,11 @@ import PQueue from 'p-queue';
 import * as z from 'zod';
 import { lineCorrections, rereadings } from '../../../extractors/annotators/corrections/log.ts';
 import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { machineTranscription, pageTranscription } from '../../../schemas/pages.ts';
+import { type Companions, machineTranscription, pageTranscription } from '../../../schemas/pages.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readRereading } from '../../ocr/rereadings.ts';
 import { appendInput } from '../../store/edits/repository.ts';
-import { markFormat5, markTranscriptions } from '../../store/objects/format.ts';
+import { markConversions, markFormat5, markTranscriptions } from '../../store/objects/format.ts';
 import { keys } from '../../store/objects/keys.ts';
 import type { Body, Store } from '../../store/objects/store.ts';
 import { orCorruption } from '../../system-errors.ts';
@@ -41,6 +41,8 @@ const transcriptionInput = z.strictObject({
   pages: z.array(pageEntry),
   /** Of a web page, whose text they decide as a transcription does that of a scan. Gzipped JSON, in base64. */
   styleSheets: z.string().optional(),
+  /** Of a file that LibreOffice has converted: the PDF that is read in place of its cover, in base64. */
+  conversion: z.string().optional(),
 });
 
 export interface NewPage {
@@ -71,8 +73,10 @@ export const isTranscription = ({ kind }: DocumentInput): boolean => kind === 't
 
 export const entriesOf = (input: DocumentInput | undefined): PageEntry[] => dataOf(input).pages;
 
-export const styleSheetsIn = (inputs: readonly DocumentInput[]): string | undefined =>
-  dataOf(inputs.findLast(isTranscription)).styleSheets;
+export function companionsIn(inputs: readonly DocumentInput[]): Companions {
+  const { styleSheets, conversion } = dataOf(inputs.findLast(isTranscription));
+  return { styleSheets, conversion };
+}
 
 function dataOf(input: DocumentInput | undefined): z.infer<typeof transcriptionInput> {
   if (input === undefined) return { formatVersion: 1, pages: [] };
@@ -120,15 +124,18 @@ export async function supplyTranscription(store: Store, id: string, pages: reado
   return appended !== null;
 }
 
-/** A web page that is imported again without its style sheets keeps them. True if anything changed. */
-export async function supplyStyleSheets(store: Store, id: string, styleSheets: string | undefined): Promise<boolean> {
-  if (styleSheets === undefined) return false;
-  await markTranscriptions(store);
+/**
+ * A web page that is imported again without its style sheets keeps them. The first conversion of a file stays, because
+ * corrections refer to its pages. True if anything changed.
+ */
+export async function supplyCompanions(store: Store, id: string, companions: Companions = {}): Promise<boolean> {
+  const { styleSheets, conversion } = companions;
+  if (styleSheets === undefined && conversion === undefined) return false;
+  await (conversion === undefined ? markTranscriptions(store) : markConversions(store));
   const appended = await appendInput(store, id, (inputs) => {
     const earlier = dataOf(inputs.findLast(isTranscription));
-    return earlier.styleSheets === styleSheets
-      ? null
-      : { kind: 'transcription', at: null, data: { ...earlier, styleSheets } };
+    const data = { ...(conversion && { conversion }), ...earlier, ...(styleSheets && { styleSheets }) };
+    return isDeepStrictEqual(data, earlier) ? null : { kind: 'transcription', at: null, data };
   });
   return appended !== null;
 }
@@ -142,10 +149,18 @@ function replaces({ bytes, over }: NewPage, earlier: PageEntry | undefined): boo
 }
 
 /** For a run without a store. */
-export function inlineInputs(pages: readonly NewPage[] = [], styleSheets?: string): Omit<DocumentInput, 'number'>[] {
+export function inlineInputs(
+  pages: readonly NewPage[] = [],
+  { styleSheets, conversion }: Companions = {},
+): Omit<DocumentInput, 'number'>[] {
   const entries = pages.map(({ entry, bytes }) => ({ ...entry, inline: bytes.toString('base64') }));
-  const data = { formatVersion: 1, pages: entries, ...(styleSheets && { styleSheets }) };
-  return entries.length > 0 || styleSheets ? [{ kind: 'transcription', at: null, data }] : [];
+  const data = {
+    formatVersion: 1,
+    pages: entries,
+    ...(styleSheets && { styleSheets }),
+    ...(conversion && { conversion }),
+  };
+  return entries.length > 0 || styleSheets || conversion ? [{ kind: 'transcription', at: null, data }] : [];
 }
 
 /** Throws `store_corrupt` if it is missing or damaged. */

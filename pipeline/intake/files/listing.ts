@@ -6,8 +6,17 @@ import { readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { MinutebookError } from '../../errors.ts';
 import { decodeText } from '../../formats/encoding.ts';
-import { type FileKind, isJpeg2000, isPlainText, kindByName, kindOf, mayBeText } from '../../formats/file-kind.ts';
-import { headOf, textFormatOf } from '../../formats/formats.ts';
+import {
+  type FileKind,
+  isJpeg2000,
+  isPlainText,
+  kindByName,
+  kindOf,
+  mailExtension,
+  mayBeText,
+} from '../../formats/file-kind.ts';
+import { headOf, mailError, textFormatOf } from '../../formats/formats.ts';
+import { wordFormatOf } from '../../formats/office/word-format.ts';
 import { isOwnFolder, skippedOutput } from '../../formats/own-output.ts';
 import { joinPages, withoutJpeg2000Copies } from '../../formats/page-folders.ts';
 import type { Find, Skipped, Source } from '../../formats/source.ts';
@@ -129,7 +138,10 @@ export async function namedSource(
 ): Promise<Source> {
   const text = await textAt(place, relative, size);
   const isText = text !== null || (options.transcriptions !== false && (await orNull(isMarkupAt(place))));
-  const kind = (await orNull(detectKind(place))) ?? (isText ? 'text' : 'pdf');
+  const detected = await orNull(detectKind(place));
+  if (detected === null && mailExtension.test(place.path))
+    return { ...sourceAt(place, relative, size), problem: mailError() };
+  const kind = detected ?? (isText ? 'text' : 'pdf');
   const source = { ...text, ...sourceAt(place, relative, size, kind) };
   return kind === 'text' && text === null ? withOwnPages(source) : source;
 }
@@ -230,6 +242,8 @@ function sourceAt(
 async function textAt(place: Place, relative: string, stats: Size): Promise<Source | null> {
   if (isPlainText(place.path)) return sourceAt(place, relative, stats);
   const head = kindByName(place.path) ? null : await orNull(headOf(place.bytes));
+  const wordFormat = head && wordFormatOf(place.path, head);
+  if (wordFormat) return { ...sourceAt(place, relative, stats), isFormatted: true, wordFormat };
   const format = head && textFormatOf(place.path, head);
   const delivery = format === 'html' && place.delivery;
   return format ? { ...sourceAt(place, relative, stats), isFormatted: true, ...(delivery && { delivery }) } : null;

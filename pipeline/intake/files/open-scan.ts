@@ -6,6 +6,8 @@ import { nextInput } from '../../edits/metadata/supply.ts';
 import { MinutebookError } from '../../errors.ts';
 import type { Converter } from '../../formats/converter.ts';
 import { localFile } from '../../formats/local-file.ts';
+import { type ConversionOptions, conversionOf, hasConversion } from '../../formats/office/conversion.ts';
+import { isConverted } from '../../formats/office/word-format.ts';
 import { folderOf } from '../../formats/page-folders.ts';
 import { NotJoined, pageError, type Source } from '../../formats/source.ts';
 import { appendInput } from '../../store/edits/repository.ts';
@@ -16,19 +18,20 @@ import { noteConversion, storedPdf, wasConverted } from './conversions.ts';
 import { addParts, documentsWith, placeHash, uploadHash } from './part-index.ts';
 import { type Predecessor, predecessorsOf, refuseIfProtected } from './predecessors.ts';
 
-export interface Target {
+export interface Target extends ConversionOptions {
   readonly maxBytes: number;
-  readonly store?: Store;
   /** The source is opened only to see whether it can be. */
   readonly isProbe?: boolean;
 }
 
-interface Scan extends Original {
+export interface Scan extends Original {
   /** It has the pages that `images` are the local files of. */
   readonly source: Source;
   readonly images?: readonly Original[];
   /** The ids of the stored documents that this one replaces. */
   readonly replaces?: readonly string[];
+  /** By LibreOffice, unless the store has one. */
+  readonly conversion?: string | undefined;
 }
 
 export async function openScan(source: Source, converter: Converter, target: Target): Promise<Scan> {
@@ -47,7 +50,8 @@ async function convert(source: Source, converter: Converter, target: Target): Pr
   if (!store) return pdfOf(await identifyScan(source, converter, target), converter, target);
   const { stored, scan, copy } = await identifyCopies(source, converter, target, store);
   const known = stored && (await storedPdf(scan, store));
-  if (known) return { source: scan.source, ...(scan.images && { images: scan.images }), ...known };
+  if (known && (!isConverted(source.wordFormat) || (await hasConversion(store, known.sha256))))
+    return { source: scan.source, ...(scan.images && { images: scan.images }), ...known };
   const hashesOf = (one: Scan | undefined): string[] => (one?.images ?? (one ? [one] : [])).map(({ sha256 }) => sha256);
   const count = hashesOf(scan).length;
   const { own, related } = placesOf(source);
@@ -125,10 +129,12 @@ async function identifyScan(source: Source, converter: Converter, target: Target
   return { path, name, sha256: hash('sha256', images.map((image) => image.sha256).join('\n')), size, source, images };
 }
 
-async function pdfOf(scan: Scan, converter: Converter, { maxBytes }: Target): Promise<Scan> {
-  const { path, name, images, source } = scan;
+async function pdfOf(scan: Scan, converter: Converter, target: Target): Promise<Scan> {
+  const [{ path, name, images, source }, { maxBytes }] = [scan, target];
   const output = converter.temporaryFile();
   const operation = source.kind === 'text' ? ({ kind: 'typeset', name } as const) : ({ kind: 'wrap' } as const);
   await converter.run(path, { ...operation, output, maxBytes, ...(images && { images }) }, z.undefined());
-  return { ...scan, ...(await identify(output, name, maxBytes)) };
+  const pdf = { ...scan, ...(await identify(output, name, maxBytes)) };
+  if (!isConverted(source.wordFormat)) return pdf;
+  return { ...pdf, conversion: await conversionOf(pdf, converter, target, source.isNote) };
 }

@@ -1,33 +1,48 @@
 // Turns a source into a PDF on this machine: unpacks it from its ZIP file, wraps a scan and typesets a text.
+import type { ErrorCode } from '../../../schemas/failure.ts';
+import type { Companions } from '../../../schemas/pages.ts';
 import { MinutebookError } from '../../errors.ts';
-import { acquireConverter } from '../../formats/converter.ts';
+import { acquireConverter, type Converter } from '../../formats/converter.ts';
+import { headOf, isTypesetPdf } from '../../formats/formats.ts';
 import { localFile } from '../../formats/local-file.ts';
-import type { Source } from '../../formats/source.ts';
+import { conversionOf } from '../../formats/office/conversion.ts';
+import { NeedsLibreOffice } from '../../formats/office/installed.ts';
+import { LeftOut, type Source } from '../../formats/source.ts';
 import { styleSheetsOf } from '../../formats/style-sheets.ts';
 import { openTranscription } from '../../formats/transcriptions/open.ts';
 import type { NewPage } from '../../formats/transcriptions/repository.ts';
 import type { Original } from '../../store/originals/original.ts';
 import { identify } from '../../store/originals/original.ts';
 import { errnoOf } from '../../system-errors.ts';
-import { openScan, type Target } from './open-scan.ts';
+import { openScan, type Scan, type Target } from './open-scan.ts';
 
 export interface OpenSource {
   readonly original: Original;
   readonly transcription?: readonly NewPage[];
-  /** Those that were saved with a web page, packed. */
-  readonly styleSheets?: string | undefined;
+  readonly companions?: Companions;
   /** The ids of the stored documents that this one replaces. */
   readonly replaces?: readonly string[] | undefined;
   /** Removes its temporary files. Call it exactly once. */
   release(): Promise<void>;
 }
 
-/** Rejects with a MinutebookError if the source cannot be read. */
+/** Rejects with a MinutebookError if the source cannot be read, which is `LeftOut` for an optional one. */
 export async function openSource(source: Source, target: Target): Promise<OpenSource> {
+  try {
+    return await open(source, target);
+  } catch (error) {
+    const isOfFile = error instanceof MinutebookError && fileErrors.includes(error.code);
+    throw source.isOptional && isOfFile ? new LeftOut(source, error, error instanceof NeedsLibreOffice) : error;
+  }
+}
+
+const fileErrors: readonly ErrorCode[] = ['not_pdf', 'encrypted', 'limit', 'conflict', 'bad_args'];
+
+async function open(source: Source, target: Target): Promise<OpenSource> {
   const { path, name, relative, kind, file, problem } = source;
   if (problem) throw new MinutebookError(problem.code, problem.message);
   const located = relative !== name && { relative: relative.normalize('NFC') };
-  if (file === undefined && !source.transcriptions && kind !== 'scan' && kind !== 'text')
+  if (file === undefined && !source.transcriptions && kind !== 'scan' && kind !== 'text' && !(await mayBeCover(path)))
     return { original: { ...(await identify(path, name, target.maxBytes)), ...located }, release: async () => {} };
   const converter = await acquireConverter();
   try {
@@ -35,21 +50,25 @@ export async function openSource(source: Source, target: Target): Promise<OpenSo
       source: opened,
       images,
       replaces,
+      conversion,
       ...original
-    } = kind === 'scan' || kind === 'text'
-      ? await openScan(source, converter, target)
-      : {
-          source,
-          images: undefined,
-          replaces: undefined,
-          ...(await identify(await localFile(source, converter, target), name, target.maxBytes)),
-        };
+    } = await (kind === 'scan' || kind === 'text' ? openScan : openPdf)(source, converter, target);
     const transcription = await openTranscription(opened, images, converter);
     const styleSheets = kind === 'text' && !target.isProbe ? await styleSheetsOf(opened, converter) : undefined;
-    return { original: { ...original, ...located }, transcription, styleSheets, replaces, release: converter.release };
+    const companions = { styleSheets, conversion };
+    return { original: { ...original, ...located }, transcription, companions, replaces, release: converter.release };
   } catch (error) {
     await converter.release();
     if (error instanceof MinutebookError || errnoOf(error) === null) throw error;
     throw new MinutebookError('bad_args', `The file cannot be read (${errnoOf(error)}).`, { cause: error });
   }
 }
+
+/** The cover of a Word file, such as one from a deposit package, is converted like the file that it holds. */
+async function openPdf(source: Source, converter: Converter, target: Target): Promise<Scan> {
+  const pdf = await identify(await localFile(source, converter, target), source.name, target.maxBytes);
+  const conversion = (await mayBeCover(pdf.path)) ? await conversionOf(pdf, converter, target) : undefined;
+  return { ...pdf, source, conversion };
+}
+
+const mayBeCover = (file: string): Promise<boolean> => headOf(Buffer.from(file)).then(isTypesetPdf, () => false);

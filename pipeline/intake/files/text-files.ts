@@ -4,9 +4,11 @@ import * as z from 'zod';
 import { MinutebookError } from '../../errors.ts';
 import { acquireConverter } from '../../formats/converter.ts';
 import { localFile } from '../../formats/local-file.ts';
+import { findLibreOffice } from '../../formats/office/installed.ts';
+import { isConverted } from '../../formats/office/word-format.ts';
 import { folderOf, joinedSource } from '../../formats/page-folders.ts';
 import { inNaturalOrder } from '../../formats/page-order.ts';
-import type { Find, Source } from '../../formats/source.ts';
+import { type Find, noMeeting, type Source } from '../../formats/source.ts';
 import { readLimits } from '../../limits.ts';
 import { openSource } from './open.ts';
 
@@ -19,14 +21,18 @@ export async function asText(find: Find): Promise<Find> {
   if (!find.text) return find;
   const source: Source = { ...find.text, kind: 'text' };
   const [isNote, isWord] = [noteName.test(source.name.normalize()), /\.docx$/i.test(source.name)];
+  // LibreOffice is too slow to try a file while listing, and a stored file does not need it.
+  const optional: Source = { ...source, isOptional: true, ...(isNote && { isNote }) };
+  if (isConverted(source.wordFormat) || (source.wordFormat && !isNote)) return { source: optional };
   if (!('skipped' in find) || !(source.isFormatted || isNote) || /\.(?:xml|tei)$/i.test(source.name)) return { source };
   const skip = (warning: string): Find => ({ skipped: { ...find.skipped, warning } });
   try {
     await (await openSource(source, target)).release();
-    if (!isNote || (await holdsMeeting(source))) return { source };
-    return { ...skip('It seems to hold no meeting. To import it anyway, name it.'), text: source };
+    if (!isNote || (await holdsMeeting(source))) return { source: source.wordFormat ? optional : source };
+    return { ...skip(noMeeting), text: source };
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
+    if (source.wordFormat) return skip(error.message);
     const isLocked = isWord && error.code === 'encrypted' && !source.problem;
     if (error.code !== 'not_pdf' && !isLocked) return { source };
     return { ...skip(error.message), ...((isWord || !source.isFormatted) && { text: source }) };
@@ -46,18 +52,24 @@ async function holdsMeeting(source: Source): Promise<boolean> {
 }
 
 /** Marks a skipped file that `asText` would take. */
-export const withTextNoted = (find: Find): Find =>
-  find.text && 'skipped' in find ? { ...find, skipped: { ...find.skipped, isText: true } } : find;
+export function withTextNoted(find: Find): Find {
+  if (!find.text || !('skipped' in find)) return find;
+  const needsLibreOffice = isConverted(find.text.wordFormat) && findLibreOffice() === null;
+  return { ...find, skipped: { ...find.skipped, isText: true, ...(needsLibreOffice && { needsLibreOffice }) } };
+}
 
 /**
  * The texts of a folder that have the same extension become one source, in the place of the first. A text that
  * `asText` skipped is a page among the others, such as the index of a volume, so that none is silently missing.
+ * A file with a `wordFormat` stays a document of its own.
  */
 export function joinTexts(finds: readonly Find[]): Find[] {
   const groupOf = (source: Source): string =>
     path.join(folderOf(source), `${source.isFormatted ? 'formatted' : ''}*${path.extname(source.name).toLowerCase()}`);
   const textOf = (find: Find): Source[] =>
-    ['source' in find ? find.source : find.text].flatMap((text) => (text?.kind === 'text' ? text : []));
+    ['source' in find ? find.source : find.text].flatMap((text) =>
+      text?.kind === 'text' && !text.wordFormat ? text : [],
+    );
   const groups = Map.groupBy(finds.flatMap(textOf), groupOf);
   const taken = new Set(finds.flatMap((find) => ('source' in find ? textOf(find).map(groupOf) : [])));
   return finds.flatMap((find): Find | Find[] => {

@@ -5,7 +5,7 @@ import { retryInput } from '../../edits/boundary-edits.ts';
 import type { FindingAid } from '../../edits/metadata/finding-aid.ts';
 import { nextInput } from '../../edits/metadata/supply.ts';
 import type { Fault } from '../../faults.ts';
-import { NotJoined } from '../../formats/source.ts';
+import { LeftOut, NotJoined } from '../../formats/source.ts';
 import { inlineInputs } from '../../formats/transcriptions/repository.ts';
 import { appendInput } from '../../store/edits/repository.ts';
 import { keys } from '../../store/objects/keys.ts';
@@ -24,10 +24,10 @@ export async function* eachFile(
   intake: IntakeContext,
   aid?: FindingAid,
 ): AsyncIterable<Entry> {
-  yield* entriesOf(sources, intake, aid, async (source, { original, transcription, styleSheets }) => {
+  yield* entriesOf(sources, intake, aid, async (source, { original, transcription, companions }) => {
     const description = aid?.describe(source, source.path);
     const input = description && nextInput([], description);
-    const all = [...(input ? [input] : []), ...inlineInputs(transcription, styleSheets)];
+    const all = [...(input ? [input] : []), ...inlineInputs(transcription, companions)];
     const inputs = all.length > 0 && { inputs: all.map((one, index) => ({ ...one, number: index + 1 })) };
     return { source, task: { original, attemptsBefore: 0, deliver: true, ...inputs } };
   });
@@ -105,6 +105,7 @@ async function* entriesOf(
     const result = await withOpenFile(source, intake, (opened) => decide(source, opened));
     if ('fault' in result) {
       if (result.error instanceof NotJoined) yield* entriesOf(source.singles ?? [], intake, aid, decide);
+      else if (result.error instanceof LeftOut) await intake.onLeftOut?.(source, result.error.skipped);
       else yield { outcome: { ...blank, source, id: result.id, status: 'failed', fault: result.fault } };
     } else if ('task' in result.value) yield { ...result.value, release: result.release };
     else {

@@ -20,7 +20,7 @@ import type { Result } from '../../workers/result.ts';
 import type { RetryPolicy } from '../../workers/scheduler.ts';
 import type { IntakeContext } from '../register.ts';
 
-export interface RunOptions {
+export interface RunOptions extends Pick<IntakeContext, 'onLeftOut'> {
   /** Name of the command, for the run log. */
   readonly command: string;
   /** Address of the store, null to keep nothing. */
@@ -89,7 +89,7 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   const seconds = (): number => (performance.now() - started) / 1000;
   try {
     const maxBytes = session.configuration.limits.fileBytes ?? readLimits.fileBytes;
-    const entries = session.entries({ store, build, maxBytes, log, offer });
+    const entries = session.entries({ store, build, maxBytes, log, offer, onLeftOut: session.onLeftOut });
     const onOutcome = (outcome: Outcome, result: Result | null): void | Promise<void> => {
       outcomes.push(outcome);
       return session.onOutcome(outcome, result);

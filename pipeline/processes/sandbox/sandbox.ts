@@ -91,19 +91,12 @@ export const maxProcessorSeconds = ({ totalSeconds }: Pick<ReadLimits, 'totalSec
 /** Bytes of data Node reserves before it does anything; nearly all of it is never touched. */
 const nodeReservedBytes = 640 * 2 ** 20;
 
-/**
- * The command line of a reader: each protection execs the next, so the process id stays the same. The
- * bound on processor time is over its whole life; it is replaced by a fresh one long before.
- */
-export function sandboxCommand({
-  sandbox,
-  program,
-  folder,
-  limits,
+/** The start of a command line, for any program. Each protection execs the next, so the process id stays the same. */
+export function confinement(
+  sandbox: Sandbox,
+  limits: Pick<ReadLimits, 'memoryBytes' | 'totalSeconds'>,
   reservedBytes = 0,
-  permissions = [],
-  v8Options = [],
-}: ProgramSource): readonly string[] {
+): string[] {
   return [
     ...(sandbox.withoutNetwork ? ['unshare', ...tools.unshare] : []),
     ...(sandbox.endsWithParent ? ['setpriv', ...tools.setpriv] : []),
@@ -115,6 +108,21 @@ export function sandboxCommand({
           '--core=0',
         ]
       : []),
+  ];
+}
+
+/** The command line of a reader. The bound on processor time is over its whole life; it is replaced long before. */
+export function sandboxCommand({
+  sandbox,
+  program,
+  folder,
+  limits,
+  reservedBytes = 0,
+  permissions = [],
+  v8Options = [],
+}: ProgramSource): readonly string[] {
+  return [
+    ...confinement(sandbox, limits, reservedBytes),
     process.execPath,
     `--max-old-space-size=${limits.heapMebibytes}`,
     ...v8Options,

@@ -23,7 +23,7 @@ const hiding = '.memo { display: none }';
 async function sheetsOf(named: string) {
   const [source] = (await listSources([named], null, { textFiles: true })).sources;
   if (!source) throw new Error('Nothing was listed.');
-  const { styleSheets, release } = await openSource(source, { maxBytes: 1e8 });
+  const { companions: { styleSheets } = {}, release } = await openSource(source, { maxBytes: 1e8 });
   await release();
   return styleSheets ? [...unpackSheets(styleSheets).values()] : [];
 }

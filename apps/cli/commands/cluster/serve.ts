@@ -22,6 +22,7 @@ interface ServeOptions extends OcrOptions, ModelOptions {
   readonly takeFrom?: string;
   readonly publicS3?: URL;
   readonly mostWaiting?: number;
+  readonly convertUploads?: true;
   readonly label?: string;
   readonly newKey?: readonly Scope[];
 }
@@ -56,6 +57,10 @@ export function addServe(program: Command): void {
       'maximum number of waiting documents before uploads get 503',
       countFrom,
     )
+    .option(
+      '--convert-uploads',
+      'let LibreOffice convert uploaded .doc, .rtf and .odt files; it runs outside the sandbox',
+    )
     .option('--new-key <scopes>', `create a key with the given scopes (${scopes.join(',')}) and exit`, newKeyFrom)
     .option('--label <name>', 'with --new-key: the name that its corrections are saved under', labelFrom)
     .action(run);
@@ -89,6 +94,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     configuration: configurationOf(options),
     ...serverModelOf(options),
     keys: await configuredKeys(options.keys),
+    convertUploads: options.convertUploads,
     host: options.host,
     port: options.port,
     takeFrom: options.takeFrom ?? null,

@@ -12,6 +12,7 @@ import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
 import { reportOption } from '../../intake/file-report.ts';
 import { addInputOptions, announceFolders, type JoinOptions } from '../../intake/join-pages.ts';
+import { wantsWordFiles } from '../../intake/word-files.ts';
 import { reportInheritance } from '../../masks/inheritance.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
 import { noSplitOption, storeOption, strictOption } from '../../options.ts';
@@ -40,7 +41,7 @@ export function addImport(program: Command): void {
     )
     .argument(
       '<pdf|folder...>',
-      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), text files, ZIP files or folders (searched recursively)',
+      'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), Word and text files, ZIP files or folders (searched recursively)',
       withWildcards,
     )
     .addOption(storeOption());
@@ -81,7 +82,7 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   const model = wantsModel(options) ? planOf(options) : undefined;
   const settings = settingsOf(command);
   const address = options.store;
-  const plan = await planImport({
+  const request: Parameters<typeof planImport>[0] = {
     address,
     paths,
     options,
@@ -94,7 +95,10 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
         const { runModel } = await import('../../assist/run.ts');
         return runModel(scope, model, { store, address, settings, signal });
       }),
-  });
+  };
+  let plan = await planImport(request);
+  if (await wantsWordFiles(plan.skipped, settings))
+    plan = await planImport({ ...request, options: { ...options, textFiles: true } });
   await announceFolders(plan.sources, settings);
   process.exitCode = await runAndReport({
     ...plan,

@@ -14,6 +14,11 @@ export const messages = defineMessages({
     others: (n: number) => `Show ${n} more`,
     clear: 'Hide finished',
     retry: 'Retry',
+    skippedTexts: (n: number) =>
+      n === 1 ? '1 Word or text file was skipped.' : `${n} Word or text files were skipped.`,
+    includeTexts: 'Include them',
+    needLibreOffice: (n: number) =>
+      `${n === 1 ? '1 file is' : `${n} files are`} waiting for LibreOffice, which is free.`,
     duplicate: 'This file is already in the archive, as',
     returned: 'This file was removed earlier. It is withheld from the public until you have opened and checked it. ',
     replaces: 'This is a new version. What it replaces stays in the archive until you remove it:',
@@ -42,6 +47,9 @@ export const messages = defineMessages({
     others: (n) => `Vis ${n} mere`,
     clear: 'Skjul færdige',
     retry: 'Prøv igen',
+    skippedTexts: (n) => `${n} Word- eller ${n === 1 ? 'tekstfil' : 'tekstfiler'} blev sprunget over.`,
+    includeTexts: 'Medtag dem',
+    needLibreOffice: (n) => `${n} ${n === 1 ? 'fil' : 'filer'} venter på LibreOffice, som er gratis.`,
     duplicate: 'Filen ligger allerede i arkivet som',
     returned: 'Filen har tidligere været fjernet. Den holdes tilbage, indtil du har åbnet og kontrolleret den. ',
     replaces: 'Dette er en ny udgave. Det, den erstatter, bliver i arkivet, indtil du fjerner det:',

@@ -8,7 +8,7 @@ import { Badge, type Tone } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useAdvice } from '../advice.ts';
 import { messages } from './messages.ts';
-import { clearFinished, isFinished, type Upload, useUploads } from './upload-queue.ts';
+import { clearFinished, includeTexts, isFinished, type Upload, useUploads } from './upload-queue.ts';
 
 /** In the order of the list: what needs attention comes first. */
 const tones: Readonly<Record<Upload['stage'], Tone>> = {
@@ -34,6 +34,8 @@ export function UploadList(): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
   if (uploads.length === 0) return null;
   const finished = uploads.filter(isFinished).length;
+  const texts = uploads.filter(({ textRequest }) => textRequest).length;
+  const waiting = uploads.filter(({ problem }) => problem?.code === 'libreoffice').length;
   const shown = Object.keys(tones)
     .flatMap((stage) => uploads.filter((upload) => upload.stage === stage))
     .sort((one, other) => Number(needsAction(other)) - Number(needsAction(one)))
@@ -47,6 +49,15 @@ export function UploadList(): ReactNode {
           {t.clear}
         </Button>
       </div>
+      {texts > 0 && (
+        <div className="row">
+          <span role="alert">{t.skippedTexts(texts)}</span>
+          <Button variant="primary" onClick={includeTexts}>
+            {t.includeTexts}
+          </Button>
+        </div>
+      )}
+      {waiting > 0 && <p role="alert">{t.needLibreOffice(waiting)}</p>}
       <ul className="plain-list">
         {shown.map((upload) => (
           <UploadRow key={upload.key} upload={upload} />

@@ -2,7 +2,7 @@
 import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
-import { hasExtension } from '../../../../pipeline/formats/file-kind.ts';
+import { isTextName, mailExtension, zipTextsAdvice } from '../../../../pipeline/formats/file-kind.ts';
 import type { documentStatus } from '../../../server/schemas.ts';
 import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
 import { isSheet, requestsFor, type UploadOptions, type UploadRequest } from './requests.ts';
@@ -33,6 +33,8 @@ export interface Upload {
   readonly wasRemoved?: boolean | undefined;
   readonly problem?: ProblemDetails;
   readonly retry?: () => void;
+  /** Of a text that was skipped for lack of `textFiles`: the request that had it. */
+  readonly textRequest?: UploadRequest;
 }
 
 /** Browsers open six connections to a server, and the rest of the app needs some. */
@@ -65,6 +67,22 @@ export function uploadFiles(files: readonly File[], options: UploadOptions): voi
   void requestsFor(files, options).then(addRequests);
 }
 
+/** Sends the skipped texts again with `textFiles`. One in a ZIP file needs that whole file. */
+export function includeTexts(): void {
+  const requests = new Set(uploads.flatMap(({ textRequest }) => textRequest ?? []));
+  publish(uploads.filter(({ textRequest }) => !textRequest));
+  for (const [joinPages, group] of Map.groupBy(requests, (request) => request.joinPages))
+    uploadFiles(
+      group.map(({ file }) => file),
+      { textFiles: true, joinPages },
+    );
+}
+
+/** For a file that is never imported, and has advice of its own. */
+function adviceCodeOf(name: string): string | false {
+  return isSheet(name) ? 'sheet' : mailExtension.test(name) && 'mail';
+}
+
 function addRequests(requests: readonly UploadRequest[]): void {
   const added = requests.map((request) => ({ request, upload: newUpload(request.file.name) }));
   publish([...uploads, ...added.map(({ upload }) => upload)]);
@@ -76,13 +94,15 @@ function newUpload(name: string): Upload {
 }
 
 async function send(upload: Upload, request: UploadRequest): Promise<void> {
-  const needsOption = (name: string): boolean =>
-    !request.textFiles && hasExtension(name, 'text', 'markdown', 'docx', 'html', 'tei');
-  if (isSheet(upload.name)) return replace(upload, [{ ...upload, stage: 'skipped', problem: { code: 'sheet' } }]);
+  const needsOption = (name: string): boolean => !request.textFiles && isTextName(name);
+  const skippedText = { stage: 'skipped', problem: { code: 'text' }, textRequest: request } as const;
+  const ownCode = adviceCodeOf(upload.name);
+  if (ownCode) return replace(upload, [{ ...upload, stage: 'skipped', problem: { code: ownCode } }]);
   const result = await sendFile(request, (sent) => replace(upload, [{ ...upload, stage: 'sending', sent }]));
   if ('problem' in result) {
-    if (result.problem.code === 'not_pdf' && needsOption(upload.name))
-      return replace(upload, [{ ...upload, stage: 'skipped', problem: { code: 'text' } }]);
+    const { code, detail } = result.problem;
+    if (code === 'not_pdf' && (needsOption(upload.name) || detail?.endsWith(zipTextsAdvice)))
+      return replace(upload, [{ ...upload, ...skippedText }]);
     const retry = (): void => {
       replace(upload, []);
       addRequests([request]);
@@ -104,10 +124,11 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
           }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
   );
-  for (const { path, reason, warning } of result.skipped ?? []) {
-    const code = isSheet(path) ? 'sheet' : needsOption(path) && 'text';
+  for (const { path, reason, warning, needsLibreOffice } of result.skipped ?? []) {
+    const code = needsLibreOffice ? 'libreoffice' : adviceCodeOf(path);
     const problem = reason !== 'hidden' && code ? { code } : { detail: warning ?? reason };
-    documents.push({ ...newUpload(path), stage: 'skipped', problem });
+    const isText = reason !== 'hidden' && needsOption(path);
+    documents.push({ ...newUpload(path), stage: 'skipped', problem, ...(isText && skippedText) });
   }
   replace(upload, documents);
   for (const document of documents) if (!isFinished(document)) void polling.add(() => follow(document));

@@ -3,7 +3,7 @@ import { hull } from '../../../../extractors/annotations/spans.ts';
 import { partsAt, peopleOf } from '../../../../extractors/languages/names/names.ts';
 import { unwrapped } from '../../../../extractors/languages/names/wrapped-names.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
-import { hasExtension } from '../../../../pipeline/formats/file-kind.ts';
+import { isTextName } from '../../../../pipeline/formats/file-kind.ts';
 import type { Edit, FactRole } from '../../../../schemas/edits/correction.ts';
 import type { MinutesRecord } from '../../../../schemas/record.ts';
 import { selectedFacts } from '../cursor.ts';
@@ -55,7 +55,7 @@ function lineCommand({ cursor, view }: Workspace): Commands['editLine'] {
 
 /** For a page whose text is the PDF's own. */
 function pictureCommand({ editor, view, record }: Workspace): Commands['readPicture'] {
-  if (hasExtension(record.file.name, 'text', 'markdown', 'docx', 'html', 'tei')) return false;
+  if (isTextName(record.file.name)) return false;
   const page = view.pages.find(({ number }) => number === view.currentPage);
   if (!page || page.textSource === 'ocr' || page.transcription) return false;
   return () => editor.isSaving || editor.save({ op: 'read-picture', page: page.number });

@@ -2,7 +2,7 @@
 // id, never changes: it has no markings, and it may have words that a reader does not see or that are not minutes.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { wordsIn } from '../../../../extractors/text/word-changes.ts';
-import { omissionReason, type Typeset } from '../../../../schemas/pages.ts';
+import { type Companions, omissionReason, type Typeset } from '../../../../schemas/pages.ts';
 import { isAddress, type Link } from '../../../pdf/page/links.ts';
 import { textFormatOf } from '../../formats.ts';
 import type { Operation } from '../../messages.ts';
@@ -12,6 +12,8 @@ import { parseTranscription } from '../../transcriptions/sandboxed/parse.ts';
 import type { FormattedText, Omitted, RevisionOptions } from '../formatted/model.ts';
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
 import { parseFormatted } from '../formatted/read.ts';
+import { coveredFile } from '../office/cover.ts';
+import { withoutHiddenText } from '../office/open-document.ts';
 import { unpackSheets } from '../packed-sheets.ts';
 import { a4, type TextFile, type TextPage, textPdf } from '../text-pdf.ts';
 import { closes, relevantMarkings, withMarkingsDrawn } from './markings.ts';
@@ -31,9 +33,30 @@ export interface Revision {
 type Notes = Pick<FormattedText, 'omitted' | 'doubt' | 'language' | 'isRearranged' | 'labels' | 'sections'>;
 
 /** A page that its saved style sheets make unreadable is judged without them, and so withheld if they matter. */
-export async function revise(pdf: Buffer, progress: () => void, styleSheets?: string): Promise<Revision> {
+export async function revise(pdf: Buffer, progress: () => void, companions: Companions = {}): Promise<Revision> {
+  const { styleSheets, conversion } = companions;
+  const covered = coveredFile(pdf);
+  if (covered) return reviseConversion(covered, progress, conversion);
   if (styleSheets === undefined) return reviseWith(pdf, progress, {});
   return reviseWith(pdf, progress, { styleSheets: unpackSheets(styleSheets) }).catch(() => revise(pdf, progress));
+}
+
+/** The conversion takes the place of the stored PDF, which is only a cover. */
+async function reviseConversion(
+  original: NonNullable<ReturnType<typeof coveredFile>>,
+  progress: () => void,
+  conversion: string | undefined,
+): Promise<Revision> {
+  if (conversion === undefined)
+    throw new Error(`the PDF only holds a .${original.format} file. Save that attachment and import it`);
+  const revision = await reviseWith(Buffer.from(conversion, 'base64'), progress, {});
+  const { omitted = {}, revised = 'in-place' } = revision.typeset;
+  const hiddenWords = original.format === 'odt' ? withoutHiddenText(original.bytes).hiddenWords : 0;
+  const invisible = (omitted.invisible ?? 0) + hiddenWords;
+  return {
+    ...revision,
+    typeset: { ...revision.typeset, revised, omitted: { ...omitted, ...(invisible > 0 && { invisible }) } },
+  };
 }
 
 /** Without `options`, it only draws the markings and corrects the typesetting of releases before 0.8.0. */
@@ -108,11 +131,11 @@ function linksOn({ links = [] }: MarkedPage): Link[] {
 /** Writes the revised PDF to `output`. Without that, it only returns whether the stored pages show hidden text. */
 export async function reviseFile(
   file: Buffer,
-  { output, styleSheets }: Extract<Operation, { kind: 'revise' }>,
+  { output, companions }: Extract<Operation, { kind: 'revise' }>,
   progress: () => void,
 ): Promise<boolean> {
   if (output === undefined) return (await reviseWith(readFileSync(file), progress)).withholdsMore;
-  const { pdf, withholdsMore } = await revise(readFileSync(file), progress, styleSheets);
+  const { pdf, withholdsMore } = await revise(readFileSync(file), progress, companions);
   writeFileSync(output, pdf);
   return withholdsMore;
 }
