@@ -85,7 +85,7 @@ requests: [bad, beder, anmod*, ønsk*, opfordr*, krævede, kræver, ville, skull
   afviste, aldrig]
 granted: [efter (ønske|anmodning|opfordring), 'og dørene blev [herefter|igen] åbnet',
   (det|dette) (tilsluttede|tilslutter) (*rådet|*udvalget|*bestyrelsen|man|alle) sig]
-reservations: [men, efter, så snart, 'om # minutter']
+reservations: [men, efter, så snart, 'om # minutter', senere, vente, aldrig, næppe, (godkendte|tiltrådte|vedtog) (ingen|kun)]
 closedWords: [lukket, lukkede, fortrolig*, hemmelig*, ikke offentlig*, ikke-offentlig*]
 publicWords: ['(åben|åbent|åbne|offentlig|offentligt|offentlige) [møde|del|dagsorden|referat]']
 negatives: [nej, ikke, ej]

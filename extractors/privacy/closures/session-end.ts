@@ -6,9 +6,16 @@
 import { detailWords } from '../../assemble/details/words.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { countsIn, filledIn, noCounts } from '../../parse/votes/counts.ts';
+import { countsIn, filledIn, noCounts, type VoteCounts } from '../../parse/votes/counts.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  openingOf,
+  type PhraseMatcher,
+  phraseMatcher,
+} from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { clockTime } from './announcements.ts';
 
@@ -20,6 +27,9 @@ const maxRemarkLength = 60;
 const maxResultLength = 32;
 /** Sentences after a statement that may give its result, whatever they are about. */
 const adjacentSentences = 3;
+
+/** Two figures at the end of a sentence: "(2-3)", "Result: 2/3", "Vote: 2 to 3". The second has one digit, unlike a time. */
+const closingPair = /(?:(?<![\d./-])(\d{1,2}) ?[-/] ?|: (\d{1,2}) \p{L}{2,3} )(\d)\)?\.?$/u;
 
 const phrasesFor = (rows: readonly (readonly [string, readonly string[]])[], ...meanings: string[]): string[] =>
   rows.flatMap(([meaning, list]) => (meanings.includes(meaning) ? list : []));
@@ -37,9 +47,15 @@ const approvals = perLexicon(({ language: { votes, decisions } }) =>
   listMatcher(phrasesFor([...votes.verdicts, ...votes.beside, ...decisions.outcomes], 'pass', 'adopted')),
 );
 
+const seconding = perLexicon(({ language: { votes } }) =>
+  listMatcher([...votes.seconderBefore, ...votes.seconderAfter]),
+);
+
 const support = perLexicon(({ language: { votes } }) =>
   listMatcher([...votes.seconderBefore, ...votes.seconderAfter, ...phrasesFor(votes.options, 'yes')]),
 );
+
+const dissent = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.options, 'no')));
 
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
@@ -78,25 +94,40 @@ export function isEndInDoubt(sentence: string, at: number, following: readonly s
 
   const precedes = (phrases: PhraseMatcher<unknown>): boolean =>
     findPhrases(phrases, statement).some(({ start }) => start <= at);
-  const isRequest = precedes(accessPhrases('requests')) && !hasPhrase(accessPhrases('granted'), statement);
-  const isMotion = precedes(motions) || precedes(moving);
   const hasReservation = hasPhrase(accessPhrases('reservations'), statement.slice(at));
+  const granted = accessPhrases('granted');
+  const isGranted = hasReservation ? precedes(granted) : hasPhrase(granted, statement);
+  const isRequest = precedes(accessPhrases('requests')) && !isGranted;
+  const isMotion = precedes(motions) || precedes(moving);
   if (!isRequest && !isMotion) return hasReservation && precedes(deciding);
   if (hasReservation || hasFailure(statement) || hasPhrase(accessPhrases('hypothetical'), statement)) return true;
   if (isMotion && successIn(statement, successes(lexicon)) !== null) return false;
-  const result = resultIn(later, isMotion, lexicon);
+  if (precedes(moving) && hasRival(statement, later, lexicon)) return true;
+  const result = resultIn(statement, later, isMotion, lexicon);
   return result === 'doubtful' || (result === 'unstated' && isRequest);
 }
 
+/** Another motion follows before this one is even seconded, so a result may be that of the other. */
+function hasRival(statement: string, [next = '']: readonly string[], lexicon: Lexicon): boolean {
+  const isSeconded = [statement, next].some((text) => hasPhrase(seconding(lexicon), text));
+  return !isSeconded && hasPhrase(detailWords(lexicon).moving, next);
+}
+
 /** What the sentences after a motion or a request say of it. */
-function resultIn(later: readonly string[], isMotion: boolean, lexicon: Lexicon): 'pass' | 'doubtful' | 'unstated' {
+function resultIn(
+  statement: string,
+  later: readonly string[],
+  isMotion: boolean,
+  lexicon: Lexicon,
+): 'pass' | 'doubtful' | 'unstated' {
   const { motions, moving, opposing } = detailWords(lexicon);
   let isInterrupted = false;
-  for (const text of later) {
+  for (const [index, text] of later.entries()) {
+    const isOutvoted = lacksMajority(statement, later.slice(0, index), lexicon);
     const isMoved = hasPhrase(moving, text);
     const namesMotion = isMotion && hasPhrase(motions, text);
     const isFormal = isMotion && (isMoved || isFormality(text, lexicon));
-    if (isInterrupted && isMoved) break;
+    if ((isInterrupted || isOutvoted) && isMoved) return 'doubtful';
     const isResult = isShort(text) || namesMotion || isFormal;
     if (isResult && hasPhrase(failures(lexicon), text)) return 'doubtful';
     const success = isResult ? successIn(text, approvals(lexicon)) : null;
@@ -107,18 +138,33 @@ function resultIn(later: readonly string[], isMotion: boolean, lexicon: Lexicon)
     ];
     isInterrupted ||= objections.some((phrases) => hasPhrase(phrases, text));
     // After a debate or a refusal, "The offer was approved" is about something else, unlike "Carried".
-    if (success !== null && (!isInterrupted || namesMotion || success === 0)) return 'pass';
+    const isOwnResult = namesMotion || Boolean(openingOf(approvals(lexicon), text));
+    if (success !== null && (isOwnResult || !(isInterrupted || isOutvoted))) return 'pass';
     isInterrupted ||= !isFormal;
   }
-  return isInterrupted || lacksMajority(later, lexicon) ? 'doubtful' : 'unstated';
+  return isInterrupted || lacksMajority(statement, later, lexicon) ? 'doubtful' : 'unstated';
 }
 
-/** "Ayes 2, Nays 3." */
-function lacksMajority(sentences: readonly string[], lexicon: Lexicon): boolean {
-  const { yes, no } = sentences
-    .map((folded) => countsIn(folded, 0, lexicon, wordKeys(folded))?.counts ?? noCounts)
-    .reduce(filledIn, noCounts);
-  return yes !== null && no !== null && yes <= no;
+/** "Ayes 2, Nays 3." Also if there are votes against, and the two sides are not given in figures. */
+function lacksMajority(statement: string, later: readonly string[], lexicon: Lexicon): boolean {
+  const { yes, no } = [statement, ...later].map((folded) => tallyIn(folded, lexicon)).reduce(filledIn, noCounts);
+  if (no === null) return later.some((text) => hasDissent(text, lexicon));
+  return no > 0 && (yes ?? 0) <= no;
+}
+
+/** "Nays: Ode", unlike "Nays: None" and "none opposed". */
+function hasDissent(folded: string, lexicon: Lexicon): boolean {
+  return findPhrases(dissent(lexicon), folded).some(({ start, end }) => {
+    const [, voter = ''] =
+      /^ ?[:-] ?(\p{L}+|-)/u.exec(folded.slice(end)) ?? /(\p{L}{1,20}) $/u.exec(folded.slice(0, start)) ?? [];
+    return !lexicon.language.general.none.includes(voter);
+  });
+}
+
+function tallyIn(folded: string, lexicon: Lexicon): VoteCounts {
+  const [, dashed, yes = dashed, no] = closingPair.exec(folded) ?? [];
+  const pair = yes === undefined ? noCounts : { ...noCounts, yes: Number(yes), no: Number(no) };
+  return countsIn(folded, 0, lexicon, wordKeys(folded))?.counts ?? pair;
 }
 
 /** "Seconded by Ode.", "Ayes: Quill, Ode.", "Vote 5-0.", "All in favor." */
@@ -133,13 +179,16 @@ function isShort(sentence: string): boolean {
 
 /**
  * The offset of the first phrase that no denial precedes: "The motion passed, with Lund not voting". A denial that is
- * the last word also applies to what precedes it: "Det godkendte rådet ikke".
+ * the last word also applies to the rest of its clause: "Det godkendte rådet ikke".
  */
 function successIn(folded: string, phrases: PhraseMatcher<unknown>): number | null {
   const denials = findPhrases(accessPhrases('hypothetical'), folded);
-  if (denials.some(({ end }) => !/[\p{L}\p{N}]/u.test(folded.slice(end)))) return null;
+  const lastDenial = denials.find(({ end }) => !/[\p{L}\p{N}]/u.test(folded.slice(end)));
+  const isDenied = (end: number): boolean =>
+    denials.some(({ start }) => start < end) ||
+    (lastDenial !== undefined && !/[,;]/u.test(folded.slice(end, lastDenial.start)));
   const starts = [...findPhrases(phrases, folded), ...findPhrases(accessPhrases('granted'), folded)].flatMap(
-    ({ start, end }) => (denials.every((denial) => denial.start >= end) ? start : []),
+    ({ start, end }) => (isDenied(end) ? [] : start),
   );
   return starts.length > 0 ? Math.min(...starts) : null;
 }
