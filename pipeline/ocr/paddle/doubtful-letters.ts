@@ -74,9 +74,10 @@ function doubtOf({ text, variants = [] }: HocrWord, languages: Reading['language
 function chosen(word: HocrWord, second: readonly HocrWord[], languages: Reading['languages']): HocrWord {
   const [own, other, confidence] = [lettersOf(word.text), lettersOf(textOf(second)), meanConfidence(second)];
   const [isOwnListed, isOtherListed] = [isListed(own, languages), isListed(other, languages)];
+  const least = isOwnListed && !differInAccents(own, other) ? t.overruling : t.confidence;
   const isLikelier =
     isOwnListed === isOtherListed
-      ? confidence >= t.confidence && (isOtherListed || accentsIn(other) >= accentsIn(own))
+      ? confidence >= least && (isOtherListed || accentsIn(other) >= accentsIn(own))
       : isOtherListed;
   const isAlike = [word.text, ...secondChoices(word)].some((form) => differInAccents(lettersOf(form), other));
   if (!isLikelier || !isAlike) return word;

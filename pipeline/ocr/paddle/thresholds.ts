@@ -18,6 +18,8 @@ export const consulting = {
   doubt: 0.01,
   /** Tesseract's least confidence. */
   confidence: 0.6,
+  /** And to turn one listed word into another, such as "tell" into "fell". It confuses t and f too. */
+  overruling: 0.9,
   /** After so many corrections on a page, all its unlisted words are read, up to `maxWords` in all. */
   errors: 2,
   maxWords: 60,

@@ -49,6 +49,19 @@ it('keeps the spaces and the æ of a geometric font', async () => {
   expect(read).toEqual(expect.arrayContaining(['Kjær', 'været', 'tæt.', 'Næste']));
 });
 
+it.each([{ files: geometricFont, thin: true }, { files: ['opentype/urw-base35/URWGothic-BookOblique.otf'] as const }])(
+  'keeps a right t that Tesseract takes for an f in %j',
+  async (setting) => {
+    const lines = [
+      'Mr Taft, Ms Tiffin, Tom Fitt and Olaf Croft sat ten feet off.',
+      'If it is of use, fill the till; fake or take, fell or tell Raft.',
+      'Jill Willis will file bill 1171 in Illinois for Mr Haff and Teft.',
+      'Shift the soft loft of Stiff, Stitt, Duft and Luft to the left.',
+    ];
+    expect((await wordsRead(lines, { ...setting, dpi: 200 })).join(' ')).toContain(lines[1]);
+  },
+);
+
 it.each([[officeFonts['Liberation Serif (Times New Roman)']], [geometricFont]])(
   'splits no number at a narrow 1 in %j',
   async (files) => {
