@@ -59,8 +59,9 @@ function measure(characters: readonly ReadCharacter[], pitch: number, strip: Gre
   const stemReach = Math.max(2, Math.round(stem.reach * strip.height));
   const stems = stemsIn(strip, stemReach);
   const measured: MeasuredCharacter[] = [];
-  for (const character of characters) {
-    const own = narrow.test(character.text) ? stemOf(character, measured.at(-1), stems, pitch) : undefined;
+  for (const [at, character] of characters.entries()) {
+    const around = { last: measured.at(-1), next: characters[at + 1] };
+    const own = narrow.test(character.text) ? stemOf(character, around, stems, pitch) : undefined;
     const [column, reach] = own === undefined ? [character.x, letterReach * pitch] : [own, stemReach];
     const { most } = traceIn(strip, [Math.round(column - reach), 0, Math.round(column + reach), strip.height]);
     measured.push({ character, column, contrast: most });
@@ -71,13 +72,15 @@ function measure(characters: readonly ReadCharacter[], pitch: number, strip: Gre
 /** The stem that is nearest to where it is expected. */
 function stemOf(
   { x, spaceBefore }: ReadCharacter,
-  last: MeasuredCharacter | undefined,
+  { last, next }: { last: MeasuredCharacter | undefined; next: ReadCharacter | undefined },
   stems: readonly number[],
   pitch: number,
 ): number | undefined {
   const followsStem = last !== undefined && narrow.test(last.character.text);
   const least = last ? last.column + stem.clearance * pitch : 0;
-  const furthest = followsStem && spaceBefore < sureSpace ? last.column + pitch : x;
+  // If a space is likelier before it than after it, it may begin the next word.
+  const continuesWord = spaceBefore < Math.min(sureSpace, next?.spaceBefore ?? 1);
+  const furthest = followsStem && continuesWord ? last.column + pitch : x;
   const expected = Math.min(x - stem.offset * pitch, furthest);
   const distance = (column: number): number => Math.abs(column - expected);
   return stems

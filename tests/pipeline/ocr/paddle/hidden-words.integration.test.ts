@@ -91,3 +91,18 @@ it.each([
     withheld,
   });
 });
+
+it.each([
+  { dpi: 200, paper: '#dde6f0', face: 'sans' },
+  { dpi: 200, paper: '#dde6f0', face: 'serif' },
+] as const)('gives a narrow letter after another one to its own word at the edge of tape on %j', async (sheet) => {
+  const lines = ['We will [jilt] it later.', 'The tenant [Ivan Kohl] left.'];
+  const { placed } = coveredScan(
+    ['Minutes of the Parish Council', ...lines.map((line) => [line, tape(0.2)] as const)],
+    sheet,
+  );
+  expect(await read(placed.image, 'dan', sheet.dpi)).toEqual({
+    text: 'Minutes of the Parish Council We will jilt it later. The tenant Ivan Kohl left.',
+    withheld: 'jilt Ivan Kohl',
+  });
+});
