@@ -26,7 +26,7 @@ export function linkAcrossBodies(db: DatabaseSync, scope: string): void {
   const seats = seatsOf(db, scope);
   const people = new Map(seats.flatMap((seat) => (seat.across?.startsWith(mergedPrefix) ? [] : [[seat, [seat]]])));
   const pairs = [...byParty(seats), ...byColleagues(db, scope, seats), ...byTitle(db, scope, seats)];
-  for (const [one, other] of pairs) {
+  for (const [one, other] of withoutAmbiguous(pairs)) {
     const [first, second] = [people.get(one), people.get(other)];
     if (!first || first === second || !second?.every((seat) => first.every((known) => mayBeOne(seat, known)))) continue;
     first.push(...second);
@@ -101,9 +101,26 @@ function byTitle(db: DatabaseSync, scope: string, seats: readonly Seat[]): Pair[
     );
 }
 
+const fits = ({ form: short }: Seat, { form: full }: Seat): boolean =>
+  short.family === full.family && (short.key === full.key || standsFor(short, full) || omitsPart(short, full));
+
+/** A surname that is paired with two members, such as "Ada Finch" and "Tom Finch", is joined to no fuller name. */
+function withoutAmbiguous(pairs: readonly Pair[]): Pair[] {
+  const lengthened = pairs.flatMap((pair) => {
+    const [short, full] = fullness(pair[0].form) < fullness(pair[1].form) ? pair : [pair[1], pair[0]];
+    return fullness(short.form) < fullness(full.form) && fits(short, full) ? { pair, short, full } : [];
+  });
+  const ambiguous = new Set(
+    [...Map.groupBy(lengthened, ({ short }) => short).values()].flatMap((own) => {
+      const members = new Set(own.flatMap(({ full }) => (full.terms.length > 0 ? full : [])));
+      const differ = ([one, other]: Pair): boolean => one.form.given[0]?.[0] !== other.form.given[0]?.[0];
+      return pairsOf([...members]).some(differ) ? own.map(({ pair }) => pair) : [];
+    }),
+  );
+  return pairs.filter((pair) => !ambiguous.has(pair));
+}
+
 function mayBeOne(one: Seat, other: Seat): boolean {
-  const fits = ({ form: short }: Seat, { form: full }: Seat): boolean =>
-    short.family === full.family && (short.key === full.key || standsFor(short, full) || omitsPart(short, full));
   const partiesDiffer = one.party !== null && other.party !== null && one.party !== other.party;
   return one.body !== other.body && !partiesDiffer && (fits(one, other) || fits(other, one));
 }

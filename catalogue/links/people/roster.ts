@@ -39,7 +39,7 @@ const writesMinutes = ({ role }: Entry): boolean => role === 'secretary' || role
 /** `attendance` is in printed order. `voters` are the entries that also cast a ballot or moved a motion. */
 export function rosterOf(people: readonly Person[], attendance: readonly Entry[], voters: ReadonlySet<Entry>): Roster {
   const unknown = new Set(people.filter((person) => !person.isEdited && isUnknown(person, attendance.length > 0)));
-  const isFragment = fragmentTest(attendance);
+  const isFragment = fragmentTest(attendance, voters);
   const calendar = calendarOf(attendance);
   const isOwn = ownMeetingTest(attendance);
   const candidates = people

@@ -60,7 +60,7 @@ export function linkShortNames(short: readonly Draft[], known: readonly Draft[],
     const all = entriesOf(draft);
     const reasonOf = new Map(draft.entries.map(({ entry, reason }) => [entry, reason]));
     const unmatched: Entry[] = [];
-    for (const run of [...careersOf(all, calendar), all.filter(({ date }) => date === null)]) {
+    for (const run of [...careersOf(all, namesakes, calendar), all.filter(({ date }) => date === null)]) {
       const choose = chooser(draft.form, run, terms, calendar);
       for (const entry of run) {
         const [only, second] = choose(entry);
@@ -181,9 +181,16 @@ function withoutSlips(terms: readonly Candidate[], form: NameForm, run: readonly
     ({ draft, entries }) =>
       draft.form.family === form.family && entries.some((entry) => !entry.mention && isWithin(entry, period, 0)),
   );
-  const kept = isAlone(rivals) ? rivals : supported.length === 0 && isAlone(fitting) ? fitting : [];
+  // A substitute is not the member whose place they take, and neither is someone who has been listed beside them.
+  const listed = listingsOf(run);
+  const isOther = ({ entries }: Candidate): boolean =>
+    (entries.every(isSubstitute) && !run.some(isSubstitute)) || !listingsOf(entries).isDisjointFrom(listed);
+  const named = isAlone(rivals) ? rivals : supported.length === 0 && isAlone(fitting) ? fitting : [];
+  const kept = named.filter((term) => !isOther(term));
   return terms.filter((term) => !isSlip(term) || kept.includes(term) || term.entries.some(isVisitor));
 }
+
+const isSubstitute = ({ role }: Entry): boolean => role === 'substitute';
 
 const listingsOf = (entries: readonly Entry[]): Set<string> =>
   new Set(entries.flatMap(({ meeting, mention }) => (mention ? [] : meeting)));
@@ -197,16 +204,34 @@ function isWithin(entry: Entry, period: Period, slack: number): boolean {
  * A regular may return for two meetings after one term out of office, and as a regular after two terms. Any later, the
  * short name is taken for a namesake's.
  */
-function careersOf(entries: readonly Entry[], calendar: Calendar): Entry[][] {
+function careersOf(entries: readonly Entry[], namesakes: readonly Draft[], calendar: Calendar): Entry[][] {
   const careers: Entry[][] = [];
   const recurs = (term: readonly Entry[]): boolean => dayCount(term) > 1;
   for (const term of termsOf(entries, calendar)) {
-    const earlier = recurs(term) ? careers.findLast(recurs) : undefined;
+    const earlier = recurs(term)
+      ? careers.findLast((career) => recurs(career) && !areTwoPeople(career, term, namesakes))
+      : undefined;
     if (earlier && distance(periodOf(earlier), periodOf(term)) <= daysAround * [earlier, term].filter(isRegular).length)
       careers[careers.indexOf(earlier)] = earlier.concat(term);
     else careers.push(term);
   }
   return careers;
+}
+
+/** Two terms of a short name are those of a father and a son, say, if they show different parties or fuller names. */
+function areTwoPeople(one: readonly Entry[], other: readonly Entry[], namesakes: readonly Draft[]): boolean {
+  const partiesIn = (term: readonly Entry[]): Set<unknown> =>
+    new Set(term.flatMap(({ party }) => (party === null ? [] : slug(party))));
+  const namesIn = (term: readonly Entry[]): Set<unknown> => {
+    const [period, listed] = [periodOf(term), listingsOf(term)];
+    const takesSeat = (entry: Entry): boolean =>
+      !entry.mention && !isVisitor(entry) && !listed.has(entry.meeting) && isWithin(entry, period, rules.termSlackDays);
+    return new Set(namesakes.filter((draft) => entriesOf(draft).some(takesSeat)));
+  };
+  return [partiesIn, namesIn].some((signsIn) => {
+    const [first, second] = [signsIn(one), signsIn(other)];
+    return first.size > 0 && second.size > 0 && first.isDisjointFrom(second);
+  });
 }
 
 const isRegular = (term: readonly Entry[]): boolean => dayCount(term) >= rules.series;
@@ -218,7 +243,7 @@ const isRegular = (term: readonly Entry[]): boolean => dayCount(term) >= rules.s
 function ownPeople(entries: readonly Entry[], namesakes: readonly Draft[], calendar: Calendar): Entry[][] {
   const doubled = [...Map.groupBy(entries, ({ meeting }) => meeting).values()].filter(({ length }) => length > 1);
   if (doubled.length > rules.outvotedPart * meetingCount(entries)) return [];
-  const careers = careersOf(entries, calendar);
+  const careers = careersOf(entries, namesakes, calendar);
   const recurring = careers.length > 1 ? careers.filter((career) => meetingCount(career) > 1) : careers;
   const people = careers.length === 0 ? [[]] : recurring.length > 1 ? recurring.filter(isRegular) : recurring;
   if (people.length === 1) people[0] = [...(people[0] ?? []), ...entries.filter(({ date }) => date === null)];

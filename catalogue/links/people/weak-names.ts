@@ -39,9 +39,9 @@ export function supportTest(
 
 /**
  * "Mre Jo", or "Oskar" among full names: what OCR has left of a name in one meeting. Or "OCMW" among full names, or
- * "Harbour Master" where more meetings have these words in a title.
+ * "Harbour Master" where more meetings have these words in a title. A name that votes regularly is a person's.
  */
-export function fragmentTest(attendance: readonly Entry[]): (person: Person) => boolean {
+export function fragmentTest(attendance: readonly Entry[], voters: ReadonlySet<Entry>): (person: Person) => boolean {
   const printsGivenNames = 2 * attendance.filter(hasGivenName).length > attendance.length;
   const isShort = ({ name }: Entry): boolean => (nameForm(name)?.family.length ?? 0) < minSurname;
   const printsInitials = 2 * attendance.filter(isShort).length > attendance.length;
@@ -62,6 +62,7 @@ export function fragmentTest(attendance: readonly Entry[]): (person: Person) => 
     const entries = entriesOf(person);
     const isAcronym = printsGivenNames && entries.every(({ name }) => /^\p{Lu}{4,5}$/u.test(name));
     const isMisread = meetingCount(entries) === 1 && entries.every((each) => each.isScanned && isPartial(each));
-    return !person.isEdited && (isAcronym || isMisread || isTitle(entries));
+    const votes = dayCount(entries.filter((entry) => voters.has(entry))) >= rules.series;
+    return !person.isEdited && (isMisread || (!votes && (isAcronym || isTitle(entries))));
   };
 }
