@@ -24,7 +24,7 @@ boards: [hallitus, hallituksen]
 councils: [valtuusto, kunnanvaltuusto, kaupunginvaltuusto]
 joint: [yhteiskokous, yhteinen]
 conjunctions: [ja, sekä]
-organizations: [yhdistys, kunta, kaupunki]
+organizations: [yhdistys, kunta, kaupunki, seurakunta]
 derivations: [ointi, öinti, minen]
 compoundParts: [tie, katu, talo, silta, halli, koulu, kaava, puisto]
 resumed: [jatkokäsittely, uudelleenkäsittely, uudelleen, jatkoa, pöydälle, pöydältä, siirretty, palautettu, jatkuu,

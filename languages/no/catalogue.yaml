@@ -27,7 +27,7 @@ boards: [styre, styret]
 councils: [kommunestyre, kommunestyret, bystyre, bystyret, fylkesting, fylkestinget]
 joint: [fellesmøte, felles, dialogmøte]
 conjunctions: [og, samt, med, mellom]
-organizations: [forening, sameie, borettslag, kommune]
+organizations: [forening, sameie, borettslag, kommune, fylkeskommune]
 derivations: [ering, ere, ning, ing, else]
 compoundParts: [vei, veg, sti, bro, bru, hall, hus, bad, torg, park, plan, skole, plass, bygg]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

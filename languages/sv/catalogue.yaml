@@ -25,7 +25,7 @@ boards: [styrelse, styrelsen]
 councils: [kommunfullmäktige, regionfullmäktige, fullmäktige]
 joint: [gemensamt, gemensam, samrådsmöte]
 conjunctions: [och, samt, med, mellan]
-organizations: [förening, bostadsrättsförening, samfällighetsförening, kommun]
+organizations: [förening, bostadsrättsförening, samfällighetsförening, kommun, region]
 derivations: [ering, era, ning, ande]
 compoundParts: [väg, stig, bro, hall, hus, bad, torg, park, plan, skola, plats, gata]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

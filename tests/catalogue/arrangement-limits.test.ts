@@ -59,6 +59,16 @@ describe('two copies of one meeting in different folders', () => {
     const file = await catalogueOf(...records.flat());
     expect(lines(file, 'SELECT count(*) FROM meetings WHERE superseded_by NOT NULL')).toEqual(['1']);
   });
+
+  it.each([
+    ['Town Council', readers],
+    ['Town Council', []],
+    [null, readers],
+  ])("are versions if the one with another organization's names only %s and %j", async (body, listed) => {
+    const copies = [...copy('c', 'Town Council', listed), ...copy('b', body, listed, {})];
+    const file = await catalogueOf(...collection.flat(), ...copies);
+    expect(lines(file, 'SELECT count(*) FROM meetings WHERE superseded_by NOT NULL')).toEqual(['1']);
+  });
 });
 
 describe('an answer of format 3 about one of two organizations', () => {

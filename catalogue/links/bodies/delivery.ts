@@ -4,12 +4,12 @@ import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { groupsByName, printedWords } from './bodies.ts';
 import { inOrder, type Match, mergeGroups, type Reasons } from './clusters.ts';
-import { evidenceOf, mayBeSameBody, sampleOf, shareMembers } from './evidence.ts';
+import { evidenceOf, haveSameText, mayBeSameBody, sampleOf, shareMembers } from './evidence.ts';
 import { type FolderOf, parentOf, seriesAmong } from './folders.ts';
 import { isKindOfMeeting } from './name-similarity.ts';
-import { keyOf } from './organization-names.ts';
+import { hasOrganization, keyOf } from './organization-names.ts';
 import { groupOrganizations } from './organizations.ts';
-import { areDistinct, isLoneBoard, type Profile, profileOf } from './profiles.ts';
+import { areDistinct, isCloserTo, isLoneBoard, type Profile, profileOf } from './profiles.ts';
 
 type Group = readonly Signature[];
 
@@ -49,7 +49,8 @@ export function organizationsOf(
     found,
   );
   for (const [id, reason] of loose.map(({ id }) => [id, found.get(id)] as const)) if (reason) reasons.set(id, reason);
-  return joinDelivered(withLinks([...joined, ...runs], linked, areSeparated), folderOf, areSeparated, reasons);
+  const groups = joinDelivered(withLinks([...joined, ...runs], linked, areSeparated), folderOf, areSeparated, reasons);
+  return withNamedCopies(groups, areSeparated);
 }
 
 /** The meetings of each folder that holds the series of one organization, if the delivery is arranged by body. */
@@ -94,6 +95,21 @@ function withoutCopies(groups: readonly Group[], meetings: Group): Group[] {
   return groups
     .map((group) => group.filter((one) => !byDate.get(one.date)?.some((other) => areCopies(one, other))))
     .filter(({ length }) => length > 0);
+}
+
+/** For the same reason, a meeting that names no organization follows its copy that names one. */
+function withNamedCopies(groups: readonly Group[], areSeparated: AreSeparated): Group[] {
+  const placed = groups.flatMap((group) => group.map((meeting) => ({ meeting, group })));
+  const named = Map.groupBy(placed, ({ meeting }) => (hasOrganization(meeting) ? meeting.date : null));
+  named.delete(null);
+  const homeOf = ({ meeting, group }: (typeof placed)[number]): Group => {
+    const others = hasOrganization(meeting) ? [] : (named.get(meeting.date) ?? []);
+    const isCopy = (other: Signature): boolean => mayBeSameBody(meeting, other) && haveSameText(meeting, other);
+    const home = others.find((other) => other.group !== group && isCopy(other.meeting))?.group;
+    const isAtHome = (): boolean => others.some((other) => other.group === group && isCopy(other.meeting));
+    return home && !isAtHome() && !areSeparated([meeting], home) ? home : group;
+  };
+  return Array.from(Map.groupBy(placed, homeOf).values(), (own) => own.map(({ meeting }) => meeting).sort(inOrder));
 }
 
 /** Meetings that print the same names and follow each other with shared members. A sample can stand for a long run. */
@@ -198,9 +214,13 @@ function joinCompatible(
     } else apart.push(cluster);
     if (isSeries(cluster) && apart.filter(isEvidence).length > allowed) return clusters;
   }
-  const whole = [...first, ...joining.flat()];
+  const neighbours = apart.filter(isSeries).flat();
+  const { theirs = [], own = [] } = Object.groupBy(joining, (cluster) =>
+    cluster.every((profile) => isCloserTo(neighbours, first, profile)) ? 'theirs' : 'own',
+  );
+  const whole = [...first, ...own.flat()];
   if (sizeOf(apart.flat()) > rules.outvotedPart * sizeOf(clusters.flat()) && !apart.some(isSeries)) return clusters;
-  for (const { meetings } of joining.flat())
+  for (const { meetings } of own.flat())
     for (const { id } of meetings) if (!reasons.has(id)) reasons.set(id, deliveryReason);
-  return [whole, ...apart];
+  return [whole, ...apart, ...theirs];
 }

@@ -44,6 +44,17 @@ export function evidenceOf(one: Signature, other: Signature): Evidence {
   };
 }
 
+/** Word sequences that a meeting needs for them to be more than standing titles. */
+const minWording = 30;
+
+/** True for copies of one meeting, even if they have too few names for their templates to be compared. */
+export function haveSameText(one: Signature, other: Signature): boolean {
+  const { isCopy, otherMembers } = evidenceOf(one, other);
+  const [own, others] = [new Set(one.template().wording), new Set(other.template().wording)];
+  const needed = Math.max(minWording, rules.sameText * Math.min(own.size, others.size));
+  return !otherMembers && (isCopy || own.intersection(others).size >= needed);
+}
+
 /** Meetings spread evenly over a group, which stand for it in comparisons. */
 export function sampleOf(meetings: readonly Signature[]): readonly Signature[] {
   const size = rules.sampledMeetings;
@@ -57,10 +68,13 @@ export function sampleOf(meetings: readonly Signature[]): readonly Signature[] {
 /** Compares a sample of a group with the meetings of another that are nearest to each in time. */
 export function evidenceNear(group: readonly Signature[], others: readonly Signature[]): Evidence[] {
   const sorted = others.toSorted(inOrder);
-  return sampleOf(group).flatMap((meeting) => {
-    const at = sorted.findLastIndex((other) => inOrder(other, meeting) < 0) + 1;
-    return sorted.slice(Math.max(0, at - 2), at + 2).map((other) => evidenceOf(meeting, other));
-  });
+  return sampleOf(group).flatMap((meeting) => meetingsNear(meeting, sorted).map((other) => evidenceOf(meeting, other)));
+}
+
+/** The two before a meeting and the two after it, of meetings that are in order. */
+export function meetingsNear(meeting: Signature, sorted: readonly Signature[]): Signature[] {
+  const at = sorted.findLastIndex((other) => inOrder(other, meeting) < 0) + 1;
+  return sorted.slice(Math.max(0, at - 2), at + 2);
 }
 
 /**

@@ -15,6 +15,8 @@ export const folderReason = 'same folder';
 /** A meeting of the body whose series a folder is, and whether hardly any file there is of another body. */
 export interface Host {
   readonly meeting: Signature;
+  /** The meetings of the folder under its main name. */
+  readonly series: Group;
   readonly isSole: boolean;
 }
 
@@ -60,7 +62,7 @@ export function joinByFolder(
     } of joining)
       matches.push({ pair: [host, first], strength: 0, reason: folderReason });
     const count = (some: typeof own): number => some.reduce((sum, { meetings }) => sum + meetings.length, 0);
-    hosts.set(folder, { meeting: host, isSole: count(rest) <= (1 - rules.fileNamePart) * count(own) });
+    hosts.set(folder, { meeting: host, series: main, isSole: count(rest) <= (1 - rules.fileNamePart) * count(own) });
   }
   const nameOf = (group: Group): true | null => group.some(({ supplied }) => supplied.body) || null;
   return { bodies: mergeGroups(bodies, matches, { nameOf, conflicts: () => true }, reasons), hosts };
@@ -82,8 +84,15 @@ function isOfSeries(group: Group, series: readonly Group[], wordsOf: WordsOf): b
   const sharesTopic = others.some((known) => !topicOf(known).isDisjointFrom(topicOf(group)));
   const isSeries = group.length >= rules.series;
   if (!isSeries && group.some(({ isBodyConfirmed }) => isBodyConfirmed)) return false;
-  if (others.every((known) => areConsecutive(known, group)) && (sharesTopic || (isSeries && !hasOtherMembers)))
-    return true;
+  if (others.every((known) => areConsecutive(known, group))) {
+    // "School Building Committee" and "Library Building Committee" are two bodies, if their members differ too.
+    const isSister = (known: Group): boolean =>
+      !topicOf(known).isSubsetOf(topicOf(group)) && !topicOf(known).isSupersetOf(topicOf(group));
+    if (sharesTopic && !(hasOtherMembers && others.every(isSister))) return true;
+    // A wholly new name of a body needs the old members. Any other text is more likely a misread heading.
+    const namesTwo = [first, host].every(({ body }) => hasBodyNoun(body ?? ''));
+    if (isSeries && (namesTwo ? evidence.some(({ sharesMembers }) => sharesMembers) : !hasOtherMembers)) return true;
+  }
   const isRare = group.length <= Math.max(rules.rareName, rules.namingPart * all.length);
   if (others.some((known) => relationOf(known, group, wordsOf) !== 'different'))
     return (isRare && sharesTopic) || (!meetsBeside && (hasSameMembers || (isRare && !hasOtherMembers)));

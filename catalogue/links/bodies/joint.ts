@@ -4,8 +4,12 @@
 //                 ^^^^^^^^^^^^  ^^^^^^^^^^^^^^^^^^^^^^^           ^^^^^^^^^^^^^^^^^
 import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
+import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
+import { inOrder } from './clusters.ts';
+import { meetingsNear, sampleOf } from './evidence.ts';
 import type { FolderOf } from './folders.ts';
+import { sharedMembers } from './members.ts';
 import { compareBodies, coreWords, hasBodyNoun, stemmed } from './name-similarity.ts';
 import { languageOf } from './series.ts';
 import { type EditsOf, mayJoin } from './volumes.ts';
@@ -95,7 +99,12 @@ export function withJointMeetings(
   };
   const mains = new Map<string, Group | undefined>();
   const copies = new Map<Signature, Signature>();
-  for (const meeting of compound) {
+  const delegated = new Set(
+    [...Map.groupBy(compound, ({ body }) => body).values()].flatMap((same) =>
+      areOfDelegates(same, read(same[0]?.body ?? '')) ? same : [],
+    ),
+  );
+  for (const meeting of compound.filter((one) => !delegated.has(one))) {
     const { isMarked = false, texts = [] } = headings.get(meeting) ?? {};
     const bodies = [...new Set(texts.flatMap(read))];
     const folder = folderOf(meeting);
@@ -117,6 +126,21 @@ export function withJointMeetings(
     );
   }
   return { meetings: meetings.map((meeting) => copies.get(meeting) ?? meeting), others };
+}
+
+/** A standing committee of several bodies meets under one heading again and again, and without a majority of any of them. */
+function areOfDelegates(meetings: Group, bodies: readonly Group[]): boolean {
+  const listsMembers = (meeting: Signature): boolean => meeting.members().keys.size >= rules.sharedMembers;
+  const listing = sampleOf(meetings).filter(listsMembers);
+  if (bodies.length === 0 || new Set(listing.map(({ date }) => date)).size < rules.series) return false;
+  const lacksMajority = (meeting: Signature, body: Group): boolean => {
+    const near = meetingsNear(meeting, body).filter(listsMembers);
+    const isMinority = (other: Signature): boolean =>
+      2 * sharedMembers(meeting.members(), other.members()).count <= other.members().keys.size;
+    return near.length > 0 && near.every(isMinority);
+  };
+  const sorted = bodies.map((body) => body.toSorted(inOrder));
+  return 2 * listing.filter((one) => sorted.every((body) => lacksMajority(one, body))).length > listing.length;
 }
 
 /** Returns a reader of the bodies in a heading, each as the meetings that name only it. Its first words may be cut off. */

@@ -19,6 +19,8 @@ const annual = new Set(listOf('annual'));
 const boards = new Set(listOf('boards'));
 const councils = new Set(listOf('councils'));
 const joint = new Set(listOf('joint'));
+const areas = new Set(listOf('areas'));
+const municipalities = listOf('municipalities');
 const jurisdictions = listOf('jurisdictions');
 const meetingEnding = ending(listOf('meetings'));
 const assemblyEnding = ending(listOf('assemblies'));
@@ -158,7 +160,11 @@ const isKindOfOrganization = (word: string): boolean => genericOrganizations.has
 export const ownWords = (name: string): string[] =>
   significantWords(name).filter((word) => !isKindOfOrganization(word) && !joint.has(word));
 
-export const kindWords = (name: string): string[] => significantWords(name).filter(isKindOfOrganization);
+/** All words for a municipality count as one. A "Historic District" is no kind of organization. */
+export const kindWords = (name: string): string[] =>
+  significantWords(name)
+    .filter((word, at, words) => isKindOfOrganization(word) && !areas.has(words[at - 1] ?? ''))
+    .map((word) => (municipalities.includes(word) ? 'municipality' : word));
 
 /** True if the name says what kind of organization it is: "Town of Elm", "Elm Water Ltd". */
 export const statesKind = (name: string): boolean => legalForm.test(name) || kindWords(name).length > 0;

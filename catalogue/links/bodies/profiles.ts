@@ -4,6 +4,7 @@ import { nameWords, slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { evidenceNear, sampleOf } from './evidence.ts';
+import { areConsecutive } from './folders.ts';
 import {
   compareOrganizations,
   compareSpellings,
@@ -80,7 +81,8 @@ export function areDistinct(one: Profile, other: Profile, inOneFolder: boolean):
     const isRegular = few.meetings.length > Math.max(rules.rareName, rules.outvotedPart * many.meetings.length);
     const hasOtherClearName = hasOtherName && one.isClear && other.isClear;
     if (hasOtherClearName && isRegular) return true;
-    if (!hasOtherName && languages.size < 2 && !(isRegular && one.governs && other.governs)) return false;
+    const mayBeTwo = isRegular && ((one.governs && other.governs) || areParallel(one, other));
+    if (!hasOtherName && languages.size < 2 && !mayBeTwo) return false;
     const evidence = evidenceNear(few.meetings, many.meetings);
     if (evidence.some(({ sharesMembers, sameTemplate }) => sharesMembers || sameTemplate)) return false;
     if (hasOtherClearName || languages.size > 1) return true;
@@ -94,10 +96,23 @@ export function areDistinct(one: Profile, other: Profile, inOneFolder: boolean):
   return !one.series.bodies.isDisjointFrom(other.series.bodies) && haveOtherMembers(one.series, other.series);
 }
 
+/** One body seems to meet twice over in the same period, as when two towns have named their folders alike. */
+const areParallel = (one: Profile, other: Profile): boolean =>
+  !one.series.bodies.isDisjointFrom(other.series.bodies) && !areConsecutive(one.meetings, other.meetings);
+
 /** Two series are too few to show a town's arrangement, so a board without a name may well be an association's. */
 export const isLoneBoard = (one: Profile, other: Profile): boolean =>
   [one, other].some(({ isPlainBoard, name }) => isPlainBoard && name === null) &&
   !shareSomeMembers(one.series, other.series);
+
+/** True if the series prints the name of one of the `neighbours`, or has their members, and not those of the `main` one. */
+export function isCloserTo(neighbours: readonly Profile[], main: readonly Profile[], one: Profile): boolean {
+  const hasName = (other: Profile): boolean => one.name !== null && keyOfName(one) === keyOfName(other);
+  const hasMembers = (other: Profile): boolean => shareSomeMembers(one.series, other.series);
+  if (neighbours.length === 0 || main.some(hasName)) return false;
+  if (neighbours.some(hasName)) return main.some(({ name }) => name !== null);
+  return one.name === null && neighbours.some((other) => other.isClear && hasMembers(other)) && !main.some(hasMembers);
+}
 
 const keyOfName = ({ name }: Profile): string => nameWords(name ?? '').join('');
 

@@ -2,7 +2,7 @@
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Reasons } from './clusters.ts';
-import { candidatePairs, evidenceOf, sampleOf } from './evidence.ts';
+import { candidatePairs, evidenceNear, evidenceOf, sampleOf } from './evidence.ts';
 import { fileNamePattern } from './file-names.ts';
 import { folderReason, type Host } from './folder-series.ts';
 import { isAssembly, isKindOfMeeting, namesBody } from './name-similarity.ts';
@@ -38,6 +38,8 @@ export function placeUnnamed(
   const byFolder = loose.flatMap((meeting): Match[] => {
     const host = meeting.body === null || isKindOfMeeting(meeting.body) ? hostOf(meeting) : undefined;
     const strength = host?.isSole ? Number.MAX_VALUE : -2;
+    const [home] = (host?.isSole && misfiledFrom(meeting, host, bodies)) || [];
+    if (home) return [{ pair: [home, meeting], strength, reason: 'no name, same members' }];
     return host ? [{ pair: [host.meeting, meeting], strength, reason: `no name, ${folderReason}` }] : [];
   });
   const isDecided = loose.length === byFolder.filter(({ strength }) => strength > 0).length;
@@ -52,6 +54,14 @@ export function placeUnnamed(
     group.some((meeting) => inBody.has(meeting)) ? 'placed' : 'rest',
   );
   return [...placed, ...withoutName(rest, new Set(outliers.flat()), reasons)];
+}
+
+/** The one body whose members a meeting lists, if it lists hardly any of the body in whose folder it lies. */
+function misfiledFrom(meeting: Signature, host: Host, bodies: readonly Group[]): Group | undefined {
+  const evidence = evidenceNear([meeting], host.series);
+  if (!evidence.every(({ otherMembers }) => otherMembers)) return undefined;
+  const [only, second] = bodies.filter((body) => evidenceNear([meeting], body).some(({ sameMembers }) => sameMembers));
+  return second ? undefined : only;
 }
 
 /** True if the meeting belongs to a series, although it prints another name, such as that of a visitor's employer. */

@@ -38,6 +38,10 @@ export const catalogueWords = z.strictObject({
   conjunctions: words.default([]),
   /** Nouns that do not identify an organization on their own. */
   organizations: words,
+  /** Those of them, and of the jurisdictions, that one municipality uses side by side: "commune", "ville", "mairie". */
+  municipalities: words.default([]),
+  /** Words that make the following one of them a part of a town: "Historic District". */
+  areas: words.default([]),
   /** The levels of government that a letterhead lists, the largest first: "State of …, County of …". */
   jurisdictions: words.default([]),
   /** Derivational suffixes that the stemmer leaves: "kloak|ering". */
