@@ -5,10 +5,7 @@ import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { barredSpans } from '../annotations/regions.ts';
 import { byStart, overlap } from '../annotations/spans.ts';
-import { meetingMatchers } from '../languages/matchers/meeting.ts';
-import { isIndexOfMeetings } from '../outline/document/kind.ts';
 import { participationOf } from '../parse/people/participants.ts';
-import { hasPhrase } from '../text/phrases/matcher.ts';
 import { buildAttachments } from './attachments.ts';
 import { buildAttendance } from './attendance.ts';
 import { buildFacts } from './build.ts';
@@ -17,8 +14,8 @@ import { entryTest, withConsentVotes } from './consent.ts';
 import { decisionBuilder } from './decisions.ts';
 import { withDetails } from './details/details.ts';
 import type { Annotated, Draft } from './draft.ts';
-import { eraOf } from './era.ts';
 import { buildItems } from './items.ts';
+import { shownKindOf } from './kind/shown-kind.ts';
 import { buildMeeting } from './meeting.ts';
 import { outlineOf } from './outline.ts';
 import { placeFacts } from './placement.ts';
@@ -26,9 +23,6 @@ import { withParticipants, withPresence } from './presence.ts';
 import { withSecondaryChange } from './secondary-facts.ts';
 import { withTellingTitle } from './titles.ts';
 import { voteBuilder } from './votes.ts';
-
-/** Characters of an opening sentence. */
-const openingLength = 150;
 
 const drafts = new WeakMap<Annotated, Draft>();
 
@@ -84,17 +78,7 @@ function draftOf(input: Annotated): Draft {
   const items = withConsentVotes(detailed, segmented.lexicon, isEntry).map((item, i) =>
     segmented.items[i] ? withTellingTitle(item, segmented.items[i], scope) : item,
   );
-  const hasDecisions = items.some(({ decisions }) => decisions.length > 0);
-  // Old minutes have no title: they are an entry of a book, say who met and what was decided, or open with "held".
-  const isDated = meeting.date !== null;
-  const isHeld = hasPhrase(meetingMatchers(segmented.lexicon).held, segmented.folded.slice(0, openingLength));
-  const isOld = isDated && eraOf(input) === 'old';
-  const isUntitled =
-    (isHeld && meeting.body !== null) ||
-    (segmented.layout.info.slice ? hasDecisions || isDated : hasDecisions && (isOld || attendance.length > 0));
-  const decides = segmented.kind === 'agenda' ? hasDecisions : segmented.kind === 'other' && isUntitled;
-  const isIndex = meeting.date === null && isIndexOfMeetings(segmented);
-  const kind = isIndex ? 'other' : (notes.kind ?? (decides ? 'minutes' : segmented.kind));
+  const shownKind = shownKindOf({ meeting, attendance, items }, segmented, notes);
   const holder = (role: Attendance['role']): string | null => {
     const holders = attendance.filter((each) => each.role === role);
     return (holders.find(({ status }) => status !== 'absent' && status !== 'excused') ?? holders[0])?.id ?? null;
@@ -116,7 +100,8 @@ function draftOf(input: Annotated): Draft {
   return {
     ...notes,
     ...scope,
-    kind: notes.supplied?.documentKind ?? kind,
+    kind: notes.supplied?.documentKind ?? shownKind,
+    shownKind,
     approvalStatus: reading.approvalStatus,
     meeting: corrected.meeting,
     attendance,

@@ -34,6 +34,8 @@ export interface MinutesFacts extends SourceNotes {
   readonly segmented: Segmented;
   readonly context: FactContext;
   readonly kind: DocumentKind;
+  /** The kind without a user's metadata. */
+  readonly shownKind: DocumentKind;
   readonly approvalStatus: ApprovalStatus;
   readonly meeting: Meeting;
   readonly attendance: Attendance[];
@@ -52,7 +54,7 @@ export interface MinutesFacts extends SourceNotes {
 
 /** What the sources report besides their annotations. */
 export interface SourceNotes {
-  /** Overrules the kind that the outline suggests. */
+  /** Overrules the kind that is weighed. */
   readonly kind?: DocumentKind;
   /** The expected number of facts of each role that the tagger rejected wrongly. */
   readonly missed?: Readonly<Partial<Record<Role, number>>>;

@@ -3,11 +3,11 @@
 import type { HeadingAnnotation } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { indexAfter, overlap, sameSpan } from '../annotations/spans.ts';
-import { documentKindOf } from '../outline/document/kind.ts';
 import { tailStart } from '../outline/document/tail.ts';
 import { bodyDays } from '../outline/headings/body-dates.ts';
 import type { ItemHeading } from '../outline/items.ts';
 import { itemsUnder } from '../outline/items.ts';
+import { expectedKindOf } from '../outline/kind/expected.ts';
 import type { ItemSegment, Segmented } from '../outline/model.ts';
 import { withEnclosureLines } from '../outline/sections/enclosure-lines.ts';
 import { itemOver, withStrayItems } from '../outline/stray-items.ts';
@@ -95,7 +95,7 @@ function withOutline(segmented: Segmented, all: readonly Heading[]): Segmented {
     items,
     head,
     tail: { start: tail, end: layout.bodyEnd },
-    kind: isUndecided ? documentKindOf(layout, folded, lexicon, head, items) : segmented.kind,
+    kind: isUndecided ? expectedKindOf(layout, folded, lexicon, head, items) : segmented.kind,
     announced: segmented.announced.filter((block) => !items.some(({ heading }) => overlap(heading, block) > 0)),
   };
   const stray = (own: Heading): ItemSegment => {

@@ -9,6 +9,7 @@ import { generalWords } from './word-lists/general-words.ts';
 import { handlingWords } from './word-lists/handling-words.ts';
 import { historicalWords } from './word-lists/historical-words.ts';
 import { itemWords } from './word-lists/item-words.ts';
+import { kindWords } from './word-lists/kind-words.ts';
 import { meetingWords } from './word-lists/meeting-words.ts';
 import { presenceWords } from './word-lists/presence-words.ts';
 import { privacyWords } from './word-lists/privacy-words.ts';
@@ -26,6 +27,7 @@ export const wordListSchemas = {
   attendance: attendanceWords,
   presence: presenceWords,
   items: itemWords,
+  kinds: kindWords,
   sections: sectionWords,
   decisions: decisionWords,
   details: detailWords,

@@ -7,7 +7,6 @@ import { spacePartCount } from '../text/characters.ts';
 import { announcedCandidates } from './document/agenda-entries.ts';
 import { appendedFrom } from './document/appendices.ts';
 import { boundFrom } from './document/bound-papers.ts';
-import { documentKindOf } from './document/kind.ts';
 import { tailStart } from './document/tail.ts';
 import { bodyDays } from './headings/body-dates.ts';
 import { candidatesOf } from './headings/candidates.ts';
@@ -16,6 +15,7 @@ import { restatedHeadings, sessionDividers } from './headings/item-references.ts
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
 import { votesAsHeadings } from './headings/vote-lines.ts';
 import { itemsUnder } from './items.ts';
+import { expectedKindOf } from './kind/expected.ts';
 import type { ItemSegment, Segmented } from './model.ts';
 import { withOcrAlternatives } from './numbering/ocr-alternatives.ts';
 import { leadStarts } from './outline/lead-lines.ts';
@@ -55,7 +55,7 @@ export function segment({ layout, folded, lexicon, language }: PreparedText): Se
     ? itemsOf(layout, folded, lexicon, headings, tail, days, columns)
     : unheadedItems(layout, folded, lexicon, tail);
   const head = { start: 0, end: items[0]?.heading.start ?? tail };
-  const kind: DocumentKind = documentKindOf(layout, folded, lexicon, head, items);
+  const kind: DocumentKind = expectedKindOf(layout, folded, lexicon, head, items);
   return {
     layout,
     folded,

@@ -1,6 +1,7 @@
 // Checks the likeliest name of the body against the organisation's name and the reading of the rules.
 import type { FieldAnnotation } from '../annotations/annotation.ts';
-import { bodiesIn } from '../parse/history/heads.ts';
+import { bodiesIn, latestMeetingHead } from '../parse/history/heads.ts';
+import { headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { nominativesOf } from '../rules/meeting/plain-names.ts';
 import { acceptedOnce, sourced, type Tagging } from '../tagger/decode/choice.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
@@ -13,7 +14,7 @@ export function resolveBody(fields: readonly FieldAnnotation[], tagging: Tagging
   );
   // A profile has learned how its template names the body, or that it names none.
   if (tagging.isAdapted) return body;
-  if (!body) return overlookedBody(tagging) ?? (date && bodyBeforeDate(date, tagging));
+  if (!body) return overlookedBody(tagging) ?? (date && (bodyBeforeDate(date, tagging) ?? decidingBody(date, tagging)));
   const ruled = tagging.candidates.find(({ role, verdict }) => role === 'body' && verdict)?.verdict?.entry;
   if (!ruled) return body;
   const { layout, lexicon } = tagging.rules.segmented;
@@ -52,4 +53,13 @@ function bodyBeforeDate(date: Span, { candidates, rules: { segmented } }: Taggin
   const body = candidates.findLast(({ role, end }) => role === 'body' && end < date.start);
   if (!body || !/^,? (?:\p{Ll}{1,3}\.? )?$/u.test(segmented.layout.text.slice(body.end, date.start))) return undefined;
   return bodiesIn(segmented, body).length > 0 ? { ...sourced(body), role: 'body' } : undefined;
+}
+
+/** The same label names the body if the meeting's date was taken from another place, such as a page header. */
+function decidingBody(date: Span, { candidates, rules: { segmented } }: Tagging): FieldAnnotation | undefined {
+  const head = latestMeetingHead(segmented);
+  const name = head?.body;
+  if (!name || !headDatesIn(segmented, date, true).some(({ iso }) => iso === head.date)) return undefined;
+  const body = candidates.find((each) => each.role === 'body' && overlaps(each, name));
+  return body && { ...sourced(body, name), role: 'body' };
 }

@@ -4,7 +4,7 @@ import { hull, spansIn, withinLine } from '../annotations/spans.ts';
 import { weekdayBefore } from '../languages/dates/short-dates.ts';
 import { meetingMatchers } from '../languages/matchers/meeting.ts';
 import { linesIn } from '../layout/evidence.ts';
-import { isIndexOfMeetings } from '../outline/document/kind.ts';
+import { isIndexOfMeetings } from '../outline/kind/index-of-meetings.ts';
 import type { Segmented } from '../outline/model.ts';
 import { labelKindOf } from '../outline/sections/attendance-labels.ts';
 import { valueAround } from '../parse/meeting/field-values.ts';
@@ -19,7 +19,7 @@ import {
 } from '../parse/meeting/heading.ts';
 import { type HeadDate, headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '../parse/meeting/thresholds.ts';
-import type { Tagging } from '../tagger/decode/choice.ts';
+import { acceptedOnce, type Tagging } from '../tagger/decode/choice.ts';
 import { daysBetween, nearestWithDay, weekdayOf } from '../text/dates.ts';
 import { hasPhrase } from '../text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '../text/span.ts';
@@ -32,6 +32,10 @@ const noteLines = 8;
 const handwritingConfidence = 0.6;
 /** A heading without a year takes that of a date in the text that is at most so many days away. */
 const nearDays = 60;
+/** Lines of a page header. */
+const pageHeaderLines = 3;
+/** The least days between a meeting and the earlier one whose file it was written over. */
+const staleDays = 7;
 /** Before calibration, for a date that the tagger did not choose. */
 const confidence = 0.7;
 
@@ -61,7 +65,9 @@ export function resolveDate(likeliest: FieldAnnotation | undefined, tagging: Tag
   }
   const choice = { segmented, heading, dates, likeliest: value };
   const unapproved = stampIsNotTheMeeting(choice) ?? noteIsNotTheMeeting(choice) ?? approvedMinutesAreEarlier(choice);
-  return unapproved ?? headingOutranksText(choice) ?? weekdayFits(choice) ?? likeliest;
+  return (
+    unapproved ?? pageHeaderIsStale(choice, tagging) ?? headingOutranksText(choice) ?? weekdayFits(choice) ?? likeliest
+  );
 }
 
 const hasYear = (date: HeadDate): date is Dated => date.iso !== null;
@@ -123,6 +129,28 @@ function approvedMinutesAreEarlier({ segmented, likeliest }: Choice): FieldAnnot
   const dates = above.flatMap((span) => datesOfHeading(segmented, span, false));
   const later = dates.filter(hasYear).find(({ iso }) => mayBeApproved(likeliest.value, iso));
   return later && fieldOf(later, 'date-heading');
+}
+
+/** "Minutes ~8 October 2002~⏎Harbour Board⏎Meeting of 11 March 2003": the clerk wrote over an earlier file. */
+function pageHeaderIsStale({ segmented, dates, likeliest }: Choice, tagging: Tagging): FieldAnnotation | undefined {
+  const { layout, folded, lexicon } = segmented;
+  const isInMargin = likeliest.start >= layout.bodyEnd;
+  // The header of a single page, or of a Word file, is read as the top of the text.
+  const isAtTop = layout.text.slice(0, likeliest.start).split('\n').length <= pageHeaderLines;
+  if (!isInMargin && !isAtTop) return undefined;
+  const own = dates.filter(hasYear).filter(({ span }) => !overlaps(span, likeliest));
+  const [date] = own;
+  if (!date || own.some(({ iso }) => iso !== date.iso) || date.span.start < (isInMargin ? 0 : likeliest.end))
+    return undefined;
+  // The same day of another year is a misprint in either place, and the next day continues the meeting.
+  const isLater = daysBetween(likeliest.value, date.iso) >= staleDays && date.iso.slice(4) !== likeliest.value.slice(4);
+  const title = folded.slice(
+    isInMargin ? 0 : withinLine(layout.text, likeliest, t.titleLineChars).end,
+    date.span.start,
+  );
+  const hasOwnTitle = hasPhrase(meetingMatchers(lexicon).titleWords, title);
+  const isLikely = acceptedOnce(tagging, 'date').some((each) => overlaps(each, date.span));
+  return isLater && hasOwnTitle && isLikely ? fieldOf(date, 'date-heading') : undefined;
 }
 
 function mayBeApproved(held: string, on: string): boolean {

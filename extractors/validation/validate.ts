@@ -12,6 +12,7 @@ import { withInheritedClosures } from '../privacy/closures/inherited.ts';
 import { withPublicSignatures } from '../privacy/closures/signatures.ts';
 import { personalNumberIssues } from '../privacy/personal-numbers/personal-numbers.ts';
 import { withPublicationStatus } from '../privacy/publication/status.ts';
+import { withoutDrafts } from './agenda-drafts.ts';
 import { coverageOf } from './coverage.ts';
 import { crossCheckIssues } from './cross-checks/cross-checks.ts';
 import { withDismissals } from './dismissals.ts';
@@ -88,7 +89,8 @@ function estimatedRecord(
   if (facts.corrections?.status !== 'reviewed')
     record.issues.push(...unsureValueIssues(record, facts), ...unreadFactIssues(record, facts));
   const closed = withInheritedClosures(withClosures(record, facts), facts);
-  return withEstimates(withDismissals(closed, facts.corrections?.dismissals), table, facts.missed, layout, agreements);
+  const own = facts.kind === 'agenda' && facts.shownKind === 'agenda' ? withoutDrafts(closed) : closed;
+  return withEstimates(withDismissals(own, facts.corrections?.dismissals), table, facts.missed, layout, agreements);
 }
 
 /** A clearance that was given while the signatures were withheld keeps them so, and does not lapse. */

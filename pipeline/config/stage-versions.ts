@@ -18,10 +18,10 @@ const versions = {
   split: '10',
   segment: '22',
   extract: '27',
-  tag: `25 ${checksums['network.onnx']}`,
-  annotate: '22',
-  assemble: '20',
-  validate: '19',
+  tag: `26 ${checksums['network.onnx']}`,
+  annotate: '23',
+  assemble: '21',
+  validate: '20',
   emit: '4',
 };
 

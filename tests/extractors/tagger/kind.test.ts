@@ -6,7 +6,7 @@ import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 it('takes a vote for a sign of minutes only beside a decision', async () => {
-  const rules = await extractRuleFacts(documentOf(['!Newsletter', '', 'A new pier it is.', '', 'Hands: 61 and 13.']));
+  const rules = await extractRuleFacts(documentOf(['!The pier', '', 'A new pier it is.', '', 'Hands: 61 and 13.']));
   const at = (quote: string) => {
     const start = rules.segmented.layout.text.indexOf(quote);
     return { start, end: start + quote.length, source: 'tagger', confidence: 0.9 } as const;

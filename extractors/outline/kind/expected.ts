@@ -1,15 +1,13 @@
-// Classifies a document as minutes, decision list, agenda or other.
+// Guesses the kind of a document from its outline, so that the rules propose no decisions in an agenda.
+// The kind of the record is weighed later, when the facts are known.
 import type { DocumentKind } from '../../../schemas/record.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import type { Layout } from '../../layout/model.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { memoised } from '../../text/memoised.ts';
 import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 import type { Span } from '../../text/span.ts';
+import { enclosesMinutes } from '../document/agenda-packet.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
 import { labelKindOf } from '../sections/attendance-labels.ts';
-import { enclosesMinutes } from './agenda-packet.ts';
 
 const kindMatchers = perLexicon(({ language }: Lexicon) => ({
   titles: phraseMatcher(language.items.kinds),
@@ -26,7 +24,7 @@ const draftShare = 0.3;
  * Uses the content as well as the title, because titles are unreliable. An agenda packet may print a few
  * draft resolutions in full.
  */
-export function documentKindOf(
+export function expectedKindOf(
   layout: Layout,
   folded: string,
   lexicon: Lexicon,
@@ -56,26 +54,6 @@ export function documentKindOf(
   return held >= 1 && items.length >= 2 ? 'minutes' : 'other';
 }
 
-function listsAttendees(source: SourceText): boolean {
+export function listsAttendees(source: SourceText): boolean {
   return source.layout.blocks.some((block) => labelKindOf(source, block) === 'present');
 }
-
-/** The least entries of an index, their different dates and their share of all lines, and the most lines above them. */
-const index = { entries: 8, dates: 3, share: 0.4, titleLines: 8 } as const;
-/** Characters at the start of an entry that hold its date. */
-const entryLength = 32;
-
-/** A register such as "04/03/2024 ⇥ 2024-07 ⇥ Harbour dues ⇥ Approved", whose lines come from several meetings. */
-export const isIndexOfMeetings = memoised((source: SourceText): boolean => {
-  const { layout, lexicon } = source;
-  const lines = layout.text.slice(0, layout.bodyEnd).split('\n').filter(Boolean);
-  const dateOf = (line: string): string[] =>
-    findDates(fold(line.slice(0, entryLength)), lexicon.calendar).flatMap(({ iso }) => iso ?? []);
-  if (!lines.slice(0, index.titleLines + 1).some((line) => dateOf(line).length > 0)) return false;
-  const dates = lines.flatMap((line) => dateOf(line).slice(0, 1));
-  return (
-    dates.length >= Math.max(index.entries, index.share * lines.length) &&
-    new Set(dates).size >= index.dates &&
-    !listsAttendees(source)
-  );
-});

@@ -1,0 +1,31 @@
+// Compiles the words that tell minutes from papers.
+import type { DocumentKind } from '../../../schemas/record.ts';
+import { perLexicon } from '../../languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+
+/** A `notice` calls a meeting, whereas `agenda` may also head the list of items in minutes. */
+export type Title = DocumentKind | 'notice';
+
+export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } }) => ({
+  titles: phraseMatcher<Title>([
+    ['notice', kinds.notices],
+    ...items.kinds,
+    ['minutes', kinds.minutes],
+    ['other', kinds.papers],
+  ]),
+  /** Names of meetings and of the bodies that hold them. */
+  meetings: listMatcher([
+    ...meeting.meetings,
+    ...meeting.meetings.filter((phrase) => /^\p{L}{4,20}$/u.test(phrase)).map((word) => `*${word}`),
+    ...meeting.names.flatMap(([role, phrases]) => (role === 'opens' || role === 'closes' ? [] : phrases)),
+  ]),
+  business: listMatcher(kinds.business),
+  summons: listMatcher(kinds.summons),
+  letters: listMatcher(kinds.letters),
+  drafts: listMatcher(kinds.drafts),
+  presence: listMatcher(kinds.presence),
+  proceedings: listMatcher(kinds.proceedings),
+  reported: listMatcher(kinds.reported),
+  signatures: listMatcher(kinds.signatures),
+  abbreviations: listMatcher(kinds.abbreviations),
+}));

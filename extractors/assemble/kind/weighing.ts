@@ -1,0 +1,182 @@
+// Weighs the signs that a meeting was held against those of a paper, such as a notice or a report.
+// It needs only a record's facts and text, so that the catalogue can add the file's name to the same weight.
+import type { Decision, DocumentKind, MinutesRecord } from '../../../schemas/record.ts';
+import type { Lexicon } from '../../languages/lexicon.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
+import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
+import { voteMatchers } from '../../parse/votes/matchers.ts';
+import { fold } from '../../text/folding.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
+import { wordKeys } from '../../text/phrases/word-keys.ts';
+import type { Span } from '../../text/span.ts';
+import { kindMatchers } from './matchers.ts';
+import { type Titled, titleOf } from './title.ts';
+
+export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
+  readonly meeting: Pick<MinutesRecord['meeting'], 'date'>;
+  /** The canonical text, without what stands in the margins. */
+  readonly body: string;
+  readonly margins: string;
+  readonly lexicon: Lexicon;
+  /** Whether it is one meeting of a volume. */
+  readonly isPart: boolean;
+}
+
+export interface Weighing {
+  readonly kind: DocumentKind;
+  readonly weight: number;
+  readonly signs: readonly Sign[];
+}
+
+/** No sign but a title or a list of those present makes minutes by itself. */
+const weights = {
+  minutesTitle: 4,
+  attendance: 3,
+  /** Names without a word of presence may be the members to whom an agenda is sent. */
+  names: 2,
+  oneName: 1,
+  meetingHead: 1,
+  proceedings: 2,
+  votes: 1,
+  manyVotes: 1,
+  decisions: 1,
+  manyDecisions: 1,
+  /** Under a label such as "Decision:", on many of the items. An extract of one item may have no other sign. */
+  labelledDecisions: 2,
+  reported: 1,
+  muchReported: 2,
+  signatures: 1,
+  /** Old minutes have no title and list nobody: they are dated entries in a book. */
+  entry: 2,
+  noticeTitle: -4,
+  agendaTitle: -2,
+  paperTitle: -3,
+  /** Words of a title that may as well head a part of minutes. */
+  paperHeading: -1,
+  /** Nobody is present and nothing is decided. */
+  noBusiness: -1,
+  summons: -2,
+  letter: -1,
+  drafts: -1,
+} as const;
+export type Sign = keyof typeof weights;
+
+/** The least weight of minutes. It is low, because losing minutes is worse than keeping a paper. */
+export const minutesWeight = 2;
+
+/** Characters at the top that may call a meeting, and at the end that may sign the document. */
+const edgeLength = 1_500;
+/** Characters that are searched for reports of business. */
+const searchedLength = 20_000;
+/** Characters of the margins that hold the running headers of the first pages. */
+const marginLength = 600;
+/** Characters before a call in which it may be given to the next meeting. */
+const nextReach = 60;
+/** From this number, votes and reported decisions are no longer recalled in passing. */
+const many = 3;
+/** A long report recalls a decision now and then. Minutes have one in at most so many characters. */
+const reportSpacing = 1_500;
+/** An agenda may print a few resolutions in full, but on less than this share of its items. */
+const draftShare = 0.3;
+/** About when word processors replaced minute books. */
+const firstModernYear = '1985';
+
+export function weighKind(document: Weighed): Weighing {
+  const titled = titleOf(document.body, document.margins.slice(0, marginLength), document.lexicon);
+  const content = { ...factSigns(document), ...wordSigns(document) };
+  const shown: Shown = { ...content, ...titleSigns(titled, content, document) };
+  const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);
+  const weight = signs.reduce((sum, sign) => sum + weights[sign], 0);
+  const { title } = titled;
+  if (weight >= minutesWeight) return { kind: title === 'decision-list' ? title : 'minutes', weight, signs };
+  const isAgenda = title === 'agenda' || title === 'notice' || (title === null && shown.summons);
+  return { kind: isAgenda ? 'agenda' : 'other', weight, signs };
+}
+
+/** Two have no weight: a decision is worded as taken, or most stand within sentences. A draft may do so too. */
+type Shown = Partial<Record<Sign | 'stated' | 'inProse', boolean | undefined>>;
+
+function titleSigns({ title, namesMeeting, hasFigures }: Titled, content: Shown, { meeting, isPart }: Weighed): Shown {
+  const isCall = title === 'agenda' || title === 'notice';
+  const isWorded = content.stated || (content.inProse && content.manyDecisions);
+  const isTold = content.decisions && (content.reported || (isWorded && !content.drafts && !content.summons));
+  // Minutes quote proposals and letters too, so these only add to a title or to a lack of business.
+  const mayQuote = !isCall && (content.attendance || (title === null && content.decisions));
+  // Minutes are written over their agenda, and an extract is titled with its matter.
+  const isHeading =
+    title === 'agenda'
+      ? content.muchReported || content.votes || isTold
+      : title === 'other' && ((namesMeeting && hasFigures) || isPart || content.labelledDecisions);
+  return {
+    minutesTitle: title === 'minutes' || title === 'decision-list',
+    noticeTitle: title === 'notice',
+    agendaTitle: title === 'agenda' && !isHeading,
+    paperTitle: title === 'other' && !isHeading,
+    paperHeading: isHeading && !(title === 'agenda' && content.inProse),
+    meetingHead: namesMeeting && meeting.date !== null && (title !== 'other' || isPart),
+    entry: content.entry && (!isCall || content.decisions),
+    names: content.names && (title === null ? content.decisions || content.reported : isHeading),
+    oneName: content.oneName && title === null && !content.letter && !content.summons,
+    manyDecisions: content.manyDecisions && (title === null || isHeading),
+    drafts: content.drafts && !content.labelledDecisions && !isPart && !mayQuote,
+    letter: content.letter && !mayQuote,
+    summons: content.summons && !(mayQuote && (content.attendance || content.reported || content.votes)),
+  };
+}
+
+function factSigns({ meeting: { date }, attendance, items, isPart, body, lexicon }: Weighed): Shown {
+  const votes = items.flatMap((item) => item.votes).length;
+  const decisions = items.flatMap((item) => item.decisions).length;
+  const isDecided = decisions > 0;
+  const labelled = items.filter(({ sections }) =>
+    sections.some(({ role, text }) => role === 'decision' && /\p{L}{2}/u.test(text)),
+  );
+  const topItems = items.filter(({ level }) => level === 1).length;
+  const isListed = attendance.length > 1;
+  const hasAbsentees = attendance.some(({ status }) => status === 'absent' || status === 'excused');
+  const isAttended =
+    isListed && (hasAbsentees || hasPhrase(kindMatchers(lexicon).presence, fold(body.slice(0, searchedLength))));
+  const isInProse = ({ evidence: [first] }: Decision): boolean =>
+    first !== undefined && /[\p{L},] $/u.test(body.slice(Math.max(0, first.start - 2), first.start));
+  const isOld = date !== null && date < firstModernYear;
+  return {
+    attendance: isAttended,
+    names: isListed && !isAttended,
+    oneName: attendance.length === 1 && isDecided,
+    votes: votes > 0 && isDecided,
+    manyVotes: votes >= many && isDecided,
+    decisions: isDecided,
+    inProse: 2 * items.flatMap((item) => item.decisions).filter(isInProse).length > decisions,
+    stated: items.some((item) => item.decisions.some(({ text }) => isStated(fold(text), lexicon))),
+    manyDecisions: decisions > 1 && decisions >= draftShare * topItems,
+    noBusiness: !isDecided && !isAttended && !isPart,
+    labelledDecisions: labelled.length > 0 && labelled.length >= draftShare * topItems,
+    entry: isPart ? isDecided || date !== null : isOld && isDecided,
+  };
+}
+
+/** "The plan is approved", unlike an agenda's "Approve the plan". */
+function isStated(folded: string, lexicon: Lexicon): boolean {
+  const { formal, soft, bare } = decisionMatchers(lexicon);
+  const [{ wordings }, keys] = [voteMatchers(lexicon), wordKeys(folded)];
+  return [formal, soft, bare].some((each) => matchesExcept(each, wordings, folded, keys).length > 0);
+}
+
+function wordSigns({ body, lexicon }: Weighed): Shown {
+  const matchers = kindMatchers(lexicon);
+  const searched = fold(body.slice(0, searchedLength));
+  const [top, end] = [searched.slice(0, edgeLength), fold(body.slice(-edgeLength))];
+  const isAtEdge = (matcher: PhraseMatcher<true>): boolean => hasPhrase(matcher, top) || hasPhrase(matcher, end);
+  const reports = new Set(findPhrases(matchers.reported, searched).map((match) => match.end)).size;
+  const isOfNextMeeting = (call: Span): boolean =>
+    hasPhrase(meetingMatchers(lexicon).next, top.slice(Math.max(0, call.start - nextReach), call.end));
+  return {
+    proceedings: isAtEdge(matchers.proceedings),
+    signatures: isAtEdge(matchers.signatures),
+    reported: reports > 0 && 2 * reports * reportSpacing >= searched.length,
+    muchReported: reports >= many && reports * reportSpacing >= searched.length,
+    summons: !findPhrases(matchers.summons, top).every(isOfNextMeeting),
+    letter: isAtEdge(matchers.letters),
+    drafts: reports < many && hasPhrase(matchers.drafts, searched),
+  };
+}

@@ -1,0 +1,30 @@
+// The schema of kinds.yaml: words that tell minutes from the papers around them.
+import * as z from 'zod';
+import { phrases } from './list-schemas.ts';
+
+export const kindWords = z.strictObject({
+  /** Titles of minutes besides those of items.yaml, which also divide a volume into its meetings. */
+  minutes: phrases,
+  /** Titles of a document that calls a meeting. Unlike "Agenda", they do not head a list inside minutes. */
+  notices: phrases,
+  /** Titles of reports, budgets, newsletters and the like. */
+  papers: phrases,
+  /** Words that make a title on their line an item of business: "Approval of the minutes". */
+  business: phrases,
+  /** Calls to a meeting that is still to come. */
+  summons: phrases,
+  /** Greetings and header fields of letters. */
+  letters: phrases,
+  /** Labels of wording that is only proposed. */
+  drafts: phrases,
+  /** Says who came or stayed away. An agenda's "Apologies for absence" does not. */
+  presence: phrases,
+  /** Reports that the meeting began or ended. An agenda's "Call to order" does not. */
+  proceedings: phrases,
+  /** Reports that business was done. A draft resolution is not worded so. */
+  reported: phrases,
+  /** Words with which minutes are signed. */
+  signatures: phrases,
+  /** Short forms of "minutes" in the names of files. */
+  abbreviations: phrases,
+});
