@@ -58,8 +58,7 @@ function bodyBeforeDate(date: Span, { candidates, rules: { segmented } }: Taggin
 /** The same label names the body if the meeting's date was taken from another place, such as a page header. */
 function decidingBody(date: Span, { candidates, rules: { segmented } }: Tagging): FieldAnnotation | undefined {
   const head = latestMeetingHead(segmented);
-  const name = head?.body;
-  if (!name || !headDatesIn(segmented, date, true).some(({ iso }) => iso === head.date)) return undefined;
-  const body = candidates.find((each) => each.role === 'body' && overlaps(each, name));
-  return body && { ...sourced(body, name), role: 'body' };
+  if (!head || !headDatesIn(segmented, date, true).some(({ iso }) => iso === head.date)) return undefined;
+  const body = candidates.find((each) => each.role === 'body' && each.verdict && overlaps(each.verdict, head));
+  return body && { ...sourced(body, body.verdict?.entry), role: 'body' };
 }
