@@ -19,7 +19,9 @@ const maxRuns = 200;
 
 const word = String.raw`(?:(?:Mrs?|Ms|Dr|St|\p{Lu})\.|\p{Lu}[\p{L}'’-]{1,30})`;
 const joint = '(?: | & |(?<=City|Town|County|State|Department|University|Bank|Ministry|Institute) of )';
-const capitalisedRun = new RegExp(String.raw`(?<![\p{L}\p{N}])${word}(?:${joint}${word}){0,6}`, 'gu');
+/** It excludes most places at once, which the Unicode classes are slow to do. */
+const mayBeCapital = String.raw`(?![\0-@\[-\x7f])`;
+const capitalisedRun = new RegExp(String.raw`${mayBeCapital}(?<![\p{L}\p{N}])${word}(?:${joint}${word}){0,6}`, 'gu');
 
 /** Everything up to a title: "Vice Chair Ada Finch". */
 const titled =
@@ -58,7 +60,8 @@ const classifyName = memoised((name): Mention[] => {
   const phrase = nlp.tokenize(name);
   phrase.compute(taggingSteps);
   // Reading the tags of the last word takes far less time than a search by compromise.
-  const last = phrase.termList().findLast(({ text }) => text !== '');
+  const terms = phrase.termList();
+  const last = terms.findLast(({ text }) => text !== '');
   const endsAs = (...tags: string[]): boolean => tags.some((tag) => last?.tags?.has(tag));
   // compromise relies on capitalisation, which says nothing in an uppercase heading.
   const isHeading = name.includes(' ') && name === name.toUpperCase();
@@ -67,6 +70,9 @@ const classifyName = memoised((name): Mention[] => {
     return placeNoun.test(name) || endsAs('City', 'Region', 'Country') ? [['places', name]] : [];
   // A single word is too often a month, a verb or half a name.
   if (isHeading || !name.includes(' ') || !endsAs('Person') || placeNoun.test(name)) return [];
-  const person = phrase.people().first().text();
+  const isOnlyName =
+    /^[\p{L} ]+$/u.test(name) &&
+    terms.every(({ tags }) => tags?.has('Person') && !tags.has('Honorific') && !tags.has('Possessive'));
+  const person = isOnlyName ? name : phrase.people().first().text();
   return person.includes(' ') && name.endsWith(person) ? [['people', person]] : [];
 });

@@ -67,19 +67,25 @@ const likelyJoiner = /[-\u2010\u2011'’][\p{L}\p{N}]|[.*:_·/]-?\p{L}|\. \p{Lu}
 /** The same as `text.match(joinedPattern)`. */
 function joinedIn(text: string): string[] {
   const found: string[] = [];
-  for (let from = 0; ; from = nextJoined.lastIndex) {
+  for (let from = 0; ; ) {
     likelyJoiner.lastIndex = from;
-    let start = likelyJoiner.exec(text)?.index;
-    if (start === undefined) return found;
-    while (start > from && text[start - 1] !== ' ') start -= 1;
-    nextJoined.lastIndex = start;
-    const [printed] = nextJoined.exec(text) ?? [];
-    if (printed === undefined) return found;
-    found.push(printed);
+    const joiner = likelyJoiner.exec(text)?.index;
+    if (joiner === undefined) return found;
+    let start = joiner;
+    while (start > from && text.charCodeAt(start - 1) > 0x20) start -= 1;
+    from = joiner + ((text.codePointAt(joiner) ?? 0) > 0xffff ? 2 : 1);
+    for (; start < joiner; start += 1) {
+      joinedHere.lastIndex = start;
+      const printed = joinedHere.exec(text)?.[0];
+      if (printed === undefined) continue;
+      found.push(printed);
+      from = joinedHere.lastIndex;
+      break;
+    }
   }
 }
 
-const nextJoined = new RegExp(joinedPattern);
+const joinedHere = new RegExp(joinedPattern.source, 'uy');
 
 /** The variants come last, so that they interrupt no phrase. */
 export function indexedWords(text: string, language: string): string[] {

@@ -37,9 +37,8 @@ const minFullFigure = 1e6;
 /** Given a text as printed, returns its amounts in printed order. */
 export function moneyIn(text: string, lexicon: Lexicon): Money[] {
   if (!/\d/u.test(text)) return [];
-  const folded = fold(text).replaceAll(/\s/gu, (_, at: number) =>
-    /[\t\n]/u.test(text.charAt(at)) ? text.charAt(at) : ' ',
-  );
+  const spaced = fold(text).replaceAll(/[^\S ]/gu, ' ');
+  const folded = text.replaceAll(/[^\t\n]{1,1000}/g, ({ length }, at: number) => spaced.slice(at, at + length));
   const source = { text, folded, words: moneyWords(lexicon) };
   const numbers = printedNumbers(folded);
   const sums: Signed[] = [];

@@ -39,32 +39,36 @@ export function fingerprintOf({ text }: Pick<Layout, 'text'>): Fingerprint {
 }
 
 /** Case, punctuation and paragraph breaks belong to a template; the values of numbers do not. */
-function* shingles(text: string): Iterable<string> {
-  const window: string[] = [];
-  for (const [token, number] of text.matchAll(/(\d{1,20})|\p{L}{1,60}|[^ ]/gu)) {
-    if (window.push(number === undefined ? token : '0') < shingleLength) continue;
-    yield window.join(' ');
-    window.shift();
-  }
+function* shingles(text: string): Iterable<number> {
+  const tokens: string[] = [];
+  for (const token of text.match(/\d{1,20}|\p{L}{1,60}|[^ ]/gu) ?? [])
+    if (tokens.push(isDigit(token.charCodeAt(0)) ? '0' : token) >= shingleLength)
+      yield hashOf(tokens, tokens.length - shingleLength);
 }
+
+const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
 
 /** Two capitalised words, or one that is a list entry: informal minutes have only first names ("Present: Ida, Tom"). */
 const name = /(?<!\p{L})\p{Lu}\p{L}{1,60} (?=(\p{Lu}\p{L}{1,60}))|(?<=[,:;/&] )\p{Lu}\p{L}{1,60}(?=[,;]| \(|\.?\n)/gu;
 
-function* namesIn(text: string): Iterable<string> {
-  for (const [first, second = ''] of text.matchAll(name)) yield `${first}${second}`.toLowerCase();
+function* namesIn(text: string): Iterable<number> {
+  for (const [first, second = ''] of text.matchAll(name)) yield hashOf([`${first}${second}`.toLowerCase()], 0);
 }
 
-function firstHashes(features: Iterable<string>, count: number): Int32Array {
+function firstHashes(features: Iterable<number>, count: number): Int32Array {
   const hashes = new Set<number>();
-  for (const feature of features) if (hashes.add(hashOf(feature)).size === count) break;
+  for (const feature of features) if (hashes.add(feature).size === count) break;
   return Int32Array.from(hashes).sort();
 }
 
-/** FNV-1a, XOR-folded to 24 bits. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+/** FNV-1a of the words from `start`, joined by spaces, XOR-folded to 24 bits. */
+function hashOf(words: readonly string[], start: number): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let next = start; next < words.length; next += 1) {
+    const word = words[next] ?? '';
+    if (next > start) hash = Math.imul(hash ^ 0x20, 0x01000193);
+    for (let at = 0; at < word.length; at += 1) hash = Math.imul(hash ^ word.charCodeAt(at), 0x01000193);
+  }
   return ((hash >>> 24) ^ hash) & (hashRange - 1);
 }
 
