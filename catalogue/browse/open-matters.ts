@@ -1,7 +1,7 @@
 // Lists the postponed and referred matters of which no later mention was found, a page at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { laterItems, similarItems } from '../facets/similar.ts';
+import { corporaOf, laterItems, similarItems } from '../facets/similar.ts';
 import { bodiesNamed } from '../search/filters.ts';
 import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
@@ -58,12 +58,13 @@ export function listOpenMatters(
         ORDER BY date DESC, meeting, page, decision`,
     )
     .all(body === undefined ? null : JSON.stringify(bodiesNamed(db, body)), limit + 1, cursor);
+  const corpora = corporaOf(db);
   return openMatterPage.parse({
     matters: rows.slice(0, limit).map((row) => ({
       ...row,
       closed: row.closed === 1,
       unconfirmed: row.unconfirmed === 1,
-      likeliest: similarItems(db, String(row.item), 1, laterItems)[0] ?? null,
+      likeliest: similarItems(db, String(row.item), 1, laterItems, corpora)[0] ?? null,
     })),
     next: rows.length > limit ? String(cursor + limit) : null,
   });

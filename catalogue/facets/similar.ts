@@ -29,19 +29,31 @@ const queryStems = 12;
 /** Below `minSimilarity`, items share a word or two by chance. */
 const anyItems = { condition: '1', minCandidates: 100, minSimilarity: 0.25 };
 
+/** It does not depend on the match, so SQLite evaluates it once. */
+const ofOwnMeeting = (value: string): string =>
+  `(SELECT ${value} FROM meetings WHERE id = (SELECT meeting FROM items WHERE id = ?3))`;
+
 /** The items of the same organization that follow. A matter may come back as a few lines among other business. */
 export const laterItems: typeof anyItems = {
-  condition: `EXISTS (SELECT 1 FROM items o JOIN meetings om ON om.id = o.meeting JOIN meetings m ON m.id = s.meeting
-    WHERE o.id = ?3 AND m.scope = om.scope AND m.date > om.date AND m.date <= date(om.date, '+${rules.returnDays} days'))`,
+  // Most matches are of other years, and the keys exclude them without reading a row.
+  condition: `+f.rowid IN (SELECT key FROM search_items WHERE date > ${ofOwnMeeting('date')}
+      AND date <= ${ofOwnMeeting(`date(date, '+${rules.returnDays} days')`)})
+    AND (SELECT scope FROM meetings WHERE id = s.meeting) = ${ofOwnMeeting('scope')}`,
   minCandidates: 12,
   minSimilarity: 0.15,
 };
 
 /** Preferred items of the same language, most similar first. Throws `bad_args` for an unknown item id. */
-export function similarItems(db: DatabaseSync, item: string, limit: number, among = anyItems): SimilarItem[] {
+export function similarItems(
+  db: DatabaseSync,
+  item: string,
+  limit: number,
+  among = anyItems,
+  corpusIn = corporaOf(db),
+): SimilarItem[] {
   const language = textOrNull(db.prepare('SELECT language FROM search_items WHERE item = ?').get(item)?.language);
   if (language === null) throw new MinutebookError('bad_args', `There is no item ${item}.`);
-  const corpus = corpusOf(db, language);
+  const corpus = corpusIn(language);
   const termsOf = termReader(db, language);
   const own = termWeights(termsOf(item), corpus);
   const stems = [...own.keys()].filter((stem) => corpus.frequencyOf(stem) > 1).slice(0, queryStems);
@@ -75,6 +87,10 @@ export function similarItems(db: DatabaseSync, item: string, limit: number, amon
     .sort((one, other) => other.similarity - one.similarity)
     .slice(0, limit);
 }
+
+/** By language. Several searches in one state of the catalogue can share them. */
+export const corporaOf = (db: DatabaseSync): ((language: string) => Corpus) =>
+  memoised((language) => corpusOf(db, language));
 
 function corpusOf(db: DatabaseSync, language: string): Corpus {
   const frequency = db.prepare('SELECT total(items) AS n FROM search_words WHERE language = ? AND stem = ?');
