@@ -5,6 +5,7 @@ import { lineReader, openingReader } from './amount-lines.ts';
 import { type Grant, type MoneyItem, repeatedGrants } from './amounts.ts';
 import { chequesAmong } from './cheques.ts';
 import { writeCurrencies } from './currencies.ts';
+import { isInMeeting } from './people/group.ts';
 import { replacedPurchases } from './replaced-purchases.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
@@ -23,12 +24,12 @@ export function writeCounted(db: DatabaseSync, scope: string | null): void {
           WHEN x.outcome NOT IN ${sqlList(adopted)} AND NOT (a.spent AND x.outcome IN ('unknown', 'elected')) THEN 'not adopted'
           WHEN a.kind IS NULL THEN 'its kind is unknown: extract the document again'
           WHEN a.kind <> 'expenditure' THEN 'not expenditure' END AS excluded
-        FROM meetings m CROSS JOIN items i ON i.meeting = m.id CROSS JOIN decisions x ON x.item = i.id
-        CROSS JOIN amounts a ON a.decision = x.id WHERE m.scope IS ? ORDER BY m.date, m.id, i.position, x.position, a.position`,
+        FROM meetings m CROSS JOIN amounts a ON ${isInMeeting('a')} CROSS JOIN decisions x ON x.id = a.decision
+        CROSS JOIN items i ON i.id = x.item WHERE m.scope IS ? ORDER BY m.date, m.id, i.position, x.position, a.position`,
     )
     .all(scope);
   const candidates = rows.filter(({ excluded }) => excluded === null);
-  const items = candidates.length === 0 ? new Map() : itemsIn(db, scope);
+  const items = candidates.length === 0 ? new Map() : itemsIn(db, scope, rows);
   const grants = candidates.flatMap((row) => grantOf(row, items));
   const repeated = repeatedGrants(grants, [...items.values()]);
   const lineOf = lineReader(db);
@@ -66,17 +67,20 @@ function grantOf(row: Row, items: ReadonlyMap<string, MoneyItem>): Grant[] {
   return item ? [{ id: String(row.id), item, decision: String(row.decision), ...details }] : [];
 }
 
-function itemsIn(db: DatabaseSync, scope: string | null): Map<string, MoneyItem> {
+/** Only those that have one of the amounts, may refuse one, or take up another item's matter. */
+function itemsIn(db: DatabaseSync, scope: string | null, amounts: readonly Row[]): Map<string, MoneyItem> {
   const rows = db.prepare(
     `SELECT i.id, i.parent, i.title, i.case_id, i.case_number, m.meeting_key, m.date, m.body_id, d.language,
         i.reading, i.next_item, NOT max(x.outcome IN ${sqlList(adopted)}) AS ineffective,
         max(x.position) = max(x.position) FILTER (WHERE x.outcome IN ${sqlList(adopted)}) AS passed
-      FROM meetings m CROSS JOIN documents d ON d.id = m.id CROSS JOIN items i ON i.meeting = m.id
+      FROM items i CROSS JOIN meetings m ON m.id = i.meeting CROSS JOIN documents d ON d.id = m.id
       LEFT JOIN decisions x ON x.item = i.id AND +x.outcome IN ${sqlList([...adopted, ...ineffective])}
-      WHERE m.scope IS ? AND m.preferred AND (x.id NOT NULL OR i.case_id NOT NULL) GROUP BY i.id`,
+      WHERE i.id IN (SELECT value FROM json_each(?2) UNION SELECT next_item FROM items WHERE next_item NOT NULL
+          UNION SELECT item FROM decisions WHERE outcome IN ${sqlList(ineffective)})
+        AND m.scope IS ?1 AND m.preferred AND (x.id NOT NULL OR i.case_id NOT NULL) GROUP BY i.id`,
   );
   return new Map(
-    rows.all(scope).map((row) => [
+    rows.all(scope, JSON.stringify(amounts.map(({ item }) => item))).map((row) => [
       String(row.id),
       {
         id: String(row.id),

@@ -6,6 +6,7 @@ import { type CaseItem, type ItemLink, type LinkedCase, linkCases, numberKey } f
 import { mostFrequent } from './frequency.ts';
 import { type Destination, findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
 import type { Treatment } from './later-treatment.ts';
+import { titleIndex } from './title-index.ts';
 import { type ItemEdit, writeTreatments } from './treatment-writing.ts';
 import { dayOrNull, textOrNull } from './values.ts';
 
@@ -44,6 +45,15 @@ export function writeCases(db: DatabaseSync, scope: string, edits: readonly Item
     const { id = null, reason = null } = caseOf.get(item) ?? {};
     if (item.caseId !== id || item.caseReason !== reason) update.run(id, reason, item.id);
   }
+}
+
+/** Repeats the searches by title that `writeCases` makes most of, because a process keeps their results. */
+export function indexTitlesOf(db: DatabaseSync, scope: string): void {
+  const items = itemsIn(db, scope).filter(({ day }) => day !== null);
+  const rows = db.prepare('SELECT id FROM items WHERE next_reason NOT NULL OR reading NOT NULL').all();
+  const followed = new Set(rows.map(({ id }) => id));
+  const withTitle = titleIndex(items);
+  for (const item of items) if (followed.has(item.id)) withTitle(item);
 }
 
 function unlinkSuperseded(db: DatabaseSync, scope: string): void {

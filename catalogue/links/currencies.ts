@@ -1,15 +1,15 @@
 // Gives an organization's default currency to the sums that name none.
 import type { DatabaseSync } from 'node:sqlite';
 import { assumedCurrency } from '../../extractors/parse/amounts/shared-signs.ts';
+import { isInMeeting } from './people/group.ts';
 import { textOrNull } from './values.ts';
 
 /** By table: the rows of a scope whose record has no currency. `decisions.amounts` keeps the record's own. */
 const withoutCurrency = {
   amounts: `SELECT a.id, a.verbatim, a.currency, z.default_currency
-    FROM meetings m CROSS JOIN link_signatures z ON z.meeting = m.id CROSS JOIN items i ON i.meeting = m.id
-    CROSS JOIN decisions x ON x.item = i.id CROSS JOIN json_each(x.amounts) printed
-    CROSS JOIN amounts a ON a.id = x.id || '.m' || (printed.key + 1)
-    WHERE m.scope IS ? AND printed.value ->> 'currency' IS NULL`,
+    FROM meetings m CROSS JOIN amounts a ON ${isInMeeting('a')} CROSS JOIN decisions x ON x.id = a.decision
+    CROSS JOIN link_signatures z ON z.meeting = m.id
+    WHERE m.scope IS ? AND x.amounts ->> (a.position - 1) ->> 'currency' IS NULL`,
   item_amounts: `SELECT a.id, a.verbatim, a.currency, z.default_currency
     FROM item_amounts a CROSS JOIN items i ON i.id = a.item CROSS JOIN meetings m ON m.id = i.meeting
     CROSS JOIN link_signatures z ON z.meeting = m.id WHERE m.scope IS ? AND a.printed_currency IS NULL`,

@@ -118,7 +118,7 @@ export function treatmentFinder(
     const isStanding =
       termsOf(item.title, item.language).length === 0 ||
       titled.some((other) => other.bodyId === item.bodyId && recurs(other));
-    const possible = titled.filter(isPossible);
+    const possible = following(titled, day).filter(isPossible);
     const hasSubject = (other: Treatment): boolean => route !== undefined && hasSameSubject(item, other, stemsOf);
     // Only the first day counts, and reading the text of every later one would be slow.
     const firstDay = isStanding ? possible.find(hasSubject)?.day : undefined;
@@ -139,16 +139,20 @@ export function treatmentFinder(
 function reportIndex(
   items: readonly Treatment[],
 ): (item: Treatment, route: Route, isPossible: (other: Treatment) => boolean) => Treatment[] {
-  const reports = items
-    .filter(({ title }) => /[-–—:]\s/u.test(title))
-    .map((other) => ({ other, subject: splitAtBody(other) }))
-    .filter(({ subject }) => subject.body);
+  const subjects = new Map(
+    items
+      .filter(({ title }) => /[-–—:]\s/u.test(title))
+      .map((other) => [other, splitAtBody(other)] as const)
+      .filter(([, { body }]) => body),
+  );
+  const reports = [...subjects.keys()];
   return (item, { wording }, isPossible) => {
     const own = splitAtBody(item);
     if (reports.length === 0 || termsOf(own.title, own.language).length < rules.specificTitle) return [];
     const recipients = bodyKey(wording, item.language);
-    const possible = reports.filter(({ other }) => isPossible(other));
-    return possible.flatMap(({ other, subject }) => {
+    const possible = following(reports, Number(item.day)).filter(isPossible);
+    return possible.flatMap((other) => {
+      const subject = subjects.get(other) ?? splitAtBody(other);
       const isRecipient = (): boolean => containsWords(recipients, bodyKey(subject.body, item.language));
       const isSame =
         titleMatch(own, subject) > 0 ? own.body === '' || isRecipient() : overlapsTitle(own, subject) && isRecipient();
@@ -180,6 +184,20 @@ function referenceIndex(items: readonly Treatment[]): (item: Treatment) => Treat
     const measure = /\d\d/u.test(item.title) ? measureOf(item) : null;
     return [...numbersOf(item).flatMap(withNumber), ...(measure === null ? [] : withMeasure(measure))];
   };
+}
+
+/** Of items in order of time, those from a day until a matter of that day can no longer come back. */
+function following(items: readonly Treatment[], day: number): Treatment[] {
+  const firstAfter = (last: number): number => {
+    let [low, high] = [0, items.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (Number(items[middle]?.day) <= last) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
+  return items.slice(firstAfter(day - 1), firstAfter(day + Math.max(rules.returnDays, rules.proposalDays)));
 }
 
 const digitRuns = (text: string): string[] => text.match(/\d+/gu) ?? [];

@@ -8,8 +8,7 @@ import { formsOf, roleOf, subjectOf, type Titled, titleMatch, type WordRole } fr
 /** One distinct title. */
 interface Entry {
   readonly titled: Titled;
-  /** Of the items that have it. */
-  readonly positions: number[];
+  readonly key: string;
   readonly words: readonly IndexedWord[];
 }
 
@@ -22,16 +21,65 @@ interface IndexedWord {
   readonly keyOf: Entry[];
 }
 
+/** An index of distinct titles. */
+interface Titles {
+  readonly keys: ReadonlySet<string>;
+  /** The keys of those that match. */
+  search(item: Titled): readonly string[];
+}
+
+const keyOf = ({ title, language }: Titled): string => `${language} ${title}`;
+
+/** The index that was built last, with the results of its searches. An update has nearly the same titles. */
+let kept: Titles | undefined;
+/** If it lacks a larger share of the titles, it is replaced. */
+const maxNewShare = 0.1;
+
 /** Returns a search for the items whose title matches, in their given order. The index is built on first use. */
 export function titleIndex<Item extends Titled>(items: readonly Item[]): (item: Titled) => readonly Item[] {
-  let byForm: Map<string, IndexedWord[]> | undefined;
-  const search = (item: Titled): Item[] => {
-    byForm ??= wordsByForm(items);
-    const matches = candidatesFor(item, byForm).filter(({ titled }) => titleMatch(item, titled) > 0);
-    return Array.from(Int32Array.from(matches.flatMap(({ positions }) => positions)).sort(), (at) => items[at] as Item);
+  const positions = new Map<string, number[]>();
+  let indices: Titles[] | undefined;
+  const build = (): Titles[] => {
+    items.forEach((item, at) => {
+      const key = keyOf(item);
+      if (!positions.get(key)?.push(at)) positions.set(key, [at]);
+    });
+    return indicesOf(positions, items);
   };
+  return cachedByTitle((item) => {
+    indices ??= build();
+    const found: number[] = [];
+    for (const { search } of indices)
+      for (const key of search(item)) for (const at of positions.get(key) ?? []) found.push(at);
+    return Array.from(Int32Array.from(found).sort(), (at) => items[at] as Item);
+  });
+}
+
+function cachedByTitle<Result>(search: (item: Titled) => Result): (item: Titled) => Result {
   const searchIn = memoised((language) => memoised((title) => search({ title, language })));
   return ({ title, language }) => searchIn(language)(title);
+}
+
+/** Each title is in one of them. They may have other titles too. */
+function indicesOf(positions: ReadonlyMap<string, readonly number[]>, items: readonly Titled[]): Titles[] {
+  const indexOf = (keys: readonly string[]): Titles =>
+    titlesOf(new Map(keys.map((key) => [key, items[positions.get(key)?.[0] ?? 0] as Titled])));
+  const added = [...positions.keys()].filter((key) => !kept?.keys.has(key));
+  if (kept && added.length <= maxNewShare * positions.size) return added.length > 0 ? [kept, indexOf(added)] : [kept];
+  kept = indexOf([...positions.keys()]);
+  return [kept];
+}
+
+function titlesOf(byKey: ReadonlyMap<string, Titled>): Titles {
+  const byForm = wordsByForm(byKey);
+  return {
+    keys: new Set(byKey.keys()),
+    search: cachedByTitle((item) =>
+      candidatesFor(item, byForm)
+        .filter(({ titled }) => titleMatch(item, titled) > 0)
+        .map(({ key }) => key),
+    ),
+  };
 }
 
 function candidatesFor(item: Titled, byForm: ReadonlyMap<string, readonly IndexedWord[]>): Entry[] {
@@ -52,10 +100,10 @@ function candidatesFor(item: Titled, byForm: ReadonlyMap<string, readonly Indexe
   return [...found];
 }
 
-function wordsByForm(items: readonly Titled[]): Map<string, IndexedWord[]> {
+function wordsByForm(byKey: ReadonlyMap<string, Titled>): Map<string, IndexedWord[]> {
   const byForm = new Map<string, IndexedWord[]>();
-  for (const [language, own] of Map.groupBy(items.entries(), ([, item]) => item.language)) {
-    const [entries, indexed] = [new Map<string, Entry>(), new Map<string, IndexedWord>()];
+  for (const [language, own] of Map.groupBy(byKey, ([, item]) => item.language)) {
+    const indexed = new Map<string, IndexedWord>();
     const add = (text: string): IndexedWord => {
       const forms = formsOf(text, language);
       const word: IndexedWord = { stem: forms[0], role: roleOf(text, language), entries: [], keyOf: [] };
@@ -63,14 +111,13 @@ function wordsByForm(items: readonly Titled[]): Map<string, IndexedWord[]> {
       for (const form of forms) if (!byForm.get(form)?.push(word)) byForm.set(form, [word]);
       return word;
     };
-    for (const [at, titled] of own) {
-      if (entries.get(titled.title)?.positions.push(at)) continue;
-      const words = wordsOf(titled.title, language).map((text) => indexed.get(text) ?? add(text));
-      const entry: Entry = { titled, positions: [at], words };
-      entries.set(titled.title, entry);
+    const entries = own.map(([key, { title, reading }]): Entry => {
+      const words = wordsOf(title, language).map((text) => indexed.get(text) ?? add(text));
+      const entry = { titled: { title, language, reading }, key, words };
       for (const word of words) word.entries.push(entry);
-    }
-    for (const entry of entries.values()) for (const word of keyWords(entry)) word.keyOf.push(entry);
+      return entry;
+    });
+    for (const entry of entries) for (const word of keyWords(entry)) word.keyOf.push(entry);
   }
   return byForm;
 }

@@ -18,7 +18,7 @@ export interface Titled {
   readonly title: string;
   readonly language: string;
   /** 0 if it is known that the title names no reading. */
-  readonly reading?: number;
+  readonly reading?: number | undefined;
 }
 
 /** A word's stem, then the word without each ending that it may have. Two forms of one word have one of these in common. */

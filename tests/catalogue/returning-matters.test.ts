@@ -1,5 +1,6 @@
 // The ways in which a matter comes back, the readings of a measure, and a user's word on both.
 import path from 'node:path';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listOpenMatters, openMattersQuery } from '../../catalogue/browse/open-matters.ts';
 import { amountsQuery, listAmounts } from '../../catalogue/browse/spending.ts';
@@ -9,6 +10,7 @@ import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { readingOf } from '../../catalogue/links/readings.ts';
 import { titleIndex } from '../../catalogue/links/title-index.ts';
+import { titleMatch } from '../../catalogue/links/titles.ts';
 import type { Item, MinutesRecord, Outcome } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';
@@ -54,6 +56,21 @@ it.each([
   const [one, other] = [first, second].map((title) => ({ title, language }));
   if (!one || !other) throw new Error('Two titles were given.');
   expect([titleIndex([one])(other).length, titleIndex([other])(one).length]).toEqual([Number(isSame), Number(isSame)]);
+});
+
+it('finds the same titles, whichever were indexed before', () => {
+  const words = fc.constantFrom(...'the of sale plot Elm Road roads mower repair repairing (continued) 41'.split(' '));
+  const titled = fc
+    .array(words, { minLength: 1, maxLength: 5 })
+    .map((all) => ({ title: all.join(' '), language: 'en' }));
+  const lists = [fc.array(titled, { minLength: 40, maxLength: 60 }), fc.array(titled, { maxLength: 3 })] as const;
+  const property = fc.property(...lists, (earlier, added) => {
+    for (const items of [earlier, [...added, ...earlier.slice(3)]]) {
+      const search = titleIndex(items);
+      for (const one of items) expect(search(one)).toEqual(items.filter((other) => titleMatch(one, other) > 0));
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 20 });
 });
 
 it.each([
