@@ -6,6 +6,8 @@ import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
+import { writeFindings } from './check-up/findings.ts';
+import { renewGeneration } from './database.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
@@ -17,6 +19,7 @@ import { keepBusiness } from './links/kept-business.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
+import { writeDoubtfulFacts } from './look-alikes/doubts.ts';
 import { promptWriter } from './prompts/rows.ts';
 import { readPublicEdits } from './protection/typed-text.ts';
 import { readAhead } from './read-ahead.ts';
@@ -122,6 +125,13 @@ export async function writeChanges(
   beforeLinks();
   relink(db, changes.edits, stale, { restoreBusiness, checked });
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
+  renewGeneration(db);
+  if (checked) return;
+  writeDoubtfulFacts(
+    db,
+    incoming.map(({ id }) => id),
+  );
+  writeFindings(db);
 }
 
 /** Writes all rows of one document. Duplicate ids fail that document only. */

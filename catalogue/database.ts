@@ -1,4 +1,5 @@
 // Opens the catalogue's SQLite database and defines its tables.
+import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
@@ -10,6 +11,7 @@ import { signatureDefinitions } from './links/signature.ts';
 import { searchDefinitions } from './search/definitions.ts';
 import type { Table } from './tables/column.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
+import { doubtfulFactsDefinition } from './tables/doubtful-facts.ts';
 import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { promptsDefinition } from './tables/prompts.ts';
 import { tables } from './tables/tables.ts';
@@ -104,6 +106,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...signatureDefinitions,
     ...dateDefinitions,
     presidingDefinition,
+    doubtfulFactsDefinition,
     outsideSumsDefinition,
     poorPagesDefinition,
     promptsDefinition,
@@ -127,6 +130,14 @@ export function versionOf(db: DatabaseSync): string | null {
   if (known === undefined) return null;
   const value = db.prepare("SELECT value FROM catalogue_info WHERE key = 'version'").get()?.value;
   return typeof value === 'string' ? value : null;
+}
+
+/** Changes with every update, unlike the file's time and size. It is random, so a rebuilt file has a new one too. */
+export const generationOf = (db: DatabaseSync): string =>
+  String(db.prepare("SELECT value FROM catalogue_info WHERE key = 'generation'").get()?.value);
+
+export function renewGeneration(db: DatabaseSync): void {
+  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('generation', ?)").run(randomUUID());
 }
 
 /** Commits if `work` resolves and rolls back if it rejects. */

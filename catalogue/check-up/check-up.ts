@@ -1,22 +1,14 @@
-// Counts what a catalogue holds, and ranks the doubts about it by the meetings that they affect.
+// Ranks the doubts about a catalogue by the meetings that they affect.
 
 import type { DatabaseSync } from 'node:sqlite';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ReadCatalogue } from '../database.ts';
-import { nameForm } from '../links/name-forms.ts';
-import { slug } from '../links/names.ts';
-import { textOrNull } from '../links/values.ts';
-import { recurringDoubts } from '../look-alikes/doubts.ts';
 import { findOffer } from '../look-alikes/offers.ts';
 import { portable } from '../portable.ts';
-import { bodyDoubts } from './bodies.ts';
-import { dateDoubts } from './dates.ts';
 import { dismissalTest, doubtId } from './doubt-ids.ts';
-import { chairDoubts, officeDoubts } from './offices.ts';
-import { peopleDoubts } from './people.ts';
-import { heldMeetings, rowsOf } from './rows.ts';
+import { readFindings } from './findings.ts';
 import type { CheckUp, Doubt, Finding } from './schema.ts';
 import { questionOf, withSimilarFolded } from './similar.ts';
 
@@ -25,26 +17,31 @@ const listed = { total: 6, ofKind: 2, recurring: 3 } as const;
 
 /** The check-up with what only the store knows: dismissals, and the look-alikes of earlier corrections. */
 export async function checkUpOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
-  const dismissed = await readDismissals(store);
   const { length } = (await findOffer(store, read)).lookAlikes;
-  return { ...(await read(portable(checkUpOf, dismissed, all))), ...(length > 0 && { lookAlikes: length }) };
+  return { ...(await doubtsOfStore(store, read, all)), ...(length > 0 && { lookAlikes: length }) };
+}
+
+/** Without the look-alikes, whose search takes longer with every correction. */
+export async function doubtsOfStore(store: Store, read: ReadCatalogue, all = false): Promise<CheckUp> {
+  return read(portable(checkUpOf, await readDismissals(store), all));
 }
 
 /** With `all`, it lists every doubt, also the dismissed ones. */
 export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all = false): CheckUp {
+  const { counts, recurring } = readFindings(db);
   const found = withSimilarFolded(findDoubts(db, dismissed).filter((doubt) => all || !doubt.dismissed));
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
   const doubts = all ? found : found.filter((doubt) => leading.has(doubt)).slice(0, listed.total);
   return {
-    ...countsOf(db),
+    ...counts,
     doubts: doubts.flatMap(({ kind, ...rest }) =>
       kind === 'conflicting-office' || kind === 'unknown-chair' ? [] : { ...rest, kind },
     ),
     officeDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'conflicting-office' ? { ...rest, kind } : [])),
     chairDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'unknown-chair' ? { ...rest, kind } : [])),
-    recurringDoubts: recurringDoubts(db)
+    recurringDoubts: recurring
       .filter(({ id }) => all || !dismissed.has(id))
       .slice(0, all ? undefined : listed.recurring),
     moreDoubts: found.length - doubts.length,
@@ -71,12 +68,12 @@ export function idsToDismiss(db: DatabaseSync, id: string, withSimilar = false):
 }
 
 const isRecurringDoubt = (db: DatabaseSync, id: string): boolean =>
-  recurringDoubts(db).some((doubt) => doubt.id === id);
+  readFindings(db).recurring.some((doubt) => doubt.id === id);
 
 function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()): Doubt[] {
   const isDismissed = dismissalTest(db, dismissed);
-  return [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db), ...chairDoubts(db)]
-    .map((finding) => doubtOf(finding, isDismissed(finding)))
+  return readFindings(db)
+    .doubts.map((finding) => doubtOf(finding, isDismissed(finding)))
     .sort((one, other) => other.meetings - one.meetings);
 }
 
@@ -84,26 +81,4 @@ function doubtOf(finding: Finding, dismissed: boolean): Doubt {
   const { key: _key, kind, meetings, ...fields } = finding;
   const empty = { body: null, names: [], dates: [], reason: null, subjects: [], documents: [], suggestions: [] };
   return { id: doubtId(finding), kind, meetings, ...empty, ...fields, dismissed };
-}
-
-/** Bodies that a user gave one organization count as one, and so does a member of several of its bodies. */
-function countsOf(db: DatabaseSync): Omit<CheckUp, 'doubts' | `${string}Doubts`> {
-  const organization = 'coalesce(b.organization, b.organization_key) AS organization';
-  const hasMet = `b.id IN (SELECT m.body_id FROM ${heldMeetings})`;
-  const bodies = rowsOf<{ organization: string }>(db, `SELECT ${organization} FROM bodies b WHERE ${hasMet}`);
-  const members = rowsOf<{ organization: string; name: string }>(
-    db,
-    `SELECT ${organization}, p.name FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.member AND ${hasMet}`,
-  );
-  const held = db
-    .prepare(`SELECT count(*) AS count, min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`)
-    .get();
-  return {
-    organizations: new Set(bodies.map((body) => slug(body.organization))).size,
-    bodies: bodies.length,
-    meetings: Number(held?.count),
-    firstDate: textOrNull(held?.first),
-    lastDate: textOrNull(held?.last),
-    members: new Set(members.map((one) => `${slug(one.organization)} ${nameForm(one.name)?.key}`)).size,
-  };
 }

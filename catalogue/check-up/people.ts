@@ -56,24 +56,44 @@ export function peopleDoubts(db: DatabaseSync): Finding[] {
 /** The id of every row begins with that of its meeting. */
 const mentions = [
   ['attendance', 'person', 1, ''],
-  ['ballots', 'person', 0, 'AND attendance IS NULL'],
+  ['ballots', 'person', 0, 'AND +attendance IS NULL'],
   ['elections', 'person', 0, ''],
   ['votes', 'mover_person', 0, ''],
   ['votes', 'seconder_person', 0, ''],
 ].map(
   ([table, column, listed, condition]) =>
-    `SELECT substr(id, 1, 64) AS meeting, ${listed} AS listed FROM ${table} WHERE ${column} = ?1 ${condition}`,
+    `SELECT ${column} AS person, substr(id, 1, 64) AS meeting, ${listed} AS listed FROM ${table} WHERE +${column} NOT NULL ${condition}`,
 );
+
+/** By person, in the order of the documents. One pass over each table takes far less time than a query for each person. */
+function readAppearances(db: DatabaseSync, documents: readonly Document[]): Map<string, Person['appearances']> {
+  const orderOf = new Map(documents.map(({ id }, order) => [id, order]));
+  const rows = rowsOf<{ person: string; meetings: string }>(
+    db,
+    `SELECT person, group_concat(listed || meeting) AS meetings FROM (${mentions.join(' UNION ALL ')}) GROUP BY person`,
+  );
+  return new Map(
+    rows.map(({ person, meetings }) => {
+      const isListed = new Map<number, boolean>();
+      for (const mention of meetings.split(',')) {
+        const order = orderOf.get(mention.slice(1));
+        if (order !== undefined && !isListed.get(order)) isListed.set(order, mention.startsWith('1'));
+      }
+      const appearances = Array.from(Int32Array.from(isListed.keys()).sort(), (order) => {
+        const { id, name, date } = documents[order] as Document;
+        return { id, name, date, listed: Number(isListed.get(order)) };
+      });
+      return [person, appearances];
+    }),
+  );
+}
 
 function readPeople(db: DatabaseSync): Person[] {
   const documents = rowsOf<Document>(
     db,
     'SELECT d.id, d.name, m.date FROM meetings m JOIN documents d ON d.id = m.id WHERE m.preferred ORDER BY m.date NULLS LAST, m.id',
   );
-  const byId = new Map(documents.map((document, order) => [document.id, { ...document, order }]));
-  const meetingsOf = db.prepare(
-    `SELECT meeting, max(listed) AS listed FROM (${mentions.join(' UNION ALL ')}) GROUP BY 1`,
-  );
+  const appearancesOf = readAppearances(db, documents);
   const people = rowsOf<Omit<Person, keyof Document | 'form' | 'appearances'>>(
     db,
     `SELECT p.id AS person, p.name AS personName, p.ambiguous, b.id AS bodyId, b.name AS body,
@@ -81,13 +101,7 @@ function readPeople(db: DatabaseSync): Person[] {
       FROM people p JOIN bodies b ON b.id = p.body_id ORDER BY p.id`,
   );
   return people.flatMap((person) => {
-    const appearances = meetingsOf
-      .all(person.person)
-      .flatMap(({ meeting, listed }) => {
-        const document = byId.get(String(meeting));
-        return document ? { ...document, listed: Number(listed) } : [];
-      })
-      .sort((one, other) => one.order - other.order);
+    const appearances = appearancesOf.get(person.person) ?? [];
     const [first, form] = [appearances[0], nameForm(person.personName)];
     return first && form ? [{ ...person, ...documentOf(first), form, appearances }] : [];
   });

@@ -1,7 +1,8 @@
 // Decides whether a correction of an attendee holds for the same name in another meeting. The name alone does not say so.
 import { overlaps } from '../../extractors/text/span.ts';
 import type { Example } from './examples.ts';
-import type { Place, Places } from './places.ts';
+import type { Place } from './facts.ts';
+import type { Places } from './places.ts';
 import { wordsOf } from './wording.ts';
 
 /** These can pass to another person at each meeting. */
@@ -27,17 +28,14 @@ export function lineAround({ document, start, end }: Place, places: Places): str
   const text = places.textOf(document);
   const before = text.slice(0, start).split('\n').at(-1)?.split(' ').slice(-30).join(' ');
   const after = text.slice(end).split('\n')[0]?.split(' ', 12).join(' ');
-  const heading = places
-    .byDocument('heading')
-    .get(document)
-    ?.findLast((each) => each.start <= start);
+  const heading = places.inDocument('heading', document).findLast((each) => each.start <= start);
   return `${before}${text.slice(start, end)}${after}`.trim() || (heading?.text ?? '');
 }
 
 /** Returns the test for the places that have the example's name. */
 export function attendeeTest(example: Example, places: Places): (place: Place) => boolean {
   const { op, text: name, before, values } = example;
-  const attendeesOf = (document: string): readonly Place[] => places.byDocument('attendee').get(document) ?? [];
+  const attendeesOf = (document: string): readonly Place[] => places.inDocument('attendee', document);
   const contextOf = (document: string, from: number): Record<'label' | 'beside' | 'next', string> => {
     const text = places.textOf(document);
     const [at = from, next] = mentionsOf(name, text).filter((offset) => offset >= from);

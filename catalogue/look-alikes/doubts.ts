@@ -5,8 +5,7 @@ import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
 import { sureKind } from '../../schemas/decision.ts';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
-import { isInDoubt } from './matching.ts';
-import { placesIn } from './places.ts';
+import { factReader, isInDoubt } from './facts.ts';
 import { fixedWords } from './wording.ts';
 
 /** In fewer meetings, a doubt is as quickly settled in each. */
@@ -14,32 +13,44 @@ const minMeetings = 3;
 
 const idOf = (key: string): string => hash('sha256', key).slice(0, 10);
 
+/** Stores the wording of the facts that are in doubt in these documents, so that an update reads no others. */
+export function writeDoubtfulFacts(db: DatabaseSync, documents: readonly string[]): void {
+  const { factsWhere } = factReader(db);
+  const insert = db.prepare('INSERT INTO doubtful_facts VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
+  const unreviewed = `document IN (SELECT d.id FROM json_each(?) j CROSS JOIN documents d ON d.id = j.value
+    WHERE d.review IS NOT 'reviewed')`;
+  for (const role of ['decision', 'amount', 'heading', 'attachment']) {
+    const unsure = `confidence < ${role === 'amount' ? sureKind : lowConfidence}`;
+    const condition = `${unreviewed} AND (${unsure}${role === 'decision' ? " OR +outcome = 'unknown'" : ''})`;
+    const doubtful = factsWhere(role, condition, JSON.stringify(documents)).filter(isInDoubt);
+    for (const { document, wording, before, fact, text, start, end } of doubtful)
+      if (fixedWords(wording).length > 0)
+        insert.run(document, role, wording, JSON.stringify(before), String(fact), text, start, end);
+  }
+}
+
+/** Each stands for all facts of an organization that have its wording and were read alike. */
+const groupsOfFacts = `SELECT m.scope, f.role, f.wording, f.read_values, f.text, f.document, f.fact, f.text_start AS start,
+    f.text_end AS end, count(*) AS places, count(DISTINCT f.document) AS meetings,
+    min(printf('%s %012d %s', f.document, f.text_start, f.fact))
+  FROM doubtful_facts f CROSS JOIN meetings m ON m.id = f.document
+  WHERE f.wording IN (SELECT wording FROM doubtful_facts GROUP BY 1 HAVING count(*) >= ${minMeetings})
+  GROUP BY m.scope, f.role, f.wording, f.read_values`;
+
+interface Group extends Omit<RecurringDoubt, 'id' | 'before' | 'fact'> {
+  readonly scope: string | null;
+  readonly wording: string;
+  readonly read_values: string;
+  readonly fact: string;
+}
+
 /** Those that touch the most facts first. Doubts about people are found by linking instead. */
 export function recurringDoubts(db: DatabaseSync): RecurringDoubt[] {
-  const scopes = rowsOf<{ scope: string | null }>(
-    db,
-    'SELECT scope FROM meetings GROUP BY 1 HAVING count(*) >= ?',
-    minMeetings,
-  );
-  const reviewed = new Set(
-    rowsOf<{ id: string }>(db, `SELECT id FROM documents WHERE review = 'reviewed'`).map(({ id }) => id),
-  );
-  const ofFacts = scopes.flatMap(({ scope }) => {
-    const places = placesIn(db, scope);
-    return (['decision', 'amount', 'heading', 'attachment'] as const).flatMap((role) => {
-      const doubtful = places
-        .unsureFacts(role, role === 'amount' ? sureKind : lowConfidence)
-        .filter((place) => isInDoubt(place) && !reviewed.has(place.document));
-      const groups = Map.groupBy(doubtful, ({ wording, before }) => JSON.stringify([scope, role, wording, before]));
-      return [...groups].flatMap(([key, group]): RecurringDoubt[] => {
-        const [first] = group.sort((a, b) => a.document.localeCompare(b.document) || a.start - b.start);
-        if (!first || fixedWords(first.wording).length === 0) return [];
-        const { document, text, start, end, before } = first;
-        const fact = first.fact?.split('.').slice(1, 3).join('.') ?? null;
-        const meetings = new Set(group.map((place) => place.document)).size;
-        return [{ id: idOf(key), role, text, before, document, fact, start, end, places: group.length, meetings }];
-      });
-    });
+  const ofFacts = rowsOf<Group>(db, groupsOfFacts).map((group): RecurringDoubt => {
+    const { scope, role, wording, text, document, start, end, places, meetings } = group;
+    const [before, fact] = [JSON.parse(group.read_values), group.fact.split('.').slice(1, 3).join('.')];
+    const id = idOf(JSON.stringify([scope, role, wording, before]));
+    return { id, role, text, before, document, fact, start, end, places, meetings };
   });
   const disputes = rowsOf<RecurringDoubt>(
     db,

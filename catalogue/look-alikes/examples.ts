@@ -10,7 +10,7 @@ import { type LookAlike, type Reading, reading } from '../../schemas/edits/look-
 import type { SumChange } from '../../schemas/edits/sum-change.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { DisputeRow } from '../tables/documents.ts';
-import { comparedRoles } from './places.ts';
+import { comparedRoles } from './facts.ts';
 import { aroundAmount } from './wording.ts';
 
 export interface Example extends Pick<LookAlike, 'document' | 'role' | 'text' | 'title' | 'op' | 'before' | 'values'> {

@@ -1,12 +1,11 @@
 // Finds the places that resemble an example, and decides which of them are sure to need the same correction.
 
-import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
-import { sureKind } from '../../schemas/decision.ts';
 import type { Reading } from '../../schemas/edits/look-alikes.ts';
 import { attendeeTest, lineAround } from './attendees.ts';
 import type { Example } from './examples.ts';
+import { isInDoubt, type Place } from './facts.ts';
 import { sameResultTest, subjectOf } from './motions.ts';
-import type { Place, Places } from './places.ts';
+import type { Places } from './places.ts';
 import { besideBlanks, fixedWords, similarityTo, wordsOf } from './wording.ts';
 
 export interface Match extends Omit<Place, 'fact' | 'wording' | 'confidence' | 'isConfirmed' | 'setting'> {
@@ -25,15 +24,12 @@ const undecidedSections: readonly unknown[] = ['proposal', 'recommendation', 'hi
 /** So many words open a decision, and say what its list of amounts is. */
 const openingWords = 9;
 
-export const isInDoubt = ({ confidence, isConfirmed, before }: Place): boolean =>
-  confidence < (before.kind ? sureKind : lowConfidence) || (before.outcome === 'unknown' && !isConfirmed);
-
 /** With `isExact`, places that are merely similar are left out. Facts that a person has confirmed or corrected never match. */
 export function matchesOf(example: Example, places: Places, isExact: boolean): Match[] {
   const { op, role, document } = example;
   const wording = places.wordingOf(example.text, document, role);
   if (fixedWords(wording).length === 0) return [];
-  const same = places.byWording(role).get(wording) ?? [];
+  const same = places.withWording(role, wording);
   const facts = (isExact && role !== 'amount') || op === 'accept' ? same : places.facts(role);
   const candidates =
     op === 'add'

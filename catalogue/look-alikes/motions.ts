@@ -9,7 +9,8 @@ import { wordKeys } from '../../extractors/text/phrases/word-keys.ts';
 import { overlaps, type Span } from '../../extractors/text/span.ts';
 import { ineffective } from '../outcomes.ts';
 import type { Example } from './examples.ts';
-import type { Place, Places } from './places.ts';
+import type { Place } from './facts.ts';
+import type { Places } from './places.ts';
 import { fixedWords } from './wording.ts';
 
 /** A decision with fewer words is shown with the text before it, of which so many words are kept. */
@@ -19,7 +20,7 @@ const notAdopted: readonly unknown[] = [...ineffective, 'no-decision'];
 /** From the paragraph before a place to the end of its item. */
 function surroundingsOf({ document, start }: Place, places: Places): Span {
   const text = places.textOf(document);
-  const headings = places.byDocument('heading').get(document) ?? [];
+  const headings = places.inDocument('heading', document);
   const paragraph = text.slice(0, start).trimEnd().lastIndexOf('\n') + 1;
   return {
     start: Math.max(paragraph, headings.findLast((each) => each.start <= start)?.start ?? 0),
@@ -38,7 +39,7 @@ export function subjectOf(place: Place, places: Places): string | undefined {
 function resultsAround(place: Place, places: Places): Set<unknown> {
   const span = surroundingsOf(place, places);
   const near = (role: string): Place[] =>
-    (places.byDocument(role).get(place.document) ?? []).filter((fact) => fact !== place && overlaps(fact, span));
+    places.inDocument(role, place.document).filter((other) => other.fact !== place.fact && overlaps(other, span));
   const lexicon = lexiconFor(places.languageOf(place.document));
   const { rulings, negations, disagreement } = resultMatchers(lexicon);
   const text = fold(places.textOf(place.document).slice(span.start, span.end));

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { readFindings } from '../../catalogue/check-up/findings.ts';
 import { matterEditFor } from '../../catalogue/links/edits/items.ts';
 import { appendEdit, type NewEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
@@ -136,6 +137,7 @@ async function replace(store: Store, name: string, said: Said | null, version: n
 async function expectRebuilt(store: Store, grown: string): Promise<void> {
   const { file } = await updated(store, path.join(path.dirname(grown), 'fresh.sqlite'), { rebuild: true });
   expect(dumped(grown)).toEqual(dumped(file));
+  expect(reading(grown, readFindings)).toEqual(reading(file, readFindings));
 }
 
 async function sameAsRebuilt(steps: readonly TypeOf<typeof someStep>[]): Promise<void> {

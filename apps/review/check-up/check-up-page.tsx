@@ -26,7 +26,7 @@ import { Warnings } from './warnings.tsx';
 
 const doubtsIn = (checkUp: CheckUp): Doubt[] => [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
 
-/** The check-up reads the whole catalogue, so it is not repeated while an import keeps changing that. */
+/** The check-up is not asked for again while an import keeps changing the catalogue. */
 const quietMilliseconds = 2_000;
 
 /** `changedAt` is when the archive was last seen to change. */
@@ -37,8 +37,10 @@ export function CheckUpLink({ changedAt }: { readonly changedAt: number }): Reac
     queryKey: ['check-up-count', changedAt],
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
-      const found = await api<CheckUp>('/v1/check-up', { signal });
-      return doubtsIn(found).length + found.recurringDoubts.length + found.moreDoubts + (found.lookAlikes ? 1 : 0);
+      const found = await api<CheckUp>('/v1/check-up?lookAlikes=false', { signal });
+      const doubts = doubtsIn(found).length + found.recurringDoubts.length + found.moreDoubts;
+      // Searching for look-alikes is slow, so it is done only if nothing else leads the user to the check-up.
+      return doubts || ((await api<CheckUp>('/v1/check-up', { signal })).lookAlikes ? 1 : 0);
     },
     initialData: 0,
     refetchOnWindowFocus: false,

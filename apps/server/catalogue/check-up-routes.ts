@@ -1,7 +1,7 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 import * as z from 'zod';
 import { listWarnings, warningList } from '../../../catalogue/browse/warnings.ts';
-import { checkUpOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
+import { checkUpOfStore, doubtsOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
 import { checkUp } from '../../../catalogue/check-up/schema.ts';
 import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
 import { portable } from '../../../catalogue/portable.ts';
@@ -27,10 +27,17 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
       config: { scope: 'read' },
       schema: {
         summary: 'What was understood of the archive, and the doubts with the widest effect',
+        querystring: z.object({
+          lookAlikes: z
+            .enum(['true', 'false'])
+            .default('true')
+            .describe('`false` does not count them, which is quicker'),
+        }),
         response: { 200: checkUp, ...errorResponses },
       },
     },
-    () => checkUpOfStore(store, (use) => catalogue.read(false, use)),
+    ({ query }) =>
+      (query.lookAlikes === 'true' ? checkUpOfStore : doubtsOfStore)(store, (use) => catalogue.read(false, use)),
   );
   addQueryRoute(app, catalogue, {
     url: '/v1/warnings',

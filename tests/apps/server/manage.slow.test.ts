@@ -45,6 +45,7 @@ it('lists the other versions of a file, but not for the public', async () => {
 
 it('gives the check-up to readers, and takes answers from reviewers only', async () => {
   expect(await json('/v1/check-up', {}, ['read'])).toHaveProperty('doubts');
+  expect(await json('/v1/check-up?lookAlikes=false', {}, ['read'])).toHaveProperty('doubts');
   expect(await json('/v1/check-up', {}, ['public'])).toMatchObject({ code: 'no_scope' });
   const dismissal = { method: 'POST', body: { action: 'dismiss' } } as const;
   expect(await json('/v1/check-up/0', dismissal, ['read'])).toMatchObject({ code: 'no_scope' });
