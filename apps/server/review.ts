@@ -25,6 +25,7 @@ export async function serveReview({ author, ...options }: ReviewOptions): Promis
     loopbackOnly: true,
     // The only user is the operator, who could import the same files on the command line.
     convertUploads: true,
+    startsCatalogue: true,
     redis: null,
     takeFrom: null,
     publicEndpoint: null,

@@ -47,6 +47,8 @@ export interface ServeOptions {
   readonly loopbackOnly?: boolean;
   /** The catalogue file, if not the default. */
   readonly catalogue?: string | undefined;
+  /** Update the catalogue at once, and not at its first use. */
+  readonly startsCatalogue?: boolean;
   /** The folder in which the app builds the website. Default: a temporary one. */
   readonly site?: string | undefined;
   /** `s3://bucket/prefix` for S3 event notifications and presigned uploads. */
@@ -128,6 +130,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   };
   try {
     const address = await listen(app, options);
+    if (options.startsCatalogue) catalogue.start();
     app.log.info({ store: store.place, queue: redis?.host ?? null, version }, 'serving');
     return { address, close };
   } catch (error) {
@@ -140,6 +143,10 @@ function reportingTo(catalogue: LiveCatalogue, rebuilder: Rebuilder): Rebuilder 
   return {
     ...rebuilder,
     rebuild: (id, ...rest) => rebuilder.rebuild(id, ...rest).finally(() => catalogue.changed(id)),
+    warmUp(id) {
+      rebuilder.warmUp?.(id);
+      catalogue.warmUp(id);
+    },
   };
 }
 

@@ -4,8 +4,9 @@ import { serve } from '../../pipeline/processes/child.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
-import { type UpdateOptions, updateCatalogue } from '../update.ts';
+import { type Update, type UpdateOptions, updateCatalogue } from '../update.ts';
 import { followEdits, followRunLogs, scanStore } from './detection.ts';
+import { warmUp } from './warm-up.ts';
 
 export interface IndexerSettings {
   /** The store's address. */
@@ -20,8 +21,10 @@ type Context = CallContext<IndexerProgress>;
 type Detector = () => Promise<readonly string[] | null>;
 
 interface Updater {
+  start(context: Context): Promise<void>;
   /** Null stands for all documents. Changes that arrive during an update are batched into the next one. */
   update(ids: readonly string[] | null, context: Context): Promise<void>;
+  warmUp(id: string): Promise<void>;
   readonly detectors: readonly Detector[];
 }
 
@@ -40,7 +43,7 @@ const started = Promise.withResolvers<Updater>();
 const methods = {
   async start(settings: IndexerSettings, context: Context): Promise<void> {
     const updater = await openUpdater(settings);
-    await updater.update(null, context);
+    await updater.start(context);
     started.resolve(updater);
   },
   /** One update, for a parent that can wait for it before each read. It needs no `start`. */
@@ -54,6 +57,8 @@ const methods = {
   },
   /** Indexes these documents, and the other meetings of their files. Null stands for all documents. */
   update: async (ids: readonly string[] | null, context: Context) => (await started.promise).update(ids, context),
+  /** Prepares for an edit of this document. */
+  warmUp: async (id: string) => (await started.promise).warmUp(id),
   /** Looks for changes made by other processes, unless that was done recently. */
   async poll(_: null, context: Context): Promise<void> {
     const { update, detectors } = await started.promise;
@@ -71,38 +76,58 @@ async function openUpdater({ address, file }: IndexerSettings): Promise<Updater>
   const updates = new PQueue({ concurrency: 1 });
   let pending: Set<string> | null = null;
   let next = Promise.resolve();
-  const applyPending = async ({ emit }: Context): Promise<void> => {
+  const applyPending = async ({ emit }: Context): Promise<Update> => {
     const only = pending === null || pending.size > maxLookups ? undefined : [...pending];
     pending = new Set();
     const onProgress = (done: number, total: number): void => {
       if (done % progressStep === 0 || (done === total && total > progressStep)) emit({ done, total });
     };
-    await updateCatalogue({ store, file, only, onProgress });
+    const update = await updateCatalogue({ store, file, only, onProgress });
     emit(null);
+    return update;
   };
+  const scan = throttled(() => scanStore(store, file), pauses.scan);
   return {
+    async start(context) {
+      const start = performance.now();
+      const { built, added, changed, removed } = await updates.add(() => applyPending(context));
+      // An update that found nothing to do was a scan.
+      if (!built && added + changed + removed === 0) scan.pauseAfter(start);
+    },
     update(ids, context) {
       if (ids === null) pending = null;
       else for (const id of ids) pending?.add(id);
-      if (updates.size === 0) next = updates.add(() => applyPending(context));
+      if (updates.size === 0) next = updates.add(async () => void (await applyPending(context)));
       return next;
     },
+    // Its faults are left for the next update to report.
+    warmUp: (id) => warmUp({ store, file }, id).catch(() => undefined),
     detectors: [
-      throttled(await followRunLogs(store), pauses.logs),
-      throttled(await followEdits(store), pauses.logs),
-      throttled(() => scanStore(store, file), pauses.scan),
+      throttled(await followRunLogs(store), pauses.logs).detect,
+      throttled(await followEdits(store), pauses.logs).detect,
+      scan.detect,
     ],
   };
 }
 
-function throttled(detect: Detector, minPause: number): Detector {
+interface Throttled {
+  readonly detect: Detector;
+  /** Waits as after a search that began at this time and has just ended. */
+  pauseAfter(start: number): void;
+}
+
+function throttled(search: Detector, minPause: number): Throttled {
   let due = 0;
-  return async () => {
+  const pauseAfter = (start: number): void => {
+    due = performance.now() + Math.max(minPause, pauseFactor * (performance.now() - start));
+  };
+  const detect: Detector = async () => {
     const start = performance.now();
     if (start < due) return [];
     due = Number.POSITIVE_INFINITY;
-    const ids = await detect();
-    due = performance.now() + Math.max(minPause, pauseFactor * (performance.now() - start));
+    const ids = await search();
+    pauseAfter(start);
     return ids;
   };
+  return { detect, pauseAfter };
 }

@@ -13,6 +13,8 @@ export interface Indexer {
   /** `isAwaited` makes `caughtUp` wait for this update. Every update also applies the edits of bodies and people. */
   update(ids: readonly string[] | null, isAwaited: boolean): void;
   poll(): void;
+  /** Prepares for an edit of this document. Only the first call has an effect. */
+  warmUp(id: string): void;
   /** True until the initial update and those that were asked for are committed, or have failed. */
   isUpdating(): boolean;
   /** True once the initial update and the awaited ones are committed; false after a timeout or a failure. */
@@ -67,6 +69,7 @@ export function startIndexer(settings: IndexerSettings): Indexer {
   };
   void child.exited.then(fail);
   let unfinished = 0;
+  let isWarm = false;
   const tracked = async (call: Promise<void>): Promise<void> => {
     unfinished += 1;
     await call.catch(fail);
@@ -82,6 +85,10 @@ export function startIndexer(settings: IndexerSettings): Indexer {
       if (isAwaited) awaited = committed;
     },
     poll: () => void child.call('poll', null, { onEvent }).catch(fail),
+    warmUp(id) {
+      if (!isWarm) child.call('warmUp', id).catch(fail);
+      isWarm = true;
+    },
     isUpdating: () => unfinished > 0,
     caughtUp: (milliseconds) =>
       Promise.race([awaited.then(() => indexer.failure === null), setTimeout(milliseconds, false, { ref: false })]),

@@ -2,11 +2,13 @@
 import { hash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
+import { setTimeout } from 'node:timers/promises';
 import { serialize } from 'node:v8';
 import PQueue from 'p-queue';
 import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
+import { generationOf } from '../database.ts';
 import { isPortable } from '../portable.ts';
 import type { ReaderMethods } from './reader-child.ts';
 import { nameOfSlowQuery } from './slow-queries.ts';
@@ -18,31 +20,46 @@ type Question = Parameters<ReaderMethods['read']>[0];
 export interface Readers {
   /** As `readSnapshot`. The result may be shared with other callers, so it must not be changed. */
   read<Result>(file: string, isPublic: boolean, use: (db: DatabaseSync) => Result): Found<Result>;
+  /** Starts a process ahead of the first slow query, if the file needs one. */
+  warmUp(file: string): void;
   close(): Promise<unknown>;
 }
 
 /** In a smaller catalogue, of about 200 meetings, every query takes less time than starting a process. */
 const minBytes = 16_000_000;
-/** The second starts only if the first is busy. */
 const maxProcesses = 2;
+/** Milliseconds that a query waits for a busy process before another is started, which takes about as long. */
+const maxWait = 1_000;
 /** Results that are kept of each catalogue. */
 const maxCached = 32;
 
 export function openReaders(): Readers {
   const queue = new PQueue({ concurrency: maxProcesses });
-  const [children, busy] = [new Set<Child<ReaderMethods>>(), new Set<Child<ReaderMethods>>()];
-  const caches = new Map<string, { readonly revision: string | null; readonly results: Map<string, Found<unknown>> }>();
+  const children = new Set<Child<ReaderMethods>>();
+  /** Each with a promise that resolves when it is free. */
+  const busy = new Map<Child<ReaderMethods>, Promise<unknown>>();
+  const caches = new Map<string, { readonly revision: string; readonly results: Map<string, Found<unknown>> }>();
   let isClosed = false;
-  async function ask(question: Question): Found<unknown> {
-    if (isClosed) throw new MinutebookError('store_unavailable', 'The program is shutting down.');
+  const freeChild = (): Child<ReaderMethods> | undefined => {
     for (const child of children) if (!child.isAlive()) children.delete(child);
-    const [child = forkReader()] = children.difference(busy);
+    return children.values().find((child) => !busy.has(child));
+  };
+  async function ask(question: Question): Found<unknown> {
+    const deadline = performance.now() + maxWait;
+    while (!freeChild() && busy.size > 0 && performance.now() < deadline)
+      await Promise.race([...busy.values(), setTimeout(deadline - performance.now(), null, { ref: false })]);
+    if (isClosed) throw new MinutebookError('store_unavailable', 'The program is shutting down.');
+    const child = freeChild() ?? forkReader();
     children.add(child);
-    busy.add(child);
-    return child.call('read', question).finally(() => busy.delete(child));
+    const answer = child.call('read', question).finally(() => busy.delete(child));
+    busy.set(child, Promise.allSettled([answer]));
+    return answer;
   }
-  function cached(question: Question): Found<unknown> {
-    const [revision, known] = [revisionOf(question.file), caches.get(question.file)];
+  async function cached(question: Question): Found<unknown> {
+    const generation = await readSnapshot(question.file, question.isPublic, generationOf);
+    if (generation === null) return null;
+    // Another program may write to the file too, and leave the generation as it is.
+    const [revision, known] = [`${generation.result} ${revisionOf(question.file)}`, caches.get(question.file)];
     const results = known?.revision === revision ? known.results : new Map<string, Found<unknown>>();
     caches.set(question.file, { revision, results });
     const key = hash('sha256', serialize(question));
@@ -56,10 +73,12 @@ export function openReaders(): Readers {
   }
   return {
     read<Result>(file: string, isPublic: boolean, use: (db: DatabaseSync) => Result): Found<Result> {
-      const isLarge = (): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) >= minBytes;
       const name = isPortable(use) && nameOfSlowQuery(use.query);
-      if (!isPortable(use) || !name || !isLarge()) return readSnapshot(file, isPublic, use);
+      if (!isPortable(use) || !name || !isLarge(file)) return readSnapshot(file, isPublic, use);
       return cached({ file, isPublic, name, input: use.input }) as Found<Result>;
+    },
+    warmUp(file) {
+      if (!isClosed && children.size === 0 && isLarge(file)) children.add(forkReader());
     },
     close() {
       isClosed = true;
@@ -67,6 +86,8 @@ export function openReaders(): Readers {
     },
   };
 }
+
+const isLarge = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) >= minBytes;
 
 function forkReader(): Child<ReaderMethods> {
   return forkChild<ReaderMethods>(programPath('catalogue-reader'), {

@@ -8,7 +8,7 @@ import { catalogueFault, isBusy } from '../faults.ts';
 import { limits } from '../limits.ts';
 import { catalogueVersion } from '../version.ts';
 
-/** Changes whenever the file does. */
+/** Changes with the file, but may miss a change on a file system with coarse times. A cache needs `generationOf` too. */
 export function revisionOf(file: string): string | null {
   const stats = statSync(file, { throwIfNoEntry: false });
   return stats ? `${stats.mtimeMs}-${stats.size}` : null;

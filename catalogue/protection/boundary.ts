@@ -15,7 +15,7 @@ export interface Links {
   /** Takes in at least these documents, or all for null, and whatever was asked for before. */
   update(ids: readonly string[] | null): Promise<unknown>;
   /** Changes with the catalogue. Without it, no result is reused after an update. */
-  revision?(): string | null;
+  revision?(): Promise<string>;
   readonly read: ReadCatalogue;
 }
 
@@ -36,7 +36,7 @@ export function openBoundary(archive: Archive, links: Links, onInherited?: (each
 
   async function check(edits: string): Promise<ProtectedStore> {
     for (;;) {
-      const revision = links.revision?.();
+      const revision = await links.revision?.();
       if (revision && last?.revision === revision && last.edits === edits && performance.now() < last.expires)
         return last.store;
       // It loads the extractors, which most commands do not need.

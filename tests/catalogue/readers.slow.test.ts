@@ -1,4 +1,5 @@
 // The slow queries of a server, on a catalogue that is large enough for reader processes.
+import { statSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it, onTestFinished } from 'vitest';
@@ -14,8 +15,11 @@ it('answers other queries during a slow one, and repeats that only after a chang
   await updated(store, file);
   {
     using db = new DatabaseSync(file);
-    db.exec('CREATE TABLE padding AS SELECT zeroblob(20000000)');
+    db.exec('CREATE TABLE padding AS SELECT zeroblob(20000000); DELETE FROM padding');
   }
+  // A file system with coarse times shows no sign of an update that fits into the file.
+  const { size } = statSync(file);
+  utimesSync(file, 1e9, 1e9);
   const readers = openReaders();
   onTestFinished(async () => void (await readers.close()));
   const checkUp = () => readers.read(file, false, portable(checkUpOf, new Set(['0123456789'])));
@@ -31,6 +35,8 @@ it('answers other queries during a slow one, and repeats that only after a chang
 
   await keep(store, inventedRecord({ name: 'council may', date: '2024-05-06' }));
   await updated(store, file);
+  utimesSync(file, 1e9, 1e9);
+  expect(statSync(file).size).toBe(size);
   expect((await checkUp())?.result.lastDate).toBe('2024-05-06');
 
   await expect(readers.read(file, false, portable(findDoubt, 'none'))).rejects.toMatchObject({ code: 'bad_args' });

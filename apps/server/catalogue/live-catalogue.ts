@@ -2,6 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { generationOf } from '../../../catalogue/database.ts';
 import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
 import { openReaders } from '../../../catalogue/live/readers.ts';
 import { revisionOf } from '../../../catalogue/live/snapshot.ts';
@@ -24,6 +25,10 @@ export type CatalogueStatus = z.infer<typeof catalogueStatus>;
 export interface LiveCatalogue {
   /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`, and a slow query as `portable`. */
   read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
+  /** Starts the processes of the full catalogue ahead of its first use. */
+  start(): void;
+  /** Prepares for an edit of this document, if the catalogue is in use. */
+  warmUp(id: string): void;
   /** Waits until the full catalogue has every reported change, also those in the background. */
   caughtUp(): Promise<void>;
   status(isPublic: boolean): Promise<CatalogueStatus>;
@@ -72,6 +77,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
       indexer = startIndexer({ address, file: fileOf(false) });
       changedAt = Date.now();
+      readers.warmUp(fileOf(false));
     } else indexer.poll();
     return indexer;
   };
@@ -107,13 +113,15 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
   const protect = openBoundary(archive, {
     update,
     read: (use) => read(false, use),
-    revision: () => revisionOf(fileOf(false)),
+    revision: async () => `${await read(false, generationOf)} ${revisionOf(fileOf(false))}`,
   });
   const publicCatalogue = openPublicCatalogue(address, protect);
   return {
     read,
     protect,
     protectAll: () => update(null, waits.listing).then(() => protect()),
+    start: () => void runningIndexer(),
+    warmUp: (id) => indexer?.warmUp(id),
     caughtUp: () => update([]),
     async status(isPublic) {
       const { progress, failure, isUpdating } = runningIndexer();

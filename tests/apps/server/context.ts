@@ -31,6 +31,8 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
       protectAll: away,
       status: away,
       changed: () => undefined,
+      start: () => undefined,
+      warmUp: () => undefined,
       file: () => '',
       close: async () => undefined,
     },
