@@ -16,6 +16,7 @@ import { digestOfFilings } from './links/bodies/public.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { keepBusiness } from './links/kept-business.ts';
+import { paperEvidenceWriter } from './links/papers/evidence.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
 import { signatureWriter } from './links/signature.ts';
@@ -142,6 +143,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
   const writePresiding = presidingWriter(db);
+  const writePaperEvidence = paperEvidenceWriter(db);
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
@@ -156,6 +158,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeSignature(record);
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
+      writePaperEvidence(record, text ?? null);
       if (text) writeOutsideSums(record, text);
       if (text) writePrompts(record, text);
     }

@@ -6,6 +6,7 @@ import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { poorPagesDefinition } from './browse/poor-pages.ts';
 import { limits } from './limits.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
+import { paperEvidenceDefinition } from './links/papers/evidence.ts';
 import { presidingDefinition } from './links/people/presiding.ts';
 import { signatureDefinitions } from './links/signature.ts';
 import { searchDefinitions } from './search/definitions.ts';
@@ -107,6 +108,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...dateDefinitions,
     presidingDefinition,
     doubtfulFactsDefinition,
+    paperEvidenceDefinition,
     outsideSumsDefinition,
     poorPagesDefinition,
     promptsDefinition,

@@ -30,12 +30,23 @@ export function documentsNamed(db: DatabaseSync, typed: string): { id: string }[
     .map(({ id }) => ({ id: String(id) }));
 }
 
+export const findDocumentNamed = (db: DatabaseSync, typed: string): string =>
+  onlyMatch(documentsNamed(db, typed), 'document', typed, 'Give a file name or an id prefix.').id;
+
+/** The id of a document (`march.pdf`), an item (`march.pdf:4`, `9f2c.i3`) or an attachment (`march.pdf:i3.a1`). */
+export function findTarget(db: DatabaseSync, typed: string): string {
+  if (documentsNamed(db, typed).length > 0) return findDocumentNamed(db, typed);
+  const [, minutes, attachment] = /^(.+?)[.:]((?:i\d{1,6}\.)?a\d{1,6})$/.exec(typed) ?? [];
+  if (minutes) return `${findDocumentNamed(db, minutes)}.${attachment}`;
+  const [, document, item] = /^(.+)(?:\.(?=i\d{1,6}$)|:)([^:]+)$/.exec(typed) ?? [];
+  return document && item ? findItem(db, document, item) : findDocumentNamed(db, typed);
+}
+
 /** Finds an item by its id in the record (`i3`) or its printed number. */
 export function findItem(db: DatabaseSync, document: string, item: string): string {
-  const meeting = onlyMatch(documentsNamed(db, document), 'document', document, 'Give a file name or an id prefix.');
   const rows = db
     .prepare("SELECT id FROM items WHERE meeting = ?1 AND (id = ?1 || '.' || ?2 OR number = ?2) ORDER BY position")
-    .all(meeting.id, item);
+    .all(findDocumentNamed(db, document), item);
   return onlyMatch(
     rows.map(({ id }) => ({ id: String(id) })),
     'item',

@@ -48,7 +48,8 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   try {
     using catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
-    const writer = await format.open(folder, { ...order.settings, publicStore }, store, signal);
+    const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
+    const writer = await format.open(folder, settings, store, signal);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];

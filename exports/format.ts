@@ -49,6 +49,8 @@ export interface ExportSettings {
   readonly olderIndex?: boolean;
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
+  /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */
+  readonly catalogue?: () => Promise<string>;
   /** Receives a message for each document that cannot be written as asked. */
   readonly onProblem?: (message: string) => void;
   /** Labels and values for the `bag-info.txt` of a bag. */

@@ -40,6 +40,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, () => Promise<AddC
     similar: async () => (await import('./commands/catalogue/similar.ts')).addSimilar,
     query: async () => (await import('./commands/catalogue/query.ts')).addQuery,
     case: async () => (await import('./commands/catalogue/case.ts')).addCase,
+    papers: async () => (await import('./commands/catalogue/papers.ts')).addPapers,
     person: async () => (await import('./commands/catalogue/person.ts')).addPerson,
     bodies: async () => (await import('./commands/catalogue/bodies.ts')).addBodies,
     people: async () => (await import('./commands/catalogue/people.ts')).addPeople,

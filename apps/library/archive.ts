@@ -32,6 +32,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     corrections: (id) => call('corrections', { archive, id }),
     maskSuggestions: (id) => call('maskSuggestions', { archive, id }),
     correct: (id, edits, options = {}) => call('correct', { archive, id, edits, options }),
+    editPapers: async (edit) => void (await call('editPapers', { archive, edit })),
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),

@@ -18,6 +18,7 @@ export interface Results {
   corrections: CorrectionState;
   maskSuggestions: MaskSuggestion[];
   correct: CorrectionState;
+  editPapers: null;
   search: SearchResult;
   query: Record<string, SqlValue>[];
   changes: ChangePage;

@@ -252,6 +252,8 @@ export interface Archive {
   maskSuggestions(id: string): Promise<MaskSuggestion[]>;
   /** Saves the edits as one correction, and resolves once the record is updated. */
   correct(id: string, edits: readonly Edit[], options?: CorrectOptions): Promise<CorrectionState>;
+  /** Links a paper to a meeting, item or attachment, unlinks it, or undoes that. Both are named as in `minutebook papers`. */
+  editPapers(edit: { action: 'link' | 'unlink'; paper: string; target: string } | { action: 'undo' }): Promise<void>;
   /** Full-text search over items, best first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** Runs one read-only SQL statement on the catalogue. */

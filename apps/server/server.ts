@@ -14,6 +14,7 @@ import { addArchiveRoutes } from './catalogue/archive-routes.ts';
 import { addCheckUpRoutes } from './catalogue/check-up-routes.ts';
 import { addLinkRoutes } from './catalogue/link-routes.ts';
 import { addMatterRoutes } from './catalogue/matter-routes.ts';
+import { addPaperRoutes } from './catalogue/paper-routes.ts';
 import { addSearchRoutes } from './catalogue/search-routes.ts';
 import { HttpError } from './http-errors.ts';
 import { openMetrics } from './metrics.ts';
@@ -118,6 +119,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addSearchRoutes(inner, context);
     addLinkRoutes(inner, context);
     addMatterRoutes(inner, context);
+    addPaperRoutes(inner, context);
     addCheckUpRoutes(inner, context);
     addLookAlikes(inner, context);
     addPrompts(inner, context);

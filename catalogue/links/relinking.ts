@@ -1,4 +1,4 @@
-// Recomputes the bodies, versions, people, cases and sums that a change affects.
+// Recomputes the bodies, versions, papers, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { writeCounted } from './amount-writing.ts';
@@ -8,6 +8,7 @@ import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
 import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
+import { writePaperLinks } from './papers/writing.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
 import { writePeople } from './people/writing.ts';
@@ -39,7 +40,8 @@ export function relink(
   const mayMove = stale.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
   const moved = mayMove ? [...stale, ...writeDates(db), ...refile(db, edits, checked)] : [];
   unlinkMoved(db, distinct(moved, 'id'));
-  writeVersions(db, moved);
+  writeVersions(db, moved, checked);
+  if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
   const edited = reachOf(db, changed);
   relinkPeople(db, [...moved, ...renamed, ...edited.people], edits);

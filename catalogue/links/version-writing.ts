@@ -1,24 +1,34 @@
 // Marks the preferred version of each meeting.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
+import type { Checked } from '../../pipeline/public/protected-store.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
 import type { Placement } from './bodies/writing.ts';
+import { isNamedDraft } from './papers/names.ts';
 import { textOrNull } from './values.ts';
 import { type Row, type VersionReader, versionReader } from './version-reading.ts';
 import { linkVersions } from './versions.ts';
 
-const statusRank = `5 * (d.kind = 'decision-list') +
+const statusRank = `10 * (d.kind = 'decision-list') +
   CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
 const preference = 'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
+
+/** A file that is named as a draft follows all others of its kind, whatever its pages say. */
+function withDraftNames(rows: readonly Row[], checked?: Checked): Row[] {
+  // Public output has no folders, and the website no file names.
+  const isDraft = ({ id, path }: Row): boolean =>
+    checked ? checked[String(id)]?.isNamedDraft === true : isNamedDraft(String(path));
+  return rows.map((row) => (isDraft(row) ? { ...row, status_rank: Number(row.status_rank) + 5 } : row));
+}
 
 const sameDayWarning = 'another meeting of the body has the same date, but other business';
 
 /** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
-export function writeVersions(db: DatabaseSync, affected: readonly Placement[]): void {
+export function writeVersions(db: DatabaseSync, affected: readonly Placement[], checked?: Checked): void {
   const documents = db.prepare(
     `SELECT m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
       m.next_meeting, m.superseded_by, m.meeting_key, m.version_reason, m.version_warning, m.same_day_as,
-      d.kind, d.characters, ${statusRank} AS status_rank
+      d.kind, d.path, d.characters, ${statusRank} AS status_rank
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,
   );
   const update = db.prepare(
@@ -30,7 +40,7 @@ export function writeVersions(db: DatabaseSync, affected: readonly Placement[]):
   );
   const reader = versionReader(db);
   const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links = rows.length > 1 ? linkVersions(rows.map(reader.versionOf), isDated) : null;
+    const links = rows.length > 1 ? linkVersions(withDraftNames(rows, checked).map(reader.versionOf), isDated) : null;
     for (const row of rows) {
       const id = String(row.id);
       const { supersededBy = null, meetingKey = id, reason = null, rival = null } = links?.get(id) ?? {};

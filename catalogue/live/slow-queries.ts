@@ -4,6 +4,7 @@ import { listLargest } from '../browse/largest-sums.ts';
 import { matchingItems } from '../browse/matching-items.ts';
 import { listOpenMatters } from '../browse/open-matters.ts';
 import { overviewOf } from '../browse/overview.ts';
+import { listPaperChoices } from '../browse/papers.ts';
 import { listPeople } from '../browse/people.ts';
 import { listRecurringSums } from '../browse/recurring-sums.ts';
 import { resultsOf } from '../browse/results.ts';
@@ -28,6 +29,7 @@ export const slowQueries = {
   listAmounts,
   listLargest,
   listOpenMatters,
+  listPaperChoices,
   listPeople,
   listProposals,
   listRecurringSums,

@@ -28,6 +28,7 @@ export function inheritedClosures(
     withheldItems(record, closuresOf(record, text)),
   );
   const isWithheld = ({ id }: Item): boolean => withheld?.has(id) === true;
+  const isAgenda = target.record.documentKind === 'agenda';
   const sourceItems = source.record.items.filter(({ id }) => reasons?.has(id));
   const publicPairs = pairsOutside(source, sourceItems);
   const ofItems = sourceItems.flatMap((item): Protection[] => {
@@ -47,7 +48,14 @@ export function inheritedClosures(
     const same = target.record.items.filter((other) => {
       const pairs = pairsIn(target, spanOf(other));
       const isNamesake = namesakes.includes(other) && (namesakes.length === 1 || other.number === item.number);
-      return (isVersion && isByPerson && isNamesake) || holds(pairs, shares.same, Math.min(secret.size, pairs.size));
+      // The agenda may lack the marking that the title has in the minutes.
+      const isAnnounced =
+        isAgenda &&
+        (isNamesake || (other.number === item.number && textKey(item.title).includes(textKey(other.title))));
+      return (
+        (isVersion && (isAnnounced || (isByPerson && isNamesake))) ||
+        holds(pairs, shares.same, Math.min(secret.size, pairs.size))
+      );
     });
     const opened = isByPerson ? [] : (target.record.review?.openedItems ?? []);
     const closed = same.filter((other) => !isWithheld(other) && !opened.includes(other.id)).map(({ id }) => id);
@@ -76,6 +84,20 @@ export function inheritedClosures(
     return closed.length > 0 && !isFromVersion ? [{ inherited, quote: name, closed }] : [];
   });
   return [...ofItems, ...ofAttachments];
+}
+
+/** When a person last closed an item, its parents or an attachment, or took back an opening. Empty if none has. */
+export function closedSince(source: Meeting, itemId?: string, attachmentId?: string): string {
+  const closures = attachmentsOf(source)
+    .filter(({ id }) => id === attachmentId)
+    .map(({ name, evidence }) => closureOf(source, keyOf(textKey(name)), hull(evidence.slice(0, 1)), 'attachment', []));
+  const itemWith = (id?: string | null): Item | undefined => source.record.items.find((item) => item.id === id);
+  for (let item = itemWith(itemId); item; item = itemWith(item.parent))
+    closures.push(closureOf(source, keyOf(item.number, textKey(item.title)), spanOf(item), 'heading', []));
+  const reclosed = source.ownLog
+    .filter(({ undone, changes }) => undone && changes.some(({ op }) => op === 'open'))
+    .map((entry) => hiddenAt(source, entry));
+  return [...closures.map(({ since }) => since), ...reclosed].sort().at(-1) ?? '';
 }
 
 /** Who closed an item or attachment, and when. */

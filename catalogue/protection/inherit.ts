@@ -1,4 +1,5 @@
 // Gives each meeting the masks and closures of its other versions, and masks the other spellings of a masked name.
+// It also withholds the files of closed attachments, and masks in an original what its PDF blacks out.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
 
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
@@ -13,15 +14,22 @@ import { readCorrections, withLayout } from '../../pipeline/review/corrections/s
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
+import { isNamedDraft } from '../links/papers/names.ts';
+import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
 import { inheritedClosures } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
+import { type ClosedListing, possiblePapers } from './papers/closed.ts';
+import { closedPaperHold } from './papers/holds.ts';
+import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
+import { relatedFiles } from './related-files.ts';
 import { inheritedSpelling, type NameMask, type Spelling, spellingsIn } from './spellings.ts';
 import { possibleVersions } from './unreadable.ts';
 
@@ -38,6 +46,10 @@ interface Sources {
   /** Likewise, of the meetings of the same body and day that are not known to be versions. */
   readonly rivals: readonly string[];
   readonly spellings: readonly Spelling[];
+  /** The closed attachments and items of other documents that it may be the file of. */
+  readonly listings: readonly ClosedListing[];
+  /** The ids of the PDFs that may be redacted copies of it. */
+  readonly copies: readonly string[];
 }
 
 /** A record without inputs has no mask, and none of the closures of a person. */
@@ -52,7 +64,7 @@ const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main F
         OR EXISTS (SELECT 1 FROM attachments WHERE meeting = source AND public = 0))
     ORDER BY 1, 2`;
 
-const documentsSql = `SELECT id, file_id AS file, version, fingerprint FROM documents JOIN document_inputs ON document = id`;
+const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
 export async function inheritProtection(
@@ -65,18 +77,27 @@ export async function inheritProtection(
   const documents: Record<string, CheckedDocument> = {};
   const work = await read((db) => {
     const filings = readFilings(db);
-    for (const { id, file, version, fingerprint } of db.prepare(documentsSql).all()) {
+    const links = readPaperLinks(db);
+    for (const { id, file, version, fingerprint, path } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
-      documents[String(id)] = { ...row, filing: filings.get(String(id)) };
+      documents[String(id)] = {
+        ...row,
+        filing: filings.get(String(id)),
+        links: links.get(String(id)),
+        ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
+      };
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
-    return Array.from(new Set([...pairs.keys(), ...spellings.keys()]), (id) => {
+    const { closed, redacted } = relatedFiles(db);
+    return Array.from(new Set([pairs, spellings, closed, redacted].flatMap((each) => [...each.keys()])), (id) => {
       const others = pairs.get(id) ?? [];
       const ids = (kind: number): string[] =>
         others.flatMap((row) => (row.is_version === kind ? String(row.source) : []));
-      const sources = { versions: ids(1), rivals: ids(0), spellings: spellings.get(id) ?? [] };
-      return { id, sources, key: keyOf(id, documents[id], others, sources) };
+      const [listings, copies] = [closed.get(id) ?? [], redacted.get(id) ?? []];
+      const sources = { versions: ids(1), rivals: ids(0), spellings: spellings.get(id) ?? [], listings, copies };
+      const states = sourceIds(sources).map((source) => documents[source]?.fingerprint);
+      return { id, sources, key: keyOf(id, documents[id], states, sources) };
     });
   });
   const withhold = (id: string, hold: Hold, from: readonly string[]): void => {
@@ -86,23 +107,35 @@ export async function inheritProtection(
   };
   const inheritances: Inheritance[] = [];
   for (const { id, sources, key } of work.filter((each) => !settled.has(each.key))) {
-    const ids = [...sources.versions, ...sources.rivals];
+    const ids = sourceIds(sources);
     const [target, ...others] = await Array.fromAsync([id, ...ids], (each) => readProtected(store, each));
     if (!target || others.some((other) => other === null || other.isPending)) {
       withhold(id, !target || others.includes(null) ? 'damaged' : 'outdated', ids);
       continue;
     }
-    const missing = (meeting: Meeting): Protection[] =>
-      missingIn(
-        meeting,
-        others.filter((other) => other !== null),
-        sources,
-      );
+    const intact = others.filter((other) => other !== null);
+    const copies = intact.filter(({ record }) => sources.copies.includes(record.id));
+    const redacted = await Array.fromAsync(copies, (copy) => readRedacted(store, copy, target));
+    if (redacted.includes(null)) {
+      withhold(id, 'damaged', sources.copies);
+      continue;
+    }
+    const missing = (meeting: Meeting): Protection[] => {
+      const masks = redacted.flatMap((each) => each ?? []).flatMap((copy) => inheritedRedactions(copy, meeting));
+      return [...neededIn(meeting, intact, sources), ...masks].filter((each) => !hasInherited(meeting.ownLog, each));
+    };
     if (missing(target).length > 0) inheritances.push(await inherit(archive, target, missing));
     settled.add(key);
   }
   for (const [id, { version, fingerprint }] of Object.entries(documents)) {
-    if (version !== null || !(fingerprint === '' || fingerprint.includes('unsettled'))) continue;
+    if (!(fingerprint === '' || fingerprint.includes('unsettled'))) continue;
+    const meeting = await readProtected(store, id);
+    if (meeting === null || meeting.isPending) {
+      const text = await survivingText(store, id);
+      const papers = await read((db) => possiblePapers(db, id, text));
+      for (const paper of papers) withhold(paper, meeting ? 'outdated' : 'damaged', [id]);
+    }
+    if (version !== null) continue;
     const { fileId: file, history, allRecords } = await documentState(store, id);
     // Nothing can have been hidden in a file that was never read.
     if (history.checksums.size + allRecords.length === 0) continue;
@@ -114,6 +147,10 @@ export async function inheritProtection(
   }
   return { documents, inheritances };
 }
+
+const sourceIds = ({ versions, rivals, listings, copies }: Sources): string[] => [
+  ...new Set([...versions, ...rivals, ...listings.map(({ meeting }) => meeting), ...copies]),
+];
 
 /** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
 async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]> {
@@ -160,7 +197,9 @@ async function inherit(
   return { id, name: file.name, added };
 }
 
-function missingIn(target: Meeting, others: readonly Meeting[], { versions, spellings }: Sources): Protection[] {
+function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Sources): Protection[] {
+  const { versions, rivals, spellings, listings } = sources;
+  const others = meetings.filter(({ record }) => versions.includes(record.id) || rivals.includes(record.id));
   const { documentKind } = target.record;
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
   const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
@@ -171,7 +210,7 @@ function missingIn(target: Meeting, others: readonly Meeting[], { versions, spel
     // An agenda, or another meeting of that day, need not have the hidden text at all.
     needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && documentKind !== 'agenda')));
   }
-  return needed.filter((protection) => !hasInherited(target.ownLog, protection));
+  return [...needed, ...closedPaperHold(target, listings, meetings)];
 }
 
 function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {

@@ -5,6 +5,7 @@ import type { Match } from '../../extractors/privacy/masks/person-names.ts';
 import { nameWordsIn } from '../../extractors/privacy/masks/spellings.ts';
 import { labelledNumbersIn } from '../../extractors/privacy/personal-numbers/labelled-numbers.ts';
 import { personalNumbersIn } from '../../extractors/privacy/personal-numbers/personal-number-forms.ts';
+import { isAttachmentHold } from '../../pipeline/edits/added-corrections.ts';
 import type { CheckedDocument, ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
 import { readInputs } from '../../pipeline/store/edits/repository.ts';
@@ -77,7 +78,7 @@ async function quotesOf(
   const inputs = await orCorruption(readInputs(store, file));
   if (inputs instanceof Error) return null;
   const quotes = correctionLog(inputs)
-    .flatMap(({ undone, changes }) => (undone ? [] : changes))
+    .flatMap((entry) => (entry.undone || isAttachmentHold(entry) ? [] : entry.changes))
     .flatMap((change) => (change.op === 'mask' ? change.quote : []));
   known.set(key, { fingerprint, quotes });
   return quotes;

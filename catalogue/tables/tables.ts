@@ -5,6 +5,7 @@ import { disputes, documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, passages, sections } from './items.ts';
 import { attendance, attendanceChanges, bodies, meetingBodies, meetings, people } from './meetings.ts';
+import { paperLinks } from './papers.ts';
 import { officeTerms, roster } from './terms.ts';
 
 /** Tables derived from a single record. Their rows are added and deleted with the document. */
@@ -33,6 +34,6 @@ export const recordTables = [
 ] as const;
 
 /** The tables whose rows are found by comparing documents. */
-export const linkTables = [bodies, meetingBodies, people, roster, officeTerms, cases] as const;
+export const linkTables = [bodies, meetingBodies, people, roster, officeTerms, cases, paperLinks] as const;
 
 export const tables: readonly Table[] = [...recordTables, ...linkTables];

@@ -7,6 +7,7 @@ import { meetingEnd, meetingStart } from '../date-time.ts';
 import { decisionText } from '../decision-text.ts';
 import type { ExportSettings } from '../format.ts';
 import { type Addresses, addressesBelow, bodyId, bodyLists, committeeId, listPath, typeOf } from './addresses.ts';
+import { type LinkedPaper, paperFile } from './files.ts';
 import { type OParlObject, organizationsOf, peopleOf } from './people.ts';
 
 export interface OParlDocument {
@@ -21,13 +22,17 @@ export function oparlDocument(
   record: MinutesRecord,
   { baseUrl, timeZone }: ExportSettings,
   withheldItems = 0,
+  papers: readonly LinkedPaper[] = [],
 ): OParlDocument {
   const addresses = addressesBelow(baseUrl);
   return {
     body: bodyOf(record, addresses, baseUrl),
     organization: organizationsOf(record, addresses),
     person: peopleOf(record, addresses),
-    meeting: { ...meetingOf(record, addresses, timeZone), ...known('minutebook:withheldItems', withheldItems || null) },
+    meeting: {
+      ...meetingOf(record, addresses, timeZone, papers),
+      ...known('minutebook:withheldItems', withheldItems || null),
+    },
     paper: record.items.flatMap((item) => papersOf(item, record, addresses)),
   };
 }
@@ -44,8 +49,15 @@ function bodyOf(record: MinutesRecord, addresses: Addresses, baseUrl: string): O
   };
 }
 
-function meetingOf(record: MinutesRecord, addresses: Addresses, timeZone: string | undefined): OParlObject {
+function meetingOf(
+  record: MinutesRecord,
+  addresses: Addresses,
+  timeZone: string | undefined,
+  papers: readonly LinkedPaper[],
+): OParlObject {
   const { id, meeting, attendance, items, attachments } = record;
+  const own = papers.filter(({ item }) => item === null);
+  const invitation = own.find(({ kind, attachment }) => kind === 'agenda' && attachment === null);
   const there = attendance.filter(({ status }) => status === 'present' || status === 'partial' || status === 'remote');
   return {
     id: addresses.of('Meeting', id),
@@ -57,9 +69,15 @@ function meetingOf(record: MinutesRecord, addresses: Addresses, timeZone: string
     ...(meeting.location === null ? {} : { location: locationOf(meeting.location, id, addresses) }),
     organization: [addresses.of('Organization', committeeId(record))],
     participant: there.map((entry) => addresses.of('Person', `${id}.${entry.id}`)),
+    ...(invitation && { invitation: paperFile(invitation, addresses) }),
     resultsProtocol: protocolOf(record, addresses),
-    ...(attachments.length === 0 ? {} : { auxiliaryFile: attachments.map((one) => fileOf(one, record, addresses)) }),
-    agendaItem: items.map((item, order) => agendaItemOf(item, order, record, addresses)),
+    ...auxiliaryFiles(
+      attachments,
+      own.filter((paper) => paper !== invitation),
+      record,
+      addresses,
+    ),
+    agendaItem: items.map((item, order) => agendaItemOf(item, order, record, addresses, papers)),
   };
 }
 
@@ -81,7 +99,14 @@ function protocolOf({ id, file, supplied, extraction }: MinutesRecord, addresses
   };
 }
 
-function agendaItemOf(item: Item, order: number, record: MinutesRecord, addresses: Addresses): OParlObject {
+function agendaItemOf(
+  item: Item,
+  order: number,
+  record: MinutesRecord,
+  addresses: Addresses,
+  papers: readonly LinkedPaper[],
+): OParlObject {
+  const own = papers.filter((paper) => paper.item === `${record.id}.${item.id}`);
   const { decisions, attachments } = item;
   const outcome = mainDecisions(decisions, record.language).at(-1)?.outcome ?? null;
   return {
@@ -94,9 +119,27 @@ function agendaItemOf(item: Item, order: number, record: MinutesRecord, addresse
     ...(item.caseNumber === null ? {} : { consultation: addresses.of('Consultation', `${record.id}.${item.id}`) }),
     ...known('result', outcome),
     ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
-    ...(attachments.length === 0 ? {} : { auxiliaryFile: attachments.map((one) => fileOf(one, record, addresses)) }),
+    ...auxiliaryFiles(attachments, own, record, addresses),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),
   };
+}
+
+/** A listed attachment keeps its id, name and printed link when it gets a file. */
+function auxiliaryFiles(
+  attachments: readonly Attachment[],
+  papers: readonly LinkedPaper[],
+  record: MinutesRecord,
+  addresses: Addresses,
+): OParlObject {
+  const listed = attachments.map((attachment) => {
+    const paper = papers.find((each) => each.attachment === `${record.id}.${attachment.id}`);
+    const printed = fileOf(attachment, record, addresses);
+    if (paper === undefined) return printed;
+    const file = paperFile(paper, addresses);
+    return { ...file, ...printed, accessUrl: attachment.url ?? file.accessUrl };
+  });
+  const others = papers.filter(({ attachment }) => attachment === null).map((paper) => paperFile(paper, addresses));
+  return listed.length + others.length === 0 ? {} : { auxiliaryFile: [...listed, ...others] };
 }
 
 /** Where OParl has no field for the number of a paper, its name carries it as printed. */

@@ -4,6 +4,7 @@ import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
 import { bodyLists, listPath } from './addresses.ts';
 import { type OParlDocument, oparlDocument } from './document.ts';
+import { readLinkedPapers } from './files.ts';
 import { openLists } from './lists.ts';
 import { readTimestamps, withTimestamps } from './timestamps.ts';
 
@@ -15,14 +16,15 @@ export const oparl: ExportFormat = {
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
   publicByDefault: false,
   async open(folder, settings, store) {
+    const { catalogue } = settings;
+    const papers = catalogue && (await readLinkedPapers(await catalogue(), settings.publicStore !== undefined));
     const timesOf = await readTimestamps(store);
     const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
       withTimestamps(value, timesOf(shared.has(kind) ? null : record.file.sha256));
     const files = documentFiles(folder, 'json', (record, withheldItems) => {
-      const parts = Object.entries(oparlDocument(record, settings, withheldItems)).map(([kind, value]) => [
-        kind,
-        stamped(record, kind, value),
-      ]);
+      const parts = Object.entries(oparlDocument(record, settings, withheldItems, papers?.get(record.id))).map(
+        ([kind, value]) => [kind, stamped(record, kind, value)],
+      );
       return `${JSON.stringify(Object.fromEntries(parts), null, 2)}\n`;
     });
     const lists = openLists(folder);
@@ -31,7 +33,7 @@ export const oparl: ExportFormat = {
       async add(shown) {
         await files.add(shown);
         const { record } = shown;
-        const document = oparlDocument(record, settings, shown.withheldItems);
+        const document = oparlDocument(record, settings, shown.withheldItems, papers?.get(record.id));
         for (const kind of ['body', ...bodyLists] as const) {
           const objects = [document[kind]].flat().filter(({ id }) => !listed.has(id));
           if (shared.has(kind)) for (const { id } of objects) listed.add(id);

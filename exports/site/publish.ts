@@ -21,6 +21,7 @@ import { parseOwnerLinks } from './owner-links.ts';
 import { addListPages } from './pages/lists.ts';
 import { addMatterPages } from './pages/matter.ts';
 import { addForwardingPages, addMeetingPages } from './pages/meeting.ts';
+import { readPapers } from './pages/papers.ts';
 import { addPeoplePages } from './pages/people.ts';
 import { searchPage } from './pages/search.ts';
 import { siteOf } from './pages/site.ts';
@@ -65,8 +66,13 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const site = siteOf(archive, folder, options, ownerLinks);
   const people = options.people ? await addPeoplePages(site) : new Map<string, string>();
   const matters = await addMatterPages(site);
-  await addMeetingPages(site, { pdfPages: pdfs.pages, people }, run.startStep('pages', archive.meetings.length));
-  await addListPages(site, matters);
+  const papers = readPapers(site);
+  await addMeetingPages(
+    site,
+    { pdfPages: pdfs.pages, people, papers },
+    run.startStep('pages', archive.meetings.length),
+  );
+  await addListPages(site, matters, papers);
   run.announce?.('downloads', archive.meetings.length);
   await addDownloads(site);
   await addSearchIndex(site, run, pagefind, pdfs.pages);

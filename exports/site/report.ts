@@ -1,5 +1,6 @@
 // Reports what was published, what was left out, and what to do about it.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { hasPage } from './documents/archive.ts';
 import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
 const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
@@ -8,7 +9,7 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
     'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored':
-    'Text that must be hidden was not found in the document. Check it and decide in `minutebook review`, or see `minutebook corrections list ID`.',
+    'Text that must be hidden was not found in the document, or minutes list the file as closed. Check it and decide in `minutebook review`, or see `minutebook corrections list ID`.',
   superseded: 'Another version of the meeting is published instead.',
   filtered: 'Excluded by the filter.',
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
@@ -23,7 +24,7 @@ export function reportOn(
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, m.date, iif(m.preferred = 0, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled
+      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${hasPage}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();

@@ -14,6 +14,9 @@ assemblies: [forsamling]
 qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ekstraordinært, årlig, årlige, konstituerende,
   stiftende]
 annual: [årlig, årlige]
+drafts: [udkast, kladde, foreløbig, ikke-godkendt, koncept]
+attachments: [bilag, appendiks, vedlæg, underbilag]
+agendaItems: [punkt, pkt, sag, dagsordenspunkt]
 titles: [hr, fru, frk, borgmester, formand, byrådsmedlem]
 particles: []
 offices:

@@ -11,6 +11,9 @@ assemblies: [versammlung]
 qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, öffentliche, öffentlichen, konstituierende,
   jährliche]
 annual: [jährliche]
+drafts: [entwurf, rohfassung, vorläufig, ungenehmigt, nicht-genehmigt, vorabfassung, arbeitsfassung]
+attachments: [anlage, anhang, beilage, anl]
+agendaItems: [top, punkt, tagesordnungspunkt, traktandum]
 titles: [herr, herrn, frau, dr, prof, stadtrat, stadträtin, gemeinderat, gemeinderätin, ratsherr, ratsfrau, bürgermeister,
   bürgermeisterin, bgm, str, gr]
 particles: [von, v, zu, der]

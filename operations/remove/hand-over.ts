@@ -17,7 +17,7 @@ const maxWithheld = 20;
 export async function handOver(store: Store, plans: readonly RemovalPlan[], protect: Protect): Promise<void> {
   const hiding = new Set<string>();
   for (const plan of plans) if (await mayHideText(store, plan)) hiding.add(plan.file);
-  if (hiding.size === 0) return;
+  if (hiding.size === 0) return passOnRedactions(protect);
   const rebuilder = openRebuilder({ store, address: store.place });
   try {
     const held = Object.values((await protect()).checked).filter(({ sources }) =>
@@ -40,13 +40,23 @@ export async function handOver(store: Store, plans: readonly RemovalPlan[], prot
   }
 }
 
+/** No record says whether its pages black out words, so a failure must not prevent the removal of any file. */
+async function passOnRedactions(protect: Protect): Promise<void> {
+  await protect().catch((error: unknown) => {
+    if (!(error instanceof MinutebookError)) throw error;
+  });
+}
+
 async function mayHideText(store: Store, { file, documents }: RemovalPlan): Promise<boolean> {
   // An interrupted removal has passed this step already.
   if (await store.stat(keys.pendingRemoval(file))) return false;
   if (await hidesText(store, file)) return true;
   for (const id of documents) {
     const meeting = await readProtected(store, id);
-    if (meeting && closuresOf(meeting.record, meeting.text).length > 0) return true;
+    if (meeting === null) continue;
+    const { record, text } = meeting;
+    const attachments = [record, ...record.items].flatMap((each) => each.attachments);
+    if (closuresOf(record, text).length > 0 || attachments.some((each) => each.public === false)) return true;
   }
   return false;
 }

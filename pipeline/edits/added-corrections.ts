@@ -59,4 +59,18 @@ const returnKey = 'removed';
 export const returnHold = (): NewInput =>
   addedCorrection(null, { changes: [unplacedMask('')], inherited: { key: returnKey } });
 
+const [attachmentPrefix, redactionPrefix] = ['attachment:', 'redaction:'];
+
+/** Of the correction that withholds a file for some closed attachments or items of other documents. */
+export const attachmentKey = (listings: readonly string[]): string => `${attachmentPrefix}${listings.join()}@`;
+
+/** Of the mask of words that a PDF of the same text blacks out. */
+export const redactionKey = (words: string): string => `${redactionPrefix}${words}@`;
+
+export const isAttachmentHold = ({ inherited }: Pick<Correction, 'inherited'>): boolean =>
+  inherited?.key.startsWith(attachmentPrefix) === true;
+
+export const isRedactionMask = ({ inherited }: Pick<Correction, 'inherited'>): boolean =>
+  inherited?.key.startsWith(redactionPrefix) === true;
+
 export const isReturnHold = ({ inherited }: Pick<Correction, 'inherited'>): boolean => inherited?.key === returnKey;

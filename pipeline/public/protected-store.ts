@@ -23,6 +23,14 @@ export interface Filing {
   readonly currency: string | null;
 }
 
+/** A row of `paper_links` in the full catalogue, without its paper. Its ends may be withheld. */
+export interface PaperLink {
+  readonly meeting: string;
+  readonly item: string | null;
+  readonly attachment: string | null;
+  readonly reason: string;
+}
+
 export interface CheckedDocument {
   readonly file: string;
   /** Of the record that was checked. Null if the document has none. */
@@ -33,6 +41,9 @@ export interface CheckedDocument {
   readonly hold?: Hold;
   readonly sources?: readonly string[];
   readonly filing?: Filing | undefined;
+  /** What the full catalogue concludes from file names and folders, which public output lacks. */
+  readonly links?: readonly PaperLink[] | undefined;
+  readonly isNamedDraft?: boolean;
 }
 
 declare const brand: unique symbol;

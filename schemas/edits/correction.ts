@@ -222,6 +222,8 @@ const correctionEntry = z.strictObject({
   state: z.enum(['applied', 'undone', 'unanchored']),
   inherited: z.literal(true).optional().describe('from another version of the meeting, or another spelling of a name'),
   returned: z.literal(true).optional().describe('it withholds a file that was removed and imported again'),
+  closedIn: z.string().optional().describe('it withholds a file that these minutes list as closed business'),
+  redactedIn: z.string().optional().describe('it masks words that this copy of the document blacks out'),
   batch: z.string().optional().describe('the id of the batch, if it was made from a list of look-alikes'),
   changes: z.array(
     z.strictObject({

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readFindings } from '../../catalogue/check-up/findings.ts';
 import { matterEditFor } from '../../catalogue/links/edits/items.ts';
+import { paperEditFor } from '../../catalogue/links/edits/papers.ts';
 import { appendEdit, type NewEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
 import { rosterEditFor } from '../../catalogue/links/edits/roster-requests.ts';
@@ -16,7 +17,18 @@ import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Amount, Item, MinutesRecord } from '../../schemas/record.ts';
 import { dumped, reading, testFolder, updated } from './archive.ts';
-import { decision, earlier, inventedRecord, item, keep, person, referral, section, vote } from './invented.ts';
+import {
+  attachment,
+  decision,
+  earlier,
+  inventedRecord,
+  item,
+  keep,
+  person,
+  referral,
+  section,
+  vote,
+} from './invented.ts';
 
 const names = ['Anna Holm', 'Anna Maria Holm', 'A. Holm', 'Bo Lind', 'Wyatt', 'Lind Bo', 'Carl Dam', 'Dora Eng'];
 const words = ['cykelsti', 'kloakering', 'spildevandskloakering', 'skolen', 'skolernes', 'Sønderbæk'];
@@ -41,6 +53,8 @@ const someRecord = fc.record({
   date: fc.constantFrom(...dates),
   people: fc.array(fc.tuple(fc.constantFrom(...names), fc.constantFrom('A', 'V', null)), { maxLength: 8 }),
   items: fc.array(someItem, { maxLength: 3 }),
+  kind: fc.constantFrom('minutes', 'minutes', 'minutes', 'minutes', 'agenda', 'other', 'other'),
+  path: fc.constantFrom('a.pdf', 'udkast.pdf', 'cykelsti.pdf', '2024-01-10/skolen.pdf', '2024-01-10/bilag 1.pdf'),
 });
 
 /** Which of six documents gets what content, or goes; whether it is a copy of the previous one; and which edit follows. */
@@ -55,14 +69,17 @@ const amountOf = (value: number): Amount => ({
 });
 
 function recordOf(name: string, said: TypeOf<typeof someRecord>): MinutesRecord {
+  const file = { ...inventedRecord({ name }).file, path: said.path };
   return inventedRecord({
     ...said,
     name,
+    more: { documentKind: said.kind, file },
     attendance: said.people.map(([of, party], at) => person(at + 1, of, { party })),
     items: said.items.map(
       ({ title, text, caseNumber, goesTo, date, outcome, sum, mover }, at): Item =>
         item(at + 1, title, {
           caseNumber,
+          attachments: [attachment(`i${at + 1}.a1`, `Bilag ${at + 1} ${title}`)],
           sections: text === '' ? [] : [section(text)],
           decisions: [
             decision(at + 1, text === '' ? title : text, { outcome, amounts: sum === null ? [] : [amountOf(sum)] }),
@@ -92,7 +109,7 @@ describe('a catalogue after any sequence of updates', () => {
       language: 'da' as const,
       organization: said.language === 'und' ? said.organization : ('Klithede Kommune' as const),
     }));
-    const change = fc.tuple(fc.nat({ max: 5 }), fc.constantFrom(...corrections), fc.nat({ max: 21 }));
+    const change = fc.tuple(fc.nat({ max: 5 }), fc.constantFrom(...corrections), fc.nat({ max: 29 }));
     const property = fc.asyncProperty(
       fc.array(linked, { minLength: 6, maxLength: 6 }),
       fc.array(change, { minLength: 3, maxLength: 6 }),
@@ -125,6 +142,7 @@ const corrections: ((said: Said) => Said)[] = [
   (said) => ({ ...said, items: said.items.map((each) => ({ ...each, title: 'cykelsti' })) }),
   (said) => ({ ...said, date: '2024-01-10' }),
   (said) => ({ ...said, body: 'Økonomiudvalget' }),
+  (said) => ({ ...said, kind: said.kind === 'minutes' ? 'other' : 'minutes' }),
 ];
 
 async function replace(store: Store, name: string, said: Said | null, version: number): Promise<void> {
@@ -182,6 +200,19 @@ function otherEdit(db: DatabaseSync, choice: number, which: number): NewEdit | u
   const ids = (sql: string): string[] => Array.from(db.prepare(sql).all(), ({ id }) => String(id));
   const people = ids('SELECT id FROM people WHERE body_id NOT NULL ORDER BY id');
   const person = people[which % people.length] ?? 'nobody';
+  if (choice >= 22) {
+    const [paper = ''] = ids("SELECT id FROM documents WHERE kind IN ('agenda', 'other') ORDER BY id");
+    const table = ['meetings', 'items', 'attachments'][choice % 3];
+    const targets = ids(
+      `SELECT t.id FROM ${table} t JOIN documents d ON d.id = substr(t.id, 1, 64) AND kind = 'minutes' ORDER BY 1`,
+    );
+    const linked = db
+      .prepare('SELECT paper, coalesce(attachment, meeting) AS target FROM paper_links ORDER BY id')
+      .get();
+    if (choice >= 27 && linked)
+      return paperEditFor(db, { action: 'unlink', paper: String(linked.paper), target: String(linked.target) });
+    return paperEditFor(db, { action: 'link', paper, target: targets[which % targets.length] ?? '' });
+  }
   if (choice === 12 || choice === 13) return rosterEditFor(db, { action: 'remove', person });
   if (choice === 14) return rosterEditFor(db, { action: 'set-office', person, office: 'Formand' });
   if (choice === 15) return matterEditFor(db, 'settle', ids('SELECT item AS id FROM open_matters ORDER BY 1 LIMIT 1'));

@@ -58,16 +58,17 @@ export async function openArchive(from?: string) {
     },
     (each) => inherited.push(each),
   );
+  async function addFile(file: ReturnType<typeof fileOf>) {
+    files.set(file.id, file);
+    await importFile(store, file);
+    return file.id;
+  }
   return {
     ...archive,
     protect,
     place,
-    async add(...meetings: string[][]) {
-      const file = fileOf('minutes.pdf', meetings);
-      files.set(file.id, file);
-      await importFile(store, file);
-      return file.id;
-    },
+    addFile,
+    add: (...meetings: string[][]) => addFile(fileOf('minutes.pdf', meetings)),
     correct: (id: string, ...edits: Edit[]) => saveCorrection(archive, id, { author: 'Ann', edits }),
     async inherit() {
       inherited.length = 0;

@@ -23,11 +23,27 @@ const versions = await Array.fromAsync(['walnut', 'chestnut', 'sycamore'], async
     'RESOLVED: that the notice board be varnished for £400.',
     '3. Staffing',
     'RESOLVED: that the lengthsman be given a written reprimand for his lateness.',
+    'Attachments:',
+    'Appendix B - Statement of overpaid wages',
   ];
   const bytes = await makePdf([{ lines }, { picture: true, lines: [word] }]);
   return { word, bytes, id: hash('sha256', bytes) };
 });
 type Version = (typeof versions)[number];
+
+/** The attachment of item 3, and a paper that only a user links to that item. Their names are as secret as their text. */
+const papers = await Array.fromAsync(
+  [
+    ['Ulverton', 'Appendix B - Statement of overpaid wages'],
+    ['Zebulon', 'Note for members'],
+  ],
+  async ([word = '', title = '']) => {
+    const bytes = await makePdf([
+      { lines: [title, `Mr ${word} has offered to repay the sum in monthly instalments.`] },
+    ]);
+    return { word, bytes, id: hash('sha256', bytes) };
+  },
+);
 
 const secrets = { mask: 'Wrenfield', close: 'reprimand' } as const;
 const renames = [
@@ -37,15 +53,16 @@ const renames = [
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
 /** A sequence takes each kind of step, which a few repeats may have to make possible, and then goes on at random. */
-const [minSteps, maxSteps] = [13, 16];
+const [minSteps, maxSteps] = [15, 18];
 
 it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed) => {
   const chance = chanceOf(seed);
-  const outlets = await openOutlets(versions.map(({ id }) => id));
+  const outlets = await openOutlets([...versions, ...papers].map(({ id }) => id));
   const { library, folder, cli, http } = outlets;
   const states = new Map<Version, 'new' | 'stored' | 'removed' | 'returned'>(versions.map((each) => [each, 'new']));
   const hidden = new Set<keyof typeof secrets>();
   const done: string[] = [];
+  const [imported, withheld] = [new Set<Version>(), new Set<string>()];
   let damage: { version: Version; file: string; bytes: Buffer } | null = null;
   const those = (...wanted: string[]) => versions.filter((each) => wanted.includes(states.get(each) ?? ''));
   const intact = (...wanted: string[]) => those(...wanted).filter((each) => each !== damage?.version);
@@ -56,6 +73,14 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     await library.import(file, { jobs: 1, ocr: 'never' });
     await library.correct(version.id, [{ op: 'clear' }]).catch(() => undefined);
     states.set(version, states.get(version) === 'new' ? 'stored' : 'returned');
+  }
+  async function addPaper(paper: Version | undefined) {
+    if (paper === undefined) return;
+    const file = path.join(folder, `${paper.word}.pdf`);
+    fs.writeFileSync(file, paper.bytes);
+    await library.import(file, { jobs: 1, ocr: 'never' });
+    await library.correct(paper.id, [{ op: 'clear' }]);
+    imported.add(paper);
   }
   async function hide({ id }: Version, op: keyof typeof secrets) {
     await library.correct(id, [op === 'mask' ? { op, selection: { quote: 'Tabitha Wrenfield' } } : { op, fact: 'i3' }]);
@@ -73,6 +98,14 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     'import again': [() => those('removed'), add],
     mask: [() => (hidden.has('mask') ? [] : intact('stored')), (version) => hide(version, 'mask')],
     close: [() => (hidden.has('close') ? [] : intact('stored')), (version) => hide(version, 'close')],
+    attachment: [() => (damage || done.includes('attachment') ? [] : versions), () => addPaper(papers[0])],
+    link: [
+      () => (damage || done.includes('link') ? [] : those('stored')),
+      async ({ id }) => {
+        await addPaper(papers[1]);
+        await library.editPapers({ action: 'link', paper: papers[1]?.id ?? '', target: `${id}.i3` });
+      },
+    ],
     rename: [
       () => (damage || done.includes('rename') ? [] : those('stored')),
       async () => {
@@ -128,11 +161,15 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     const [name, [targets, act]] = chance.pick(untried.length > 0 ? untried : possible);
     await act(chance.pick(targets()));
     done.push(name);
+    // A paper stays withheld when its item is made public again.
+    if (hidden.has('close')) for (const { word } of imported) withheld.add(word);
     const forbidden = [
+      ...withheld,
       ...Array.from(hidden, (op) => secrets[op]),
       ...those('removed', 'returned').map(({ word }) => word),
     ];
-    const open = ['varnished', ...Object.values(secrets).filter((word) => !forbidden.includes(word))];
+    const shown = Object.values(secrets).filter((word) => !forbidden.includes(word));
+    const open = those('stored').length > 0 ? ['varnished', ...shown] : [];
     // An image cannot be filtered, so none is sent of a meeting that hides anything.
     const openImages = hidden.size > 0 ? 0 : those('stored').length;
     // The first way out does the inheriting for all, so each must get its turn.

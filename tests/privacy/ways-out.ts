@@ -36,7 +36,8 @@ interface WayOut {
 
 export const pageImage = '[page image]';
 
-const query = 'letter OR varnished OR lengthsman';
+/** Its last word finds the file of the closed attachment. */
+const query = 'letter OR varnished OR lengthsman OR instalments';
 
 function filesBelow(folder: string): string[] {
   const entries = fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
@@ -95,6 +96,16 @@ export const waysOut: readonly WayOut[] = [
     },
   },
   {
+    name: 'OParl with its files',
+    files: [],
+    // It has the decisions, but not the other text of an item.
+    isPartial: true,
+    async ask({ cli, folder }) {
+      await cli('export', '--to', 'oparl', '--public', '--out', path.join(folder, 'oparl'));
+      return textBelow(path.join(folder, 'oparl'));
+    },
+  },
+  {
     name: 'website with its PDFs',
     files: [
       'apps/cli/commands/export/publish.ts',
@@ -128,7 +139,14 @@ export const waysOut: readonly WayOut[] = [
     name: 'MCP',
     files: ['apps/mcp/archive.ts'],
     async ask({ mcp }) {
-      const columns = ['text FROM sections', 'text FROM decisions', 'name FROM bodies', 'name FROM people'];
+      const columns = [
+        'text FROM sections',
+        'text FROM passages',
+        'name FROM documents',
+        'text FROM decisions',
+        'name FROM bodies',
+        'name FROM people',
+      ];
       return JSON.stringify(await mcp('sql', { sql: columns.map((each) => `SELECT ${each}`).join(' UNION ') }));
     },
   },
@@ -141,12 +159,13 @@ export const waysOut: readonly WayOut[] = [
     name: 'catalogue routes',
     files: [
       'apps/server/catalogue/archive-routes.ts',
+      'apps/server/catalogue/paper-routes.ts',
       'apps/server/catalogue/search-routes.ts',
       'apps/server/catalogue/live-catalogue.ts',
       'apps/server/catalogue/public-catalogue.ts',
     ],
     async ask({ http, ids }) {
-      const organizations = ids.map((id) => `meeting-organization?id=${id}`);
+      const organizations = ids.flatMap((id) => [`meeting-organization?id=${id}`, `papers?id=${id}`]);
       const routes = [`search?q=${encodeURIComponent(query)}`, 'overview', 'people', ...organizations];
       return (await Array.fromAsync(routes, (route) => http('public', route))).join();
     },

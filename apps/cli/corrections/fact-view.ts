@@ -3,6 +3,7 @@
 import type { Dispute } from '../../../schemas/dispute.ts';
 import type { CorrectionEntry, FactValues } from '../../../schemas/edits/correction.ts';
 import { oneLine } from '../terminal.ts';
+import { shownDigits } from '../views/report-view.ts';
 
 /** Characters of a list, in JSON, that are shown. `--json` gives all of it. */
 const maxListLength = 200;
@@ -19,8 +20,11 @@ export function valuesText({ title, text, name, value, ballots: _ballots, ...res
 }
 
 export function correctionText(entry: CorrectionEntry): string {
-  const { number, time, author, state, inherited, returned, batch, changes } = entry;
+  const { number, time, author, state, inherited, returned, closedIn, redactedIn, batch, changes } = entry;
   const cause = returned ? '(the file was removed and imported again)' : '(a lost correction may have hidden text)';
+  const hidden = closedIn
+    ? `(the file may be this closed attachment or item of ${closedIn.slice(0, shownDigits)})`
+    : '(hidden in another version, and not found here)';
   const lines = changes.map(
     ({ op, role, secondary, line, picture, reread, code, page, quote, everywhere, unplaced, values, number: undone }) =>
       [
@@ -31,7 +35,8 @@ export function correctionText(entry: CorrectionEntry): string {
         code,
         quoted(quote),
         everywhere && 'everywhere',
-        unplaced && (quote ? '(hidden in another version, and not found here)' : cause),
+        unplaced && (quote ? hidden : cause),
+        redactedIn && `(blacked out in ${redactedIn.slice(0, shownDigits)})`,
         page && `(p. ${page})`,
         values && `→ ${valuesText(values) || 'none'}`,
       ]

@@ -3,6 +3,7 @@
 import { Readable } from 'node:stream';
 import pc from 'picocolors';
 import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
+import { isAttachmentHold, isRedactionMask } from '../../../pipeline/edits/added-corrections.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Protect } from '../../../pipeline/public/protected-store.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
@@ -31,7 +32,10 @@ export async function reportInheritance(store: Store, settings: Settings): Promi
   const hides = async ({ key }: { key: string }): Promise<boolean> =>
     inputNumber(key) > 0 && /"op":"(?:mask|close)"/.test(Buffer.from((await store.get(key)) ?? []).toString());
   try {
-    if (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 }))
+    if (
+      (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) ||
+      (await mayProtectFiles(store))
+    )
       await boundaryOf(store, settings)();
   } catch (error) {
     if (!(error instanceof MinutebookError)) throw error;
@@ -41,10 +45,22 @@ export async function reportInheritance(store: Store, settings: Settings): Promi
   }
 }
 
+/** Closed attachments and redactions are no corrections. Only a catalogue that exists already is asked about them. */
+async function mayProtectFiles(store: Store): Promise<boolean> {
+  const { hasRelatedFiles } = await import('../../../catalogue/protection/related-files.ts');
+  return hasRelatedFiles(store);
+}
+
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */
-function tell({ id, name, added }: Inheritance): void {
+function tell({ id, name, added: all }: Inheritance): void {
   const short = id.slice(0, shownDigits);
   const document = `${oneLine(name)} (${short})`;
+  if (all.some(isAttachmentHold))
+    notice(
+      `${pc.yellow('warning')} ${document} is withheld from the public: it may be the file of a closed attachment or item. To see why or to release it, run \`minutebook corrections list ${short}\`, or open it in the app.`,
+    );
+  if (all.some(isRedactionMask)) notice(`${document} has words that a copy of it blacks out, which are now masked.`);
+  const added = all.filter((each) => !isAttachmentHold(each) && !isRedactionMask(each));
   const placed = added.filter(({ isUnplaced }) => !isUnplaced);
   const { versions = [], spellings = [] } = Object.groupBy(placed, ({ inherited }) =>
     inherited.document ? 'versions' : 'spellings',

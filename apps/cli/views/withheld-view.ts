@@ -17,7 +17,8 @@ const explanations: Record<Reason | Hold, string> = {
   'closed-attachment': 'it is a closed attachment',
   'closed-document': 'the whole document is closed',
   'possibly-closed': 'it may contain closed business',
-  'mask-unanchored': 'a mask or closure could not be placed; see `minutebook corrections list`',
+  'mask-unanchored':
+    'a mask or closure could not be placed, or minutes list the file as closed; see `minutebook corrections list`',
   damaged: 'its history is damaged; run `minutebook verify`',
   outdated: 'it has to be read again; run `minutebook retry`',
 };

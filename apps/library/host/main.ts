@@ -6,6 +6,7 @@ import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
 import { assist } from './model.ts';
+import { editPapers } from './papers.ts';
 import { publish } from './publish.ts';
 import { getRecord, listChanges, open, queryCatalogue, searchCatalogue } from './read.ts';
 
@@ -18,6 +19,7 @@ const methods: HostMethods = {
   corrections: getCorrections,
   maskSuggestions: getMaskSuggestions,
   correct,
+  editPapers,
   search: searchCatalogue,
   query: queryCatalogue,
   changes: listChanges,

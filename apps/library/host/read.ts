@@ -1,5 +1,6 @@
 // Runs the library calls that read an archive. A host process serves a single archive.
 
+import type { DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
 import { openForReading } from '../../../catalogue/database.ts';
 import { catalogueFault } from '../../../catalogue/faults.ts';
@@ -57,11 +58,19 @@ export async function listChanges(input: unknown): Promise<Results['changes']> {
 export async function searchCatalogue(input: unknown): Promise<Results['search']> {
   const { archive, query, options } = parseInput(inputs.search, input);
   const { limit, public: publicOnly, ...filters } = options;
+  return readCatalogue(archive, publicOnly === true, (db) => search(db, query, { ...filters, publicOnly }, limit));
+}
+
+export function readCatalogue<Result>(
+  archive: ArchiveInput,
+  isPublic: boolean,
+  use: (db: DatabaseSync) => Result,
+): Promise<Result> {
   return catalogueAccess.add(async () => {
-    const file = await updatedCatalogue(archive, publicOnly);
+    const file = await updatedCatalogue(archive, isPublic);
     try {
       using db = openForReading(file);
-      return search(db, query, { ...filters, publicOnly }, limit);
+      return use(db);
     } catch (error) {
       throw catalogueFault(error, file);
     }

@@ -29,7 +29,7 @@ const views = ['text', 'pages'] as const;
 export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(publishingMessages);
   const { preview } = useMessages(commandLabels);
-  const { id, revision } = useWorkspace().state;
+  const { id, revision, corrections } = useWorkspace().state;
   const [shown, setShown] = useState<(typeof views)[number]>('text');
   const query = useQuery({
     queryKey: ['public', id, revision],
@@ -41,6 +41,8 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
     if (first?.outdated) return outdated;
     const [page, ...more] = first?.uncheckedPages ?? [];
     if (page !== undefined) return unchecked(page, more.length);
+    const hold = corrections.find(({ closedIn, state }) => closedIn && state !== 'undone');
+    if (hold) return `${t.closedPaper} ${hold.changes[0]?.quote ?? ''}`;
     return first?.reason === 'mask-unanchored' ? t.lostHint : t.closedDocument;
   };
   return (

@@ -130,7 +130,20 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
 }
 
 function Details({
-  row: { items, withheld, masks, undecided, garbledPages, newText, supersededBy, error, damaged, unplaced, returned },
+  row: {
+    items,
+    withheld,
+    masks,
+    undecided,
+    garbledPages,
+    newText,
+    supersededBy,
+    error,
+    damaged,
+    unplaced,
+    returned,
+    closedAs,
+  },
 }: {
   readonly row: Row;
 }): ReactNode {
@@ -138,6 +151,12 @@ function Details({
   if (error) return <p className="notice danger">{error}</p>;
   if (damaged) return <Damage>{t.damage.history}</Damage>;
   if (returned) return <p className="publish-withheld">{t.damage.returned}</p>;
+  if (closedAs !== undefined)
+    return (
+      <p className="publish-withheld">
+        {t.closedAs} <q>{closedAs}</q>
+      </p>
+    );
   if (unplaced)
     return (
       <p className="publish-withheld">

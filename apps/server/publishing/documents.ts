@@ -46,6 +46,10 @@ const details = z.object({
   error: z.string().optional().describe('why the record could not be read'),
   damaged: z.literal(true).optional().describe('its history or another version is damaged; see POST /v1/repairs'),
   returned: z.literal(true).optional().describe('it was removed and imported again, and awaits release'),
+  closedAs: z
+    .string()
+    .optional()
+    .describe('the closed attachment or item that it may be the file of; it awaits release'),
   unplaced: z
     .array(z.string())
     .optional()
@@ -144,11 +148,13 @@ export async function publicationDetails(store: Store, id: string): Promise<z.in
   });
   const undecided = publicMatches(record);
   const garbled = garbledPages(record);
-  const unplaced = corrections.flatMap(({ state, changes: [first] }) =>
-    state !== 'undone' && first?.unplaced ? (first.quote ?? '') : [],
+  const unplaced = corrections.flatMap(({ state, closedIn, changes: [first] }) =>
+    state !== 'undone' && !closedIn && first?.unplaced ? (first.quote ?? '') : [],
   );
+  const closedAs = corrections.find(({ state, closedIn }) => state !== 'undone' && closedIn)?.changes[0]?.quote;
   return {
     revision,
+    ...(closedAs !== undefined && { closedAs }),
     ...(unplaced.length > 0 && { unplaced }),
     ...(corrections.some(({ returned, state }) => returned && state !== 'undone') && { returned: true }),
     withheld: parts,

@@ -43,14 +43,14 @@ export function readFilings(db: DatabaseSync): Map<string, Filing> {
   );
 }
 
-/** Changes with the filing of any meeting. */
+/** Changes with the filing of any meeting, and with the links of any paper. */
 export const digestOfFilings = (checked: Checked): string =>
   hash(
     'sha256',
     JSON.stringify(
       Object.keys(checked)
         .sort()
-        .map((id) => checked[id]?.filing),
+        .map((id) => [checked[id]?.filing, checked[id]?.links]),
     ),
   );
 

@@ -1,4 +1,4 @@
-// The append-only sequence of users' edits of organizations, bodies, people, offices and matters.
+// The append-only sequence of users' edits of organizations, bodies, people, offices, matters and papers.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -70,6 +70,30 @@ const matterEdit = z.strictObject({
 });
 export type MatterEdit = z.infer<typeof matterEdit>;
 
+/** Identifies an attachment by its name, the title of its item, and its place in that item's list. */
+const attachmentReference = z.strictObject({
+  name: digest,
+  item: digest.nullable(),
+  position: z.int(),
+  page: z.int().nullable(),
+});
+
+/** Links a paper to a meeting, or to one of its items or attachments, or takes that link away. */
+const paperEdit = z.strictObject({
+  subject: z.literal('paper'),
+  action: z.enum(['link', 'unlink', 'undo']),
+  targets: z.array(
+    z.strictObject({
+      paper: digest,
+      /** The minutes, then their other versions. */
+      documents: digests,
+      item: itemReference.optional(),
+      attachment: attachmentReference.optional(),
+    }),
+  ),
+});
+export type PaperEdit = z.infer<typeof paperEdit>;
+
 /** `confirm` says whose minutes these are, and `file` under which body a series belongs. */
 const organizationEdit = z.strictObject({
   subject: z.literal('organization'),
@@ -98,19 +122,20 @@ const identified = z.strictObject({
 export type OrganizationEdit = z.infer<typeof organizationEdit> & Partial<z.infer<typeof identified>>;
 
 /** Each edit has the oldest format that can hold it. A release that meets a newer format asks for an upgrade. */
-const formatOf = { body: 1, person: 1, roster: 2, matter: 2, organization: 3 } as const;
-const latestFormat = 4;
+const formatOf = { body: 1, person: 1, roster: 2, matter: 2, organization: 3, identified: 4, paper: 5 } as const;
+const latestFormat = 5;
 
 const storedEdit = z.discriminatedUnion('subject', [
   z.strictObject({ formatVersion: z.literal(formatOf.person), ...nameEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.roster), ...rosterEdit.shape }),
   z.strictObject({ formatVersion: z.literal(formatOf.matter), ...matterEdit.shape }),
+  z.strictObject({ formatVersion: z.literal(formatOf.paper), ...paperEdit.shape }),
   z.discriminatedUnion('formatVersion', [
     z.strictObject({ formatVersion: z.literal(formatOf.organization), ...organizationEdit.shape }),
-    z.strictObject({ formatVersion: z.literal(latestFormat), ...organizationEdit.shape, ...identified.shape }),
+    z.strictObject({ formatVersion: z.literal(formatOf.identified), ...organizationEdit.shape, ...identified.shape }),
   ]),
 ]);
-export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit;
+export type NewEdit = NameEdit | RosterEdit | MatterEdit | OrganizationEdit | PaperEdit;
 export type Numbered<Edit> = Edit & { readonly number: number };
 export type LinkEdit = Numbered<NewEdit>;
 
@@ -146,7 +171,7 @@ function parseEdit(bytes: Uint8Array, key: string): NewEdit {
 }
 
 export async function appendEdit(store: Store, edit: NewEdit): Promise<void> {
-  const formatVersion = 'identity' in edit ? latestFormat : formatOf[edit.subject];
+  const formatVersion = formatOf['identity' in edit ? 'identified' : edit.subject];
   const bytes = Buffer.from(`${JSON.stringify(storedEdit.parse({ formatVersion, ...edit }))}\n`);
   let number = ((await editNumbers(store)).at(-1) ?? 0) + 1;
   while ((await store.putIfAbsent(editKey(number), bytes)) === 'present') number += 1;

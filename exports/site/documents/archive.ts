@@ -1,6 +1,7 @@
 // Reads the published bodies and meetings from the cache. Records are loaded one at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import { inflateRawSync } from 'node:zlib';
+import { isPaper, paperKinds } from '../../../catalogue/links/papers/documents.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
 import { bodyKey, undated } from '../paths.ts';
@@ -38,14 +39,18 @@ export interface Meeting {
 
 export interface Archive {
   readonly db: DatabaseSync;
-  /** The preferred version of each, the latest first and the undated last. */
+  /** Those that have a page, the latest first and the undated last. */
   readonly meetings: readonly Meeting[];
   readonly byId: ReadonlyMap<string, Meeting>;
   contentOf(meeting: Meeting): Content;
 }
 
-/** A budget or a letter has a page and can be searched, but is not listed or counted as a meeting. */
-export const isOfMeeting = ({ kind }: Meeting): boolean => kind !== 'other';
+/** An agenda, a budget or a letter has a page and can be searched, but is not listed or counted as a meeting. */
+export const isOfMeeting = (document: Meeting): boolean => !isPaper(document);
+
+/** An SQL condition on the meeting `m`. An agenda keeps its page when minutes supersede it, and so does an attachment. */
+export const hasPage = `(m.preferred OR EXISTS (SELECT 1 FROM paper_links l JOIN documents o ON o.id = m.superseded_by
+  WHERE l.paper = m.id AND (l.attachment NOT NULL OR o.kind NOT IN ${paperKinds})))`;
 
 /** The names of all its bodies. Null if it has none. */
 export const bodyNamesOf = ({ bodies }: Meeting): string | null =>
@@ -75,7 +80,7 @@ export function readArchive(db: DatabaseSync): Archive {
     `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
         d.withheld_items
       FROM meetings m JOIN documents d USING (id) JOIN site_documents s USING (id)
-      WHERE m.preferred ORDER BY m.date DESC, m.start_time DESC, id`,
+      WHERE ${hasPage} ORDER BY m.date DESC, m.start_time DESC, id`,
   );
   const meetings = Array.from(rows.iterate(), (row) => ({
     id: String(row.id),

@@ -39,6 +39,8 @@ export const danish: SiteText = {
   attendance: 'Deltagere',
   substituteFor: 'stedfortræder for',
   attachments: 'Bilag',
+  papers: 'Mødemateriale',
+  belongsTo: 'Hører til',
   openPdf: 'Åbn som PDF',
   pdfPage: (page) => `PDF, side ${page}`,
   json: 'Data som JSON',

@@ -37,6 +37,8 @@ export const english = {
   attendance: 'Attendance',
   substituteFor: 'substitute for',
   attachments: 'Attachments',
+  papers: 'Papers',
+  belongsTo: 'Belongs to',
   openPdf: 'Open as PDF',
   pdfPage: (page: number) => `PDF, page ${page}`,
   json: 'Data as JSON',

@@ -6,12 +6,14 @@ import type { Meeting } from '../documents/archive.ts';
 import { isParagraph, repeatsTitle, shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { langOf, operativeText, outcomeBadges, paragraphs, sourceLabel } from './layout.ts';
+import { type PaperLink, paperList } from './papers.ts';
 import type { Site } from './site.ts';
 
 export interface ItemLinks {
   readonly anchor: string;
   readonly matter: string | null;
   readonly pdf: { readonly href: string; readonly page: number } | null;
+  readonly papers: readonly PaperLink[];
 }
 
 /** Lines of a section, and the decisions that are printed in them. */
@@ -20,7 +22,12 @@ interface Passage {
   readonly decisions: Decision[];
 }
 
-export function itemSection(site: Site, meeting: Meeting, item: Item, { anchor, matter, pdf }: ItemLinks): Html {
+export function itemSection(
+  site: Site,
+  meeting: Meeting,
+  item: Item,
+  { anchor, matter, pdf, papers }: ItemLinks,
+): Html {
   const { text } = site;
   const lang = langOf(meeting);
   const level = item.level > 1 ? 3 : 2;
@@ -60,11 +67,12 @@ ${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${
     ],
     ' ',
   );
+  const unlisted = papers.filter(({ attachment }) => attachment === null);
   return html`<section class="item level-${level}" id="${anchor}">
 <h${level} ${lang}>${item.number !== null && html`<span class="number">${item.number}</span> `}<span>${shortTitle(item.title)}</span></h${level}>
 ${details.html !== '' && html`<p class="details">${details}</p>`}
 ${sections}${otherDecisions}${[...votes].map((vote) => voteBox(site, meeting, vote))}
-${item.attachments.length > 0 && [heading(text.attachments, null), attachmentList(meeting, item.attachments)]}</section>\n`;
+${item.attachments.length > 0 && [heading(text.attachments, null), attachmentList(meeting, item.attachments, papers)]}${unlisted.length > 0 && [heading(text.papers, null), paperList(unlisted)]}</section>\n`;
 }
 
 /** A title that is a paragraph begins the text, so that a decision in it is set off there and not repeated. */
@@ -159,8 +167,14 @@ function voteBox(site: Site, meeting: Meeting, vote: Vote): Part {
 ${vote.motion !== null && html`<p class="motion" ${lang}>${vote.motion}</p>`}${rows.html !== '' && html`<dl class="facts">${rows}</dl>`}</div>\n`;
 }
 
-export function attachmentList(meeting: Meeting, attachments: readonly Attachment[]): Html {
-  const entries = attachments.map(({ name, url }) => {
+export function attachmentList(
+  meeting: Meeting,
+  attachments: readonly Attachment[],
+  papers: readonly PaperLink[],
+): Html {
+  const entries = attachments.map(({ id, name, url }) => {
+    const paper = papers.find(({ attachment }) => attachment === id);
+    if (paper) return html`<li><a href="../${paper.path}">${name}</a></li>`;
     const isLink = url !== null && /^https?:\/\/[^█]+$/i.test(url);
     return html`<li>${isLink ? html`<a href="${url}" rel="nofollow noreferrer">${name}</a>` : name}</li>`;
   });

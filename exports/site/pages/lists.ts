@@ -6,12 +6,13 @@ import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { bodyLabel, kindLabel, langOf, listPages, page } from './layout.ts';
 import type { Matter } from './matter.ts';
+import type { Papers } from './papers.ts';
 import type { Site } from './site.ts';
 
 /** Meetings on the home page and on the page of a body. */
 const latestCount = 8;
 
-export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>): Promise<void> {
+export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>, papers: Papers): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
     keyOf(path, site.key, ...meetings.map(({ digest, bodies }) => [digest, bodies]));
@@ -20,9 +21,9 @@ export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
   folder.add('home', [homePage(site, held)]);
   if (others.length > 0)
-    await folder.update(keyFor(paths.documents, others), () =>
+    await folder.update(keyOf(keyFor(paths.documents, others), others.map(papers.titleOf)), () =>
       listPages(site, { path: paths.documents, title: text.otherDocuments }, others, (some) =>
-        documentList(site, some),
+        documentList(site, some, papers),
       ),
     );
   for (const [year, meetings] of Map.groupBy(held, ({ year }) => year)) {
@@ -82,10 +83,10 @@ export function bodyList(site: Site): Html {
   return html`<ul class="rows">${entries}${!site.archive.meetings.every(isOfMeeting) && others}</ul>`;
 }
 
-function documentList(site: Site, documents: readonly Meeting[]): Html {
+function documentList(site: Site, documents: readonly Meeting[], papers: Papers): Html {
   const entries = documents.map((document) => {
-    const { title } = site.archive.contentOf(document).record.meeting;
-    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds.other}</a> <small>${joined([document.body.name, site.date(document.date)])}</small></li>\n`;
+    const title = papers.titleOf(document);
+    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([document.kind === 'agenda' && site.text.kinds.agenda, document.body.name, site.date(document.date)])}</small></li>\n`;
   });
   return html`<ul class="rows">${entries}</ul>`;
 }

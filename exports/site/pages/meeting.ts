@@ -4,7 +4,7 @@ import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { bodyNamesOf, hasPage, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { itemAnchors, paths } from '../paths.ts';
@@ -14,18 +14,24 @@ import { type Html, html, joined, type Part } from './html.ts';
 import { attachmentList, itemSection } from './item.ts';
 import { bodyLabel, langOf, page, paragraphs } from './layout.ts';
 import { matterPath } from './matter.ts';
+import { type MeetingLink, meetingLinks, type PaperLink, type Papers, paperList } from './papers.ts';
 import type { Site } from './site.ts';
 
 interface Targets {
   readonly pdfPages: ReadonlyMap<string, readonly number[]>;
   /** Paths of the pages of people, by their id in the catalogue. */
   readonly people: ReadonlyMap<string, string>;
+  readonly papers: Papers;
 }
 
 interface Links {
   readonly pdfPages: readonly number[] | undefined;
   /** Paths of matters and people, by the id of the item or the attendance entry in the record. */
   readonly paths: Readonly<Record<string, string | null>>;
+  readonly papers: readonly PaperLink[];
+  /** Those that a paper belongs to, and its title. */
+  readonly meetings: readonly MeetingLink[];
+  readonly title: string | null;
 }
 
 export async function addMeetingPages(site: Site, targets: Targets, advance: () => void): Promise<void> {
@@ -45,6 +51,9 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
     const links: Links = {
       pdfPages: targets.pdfPages.get(id),
       paths: Object.fromEntries(entries.map(([entry, path]) => [String(entry).slice(id.length + 1), textOrNull(path)])),
+      papers: targets.papers.papersOf(meeting),
+      meetings: targets.papers.meetingsOf(meeting),
+      title: isOfMeeting(meeting) ? null : targets.papers.titleOf(meeting),
     };
     await folder.update(keyOf('meeting', site.key, digest, bodies, links), () => {
       const content = archive.contentOf(meeting);
@@ -57,9 +66,11 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
   }
 }
 
-/** The address of a superseded draft or agenda leads to the version that replaced it, and shows nothing of its own. */
+/** The address of a superseded draft leads to the version that replaced it, and shows nothing of its own. */
 export function addForwardingPages(site: Site): void {
-  const rows = site.archive.db.prepare('SELECT id, superseded_by FROM meetings WHERE NOT preferred ORDER BY id').all();
+  const rows = site.archive.db
+    .prepare(`SELECT id, superseded_by FROM meetings m WHERE NOT ${hasPage} ORDER BY id`)
+    .all();
   const pages = rows.map(({ id, superseded_by }) => {
     const head = {
       path: paths.meeting(String(id)),
@@ -75,9 +86,15 @@ export function addForwardingPages(site: Site): void {
   site.folder.add('forwarding', pages);
 }
 
+/** A paper is shown as text. Its heading, such as "Appendix A", may have been read as an attachment of its own. */
+function asPaper(record: MinutesRecord): MinutesRecord {
+  const items = record.items.map((item) => ({ ...item, decisions: [], votes: [] }));
+  return { ...record, items, attendance: [], attachments: items.length > 0 ? record.attachments : [] };
+}
+
 function meetingPage(site: Site, meeting: Meeting, content: Content, links: Links): SiteFile {
   const { text } = site;
-  const record = withoutGuesses(content.record);
+  const record = isOfMeeting(meeting) ? withoutGuesses(content.record) : asPaper(content.record);
   const { id, body, year } = meeting;
   const lang = langOf(meeting);
   const anchors = itemAnchors(record.items);
@@ -96,15 +113,18 @@ function meetingPage(site: Site, meeting: Meeting, content: Content, links: Link
       anchor: anchors.get(item.id) ?? '',
       matter: matter ? `../${matter}` : null,
       pdf: page > 0 ? { href: `../${paths.meeting(id, 'pdf')}`, page } : null,
+      papers: links.papers.filter((paper) => paper.item === item.id),
     });
   });
   const organization = body.organization ?? record.meeting.organization;
-  const printedName = (isOfMeeting(meeting) ? bodyNamesOf(meeting) : null) ?? record.meeting.title;
+  const printedName = (isOfMeeting(meeting) ? bodyNamesOf(meeting) : links.title) ?? record.meeting.title;
   const name = printedName ?? text.kinds[meeting.kind];
+  const papers = links.papers.filter(({ item, attachment }) => item === null && attachment === null);
+  const date = isOfMeeting(meeting) || meeting.date !== null ? site.date(meeting.date) : null;
   const heading = html`<header class="title">
 <p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
-<h1><span ${printedName !== null && lang}>${name}</span> <span class="date">${site.date(meeting.date)}</span></h1>
-${headerFacts(site, meeting, record)}
+<h1><span ${printedName !== null && lang}>${name}</span>${date && html` <span class="date">${date}</span>`}</h1>
+${meetingLinks(site, links.meetings)}${headerFacts(site, meeting, record)}
 <p class="actions">${links.pdfPages && html`<a class="button" href="../${paths.meeting(id, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(id, 'json')}" download>${text.json}</a></p>
 ${notes(site, meeting, content, links)}</header>`;
   const parents = isOfMeeting(meeting)
@@ -115,12 +135,12 @@ ${notes(site, meeting, content, links)}</header>`;
     : ([[paths.documents, text.otherDocuments]] as const);
   return page(
     site,
-    { path: paths.meeting(id), title: `${name}, ${site.date(meeting.date)}`, heading, parents },
+    { path: paths.meeting(id), title: date ? `${name}, ${date}` : name, heading, parents },
     html`<div class="minutes">
 ${contents.length > 0 && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
-<div class="business">${attendanceSection(site, meeting, record, links)}${items}
-${entries.length === 0 && html`<p class="withheld">${text.noItems}</p><div class="text" ${lang}>${paragraphs(content.text, meeting)}</div>`}
-${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments)}</section>`}
+<div class="business">${attendanceSection(site, meeting, record, links)}${papers.length > 0 && html`<section class="item"><h2>${text.papers}</h2>${paperList(papers)}</section>`}${items}
+${entries.length === 0 && html`${isOfMeeting(meeting) && html`<p class="withheld">${text.noItems}</p>`}<div class="text" ${lang}>${paragraphs(content.text, meeting)}</div>`}
+${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments, links.papers)}</section>`}
 </div></div>`,
   );
 }

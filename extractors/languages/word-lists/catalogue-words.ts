@@ -14,6 +14,12 @@ export const catalogueWords = z.strictObject({
   qualifiers: words,
   /** The qualifiers that make a body of a plain meeting: "Annual Meeting". */
   annual: words,
+  /** Words, or parts of compounds, that mark a file name as that of a draft. A hyphen stands for a space. */
+  drafts: words,
+  /** Nouns before the number of an attachment, also as file names abbreviate them. A hyphen stands for a space. */
+  attachments: words,
+  /** Likewise before the number of an agenda item: "Item [4]". */
+  agendaItems: words,
   /** Titles that can remain in front of a printed name, without their full stops. */
   titles: words,
   /** The lowercase parts of surnames: "van", "da". */

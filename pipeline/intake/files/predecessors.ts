@@ -7,7 +7,7 @@ import { isClosedDocument } from '../../../extractors/privacy/closures/closed-te
 import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import { isReturnHold } from '../../edits/added-corrections.ts';
+import { isAttachmentHold, isRedactionMask, isReturnHold } from '../../edits/added-corrections.ts';
 import { restrictionOf } from '../../edits/metadata/combination.ts';
 import { MinutebookError } from '../../errors.ts';
 import { readArchiveMasks } from '../../store/edits/archive-masks.ts';
@@ -41,7 +41,8 @@ export async function predecessorsOf(store: Store, { count, hashes, places }: Pa
   return Array.fromAsync(matches.values(), async (match): Promise<Predecessor> => {
     const inputs = await readInputs(store, match.id);
     const changes = correctionLog(inputs).flatMap((entry) =>
-      entry.undone || isReturnHold(entry) ? [] : entry.changes,
+      // The new document gets the last two from where the stored one did.
+      entry.undone || isReturnHold(entry) || isAttachmentHold(entry) || isRedactionMask(entry) ? [] : entry.changes,
     );
     const restriction = restrictionOf(suppliedBy(metadataIn(inputs)));
     const isMasked = changes.some((change) => change.op === 'mask' && !everywhere.has(textKey(change.quote)));

@@ -10,7 +10,7 @@ import {
   type CorrectionEntry,
 } from '../../../schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange, Position } from '../../../schemas/edits/input.ts';
-import { isReturnHold } from '../../edits/added-corrections.ts';
+import { isAttachmentHold, isRedactionMask, isReturnHold } from '../../edits/added-corrections.ts';
 import { inputsIn } from '../../edits/plan.ts';
 
 type Summary = CorrectionEntry['changes'][number];
@@ -34,6 +34,8 @@ export function correctionHistory(
         time,
         state: undone ? 'undone' : state,
         ...(inherited && (isReturnHold({ inherited }) ? { returned: true } : { inherited: true })),
+        ...(inherited?.document && isAttachmentHold({ inherited }) && { closedIn: inherited.document }),
+        ...(inherited?.document && isRedactionMask({ inherited }) && { redactedIn: inherited.document }),
         ...(batch && { batch: batch.id }),
         changes: shown.map(summaryOf),
       };

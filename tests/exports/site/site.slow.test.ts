@@ -115,7 +115,8 @@ describe('what is published', () => {
     await publish(await storeWith(bare, agenda), out, { locale: 'en' });
     expect(read(out, 'bodies/other/undated.html')).toContain(paths.meeting(bare.id));
     expect(read(out, paths.meeting(bare.id))).toContain('No agenda items were identified');
-    expect(read(out, 'years/2024.html')).toMatch(/2024-02-31.*Agenda/);
+    expect(read(out, paths.documents)).toMatch(/Agenda.*2024-02-31/);
+    expect(filesOf(out)).not.toContain('years/2024.html');
     expect(brokenLinks(out)).toEqual([]);
   });
 

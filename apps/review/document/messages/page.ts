@@ -53,6 +53,7 @@ export const messages = defineMessages({
     tabs: {
       facts: 'Facts',
       check: 'To check',
+      papers: 'Papers',
       history: 'History',
       details: 'Details',
     },
@@ -118,6 +119,7 @@ export const messages = defineMessages({
     tabs: {
       facts: 'Oplysninger',
       check: 'Til kontrol',
+      papers: 'Materiale',
       history: 'Historik',
       details: 'Detaljer',
     },

@@ -30,7 +30,17 @@ export function History(): ReactNode {
   );
 }
 
-function Entry({ number, author, time, state, inherited, batch, changes }: CorrectionEntry): ReactNode {
+function Entry({
+  number,
+  author,
+  time,
+  state,
+  inherited,
+  closedIn,
+  redactedIn,
+  batch,
+  changes,
+}: CorrectionEntry): ReactNode {
   const { badge } = useMessages(lookAlikeMessages);
   const publishing = useMessages(publishingMessages);
   const t = useMessages(historyMessages);
@@ -43,7 +53,11 @@ function Entry({ number, author, time, state, inherited, batch, changes }: Corre
         <small className="muted">
           #{number} · {author} · {format.dateTime(time)}
         </small>
-        {inherited && <Badge tone="neutral">{publishing.inherited}</Badge>}
+        {inherited && (
+          <Badge tone="neutral">
+            {publishing[closedIn ? 'fromClosed' : redactedIn ? 'fromRedacted' : 'inherited']}
+          </Badge>
+        )}
         {batch && <Badge tone="neutral">{badge}</Badge>}
         {state !== 'applied' && <Badge tone={state === 'undone' ? 'neutral' : 'warning'}>{t[state]}</Badge>}
         {canUndo && (

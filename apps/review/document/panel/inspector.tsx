@@ -21,6 +21,7 @@ import { doubtMessages } from '../messages/masks.ts';
 import { messages } from '../messages/page.ts';
 import { privacyMessages } from '../messages/privacy.ts';
 import { publishingMessages } from '../messages/publishing.ts';
+import { FactPapers } from '../papers/paper-links.tsx';
 import { useWorkspace } from '../workspace.ts';
 import { PersonParts } from './person.tsx';
 import { ClosureCause } from './privacy.tsx';
@@ -54,6 +55,7 @@ function Selected(): ReactNode {
       <>
         {marked.length > 0 && <strong role="status">{t.marked(marked.length)}</strong>}
         {(marked.length === 0 || fact.issue) && <SelectedFact fact={fact} />}
+        {marked.length === 0 && <FactPapers key={fact.key} fact={fact} />}
         {selected.every(({ dispute }) => dispute?.readings) ? (
           <Readings readings={selected.length === 1 ? fact.dispute?.readings : undefined} />
         ) : (

@@ -17,6 +17,8 @@ import { doubtCount } from '../facts/doubts.ts';
 import { FactList } from '../facts/fact-list.tsx';
 import { modelMessages } from '../messages/model.ts';
 import { messages } from '../messages/page.ts';
+import { MeetingPapers, PaperMeetings } from '../papers/paper-links.tsx';
+import { usePapers } from '../papers/requests.ts';
 import { type Tab, useWorkspace } from '../workspace.ts';
 import { Details } from './details.tsx';
 import { GradeSummary } from './grade.tsx';
@@ -35,6 +37,7 @@ export function Panel(): ReactNode {
       <div key={tab} role="tabpanel" aria-labelledby={`tab-${tab}`} tabIndex={isList ? undefined : 0}>
         {isList && listed.length > 0 && <FactList />}
         {isList && listed.length === 0 && <EmptyState title={t.nothingToCheck}>{t.nothingToCheckHint}</EmptyState>}
+        {tab === 'papers' && <MeetingPapers />}
         {tab === 'history' && <History />}
         {tab === 'details' && <Details />}
       </div>
@@ -60,8 +63,13 @@ function OptionalSwitch(): ReactNode {
 function Tabs(): ReactNode {
   const t = useMessages(messages);
   const { tab, setTab, doubts, state } = useWorkspace();
-  const tabs: Tab[] = useCan('read') ? ['facts', 'check', 'history', 'details'] : ['facts', 'details'];
-  const counts = { facts: 0, check: doubtCount(doubts), history: state.corrections.length, details: 0 };
+  const linked = usePapers();
+  const papers = linked?.isPaper === false ? linked.links.length : 0;
+  const all: Tab[] = useCan('read')
+    ? ['facts', 'check', 'papers', 'history', 'details']
+    : ['facts', 'papers', 'details'];
+  const tabs = all.filter((name) => name !== 'papers' || papers > 0 || tab === name);
+  const counts = { facts: 0, papers, check: doubtCount(doubts), history: state.corrections.length, details: 0 };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
     const next = tabs.at((tabs.indexOf(tab) + (key === 'ArrowLeft' ? -1 : 1)) % tabs.length) ?? tab;
@@ -102,6 +110,7 @@ function Notices(): ReactNode {
     <>
       <LostMasks />
       <PrivacyNotices />
+      <PaperMeetings />
       <SeriesOffer key={state.id} record={state.record} />
       <LookAlikeNotice offer={offer} />
       <MeetingPrompt />

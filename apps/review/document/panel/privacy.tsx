@@ -1,12 +1,14 @@
 // Says why text is withheld or must be seen again: unchecked pages, words that are new since a clearance, and closures.
 
 import type { ReactNode } from 'react';
+import { Link } from 'wouter';
 import { isClosedDocument } from '../../../../extractors/privacy/closures/closed-text.ts';
 import { pagesOf, uncheckedPages } from '../../../../extractors/privacy/closures/unchecked.ts';
 import type { Span } from '../../../../extractors/text/span.ts';
 import { uncheckedText } from '../../../../pipeline/public/unchecked-text.ts';
 import type { Item } from '../../../../schemas/record.ts';
 import { useMessages } from '../../frame/language.tsx';
+import { links } from '../../frame/links.ts';
 import { useCan } from '../../frame/session.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
@@ -54,16 +56,17 @@ export function LostMasks(): ReactNode {
   return (
     <>
       {lost.length > unplaced.length && <p className="notice danger">{t.lostHint}</p>}
-      {unplaced.map(({ number, returned, changes: [first] }) => (
+      {unplaced.map(({ number, returned, closedIn, changes: [first] }) => (
         <div key={number} className="notice danger privacy">
           <p>
-            {first?.quote ? t.unplaced : t[returned ? 'returned' : 'lostCorrection']}{' '}
-            {first?.quote && <q>{first.quote}</q>}
+            {closedIn ? t.closedPaper : first?.quote ? t.unplaced : t[returned ? 'returned' : 'lostCorrection']}{' '}
+            {first?.quote && <q>{first.quote}</q>}{' '}
+            {closedIn && <Link href={links.document(closedIn)}>{t.openMinutes}</Link>}
           </p>
-          <p>{t.unplacedHint}</p>
+          <p>{closedIn ? t.closedPaperHint : t.unplacedHint}</p>
           {canReview && (
             <Button small onClick={() => editor.save({ op: 'undo', number })}>
-              {t.checked}
+              {closedIn ? t.releasePaper : t.checked}
             </Button>
           )}
         </div>

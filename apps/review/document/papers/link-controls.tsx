@@ -1,0 +1,108 @@
+// The controls with which a reviewer links and unlinks papers, and undoes that.
+import { type ReactNode, useState } from 'react';
+import type { ChoiceList, ListedLink } from '../../../../catalogue/browse/papers.ts';
+import { useCatalogue } from '../../frame/catalogue.ts';
+import { useFormat } from '../../frame/format.ts';
+import { useMessages } from '../../frame/language.tsx';
+import { useCan } from '../../frame/session.ts';
+import { Failure } from '../../manage/notices.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { FilterField } from '../../ui/filter-field.tsx';
+import { QueryState } from '../../ui/states.tsx';
+import { useWorkspace } from '../workspace.ts';
+import { paperMessages } from './messages.ts';
+import type { PaperEditor } from './requests.ts';
+
+interface LinkButtonProps {
+  readonly label: string;
+  /** The meeting, item or attachment that gets a paper. Without it, the open paper gets a meeting. */
+  readonly target?: string;
+  readonly editor: PaperEditor;
+}
+
+export function LinkButton({ label, ...rest }: LinkButtonProps): ReactNode {
+  const t = useMessages(paperMessages);
+  const [isOpen, setOpen] = useState(false);
+  const { editor } = rest;
+  const latest = editor.data?.latest;
+  if (!useCan('review')) return null;
+  return (
+    <>
+      <div className="row">
+        <Button small onClick={() => setOpen(true)}>
+          {label}
+        </Button>
+        <small role="status">{editor.isSuccess && t.done[editor.variables.action]}</small>
+        {latest && editor.variables?.action !== 'undo' && (
+          <Button small onClick={() => editor.mutate({ action: 'undo', number: latest.number })}>
+            {t.undo}
+          </Button>
+        )}
+      </div>
+      <Failure error={editor.error} />
+      {isOpen && <ChoiceDialog {...rest} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function ChoiceDialog({ target, editor, onClose }: Omit<LinkButtonProps, 'label'> & { onClose(): void }): ReactNode {
+  const t = useMessages(paperMessages);
+  const format = useFormat();
+  const { id } = useWorkspace().record;
+  const [q, setQ] = useState('');
+  const query = useCatalogue<ChoiceList>('/v1/paper-choices', { id, q });
+  const choose = (other: string): void => {
+    editor.mutate({ action: 'link', ...(target ? { paper: other, target } : { paper: id, target: other }) });
+    onClose();
+  };
+  const row = (other: ChoiceList['choices'][number]): ReactNode => (
+    <tr key={other.id}>
+      <th scope="row" className="paper-name">
+        {other.path}
+      </th>
+      <td className="muted">{target ? other.title : other.body}</td>
+      <td className="nowrap">{other.date && format.date(other.date)}</td>
+      <td className="numeric">
+        <Button small aria-label={`${t.link}: ${other.path}`} onClick={() => choose(other.id)}>
+          {t.link}
+        </Button>
+      </td>
+    </tr>
+  );
+  return (
+    <Dialog wide title={target ? t.choosePaper : t.chooseMeeting} onClose={onClose}>
+      <div className="stack">
+        <FilterField label={t.find} value={q} onChange={setQ} />
+        <QueryState query={query}>
+          {({ choices }) =>
+            choices.length === 0 ? (
+              <p className="muted">{t.noChoices}</p>
+            ) : (
+              <table className="table">
+                <tbody>{choices.map(row)}</tbody>
+              </table>
+            )
+          }
+        </QueryState>
+      </div>
+    </Dialog>
+  );
+}
+
+export function UnlinkButton({ link, editor }: { readonly link: ListedLink; readonly editor: PaperEditor }): ReactNode {
+  const t = useMessages(paperMessages);
+  const { paper, paperName, attachment, meeting } = link;
+  return (
+    useCan('review') && (
+      <Button
+        small
+        aria-label={`${t.unlink}: ${paperName}`}
+        disabled={editor.isPending}
+        onClick={() => editor.mutate({ action: 'unlink', paper, target: attachment ?? meeting })}
+      >
+        {t.unlink}
+      </Button>
+    )
+  );
+}

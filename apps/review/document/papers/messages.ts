@@ -1,0 +1,43 @@
+// Messages about the papers of a meeting.
+import { defineMessages } from '../../frame/language.tsx';
+
+export const paperMessages = defineMessages({
+  en: {
+    belongsTo: 'This paper belongs to:',
+    unlinked: 'This paper is not linked to a meeting.',
+    none: 'No papers are linked to this meeting.',
+    approval: 'Each paper is approved for publication by itself.',
+    file: 'File',
+    papers: 'Papers',
+    linkMeeting: 'Link to a meeting…',
+    linkPaper: 'Link a paper…',
+    linkFile: 'Link to its file…',
+    chooseMeeting: 'Choose the meeting',
+    choosePaper: 'Choose the paper',
+    find: 'Find by name or date',
+    noChoices: 'Nothing was found. A file that counts as minutes must first be changed to a paper.',
+    link: 'Link',
+    unlink: 'Unlink',
+    undo: 'Undo',
+    done: { link: 'Linked.', unlink: 'Unlinked.', undo: 'Undone.' },
+  },
+  da: {
+    belongsTo: 'Dokumentet hører til:',
+    unlinked: 'Dokumentet er ikke knyttet til et møde.',
+    none: 'Der er ikke knyttet materiale til dette møde.',
+    approval: 'Hvert dokument frigives til offentliggørelse for sig.',
+    file: 'Fil',
+    papers: 'Materiale',
+    linkMeeting: 'Knyt til et møde…',
+    linkPaper: 'Tilknyt et dokument…',
+    linkFile: 'Knyt til filen…',
+    chooseMeeting: 'Vælg mødet',
+    choosePaper: 'Vælg dokumentet',
+    find: 'Find efter navn eller dato',
+    noChoices: 'Intet blev fundet. En fil, der tæller som referat, skal først ændres til et andet dokument.',
+    link: 'Tilknyt',
+    unlink: 'Fjern tilknytning',
+    undo: 'Fortryd',
+    done: { link: 'Tilknyttet.', unlink: 'Tilknytningen er fjernet.', undo: 'Fortrudt.' },
+  },
+});

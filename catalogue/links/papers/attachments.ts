@@ -1,0 +1,144 @@
+// Finds the file of each listed attachment. Only a listing and a paper that share a key are compared.
+import { type Document, fileNameOf, folderOf, type Listing, namedItem, titlesOf } from './documents.ts';
+import { areOfTwoOrganizations, type Places } from './meetings.ts';
+import { differ, isDistinctive, isNamedDraft, type Name, readName, stemsOf } from './names.ts';
+
+export interface AttachmentLink {
+  readonly listing: Listing;
+  readonly paper: Document;
+  readonly reason: string;
+}
+
+interface Candidate {
+  readonly paper: Document;
+  readonly name: Name;
+  readonly titles: readonly Name[];
+  readonly item: string | null;
+  readonly home: string | null;
+}
+
+/** From the strongest to the weakest. The last two need a paper that lies with the meeting. */
+const reasons = [
+  'its file name is listed',
+  'its number and name are listed',
+  'its name is listed',
+  'its title is listed',
+  'its number and a part of its name are listed',
+  'its number is listed',
+] as const;
+const [byFileName, byNumberAndName, byName, byTitle, byPart, byNumber] = [0, 1, 2, 3, 4, 5];
+
+/** A name that more papers have, none of which lies with the meeting, cannot be told apart. */
+const maxNamesakes = 20;
+
+export function linkAttachments(
+  listings: readonly Listing[],
+  papers: readonly Document[],
+  places: Places,
+): AttachmentLink[] {
+  if (listings.length === 0) return [];
+  const index = indexOf(papers.map((paper) => candidateOf(paper, places)));
+  const found = listings.flatMap((listing) => {
+    const meeting = places.byId.get(listing.meeting);
+    if (meeting === undefined) return [];
+    const keys = keysOf(listing.name, listing.files);
+    const near = [...keys, `#${listing.name.number}`].flatMap((key) => index.get(`${meeting.key} ${key}`) ?? []);
+    const all = keys.map((key) => index.get(key) ?? []).filter(({ length }) => length <= maxNamesakes);
+    const own = best(listing, near, byNumber);
+    const far = own === undefined && all.flat().filter((each) => mayBeFarOff(listing, meeting, each, places));
+    const match = far ? best(listing, far, byTitle) : own;
+    return match ? [{ listing, meeting, isNear: !far, ...match }] : [];
+  });
+  return [...Map.groupBy(found, ({ paper }) => paper).values()].flatMap((rivals) =>
+    rivals
+      .filter((one) => one.rank === byFileName || rivals.every((other) => !contests(other, one)))
+      .map(({ listing, paper, rank }) => ({ listing, paper, reason: reasons[rank] ?? '' })),
+  );
+}
+
+function candidateOf(paper: Document, places: Places): Candidate {
+  // The name of a file does not describe the later documents in it.
+  const name = readName(paper.id === paper.file ? fileNameOf(paper) : '');
+  return { paper, name, titles: titlesOf(paper), item: namedItem(paper), home: places.homeOf(paper) };
+}
+
+const keysOf = ({ whole, subject }: Name, more: readonly string[] = []): string[] =>
+  [...new Set([whole, subject, ...more])].filter((key) => key !== '');
+
+/** Each key by itself, and after the id of the meeting that the paper lies with. */
+function indexOf(candidates: readonly Candidate[]): Map<string, Candidate[]> {
+  const index = new Map<string, Candidate[]>();
+  for (const candidate of candidates) {
+    const names = [candidate.name, ...candidate.titles];
+    const keys = names.flatMap((name) => keysOf(name));
+    const numbers = names.flatMap(({ number }) => (number === null ? [] : `#${number}`));
+    const local = candidate.home === null ? [] : [...keys, ...numbers].map((key) => `${candidate.home} ${key}`);
+    for (const key of new Set([...keys, ...local])) (index.get(key) ?? index.set(key, []).get(key))?.push(candidate);
+  }
+  return index;
+}
+
+function rankOf({ name: listed, files, itemNumber }: Listing, { name, titles, item }: Candidate): number {
+  if (differ(itemNumber, item)) return Infinity;
+  if (files.includes(name.whole)) return byFileName;
+  if (differ(listed.number, name.number) || differ(listed.date, name.date)) return Infinity;
+  const named = [name, ...titles].filter((each) => !differ(listed.number, each.number));
+  const numbered = named.filter(({ number }) => number !== null && number === listed.number);
+  const hasSubject = ({ subject }: Name): boolean => subject !== '' && subject === listed.subject;
+  if (numbered.some(hasSubject)) return byNumberAndName;
+  if (hasSubject(name)) return byName;
+  if (isDistinctive(listed) && named.some(hasSubject)) return byTitle;
+  const own = stemsOf(listed.words);
+  const others = numbered.map(({ words }) => stemsOf(words)).filter(({ size }) => size > 0);
+  if (own.size === 0 || others.length === 0) return numbered.length > 0 ? byNumber : Infinity;
+  return others.some((stems) => stems.isSubsetOf(own) || own.isSubsetOf(stems)) ? byPart : Infinity;
+}
+
+/** Undefined if no paper fits, and null if several fit equally well. */
+function best(
+  listing: Listing,
+  candidates: readonly Candidate[],
+  maxRank: number,
+): { paper: Document; rank: number } | null | undefined {
+  const ranked = [...new Set(candidates)].map((each) => ({ ...each, rank: rankOf(listing, each) }));
+  const rank = Math.min(...ranked.map((each) => each.rank));
+  if (rank > maxRank) return undefined;
+  const preferences: ((each: Candidate) => boolean)[] = [
+    ({ item }) => item !== null,
+    ({ paper }) => !isNamedDraft(paper.path),
+    ({ name }) => name.whole === listing.name.whole,
+    ({ paper }) => paper.id === paper.preferred,
+  ];
+  const equals = preferences.reduce(
+    (left, isPreferred) => (left.some(isPreferred) ? left.filter(isPreferred) : left),
+    ranked.filter((each) => each.rank === rank),
+  );
+  // One paper may be there both as a PDF and as its original.
+  const stems = new Set(equals.map(({ paper, name }) => `${folderOf(paper.path)}/${name.whole}`));
+  const pdfs = equals.filter(({ paper }) => /\.pdf$/iu.test(paper.path));
+  const [only, second] = stems.size === 1 && pdfs.length === 1 ? pdfs : equals;
+  return only && !second ? { paper: only.paper, rank } : null;
+}
+
+/** A paper that does not lie with the meeting needs a name of its own, and must not belong to another. */
+function mayBeFarOff(listing: Listing, meeting: Document, { paper, name, home }: Candidate, places: Places): boolean {
+  if (listing.files.includes(name.whole) && home === null) return true;
+  if (home !== null || !isDistinctive(listing.name) || areOfTwoOrganizations(paper, meeting)) return false;
+  const days = places.namedDays(paper);
+  return days.length === 0 || days.includes(meeting.date ?? '') || name.whole === listing.name.whole;
+}
+
+interface Claim {
+  readonly listing: Listing;
+  readonly meeting: Document;
+  readonly rank: number;
+  readonly isNear: boolean;
+}
+
+/** Each meeting may have its "Treasurer's report", and each item its "Appendix 1". */
+function contests(other: Claim, one: Claim): boolean {
+  if (other.meeting.key !== one.meeting.key) return !one.isNear;
+  if (other === one || other.meeting !== one.meeting) return false;
+  const isRepeated = other.listing.name.subject === one.listing.name.subject && isDistinctive(one.listing.name);
+  return other.rank < one.rank || (other.rank === one.rank && !isRepeated);
+}

@@ -1,0 +1,133 @@
+// Indexes the documents that closed business may refer to, by the words of their names and titles.
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '../../check-up/rows.ts';
+import {
+  type Document,
+  fileNameOf,
+  isPaper,
+  namedItem,
+  readDocuments,
+  titlesOf,
+} from '../../links/papers/documents.ts';
+import { placesIn } from '../../links/papers/meetings.ts';
+import { keyWords, type Name, readName, stemsOf } from '../../links/papers/names.ts';
+import { memoised } from '../../memoised.ts';
+import { wordList } from '../../word-lists.ts';
+
+export interface Candidate {
+  readonly document: Document;
+  /** It is taken for minutes, and has attendees or votes. Any other document may be a paper. */
+  readonly isMinutes: boolean;
+  readonly name: Name;
+  /** Without its letterhead. An agenda has none, because its first lines are the titles of items. */
+  readonly titles: readonly Name[];
+  readonly item: string | null;
+}
+
+export interface Candidates {
+  readonly byId: ReadonlyMap<string, Document>;
+  /** By a `whole`, a `subject`, a stem, or `#` and a number. Minutes have no stems. */
+  withKey(key: string): readonly Candidate[];
+  /** The names of papers, and their titles unless those recur, by their first word. */
+  startingWith(word: string): readonly { readonly candidate: Candidate; readonly name: Name }[];
+  /** Whether its date or its folder puts it with this meeting or with another. */
+  placeOf(candidate: Candidate, meeting: Document | undefined): 'here' | 'elsewhere' | 'unknown';
+  /** The other documents with the same text. */
+  versionsOf(document: Document): readonly Document[];
+}
+
+/** Lines at the top of minutes, which the papers of their organization may repeat. */
+const letterheadLines = 3;
+/** More documents of one name or title are a series, of which that names no particular one. */
+export const maxNamesakes = 3;
+
+const commonStems = memoised((language) =>
+  stemsOf([...wordList('common', language), ...wordList('common', 'en')].flatMap(keyWords)),
+);
+
+/** Without numbers, and without the words that any minutes use. */
+export const specificStems = (name: Name, language: string): ReadonlySet<string> =>
+  stemsIn(language)(name.words.join(' '));
+
+const stemsIn = memoised((language) =>
+  memoised((words) => stemsOf(words.split(' ').filter((word) => !/\d/u.test(word))).difference(commonStems(language))),
+);
+
+/** The longer numbers of a name, by which a document number is looked up. */
+export const longNumbersIn = ({ words }: Name): string[] =>
+  words.filter((word) => /^(?!(?:19|20)\d\d$)\d{4}/u.test(word));
+
+/** `sources` are the documents with closed business. */
+export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): Candidates {
+  const documents = readDocuments(db);
+  const sql = 'SELECT document AS id FROM link_openings WHERE is_attended';
+  const attended = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
+  const isMinutes = (document: Document): boolean => !isPaper(document) && attended.has(document.id);
+  const places = placesIn(
+    documents.map((each) =>
+      isPaper(each) || isMinutes(each) || sources.has(each.id) ? each : { ...each, kind: 'other' },
+    ),
+  );
+  const headings = documents
+    .filter((each) => isMinutes(each) || (sources.has(each.id) && each.kind !== 'other'))
+    .flatMap(({ opening, organization, body }) => [...opening.split('\n', letterheadLines), organization, body]);
+  const letterheads = new Set(headings.map((line) => readName(line ?? '').whole));
+  const candidates = documents.map((document): Candidate => {
+    const isLetterhead = ({ whole }: Name): boolean => !isMinutes(document) && letterheads.has(whole);
+    const own = isMinutes(document)
+      ? { ...document, opening: document.opening.split('\n', letterheadLines).join('\n') }
+      : document;
+    const titles = document.kind === 'agenda' ? [] : titlesOf(own).filter((title) => !isLetterhead(title));
+    return {
+      document,
+      isMinutes: isMinutes(document),
+      name: readName(fileNameOf(document)),
+      titles,
+      item: namedItem(document),
+    };
+  });
+  const names = candidates.flatMap((candidate) =>
+    [candidate.name, ...candidate.titles].map((name) => ({ candidate, name })),
+  );
+  const byKey = Map.groupBy(
+    names.flatMap(({ candidate, name }) => {
+      const loose = candidate.isMinutes
+        ? []
+        : [...specificStems(name, candidate.document.language), ...longNumbersIn(name)];
+      return [name.whole, name.subject, ...loose, ...(name.number === null ? [] : [`#${name.number}`])].map((key) => ({
+        key,
+        candidate,
+      }));
+    }),
+    ({ key }) => key,
+  );
+  const withKey = memoised((key) =>
+    key === '' ? [] : [...new Set(byKey.get(key)?.map(({ candidate }) => candidate))],
+  );
+  const byId = new Map(documents.map((document) => [document.id, document]));
+  const byStart = Map.groupBy(
+    names.filter(
+      ({ candidate, name }) =>
+        !candidate.isMinutes && (name === candidate.name || withKey(name.subject).length <= maxNamesakes),
+    ),
+    ({ name }) => name.words[0],
+  );
+  const placeOf = memoised((id) => {
+    const document = byId.get(id);
+    const home = document && places.byId.get(places.homeOf(document) ?? '');
+    return { home, days: [...(document ? places.namedDays(document) : []), ...(home?.date ? [home.date] : [])] };
+  });
+  const versions = Map.groupBy(documents, ({ preferred }) => preferred);
+  return {
+    byId,
+    withKey,
+    startingWith: (word) => byStart.get(word) ?? [],
+    placeOf({ document }, meeting) {
+      if (meeting === undefined) return 'unknown';
+      const { home, days } = placeOf(document.id);
+      if (home?.key === meeting.key || days.includes(meeting.date ?? '')) return 'here';
+      return home && home.id !== document.id ? 'elsewhere' : 'unknown';
+    },
+    versionsOf: (document) => versions.get(document.preferred)?.filter((other) => other !== document) ?? [],
+  };
+}

@@ -1,0 +1,26 @@
+// The correction that withholds a file for the closed listings that it may be.
+import { attachmentKey, isAttachmentHold } from '../../../pipeline/edits/added-corrections.ts';
+import { slug } from '../../links/names.ts';
+import { closedSince } from '../closures.ts';
+import { keyOf, type Meeting, type Protection } from '../meeting.ts';
+import type { ClosedListing } from './closed.ts';
+
+/** One for all the listings that are new to it, so that one undo releases it, also from other versions of the minutes. */
+export function closedPaperHold(
+  target: Meeting,
+  listings: readonly ClosedListing[],
+  sources: readonly Meeting[],
+): Protection[] {
+  const known = target.ownLog.filter(isAttachmentHold).map(({ inherited }) => inherited?.key);
+  const missing = listings.flatMap((listing) => {
+    const source = sources.find(({ record }) => record.id === listing.meeting);
+    if (source === undefined) return [];
+    const [item, attachment] = [listing.item, listing.attachment].map((id) => id?.slice(listing.meeting.length + 1));
+    const key = keyOf(source.record.meeting.date, slug(listing.quote), closedSince(source, item, attachment));
+    return known.some((each) => each?.includes(key)) ? [] : { ...listing, key };
+  });
+  const [first] = missing;
+  if (first === undefined) return [];
+  const key = attachmentKey([...new Set(missing.map((each) => each.key))]);
+  return [{ inherited: { document: first.meeting, key }, quote: first.quote, isUnplaced: true }];
+}

@@ -1,0 +1,61 @@
+// Finds the documents that may be the unredacted original of a PDF or a scan. Their texts are compared later.
+import type { DatabaseSync } from 'node:sqlite';
+import { hasExtension } from '../../../pipeline/formats/file-kind.ts';
+import { rowsOf } from '../../check-up/rows.ts';
+import { type Document, fileNameOf, folderOf, readDocuments } from '../../links/papers/documents.ts';
+import { keyWords, readName } from '../../links/papers/names.ts';
+
+/** A key that more documents share says nothing about any two of them. */
+const maxGroup = 12;
+const openingWords = 12;
+
+const isText = ({ path }: Document): boolean =>
+  !hasExtension(path, 'pdf', 'image', 'jpeg2000', 'zip') && /\.\w{2,8}$/u.test(path);
+
+/** For each possible original, the ids of the documents that may black out some of it. */
+export function redactedCopies(db: DatabaseSync): Map<string, string[]> {
+  const documents = readDocuments(db);
+  const sql = 'SELECT document AS id FROM link_openings WHERE has_redactions';
+  const marked = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
+  const copies = new Map<string, Set<string>>();
+  const pair = (
+    keyOf: (each: Document) => string | null,
+    limit: number,
+    fits: (original: Document, copy: Document) => boolean,
+  ): void => {
+    for (const [key, group] of Map.groupBy(documents, keyOf)) {
+      if (!key || group.length > limit) continue;
+      for (const original of group)
+        for (const copy of group.filter((each) => each.file !== original.file && !isText(each) && fits(original, each)))
+          copies.set(original.id, (copies.get(original.id) ?? new Set<string>()).add(copy.id));
+    }
+  };
+  // Loading the pages of every version would be slow, so two PDFs need a sign: "Minutes.pdf", "Minutes redacted.pdf".
+  const mayBeOriginal = (original: Document, copy: Document): boolean =>
+    isText(original) ||
+    marked.has(copy.id) ||
+    (fileNameOf(original) !== fileNameOf(copy) && areNamedAlike(original, copy));
+  pair(({ preferred }) => preferred, Infinity, mayBeOriginal);
+  if (documents.some(isText)) {
+    const stemOf = (each: Document): string => readName(fileNameOf(each)).whole;
+    pair((each) => `${folderOf(each.path)}/${stemOf(each)}`, maxGroup, isText);
+    pair(
+      stemOf,
+      maxGroup,
+      (original, { date }) => isText(original) && (date ?? original.date) === (original.date ?? date),
+    );
+    pair(
+      ({ date }) => date,
+      maxGroup,
+      (original, copy) => isText(original) && areNamedAlike(original, copy),
+    );
+    pair(({ key }) => key, maxGroup, isText);
+    pair(({ opening, date }) => opening && `${date} ${keyWords(opening).slice(0, openingWords)}`, maxGroup, isText);
+  }
+  return new Map(Array.from(copies, ([id, own]) => [id, [...own].sort()]));
+}
+
+function areNamedAlike(one: Document, other: Document): boolean {
+  const [own = '', others = ''] = [one, other].map((each) => readName(fileNameOf(each)).whole);
+  return own.includes(others) || others.includes(own);
+}

@@ -1,0 +1,46 @@
+// The papers of meetings as OParl files.
+import { rowsOf } from '../../catalogue/check-up/rows.ts';
+import { readSnapshot } from '../../catalogue/live/snapshot.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { type Addresses, typeOf } from './addresses.ts';
+import type { OParlObject } from './people.ts';
+
+export interface LinkedPaper {
+  readonly id: string;
+  readonly file: string;
+  readonly fileName: string;
+  readonly size: number;
+  readonly kind: string;
+  readonly title: string | null;
+  readonly sourceUrl: string | null;
+  readonly meeting: string;
+  /** As in the catalogue. */
+  readonly item: string | null;
+  readonly attachment: string | null;
+}
+
+/** By meeting. A public catalogue has only the papers that the export may show. */
+export async function readLinkedPapers(catalogue: string, isPublic: boolean): Promise<Map<string, LinkedPaper[]>> {
+  const sql = `SELECT d.id, d.file_id AS file, d.name AS fileName, d.size, d.kind, p.title, d.source_url AS sourceUrl,
+      l.meeting, l.item, l.attachment
+    FROM paper_links l JOIN documents d ON d.id = l.paper JOIN meetings p ON p.id = d.id ORDER BY p.preferred DESC, l.id`;
+  const found = await readSnapshot(catalogue, isPublic, (db) => rowsOf<LinkedPaper>(db, sql));
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  return Map.groupBy(found.result, ({ meeting }) => meeting);
+}
+
+export function paperFile(
+  { id, file, fileName, size, title, sourceUrl }: LinkedPaper,
+  addresses: Addresses,
+): OParlObject {
+  return {
+    id: addresses.of('File', id),
+    type: typeOf('File'),
+    ...(title !== null && { name: title }),
+    fileName,
+    mimeType: 'application/pdf',
+    size,
+    ...(sourceUrl !== null && { web: sourceUrl }),
+    accessUrl: `${addresses.of('File', file)}.pdf`,
+  };
+}

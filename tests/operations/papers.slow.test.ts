@@ -1,0 +1,145 @@
+// The files of closed attachments are withheld, and what a PDF blacks out is masked in its original.
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { updateCatalogue } from '../../catalogue/update.ts';
+import { readCorrections } from '../../pipeline/review/corrections/state.ts';
+import { deleteFile } from '../../pipeline/store/records/removal.ts';
+import type { PageModel, Word } from '../../schemas/pages.ts';
+import { rowsOf } from '../catalogue/archive.ts';
+import { fileOf } from '../pipeline/volumes/samples.ts';
+import { draft, openArchive } from './archive.ts';
+
+/** The public views, with the text outside their items, which is all that most papers have. */
+async function published(archive: Awaited<ReturnType<typeof openArchive>>, id = '') {
+  const file = `${archive.place}.public.sqlite`;
+  await updateCatalogue({ store: archive.store, file, public: (await archive.protect()).checked });
+  const passages = rowsOf(file, `SELECT text FROM passages WHERE meeting LIKE '${id}%'`);
+  return (await archive.published(id)) + JSON.stringify(passages);
+}
+
+const languages = [
+  {
+    minutes: [...draft, 'Attachments:', 'Appendix B - Statement of rent arrears (confidential)'],
+    name: 'Appendix B - Statement of rent arrears.pdf',
+    paper: ['!Appendix B - Statement of rent arrears', 'The tenant of the lodge, Mr Yarrow, owes £4,200.'],
+  },
+  {
+    minutes: [
+      ...['Klithede Kommune', 'Referat af møde i Økonomiudvalget den 9. januar 2024'],
+      ...['Til stede: Anna Holm (formand), Bo Lind, Carl Dam', '!1. Cykelsti', 'Beslutning: Godkendt.'],
+      ...['!2. Lukket punkt: Salg af grund', 'Beslutning: Grunden sælges.', 'Bilag:', '1. Købstilbud på Søvej 4'],
+    ],
+    name: 'koebstilbud_soevej_4.pdf',
+    paper: ['!Tilbud', 'Undertegnede Yarrow tilbyder hermed 2.400.000 kr. for grunden.'],
+  },
+  {
+    minutes: [
+      ...['Gemeinde Lindenau', 'Niederschrift über die Sitzung des Gemeinderates am 9. Januar 2024'],
+      ...['Anwesend: Anna Holm (Vorsitzende), Bo Lind, Carl Damm', '!1. Radweg', 'Beschluss: Der Radweg wird gebaut.'],
+      ...['!Nichtöffentlicher Teil', '!2. Stundung', 'Die Aufstellung der Mietrückstände lag vor (Anlage 2).'],
+      'Beschluss: Die Stundung wird gewährt.',
+    ],
+    name: 'Scan 17.pdf',
+    paper: ['!Aufstellung der Mietrückstände', '', 'Der Mieter Yarrow schuldet der Gemeinde seit März 4.200 Euro.'],
+  },
+] as const;
+
+describe('the file of a closed attachment', () => {
+  it.each(languages)('is withheld in either order of import: $name', async ({ minutes, name, paper }) => {
+    const files = [fileOf('minutes.pdf', [[...minutes]]), fileOf(name, [[...paper]])];
+    for (const order of [files, files.toReversed()]) {
+      const archive = await openArchive();
+      for (const file of order) await archive.addFile(file).then(archive.inherit);
+      expect(await published(archive)).toMatch(/^(?!.*Yarrow).*(?:Bus shelter|Cykelsti|Radweg)/);
+    }
+  });
+
+  const [{ name, paper, minutes }] = languages;
+
+  it('says why, outlives its minutes, and is released by one undo', async () => {
+    const archive = await openArchive();
+    const [source, id] = [await archive.add([...minutes]), await archive.addFile(fileOf(name, [[...paper]]))];
+    const other = await archive.add([...minutes, '!4. Next meeting', 'The council meets again in February.']);
+    await archive.inherit();
+    const { corrections } = (await readCorrections(archive.store, id)).state;
+    expect(corrections).toMatchObject([
+      { changes: [{ unplaced: true, quote: expect.stringContaining('rent arrears') }] },
+    ]);
+    expect([source, other]).toContain(corrections[0]?.closedIn);
+    await deleteFile(archive.store, source);
+    expect(await published(archive, id)).not.toContain('Yarrow');
+    await archive.correct(id, { op: 'undo', number: corrections[0]?.number });
+    expect(await published(archive, id)).toContain('Yarrow');
+  });
+
+  it('is withheld when a person closes its item, again after a release, and while its minutes are damaged', async () => {
+    const archive = await openArchive();
+    const source = await archive.add(minutes.map((line) => line.replace(' (confidential)', '')));
+    const id = await archive.addFile(fileOf(name, [[...paper]]));
+    for (const _ of [1, 2]) {
+      expect(await published(archive, id)).toContain('Yarrow');
+      await archive.correct(source, { op: 'close', fact: 'i3' });
+      expect(await published(archive, id)).not.toContain('Yarrow');
+      await archive.correct(source, { op: 'undo' });
+      await archive.correct(id, {
+        op: 'undo',
+        number: (await readCorrections(archive.store, id)).state.corrections.at(-1)?.number,
+      });
+    }
+    fs.rmSync(path.join(archive.place, 'records', source), { recursive: true });
+    expect(await published(archive, id)).toContain('"damaged":true');
+  });
+});
+
+describe('the original of a redacted PDF', () => {
+  const secret = /Hester|Quill|^owes|^rent/;
+  const boxes = (words: Word[]) => words.map(({ box }) => ({ box, fill: '#000000' }));
+  const ways: Record<string, (shown: Word[], hidden: Word[]) => Partial<PageModel>> = {
+    'a box in place of the words': (words, hidden) => ({ words, areas: boxes(hidden) }),
+    'a box over the words': (shown, hidden) => ({
+      words: [...shown, ...hidden.map((word): Word => ({ ...word, text: '█', hidden: 'redacted' }))],
+    }),
+    'a gap': (words) => ({ words }),
+    'a placeholder': (shown, hidden) => ({ words: [...shown, ...hidden.map((word) => ({ ...word, text: 'XXXX' }))] }),
+  };
+  function redacted(lines: string[], hides: (word: Word) => boolean, way = 'a box in place of the words') {
+    const file = fileOf('published.pdf', [lines]);
+    const pages = file.document.pages.map((page) => ({
+      ...page,
+      ...ways[way]?.(
+        page.words.filter((word) => !hides(word)),
+        page.words.filter(hides),
+      ),
+    }));
+    return { ...file, document: { ...file.document, pages } };
+  }
+  const extra = 'The painters will start after Easter.';
+  const original = fileOf('minutes.docx', [[...draft.slice(0, 9), extra, ...draft.slice(9)]]);
+
+  it.each(Object.keys(ways))('has masks where the PDF has %s, and nowhere else', async (way) => {
+    const archive = await openArchive();
+    await archive.addFile(original);
+    const copy = await archive.addFile(redacted(draft, ({ text }) => secret.test(text), way));
+    expect(await published(archive, original.id)).toMatch(/^(?!.*(?:Hester|Quill|owes rent)).*after Easter/);
+    expect((await readCorrections(archive.store, original.id)).state.corrections[0]).toMatchObject({
+      redactedIn: copy,
+    });
+    expect(await published(archive, copy)).toContain('hedge');
+    expect(await archive.inherit()).toEqual([]);
+  });
+
+  it('has a mask for a whole line, also if it is an undated paper', async () => {
+    const lines = [
+      '!Survey of the pier',
+      'The piles are rotten below the waterline.',
+      'Mr Yarrow fell in and sues.',
+      'New piles cost £9,000.',
+    ];
+    const archive = await openArchive();
+    const original = await archive.addFile(fileOf('published.docx', [[...lines, '']]));
+    await archive.addFile(redacted(lines, ({ text }) => lines[2]?.split(' ').includes(text) === true));
+    expect(await published(archive)).not.toMatch(/Yarrow|fell/);
+    expect(await published(archive, original)).toContain('waterline');
+  });
+});

@@ -1,0 +1,22 @@
+// The frozen store 0.13.0-papers (see fixtures/stores/README.md).
+import { expect, it } from 'vitest';
+import { cliFor, copyFrozen } from './frozen-store.ts';
+
+it('keeps the links of papers and the withheld attachment, also in a new extraction', async () => {
+  const { json, upgrade } = cliFor(copyFrozen('0.13.0-papers'));
+  const expectEffects = async () => {
+    expect(await json('papers')).toMatchObject({
+      links: [
+        { paperName: 'scan.txt', itemNumber: '1', attachmentName: expect.stringContaining('Survey') },
+        { paperName: 'Rent arrears.txt', itemNumber: '2' },
+      ],
+      unlinked: [{ name: 'Survey of the pier.txt' }],
+    });
+    expect(JSON.stringify(await json('search', 'owes OR piles', '--public'))).toMatch(/^(?!.*Yarrow).*rotten/);
+  };
+  await expectEffects();
+  await upgrade('0.13.0-papers', () =>
+    json('reextract', '--apply', '--jobs', '1', '--limit', 'worker.documentSeconds=999'),
+  );
+  await expectEffects();
+});
