@@ -14,7 +14,7 @@ export interface Level {
 
 /** What would harm users most. `.ci/run` runs it after every change. */
 const core: Level = {
-  needs: ['chromium', 'meilisearch', 'minio', 'poppler', 'redis', 'tesseract', 'verapdf', 'ocr-models'],
+  needs: ['chromium', 'libreoffice', 'meilisearch', 'minio', 'poppler', 'redis', 'tesseract', 'verapdf', 'ocr-models'],
   tests: [
     // Hidden text
     'privacy/*',
@@ -22,7 +22,7 @@ const core: Level = {
     'exports/site/{leaks,reimport,safety,site}',
     'exports/{answers,hidden-text,public-cases,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
-    'pipeline/formats/{formatted-cases,revision,style-sheets}',
+    'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',
     'pipeline/{corrections/*,corrections/independence/*,pdf/reading,public-masks,volumes/removal}',
     'operations/{boundary,damage,inheritance,papers,prompts}',

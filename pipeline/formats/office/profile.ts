@@ -17,17 +17,47 @@ const settings: Readonly<Record<string, Readonly<Record<string, string | number 
   'Setup/Product': { ooSetupLastVersion: '999.0' },
 };
 
-const items = Object.entries(settings).flatMap(([group, values]) =>
+/**
+ * The only kinds of address that it can open, with their content providers. The usual list has HTTP, with which the
+ * filter for `.doc` asks for a linked picture whatever the settings say.
+ */
+const providers = {
+  file: 'File',
+  'vnd.sun.star.expand': 'Expand',
+  'vnd.sun.star.pkg': 'Package',
+  'vnd.sun.star.zip': 'Package',
+  'vnd.sun.star.tdoc': 'TransientDocuments',
+  'vnd.sun.star.extension': 'Extension',
+  'vnd.sun.star.hier': 'Hierarchy',
+};
+
+const property = (name: string, value: string | number | boolean): string =>
+  `<prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop>`;
+
+const settingItems = Object.entries(settings).flatMap(([group, values]) =>
   Object.entries(values).map(
-    ([name, value]) =>
-      `<item oor:path="/org.openoffice.${group}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`,
+    ([name, value]) => `<item oor:path="/org.openoffice.${group}">${property(name, value)}</item>`,
   ),
 );
+
+const providerItem = [
+  '<item oor:path="/org.openoffice.ucb.Configuration/ContentProviders/Local/SecondaryKeys">',
+  '<node oor:name="Office" oor:op="replace"><node oor:name="ProviderData">',
+  ...Object.entries(providers).flatMap(([scheme, provider], index) => [
+    `<node oor:name="Provider${index + 1}" oor:op="replace">`,
+    property('ServiceName', `com.sun.star.ucb.${provider}ContentProvider`),
+    property('URLTemplate', scheme),
+    property('Arguments', ''),
+    '</node>',
+  ]),
+  '</node></node></item>',
+].join('');
 
 /** The content of `user/registrymodifications.xcu`. */
 export const profileSettings: string = [
   '<?xml version="1.0" encoding="UTF-8"?>',
   '<oor:items xmlns:oor="http://openoffice.org/2001/registry">',
-  ...items,
+  ...settingItems,
+  providerItem,
   '</oor:items>',
 ].join('\n');

@@ -40,6 +40,7 @@ export interface SiteChoice {
   /** Left out, a new folder. */
   readonly store?: string;
   readonly takeFrom?: string;
+  readonly convertUploads?: boolean;
   /** Bytes of the largest file that is taken; it is part of the version of results, so workers must have it too. */
   readonly fileBytes?: number;
 }
@@ -55,7 +56,14 @@ const grants: readonly (readonly Scope[])[] = [
   ['admin'],
 ];
 
-export async function openSite({ redis, limits = {}, store, takeFrom, fileBytes }: SiteChoice): Promise<Site> {
+export async function openSite({
+  redis,
+  limits = {},
+  store,
+  takeFrom,
+  fileBytes,
+  convertUploads,
+}: SiteChoice): Promise<Site> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-site-'));
   const made = grants.map((granted) => ({ granted: granted.join(), ...newKey(granted, 'a test') }));
   const keyFile = path.join(folder, 'keys');
@@ -70,6 +78,7 @@ export async function openSite({ redis, limits = {}, store, takeFrom, fileBytes 
     host: '127.0.0.1',
     port: 0,
     takeFrom: takeFrom ?? null,
+    convertUploads,
     publicEndpoint: null,
     logLevel: 'silent',
     limits: { graceSeconds: 1, ...limits },

@@ -9,13 +9,13 @@ import { parseFormatted } from '../formatted/read.ts';
 import { showsMeeting } from '../notes.ts';
 import { checkCount } from '../problems.ts';
 import { writeTextPdf } from '../text-pdf.ts';
+import { changingResults } from './fields.ts';
 import {
   attributeOf,
   elementsIn,
   pack,
   parseXml,
   serialised,
-  textIn,
   unpack,
   type XmlElement,
   type XmlNode,
@@ -23,59 +23,49 @@ import {
 
 /** The parts that hold text. */
 const story = /^word\/(?:document|header\d{0,9}|footer\d{0,9}|footnotes|endnotes|comments)\.xml$/;
-/** Fields that LibreOffice sets to the day, the time or the temporary path of the conversion. */
-const changingField = /^\s{0,99}(?:DATE|TIME|(?:CREATE|SAVE|PRINT)DATE|EDITTIME|FILENAME|TEMPLATE)\b/i;
 
 export async function typesetConverted(
   file: Buffer,
   request: Extract<Operation, { kind: 'typeset-converted' }>,
 ): Promise<void> {
   checkCount(statSync(file).size, sourceLimits.zipFreeBytes, 'converted text', 'bytes');
-  const bytes = cleaned(readFileSync(file));
+  const bytes = cleaned(readFileSync(file), Date.now());
   const pages = formattedPages((await parseFormatted(bytes, 'docx')).text);
   if (request.isNote && !showsMeeting(pages)) throw new MinutebookError('not_pdf', noMeeting);
   writeTextPdf([{ bytes, extension: 'docx', pages }], request);
 }
 
 /** Pictures and embedded objects are left empty, since only their places are read and the original has them. */
-export function cleaned(docx: Buffer): Buffer {
+export function cleaned(docx: Buffer, now: number): Buffer {
   const entries = unpack(docx, (name) => /\.(?:xml|rels)$/.test(name));
   for (const [name, bytes] of entries) {
     if (!story.test(name) && !name.startsWith('docProps/')) continue;
     const root = parseXml(bytes);
-    entries.set(name, serialised({ ...root, children: story.test(name) ? steadyContent(root, []) : [] }));
+    const children = story.test(name) ? withoutResults(root, changingResults(root, now)) : [];
+    entries.set(name, serialised({ ...root, children }));
   }
   return pack(entries, 6);
 }
 
-/** A complex field that has begun and not ended. */
-interface Field {
-  code: string;
-  readonly isLocked: boolean;
-}
-
-const isChanging = ({ code, isLocked }: Field): boolean => changingField.test(code) && !isLocked;
-const isLocked = (element: XmlElement): boolean => /^(?:1|true|on)$/.test(attributeOf(element, 'fldLock') ?? '');
-
-/** Leaves out the results of changing fields. `open` is updated as the fields begin and end. */
-function steadyContent(parent: XmlElement, open: Field[]): XmlNode[] {
+function withoutResults(parent: XmlElement, results: ReadonlySet<XmlElement>, isInLink = false): XmlNode[] {
   return parent.children.flatMap((child): XmlNode | [] => {
     if (typeof child === 'string') return child;
-    const step = child.name === 'fldChar' ? attributeOf(child, 'fldCharType') : undefined;
-    if (step === 'begin') open.push({ code: '', isLocked: isLocked(child) });
-    if (step === 'end') open.pop();
-    const field = open.at(-1);
-    if (field && child.name === 'instrText') field.code += textIn(child);
-    if (child.name === 't' && open.some(isChanging)) return [];
-    const code = child.name === 'fldSimple' ? (attributeOf(child, 'instr') ?? '') : '';
-    if (isChanging({ code, isLocked: isLocked(child) })) return [];
-    return { ...child, children: child.name === 'rPr' ? runProperties(child) : steadyContent(child, open) };
+    if (results.has(child)) return [];
+    const isLink = isInLink || child.name === 'hyperlink';
+    const children = child.name === 'rPr' ? runProperties(child, isLink) : withoutResults(child, results, isLink);
+    return { ...child, children };
   });
 }
 
-/** LibreOffice gives a run of RTF an empty shading that cancels the black one of its style. */
-function runProperties(properties: XmlElement): XmlNode[] {
+const groundOf = (property: XmlElement): string | undefined =>
+  property.name === 'highlight' ? attributeOf(property, 'val') : attributeOf(property, 'fill');
+
+/** Keeps blacked-out text black. */
+function runProperties(properties: XmlElement, isLink: boolean): XmlNode[] {
   const all = elementsIn(properties);
-  if (!all.some(({ name }) => name === 'rStyle')) return all;
-  return all.filter((one) => !(one.name === 'shd' && attributeOf(one, 'fill') === 'auto'));
+  // LibreOffice gives a link its own colour, which would count as readable on black.
+  if (isLink && all.some((one) => /^(?:000000|black)$/.test(groundOf(one) ?? '')))
+    return all.filter(({ name }) => name !== 'color' && name !== 'rStyle');
+  // It also gives a run of RTF an empty shading, which cancels the black one of its style.
+  return all.some(({ name }) => name === 'rStyle') ? all.filter((one) => groundOf(one) !== 'auto') : all;
 }

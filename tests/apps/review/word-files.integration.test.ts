@@ -1,0 +1,39 @@
+// The app offers to include the Word files that the upload of a folder has skipped.
+import path from 'node:path';
+import { zipSync } from 'fflate';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { docx, paragraph, run } from '../../pipeline/formats/documents.ts';
+import { folderWith } from '../../pipeline/formats/folder.ts';
+import { sample } from '../../pipeline/formats/office/samples.ts';
+import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+
+it('includes skipped Word files with one click, and advises on the rest', async () => {
+  vi.stubEnv('MINUTEBOOK_LIBREOFFICE', 'none');
+  const folder = folderWith({
+    'board/may.docx': docx(paragraph(run('The bench will be repaired.'))),
+    'board/june.doc': sample('doc'),
+    'board/letter.eml': 'Subject: Minutes',
+  });
+  const server = await startReview(path.join(folder, 'store'));
+  onTestFinished(server.close);
+  await using browser = await launchBrowser();
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Choose a folder' }).click();
+  await (await chooser).setFiles(path.join(folder, 'board'));
+  await page.getByText('2 Word or text files were skipped.').waitFor();
+  await page.getByText('save its attachments').waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Include them' }).click();
+  await page.getByText('1 file is waiting for LibreOffice').waitFor();
+  await page.getByRole('link', { name: 'may.docx' }).first().waitFor();
+
+  const buffer = Buffer.from(zipSync({ 'july.docx': docx(paragraph(run('The gate will be painted.'))) }));
+  const next = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Upload minutes' }).click();
+  await (await next).setFiles({ name: 'later.zip', mimeType: 'application/zip', buffer });
+  await page.getByRole('button', { name: 'Include them' }).click();
+  await page.getByRole('link', { name: 'july.docx' }).first().waitFor();
+});

@@ -1,0 +1,118 @@
+// Imports .doc, .rtf and .odt files, with LibreOffice and without it.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { zipSync } from 'fflate';
+import { expect, it, onTestFinished } from 'vitest';
+import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
+import { minutebook, program, warmEnvironment } from '../../../apps/command.ts';
+import { form, openSite } from '../../../apps/server/site.ts';
+import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
+import { meetingsIn } from '../../volumes/samples.ts';
+import { docx, paragraph, run } from '../documents.ts';
+import { folderWith } from '../folder.ts';
+import { hidingCases, lockedDoc, markedWords, odt, sample, wordRtf } from './samples.ts';
+
+const withoutLibreOffice = { MINUTEBOOK_LIBREOFFICE: 'none' };
+const samples = { '--may 2004.doc': sample('doc'), 'rich text.doc': sample('rtf'), 'may.odt': sample('odt') };
+const recordsIn = async (store: string) => meetingsIn(await openFolderStore(store, { create: false }));
+const textIn = (cwd: string, pattern: string) =>
+  fs
+    .globSync(pattern, { cwd })
+    .map((name) => fs.readFileSync(path.join(cwd, name), 'utf8'))
+    .join('\n');
+
+it('reads what the files show, skips the unreadable ones, and never needs LibreOffice for them again', async () => {
+  const unreadable = { 'cut.doc': sample('doc').subarray(0, 5_000), 'locked.doc': lockedDoc() };
+  const folder = folderWith({ ...samples, ...unreadable, 'Read me.rtf': '{\\rtf1 Copied from the old disks.\\par}' });
+  const { store, json } = cliFor(newFolder());
+  const report = await json('import', folder, '--text-files');
+  expect(report).toMatchObject({ read: 3, failed: 0, left: 0 });
+  expect(report.skipped.map(({ warning }: { warning: string }) => warning)).toEqual(
+    ['no meeting', 'damaged', 'password'].map((cause) => expect.stringContaining(cause)),
+  );
+  const records = await recordsIn(store);
+  for (const record of records)
+    expect(record, record.file.name).toMatchObject({
+      meeting: { date: '2004-05-04' },
+      items: ['Slipway', 'Moorings'].map((title, index) => ({
+        title,
+        number: expect.stringContaining(String(7 + index)),
+        decisions: [{ outcome: 'adopted' }],
+      })),
+    });
+  const text = textIn(store, 'text/*/*');
+  expect(markedWords(text + textIn(store, 'records/*/*.json'), 'Secret')).toEqual([]);
+  expect(text).toContain('Typed on');
+  expect(text).not.toMatch(new RegExp(`${new Date().getUTCFullYear()}|\\d:\\d\\d|source\\.`));
+
+  const later = cliFor(store, withoutLibreOffice);
+  expect(await later.json('import', folder, '--text-files')).toMatchObject({ known: 3 });
+  const bag = path.join(newFolder(), 'bag');
+  await later.json('export', '--to', 'bagit', '--out', bag);
+  expect(fs.globSync('**/conversion.pdf', { cwd: bag })).toHaveLength(3);
+  const [original = ''] = fs.globSync('data/objects/*/rich*.pdf', { cwd: bag });
+  expect(fs.readFileSync(path.join(bag, original)).includes(sample('rtf'))).toBe(true);
+
+  // An original from the package is the same document in another store.
+  const other = cliFor(newFolder());
+  await other.json('import', path.join(bag, original));
+  const [again] = await recordsIn(other.store);
+  const first = records.find(({ id }) => id === again?.id);
+  expect(again?.items).toEqual(first?.items);
+  await other.json('remove', again?.id ?? '', '--yes');
+  expect(fs.globSync('{originals,history,pages}/**/*.*', { cwd: other.store })).toEqual([]);
+});
+
+it('leaves out what only OpenDocument or Word hides, and says so', async () => {
+  const body = Object.values(hidingCases).join('');
+  const folder = folderWith({ 'a.zip': zipSync({ 'a.odt': odt(body), 'b.rtf': Buffer.from(wordRtf) }) });
+  await minutebook(['extract', path.join(folder, 'a.zip'), '--text-files', '--text', '--out', folder]);
+  for (const [name, source] of Object.entries({ 'a.odt': body, 'b.rtf': wordRtf })) {
+    const text = textIn(folder, `${name}.txt`);
+    expect([markedWords(text, 'Shown'), markedWords(text, 'Secret')]).toEqual([markedWords(source, 'Shown'), []]);
+    expect(text).not.toMatch(/\d/);
+    expect(textIn(folder, `${name}.json`)).toContain('HIDDEN_TEXT');
+  }
+});
+
+it('prints the records that follow a skipped file', async () => {
+  const folder = folderWith({ 'a.doc': lockedDoc(), 'b.txt': 'The bench will be repaired.' });
+  const { code, stdout } = await minutebook(['extract', folder, '--text-files']);
+  expect([code, JSON.parse(stdout).file.name]).toEqual([0, 'b.txt']);
+});
+
+it('says how many files are waiting without LibreOffice, and exits as if they were not there', async () => {
+  const folder = folderWith({ ...samples, 'letter.eml': 'Subject: Minutes' });
+  const { run } = cliFor(newFolder(), withoutLibreOffice);
+  for (const options of [[], ['--text-files']]) {
+    const { code, stdout, stderr } = await run('import', folder, ...options);
+    expect(code).toBe(0);
+    expect(stdout + stderr).toMatch(/3 Word or OpenDocument files are waiting for LibreOffice/);
+    expect(stdout).toContain('save their attachments');
+  }
+});
+
+it('offers the Word files of a folder in a terminal', async () => {
+  const folder = folderWith({ 'in/a.docx': docx(paragraph(run('The bench will be repaired.'))) });
+  const command = `'${process.execPath}' '${program}' import in --jobs 1 --store store`;
+  const terminal = spawn('script', ['-qec', command, '/dev/null'], { cwd: folder, env: warmEnvironment() });
+  terminal.stdout.on('data', (text) => String(text).includes('Import it too?') && terminal.stdin.write('y\n'));
+  expect(await once(terminal, 'close')).toEqual([0, null]);
+  expect(await recordsIn(path.join(folder, 'store'))).toHaveLength(1);
+});
+
+it.each([false, true])('converts uploads only if the operator allows it: %s', async (convertUploads) => {
+  const site = await openSite({ redis: null, convertUploads });
+  onTestFinished(site.close);
+  const send = async (files: Parameters<typeof form>[0]) =>
+    (
+      await site.ask('/v1/documents?textFiles=true', { key: site.key('write'), method: 'POST', body: form(files) })
+    ).json();
+  const answers = [await send({ 'a.rtf': wordRtf }), await send({ 'b.zip': zipSync({ 'b.doc': sample('doc') }) })];
+  const [taken, refusal] = [{ documents: [{ result: 'taken' }] }, expect.stringContaining('--convert-uploads')];
+  expect(answers).toMatchObject(
+    convertUploads ? [taken, taken] : [{ code: 'not_pdf', detail: refusal }, { skipped: [{ warning: refusal }] }],
+  );
+});
