@@ -5,6 +5,8 @@ import { hasExtension } from '../formats/file-kind.ts';
 
 /** The unchecked pages of a web page or a Word file. They share one cause, so they are released together. */
 export function uncheckedText(record: MinutesRecord): number[] {
-  const { name, producer } = record.file;
-  return producer === null && hasExtension(name, 'html', 'markdown', 'docx', 'word') ? uncheckedPages(record) : [];
+  const { name, producer, revised } = record.file;
+  // A converted file is always revised, whatever its name ends in.
+  const isText = revised || hasExtension(name, 'html', 'markdown', 'docx', 'word');
+  return producer === null && isText ? uncheckedPages(record) : [];
 }

@@ -23,7 +23,6 @@ describe('outside pipeline/store/records', () => {
 
   it('only the known readers of originals, caches, logs, inputs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
-      'apps/cli/corrections/reports.ts',
       'apps/cli/masks/inheritance.ts',
       'apps/server/model/remembered.ts',
       'apps/server/pending-notifications.ts',
@@ -38,6 +37,7 @@ describe('outside pipeline/store/records', () => {
       'learning/store/trials.ts',
       'operations/remove/plan.ts',
       'pipeline/edits/stored-options.ts',
+      'pipeline/formats/office/conversion.ts',
       'pipeline/formats/revised-pdf.ts',
       'pipeline/formats/transcriptions/missed-redactions.ts',
       'pipeline/formats/transcriptions/repository.ts',
