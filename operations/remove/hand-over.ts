@@ -42,9 +42,7 @@ export async function handOver(store: Store, plans: readonly RemovalPlan[], prot
 
 /** No record says whether its pages black out words, so a failure must not prevent the removal of any file. */
 async function passOnRedactions(protect: Protect): Promise<void> {
-  await protect().catch((error: unknown) => {
-    if (!(error instanceof MinutebookError)) throw error;
-  });
+  await protect().catch(() => undefined);
 }
 
 async function mayHideText(store: Store, { file, documents }: RemovalPlan): Promise<boolean> {
