@@ -2,6 +2,7 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { vote, voteCounts } from '../../schemas/decision.ts';
 import { decidingVote, decisionSummary, type ItemSummary, otherVote } from '../../schemas/decision-summary.ts';
+import { isInMeeting } from '../links/people/group.ts';
 import { excerpt, fullDecision } from './texts.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -19,8 +20,8 @@ export function summaryReader(db: DatabaseSync): (item: string, matches?: (text:
       FROM votes v WHERE id IN (SELECT value FROM json_each(?)) ORDER BY position, id`,
   );
   const related = db.prepare(
-    `SELECT json_group_array(v.id) AS ids FROM items i CROSS JOIN votes v ON v.item = i.id
-      WHERE i.meeting = (SELECT meeting FROM items WHERE id = ?1) AND (i.id = ?1 OR instr(v.applies_to, json_quote(?1)))`,
+    `SELECT json_group_array(v.id) AS ids FROM items i CROSS JOIN meetings m ON m.id = i.meeting
+      CROSS JOIN votes v ON ${isInMeeting('v')} WHERE i.id = ?1 AND (+v.item = ?1 OR instr(v.applies_to, json_quote(?1)))`,
   );
   const people = (table: string, condition: string) =>
     db.prepare(

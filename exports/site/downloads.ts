@@ -63,7 +63,9 @@ export async function addDownloads(site: Site): Promise<void> {
     const key = keyOf('downloads', siteVersion, ...meetings.map(({ digest, body }) => [digest, body]));
     await folder.update(key, (): SiteFile[] => [
       [`downloads/${year}.json`, jsonPieces(archive, meetings)],
-      ...tableNames.map((name): SiteFile => [`downloads/${year}-${name}.csv`, csvPieces(archive, meetings, name)]),
+      ...csvTables(archive, meetings).map(
+        ({ name, pieces }): SiteFile => [`downloads/${year}-${name}.csv`, pieces.values()],
+      ),
     ]);
   }
   const rows = [...years.keys()].map((year) => {
@@ -82,17 +84,23 @@ function* jsonPieces(archive: Archive, meetings: readonly Meeting[]): Iterable<s
   yield '\n]\n';
 }
 
-function* csvPieces(archive: Archive, meetings: readonly Meeting[], name: keyof typeof tables): Iterable<string> {
-  yield byteOrderMark + csvLine([...meetingColumns, ...tables[name].columns]);
+/** All tables at once, because loading a record takes longer than writing its rows. */
+function csvTables(archive: Archive, meetings: readonly Meeting[]): { name: string; pieces: string[] }[] {
+  const files = tableNames.map((name) => ({
+    name,
+    pieces: [byteOrderMark + csvLine([...meetingColumns, ...tables[name].columns])],
+  }));
   for (const meeting of meetings) {
     const { id, body, date, reviewed } = meeting;
     const { record } = archive.contentOf(meeting);
     const anchors = itemAnchors(record.items);
     const shared = [id, body.organization ?? record.meeting.organization, body.name, date, Number(reviewed)];
     const link = (item: string): string => [paths.meeting(id), anchors.get(item)].filter(Boolean).join('#');
-    yield tables[name]
-      .rows(withoutGuesses(record), meeting)
-      .map(([item, ...cells]) => csvLine([...shared, link(item), ...cells]))
-      .join('');
+    const shown = withoutGuesses(record);
+    for (const { name, pieces } of files) {
+      const rows = tables[name].rows(shown, meeting);
+      pieces.push(rows.map(([item, ...cells]) => csvLine([...shared, link(item), ...cells])).join(''));
+    }
   }
+  return files;
 }

@@ -24,5 +24,4 @@ function render(part: Part): string {
 }
 
 /** Without control characters and overrides of the text's direction. */
-export const printable = (text: string): string =>
-  text.replaceAll(/(?![\t\n])\p{Cc}|[\u202A-\u202E\u2066-\u2069]/gu, '');
+export const printable = (text: string): string => text.replaceAll(/[^\P{Cc}\t\n]|[\u202A-\u202E\u2066-\u2069]/gu, '');
