@@ -2,7 +2,7 @@
 import { memoised } from './memoised.ts';
 
 /** A power of two. A token takes the place of another with the same hash. */
-const slots = 1 << 15;
+const slots = 1 << 16;
 /** A slot holds the length of its token and then the characters. Comparing those is quicker than reaching a string. */
 const slotLength = 16;
 const maxPlainLength = 40;

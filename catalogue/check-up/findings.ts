@@ -19,14 +19,17 @@ export interface Findings {
   readonly recurring: readonly RecurringDoubt[];
 }
 
-/** Call it when the links are written. */
-export function writeFindings(db: DatabaseSync): void {
-  const findings: Findings = {
+export function findingsOf(db: DatabaseSync): Findings {
+  return {
     counts: countsOf(db),
     doubts: [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db), ...chairDoubts(db)],
     recurring: recurringDoubts(db),
   };
-  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('findings', ?)").run(JSON.stringify(findings));
+}
+
+/** Call it when the links are written. */
+export function writeFindings(db: DatabaseSync): void {
+  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('findings', ?)").run(JSON.stringify(findingsOf(db)));
 }
 
 /** Only the full catalogue has them. */

@@ -1,5 +1,6 @@
 // The server's side of an indexer process. SQLite is synchronous, so updates in the server would stall its requests.
 import { setTimeout } from 'node:timers/promises';
+import { compilerFlags } from '../../pipeline/config/compiler-flags.ts';
 import { programPath } from '../../pipeline/config/installation.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
@@ -25,6 +26,8 @@ export interface Indexer {
 function forkIndexer(): Child<IndexerMethods> {
   return forkChild<IndexerMethods>(programPath('indexer'), {
     stderr: 'ignore',
+    // With V8's small initial heap, the first update would set off several full garbage collections.
+    execArgv: [...compilerFlags, '--initial-old-space-size=256'],
     exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
 }

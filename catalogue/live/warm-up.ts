@@ -1,7 +1,10 @@
-// Loads what the first update of a process would: the word lists of a document's language, and the index of titles.
+// Loads what the first update of a process would: the word lists of a document's language, and the analysis of titles and names.
 import { sourcesOf } from '../changes.ts';
+import { findingsOf } from '../check-up/findings.ts';
 import { rowsOf } from '../document-source.ts';
 import { indexTitlesOf } from '../links/case-writing.ts';
+import { fileMeetings } from '../links/edits/bodies.ts';
+import { readSignatures } from '../links/signature.ts';
 import { languageOf } from '../search/search-index.ts';
 import { indexedWords } from '../search/variants.ts';
 import type { UpdateOptions } from '../update.ts';
@@ -9,12 +12,15 @@ import { readSnapshot } from './snapshot.ts';
 
 /** It writes nothing. */
 export async function warmUp({ store, file }: Pick<UpdateOptions, 'store' | 'file'>, document: string): Promise<void> {
-  const inputs = (await sourcesOf(store, [document])).inventory.get(document);
+  const { inventory, edits } = await sourcesOf(store, [document]);
+  const inputs = inventory.get(document);
   if (inputs === undefined) return;
   const { record, text } = await rowsOf(store, inputs);
   indexedWords(text ?? '', languageOf(record?.language));
   await readSnapshot(file, false, (db) => {
     const scope = db.prepare('SELECT scope FROM meetings WHERE id = ?').get(document)?.scope;
     if (typeof scope === 'string') indexTitlesOf(db, scope);
+    fileMeetings(readSignatures(db), edits);
+    findingsOf(db);
   });
 }
