@@ -6,10 +6,10 @@ import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '23';
+const rules = '24';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '12';
+const publicRules = '13';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {
