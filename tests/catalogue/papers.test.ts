@@ -32,6 +32,7 @@ describe('a listed attachment', () => {
     ['Anlage 3 Prüfbericht Dach', 'Pruefbericht Dach.pdf', null],
     ['Annexe n° 1 : Devis de la toiture', 'annexe1.pdf', null],
     ['Liite 4', 'Liite 4 Talousarvio.pdf', null],
+    ['Site report 01.03.2024', 'Site report 2024-03-01.pdf', null],
   ])('%s is linked to %s', async (listed, name, title) => {
     expect(await links(lists('m.pdf', march, listed), paperAt(name, title))).toEqual([`${name} > m.pdf.i1.a1`]);
   });
@@ -41,6 +42,8 @@ describe('a listed attachment', () => {
     ['Appendix A - Roof survey', 'Appendix A - Boat prices.pdf'],
     ['Budget 2024', 'Budget 2023.pdf'],
     ['Site report 01.03.2024', 'Site report 2024-02-01.pdf'],
+    ['Treasurer’s report', 'Treasurer’s report 2024-09-10.pdf'],
+    ['Appendix 1', 'Appendix 1 - Boat prices 2019-05-01.pdf'],
   ])('%s is not linked to %s', async (listed, name) => {
     expect(await links(lists('m.pdf', march, listed), paperAt(name))).toEqual([]);
   });
@@ -204,6 +207,27 @@ describe('closed business', () => {
     expect(
       await withheld(minutesAt('m.pdf', march, [listing(1, 'Close', [], { public: false, sections })]), titled),
     ).toEqual([]);
+  });
+
+  it('does not withhold the series of a body that a closed item mentions', async () => {
+    const sections = [section('The Planning Committee had asked for a second officer.')];
+    const series = [1, 2].flatMap((month) => [
+      agendaAt(`Planning Committee 2023-0${month}-15.pdf`, `2023-0${month}-15`),
+      minutesAt(`Planning Committee 2022-0${month}-15.pdf`, `2022-0${month}-15`, [], { attendance: [] }),
+    ]);
+    const source = minutesAt('m.pdf', march, [listing(1, 'Staffing', [], { public: false, sections })]);
+    expect(await withheld(source, ...series)).toEqual([]);
+  });
+
+  it('withholds a file with the date of the meeting, although the list gives another', async () => {
+    const [own, other] = [`${march} Offer for Mill Lane.pdf`, `${april} Offer for Mill Lane.pdf`];
+    const records = [lists('m.pdf', march, '!Offer for Mill Lane 03.01.2024'), lists('n.pdf', april)];
+    expect(await withheld(...records, paperAt(own), paperAt(other))).toEqual([own]);
+  });
+
+  it('withholds a file that shares only its number with an open attachment', async () => {
+    const items = [listing(1, 'Roof', ['Appendix 1']), listing(2, 'Lodge', ['!Appendix 1 - Offer for Mill Lane'])];
+    expect(await withheld(minutesAt('m.pdf', march, items), paperAt('Appendix 1 - Mill bid.pdf'))).toHaveLength(1);
   });
 
   it('withholds the attachments of restricted minutes', async () => {

@@ -17,6 +17,8 @@ interface Candidate {
   readonly home: string | null;
 }
 
+export const numberReason = 'its number is listed';
+
 /** From the strongest to the weakest. The last two need a paper that lies with the meeting. */
 const reasons = [
   'its file name is listed',
@@ -24,7 +26,7 @@ const reasons = [
   'its name is listed',
   'its title is listed',
   'its number and a part of its name are listed',
-  'its number is listed',
+  numberReason,
 ] as const;
 const [byFileName, byNumberAndName, byName, byTitle, byPart, byNumber] = [0, 1, 2, 3, 4, 5];
 
@@ -42,7 +44,9 @@ export function linkAttachments(
     const meeting = places.byId.get(listing.meeting);
     if (meeting === undefined) return [];
     const keys = keysOf(listing.name, listing.files);
-    const near = [...keys, `#${listing.name.number}`].flatMap((key) => index.get(`${meeting.key} ${key}`) ?? []);
+    const near = [...keys, `#${listing.name.number}`]
+      .flatMap((key) => index.get(`${meeting.key} ${key}`) ?? [])
+      .filter((each) => !isOfOtherDay(listing, meeting, each, places));
     const all = keys.map((key) => index.get(key) ?? []).filter(({ length }) => length <= maxNamesakes);
     const own = best(listing, near, byNumber);
     const far = own === undefined && all.flat().filter((each) => mayBeFarOff(listing, meeting, each, places));
@@ -118,6 +122,14 @@ function best(
   const pdfs = equals.filter(({ paper }) => /\.pdf$/iu.test(paper.path));
   const [only, second] = stems.size === 1 && pdfs.length === 1 ? pdfs : equals;
   return only && !second ? { paper: only.paper, rank } : null;
+}
+
+/** The folder for a year may have the minutes of one meeting, and the reports to all of them. */
+function isOfOtherDay(listing: Listing, meeting: Document, { paper, name }: Candidate, places: Places): boolean {
+  const isListedSo = listing.files.includes(name.whole) || name.whole === listing.name.whole;
+  if (isListedSo || (name.date !== null && name.date === listing.name.date) || places.meetingOf(paper)) return false;
+  const days = places.namedDays(paper);
+  return days.length > 0 && !days.includes(meeting.date ?? '');
 }
 
 /** A paper that does not lie with the meeting needs a name of its own, and must not belong to another. */

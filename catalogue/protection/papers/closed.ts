@@ -1,6 +1,7 @@
 // Finds the files that minutes list as a closed attachment, or under a closed item.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../check-up/rows.ts';
+import { numberReason } from '../../links/papers/attachments.ts';
 import { type Document, readListings } from '../../links/papers/documents.ts';
 import { numberKey, readName } from '../../links/papers/names.ts';
 import { readCandidates } from './candidates.ts';
@@ -79,8 +80,9 @@ export function possiblePapers(db: DatabaseSync, meeting: string, text: string):
 
 function searchIn(db: DatabaseSync, sources: ReadonlySet<string>): (source: string) => Search {
   const candidates = readCandidates(db, sources);
-  const sql = `SELECT paper FROM paper_links JOIN attachments a ON a.id = attachment WHERE ${isClosed} IS NOT TRUE`;
-  const open = new Set(rowsOf<{ paper: string }>(db, sql).map(({ paper }) => paper));
+  const sql = `SELECT paper FROM paper_links JOIN attachments a ON a.id = attachment
+    WHERE ${isClosed} IS NOT TRUE AND reason <> ?`;
+  const open = new Set(rowsOf<{ paper: string }>(db, sql, numberReason).map(({ paper }) => paper));
   return (id) => ({
     candidates,
     source: candidates.byId.get(id),

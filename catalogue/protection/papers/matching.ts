@@ -8,7 +8,7 @@ export interface Search {
   readonly candidates: Candidates;
   /** The document with the closed business. Undefined if its record is lost. */
   readonly source: Document | undefined;
-  /** Whether a document is linked to a public attachment. */
+  /** Whether a document is linked to a public attachment, by more than its number. */
   isListedAsOpen(candidate: Candidate): boolean;
 }
 
@@ -64,7 +64,8 @@ function hasSameName(
 function isSimilar(listed: Name, stems: ReadonlySet<string>, candidate: Candidate, isHere: boolean): boolean {
   const { name, titles, document } = candidate;
   return [name, ...titles].some((other) => {
-    if (differ(other.date, listed.date) || differ(yearIn(other), yearIn(listed))) return false;
+    // The list may give the attachment's own date, and the file's name that of the meeting.
+    if ((!isHere && differ(other.date, listed.date)) || differ(yearIn(other), yearIn(listed))) return false;
     const own = specificStems(other, document.language);
     const [shared, fewer] = [own.intersection(stems).size, Math.min(own.size, stems.size)];
     if (other.number !== null && other.number === listed.number) return isHere || fewer === 0 || shared > 0;
@@ -85,6 +86,10 @@ export function filesInText(text: string, itemNumber: string | null, search: Sea
     if (!name.words.every((word, offset) => words[at + offset] === word)) return false;
     const place = candidates.placeOf(candidate, source);
     if (place === 'elsewhere' || isListedAsOpen(candidate)) return false;
+    // Agendas and minutes are often named after their body, which any item may mention.
+    const { kind, date } = candidate.document;
+    const isOfSeries = kind !== 'other' && candidates.withKey(name.subject).length > maxNamesakes;
+    if (isOfSeries && differ(date, source?.date ?? null) && (place !== 'here' || name.date !== null)) return false;
     const { size } = specificStems(name, candidate.document.language);
     const isSpecific = size >= 2 || (size === 1 && name.subject.length >= minWordLength);
     if (name === candidate.name)
