@@ -24,7 +24,7 @@ const dropped =
 const saved = /^(?:conditional-text|dde-connection|database-display|expression|author-\w{1,9}|sender-[\w-]{1,20})$/;
 const outsideAddress = /^(?:[a-z][\w+.-]{0,30}:|[/\\]|\.\.)/i;
 /** They would be seen although the text around them is hidden. */
-const anchored = /^(?:frame|custom-shape|g|rect|ellipse|caption|note)$/;
+const anchored = /^(?:frame|custom-shape|g|rect|ellipse|caption|note|drop-down)$/;
 
 export interface VisibleDocument {
   readonly bytes: () => Buffer;
@@ -128,7 +128,7 @@ class Filter {
 
   /** Undefined if its style does not say. */
   #styleHides(element: XmlElement): boolean | undefined {
-    const family = element.name === 'span' ? 'text' : /^[ph]$/.test(element.name) ? 'paragraph' : null;
+    const family = /^(?:span|a)$/.test(element.name) ? 'text' : /^[ph]$/.test(element.name) ? 'paragraph' : null;
     let name = family === null ? undefined : attributeOf(element, 'style-name');
     for (let depth = 0; name !== undefined && depth < maxStyleDepth; depth++) {
       const style = this.#styles.get(`${family} ${name}`);

@@ -69,6 +69,9 @@ export const hidingCases: Readonly<Record<string, string>> = {
   'a frame in hidden text': p(
     `<text:span text:style-name="Hidden"><draw:frame text:anchor-type="as-char"><draw:text-box>${p('Secretframe')}</draw:text-box></draw:frame></text:span>`,
   ),
+  'a hidden link and a hidden choice': p(
+    '<text:a xlink:href="#top" text:style-name="Hidden">Secretlink</text:a><text:span text:style-name="Hidden"><text:drop-down text:name="d"><text:label text:value="Secretchoice" text:current-selected="true"/>Secretchoice</text:drop-down></text:span>',
+  ),
   'a covered cell': `<table:table><table:table-column table:number-columns-repeated="2"/><table:table-row><table:table-cell table:number-columns-spanned="2">${p('Showncell')}</table:table-cell><table:covered-table-cell>${p('Secretcell')}</table:covered-table-cell></table:table-row></table:table>`,
   'date fields': p('<text:date>Secretdate</text:date> <text:date text:fixed="true">Showndate</text:date>'),
 };
