@@ -1,6 +1,6 @@
 // Checks the likeliest name of the body against the organisation's name and the reading of the rules.
 import type { FieldAnnotation } from '../annotations/annotation.ts';
-import { bodiesIn, latestMeetingHead } from '../parse/history/heads.ts';
+import { bodiesIn } from '../parse/history/heads.ts';
 import { headDatesIn } from '../parse/meeting/printed-dates.ts';
 import { nominativesOf } from '../rules/meeting/plain-names.ts';
 import { acceptedOnce, sourced, type Tagging } from '../tagger/decode/choice.ts';
@@ -57,8 +57,13 @@ function bodyBeforeDate(date: Span, { candidates, rules: { segmented } }: Taggin
 
 /** The same label names the body if the meeting's date was taken from another place, such as a page header. */
 function decidingBody(date: Span, { candidates, rules: { segmented } }: Tagging): FieldAnnotation | undefined {
-  const head = latestMeetingHead(segmented);
-  if (!head || !headDatesIn(segmented, date, true).some(({ iso }) => iso === head.date)) return undefined;
-  const body = candidates.find((each) => each.role === 'body' && each.verdict && overlaps(each.verdict, head));
+  const daysIn = (span: Span): string[] => headDatesIn(segmented, span, true).flatMap(({ iso }) => iso ?? []);
+  const [day] = daysIn(date);
+  const labels = segmented.items
+    .flatMap(({ sections }) => sections.flatMap(({ role, heading }) => (role === 'decision' && heading) || []))
+    .filter((label) => day !== undefined && daysIn(label).includes(day));
+  const body = candidates.find(
+    ({ verdict }) => verdict?.rule === 'body-decision-label' && labels.some((label) => overlaps(label, verdict)),
+  );
   return body && { ...sourced(body, body.verdict?.entry), role: 'body' };
 }
