@@ -4,15 +4,20 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
+import { isPaperKind } from '../schemas/papers.ts';
 import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import { writeFindings } from './check-up/findings.ts';
 import { renewGeneration } from './database.ts';
+import { deleteDocuments } from './rows/deletion.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
+import { kindEvidenceWriter } from './kinds/evidence.ts';
+import { settleKinds } from './kinds/writing.ts';
 import { limits } from './limits.ts';
 import { digestOfFilings } from './links/bodies/public.ts';
+import type { Placement } from './links/bodies/writing.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { keepBusiness } from './links/kept-business.ts';
@@ -100,45 +105,65 @@ export async function writeChanges(
   changes: Changes,
   { beforeLinks, onProgress, public: checked, onlyCleared }: WriteOptions,
 ): Promise<void> {
-  const index = openSearchIndex(db);
+  const publicStore = checked && { ...store, checked };
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
+  const incoming = [...changes.added, ...changes.changed];
+  const restoreBusiness = keepBusiness(db, outgoing);
+  const stale = await replaceDocuments(
+    db,
+    outgoing,
+    incoming,
+    (one) => rowsOf(store, one, publicStore, onlyCleared),
+    onProgress,
+  );
+  beforeLinks();
+  const kinds = settleKinds(db, checked);
+  if (kinds.size > 0) {
+    const files = await inventoryOf(store, [...kinds.keys()], checked);
+    const misjudged = [...files.values()].filter(({ id }) => kinds.has(id));
+    const read = (one: Inputs): Promise<SourcedRows> => rowsOf(store, one, publicStore, onlyCleared, kinds.get(one.id));
+    stale.push(...(await replaceDocuments(db, [...kinds.keys()], misjudged, read)));
+    // Their doubts were deleted with their rows.
+    settleKinds(db, checked);
+  }
+  relink(db, changes.edits, stale, { restoreBusiness: () => kinds.size === 0 && restoreBusiness(), checked });
+  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
+  renewGeneration(db);
+  if (checked) return;
+  writeDoubtfulFacts(db, [...new Set([...incoming.map(({ id }) => id), ...kinds.keys()])]);
+  writeFindings(db);
+}
+
+/** Returns where the outgoing meetings were. */
+async function replaceDocuments(
+  db: DatabaseSync,
+  outgoing: readonly string[],
+  incoming: readonly Inputs[],
+  read: (inputs: Inputs) => Promise<SourcedRows>,
+  onProgress?: WriteOptions['onProgress'],
+): Promise<Placement[]> {
+  const index = openSearchIndex(db);
   const stale = db
     .prepare('SELECT scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
     .all(JSON.stringify(outgoing));
-  const restoreBusiness = keepBusiness(db, outgoing);
-  const remove = db.prepare('DELETE FROM documents WHERE id = ?');
-  for (const id of outgoing) {
-    index.removeDocument(id);
-    remove.run(id);
-  }
+  for (const id of outgoing) index.removeDocument(id);
+  deleteDocuments(db, outgoing);
   const write = documentWriter(db, index);
-  const incoming = [...changes.added, ...changes.changed];
-  const publicStore = checked && { ...store, checked };
   let done = 0;
-  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, (one) =>
-    rowsOf(store, one, publicStore, onlyCleared),
-  )) {
+  for await (const [inputs, rows] of readAhead(incoming, limits.concurrentReads, read)) {
     write(inputs, rows);
     done += 1;
     onProgress?.(done, incoming.length);
   }
   index.finish();
-  beforeLinks();
-  relink(db, changes.edits, stale, { restoreBusiness, checked });
-  db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
-  renewGeneration(db);
-  if (checked) return;
-  writeDoubtfulFacts(
-    db,
-    incoming.map(({ id }) => id),
-  );
-  writeFindings(db);
+  return stale;
 }
 
 /** Writes all rows of one document. Duplicate ids fail that document only. */
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
   const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
+  const writeKindEvidence = kindEvidenceWriter(db);
   const writePoorPages = poorPageWriter(db);
   const writeSignature = signatureWriter(db);
   const writeDateEvidence = dateEvidenceWriter(db);
@@ -147,20 +172,22 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, text, ...found }) => {
+  return (inputs, { record, own, text, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
     fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
     if (record !== undefined && rows === found) {
+      writeKindEvidence(own ?? record, text ?? null);
       writePoorPages(record);
       writeSignature(record);
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
-      writePaperEvidence(record, text ?? null);
-      if (text) writeOutsideSums(record, text);
-      if (text) writePrompts(record, text);
+      // What closes an item may be a decision, which a paper no longer shows.
+      writePaperEvidence(own ?? record, text ?? null);
+      if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);
+      if (text) writePrompts(own ?? record, text);
     }
     writeFilterText(rows);
     indexItems(index, rows);

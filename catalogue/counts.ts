@@ -1,6 +1,7 @@
 // Counts the rows of each catalogue table.
 import type { DatabaseSync } from 'node:sqlite';
 import { tables } from './tables/tables.ts';
+import { isHeld } from './tables/views.ts';
 
 /** By table, in the order of `tables`. */
 export function rowCounts(db: DatabaseSync): Readonly<Record<string, number>> {
@@ -14,7 +15,7 @@ const supersededItem = `item IN (SELECT id FROM items WHERE ${superseded})`;
 
 /** Conditions for the rows that repeat another document, by the column that names their owner. */
 const repeated: Readonly<Record<string, string>> = {
-  meeting_key: 'id <> meeting_key',
+  meeting_key: `id <> meeting_key OR id IN (SELECT d.id FROM documents d WHERE NOT ${isHeld('d')})`,
   meeting: superseded,
   item: supersededItem,
   decision: `decision IN (SELECT id FROM decisions WHERE ${supersededItem})`,

@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { poorPagesDefinition } from './browse/poor-pages.ts';
+import { kindDefinitions } from './kinds/evidence.ts';
 import { limits } from './limits.ts';
 import { dateDefinitions } from './links/dates/evidence.ts';
 import { paperEvidenceDefinition } from './links/papers/evidence.ts';
@@ -106,6 +107,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...searchDefinitions,
     ...signatureDefinitions,
     ...dateDefinitions,
+    ...kindDefinitions,
     presidingDefinition,
     doubtfulFactsDefinition,
     paperEvidenceDefinition,

@@ -7,7 +7,8 @@ import type { Store } from '../pipeline/store/objects/store.ts';
 import { readFailure, readRecord, readText } from '../pipeline/store/records/repository.ts';
 import { orCorruption } from '../pipeline/system-errors.ts';
 import { cappedExtraction } from '../schemas/contradictory-votes.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
+import { shownAs } from '../schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '../schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
 import { linesOutsideItems, marginPassages, passageRows } from './rows/passage-rows.ts';
@@ -17,16 +18,20 @@ import type { PassageRow } from './tables/items.ts';
 export interface SourcedRows extends DocumentRows {
   /** The record or public view that the rows were made from. */
   readonly record?: MinutesRecord;
+  /** The same before its kind is settled, and with the facts that a paper does not give. */
+  readonly own?: MinutesRecord;
   /** The canonical text. The public view has none. */
   readonly text?: string | null;
 }
 
-/** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`. */
+/** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
+ * `kind` replaces that of the record. */
 export async function rowsOf(
   store: Store,
   inputs: Inputs,
   publicStore?: ProtectedStore,
   onlyCleared = false,
+  kind?: DocumentKind,
 ): Promise<SourcedRows> {
   const isPublic = publicStore !== undefined;
   const failure = isPublic ? null : await readFailure(store, inputs.failure);
@@ -38,12 +43,13 @@ export async function rowsOf(
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
   const { version } = inputs.record;
   const text = isPublic ? null : await textOf(store, loaded.record, version);
-  const { record, passages } = isPublic
+  const { record: own, passages } = isPublic
     ? await publicParts(publicStore, loaded.record, version, onlyCleared)
     : allParts(loaded.record, text);
-  if (record === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
+  if (own === null) return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld: 1 }] };
+  const record = shownAs(own, kind);
   // The hash of the full record would let a reader confirm guesses at masked text.
-  const sha256 = isPublic ? hash('sha256', JSON.stringify(record)) : loaded.sha256;
+  const sha256 = isPublic ? hash('sha256', JSON.stringify(own)) : loaded.sha256;
   const rows = recordRows(record, version, sha256, { withheldItems: loaded.record.items.length - record.items.length });
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({
@@ -51,7 +57,7 @@ export async function rowsOf(
     review: loaded.record.review?.status ?? row.review,
     withheld: inputs.damage.length > 0 ? 1 : row.withheld,
   }));
-  return { ...rows, documents, passages, failures, record, text };
+  return { ...rows, documents, passages, failures, record, own, text };
 }
 
 /** A damaged text costs only the passages; `minutebook verify` reports it. */

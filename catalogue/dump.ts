@@ -14,6 +14,7 @@ export function* dumpOf(db: DatabaseSync): Generator<string> {
   }
   yield* rowsOf(db, 'inputs', 'SELECT document, fingerprint FROM document_inputs ORDER BY document');
   yield* rowsOf(db, 'signatures', 'SELECT * FROM link_signatures ORDER BY meeting');
+  yield* rowsOf(db, 'kinds', 'SELECT * FROM link_kinds ORDER BY document');
   yield* rowsOf(db, 'templates', 'SELECT meeting, hex(wording), hex(names) FROM link_templates ORDER BY meeting');
   yield* rowsOf(db, 'filter', 'SELECT * FROM filter_texts ORDER BY id');
   yield* rowsOf(db, 'notes', 'SELECT place, "column", note FROM column_notes ORDER BY place, "column"');

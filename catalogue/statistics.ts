@@ -1,7 +1,9 @@
 // Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
+import { heldMeetings } from './check-up/rows.ts';
 import { preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
+import { isGraded, isHeld } from './tables/views.ts';
 
 /** How often something occurs. */
 export interface Count {
@@ -70,15 +72,15 @@ export function statisticsOf(db: DatabaseSync): Statistics {
       failed: pages('failed_pages'),
     },
     coverage: { characters: pages('characters'), assigned: pages('characters_assigned') },
-    grades: counts('grade', 'documents'),
+    grades: counts('grade', `(SELECT grade FROM documents d WHERE ${isGraded('d')})`),
     languages: counts('language', 'documents'),
-    years: withGaps(counts('substr(date, 1, 4)', '(SELECT date FROM meetings WHERE id = meeting_key)')),
+    years: withGaps(counts('substr(date, 1, 4)', `(SELECT m.date FROM ${heldMeetings})`)),
     outcomes: counts('outcome', 'decisions_with_meeting'),
     issues: counts('code', 'issues'),
     failures: counts('code', 'failures'),
     bodies: bodyCounts(db),
-    meetingsWithoutBody: one('SELECT count(*) AS n FROM meetings WHERE id = meeting_key AND body_id IS NULL'),
-    meetingsWithoutDate: one('SELECT count(*) AS n FROM meetings WHERE id = meeting_key AND date IS NULL'),
+    meetingsWithoutBody: one(`SELECT count(*) AS n FROM ${heldMeetings} WHERE m.body_id IS NULL`),
+    meetingsWithoutDate: one(`SELECT count(*) AS n FROM ${heldMeetings} WHERE m.date IS NULL`),
   };
 }
 
@@ -106,7 +108,8 @@ export function bodyCounts(db: DatabaseSync): BodyCount[] {
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions,
       (SELECT count(*) FROM people p WHERE p.body_id = b.id) AS people
-      FROM bodies b JOIN meetings m ON m.body_id = b.id AND m.preferred GROUP BY b.id ORDER BY meetings DESC, b.id`,
+      FROM bodies b JOIN meetings m ON m.body_id = b.id AND m.preferred
+      JOIN documents d ON d.id = m.id AND ${isHeld('d')} GROUP BY b.id ORDER BY meetings DESC, b.id`,
   );
   return rows.all().map((row) => ({
     id: String(row.id),

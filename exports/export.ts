@@ -12,6 +12,7 @@ import { openWithheldList } from './output/withheld-list.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
+import { kindSettler } from './selection/kinds.ts';
 import type { ExportSummary } from './summary.ts';
 
 export interface ExportOrder {
@@ -50,12 +51,14 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
     const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
     const writer = await format.open(folder, settings, store, signal);
+    const withKind = kindSettler(catalogue.update, publicStore);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];
     for await (const step of documentsOf(store, { ...selection, publicStore, catalogued })) {
       signal.throwIfAborted();
-      await take(writer, step, counts);
+      const shown = step.shown && !format.isVerbatim && { ...step.shown, record: await withKind(step.shown.record) };
+      await take(writer, shown ? { ...step, shown } : step, counts);
       await withheld.add(step.withheld ?? []);
       if (step.uncleared) uncleared += 1;
       if (step.withheld?.[0]?.outdated) outdated += 1;

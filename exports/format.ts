@@ -63,6 +63,8 @@ export interface ExportFormat {
   readonly summary: string;
   /** Feeds of search engines show only what is public unless the user says otherwise. */
   readonly publicByDefault: boolean;
+  /** It hands on the documents as they are stored, so a paper keeps all that its record has. */
+  readonly isVerbatim?: true;
   /** Error messages for the selections that the format does not support. */
   readonly refuses?: { readonly public?: string; readonly since?: string };
   open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;

@@ -104,7 +104,7 @@ async function showCheckUp(
 ): Promise<void> {
   const checkUp = await checkUpAfterImport(store, outcomes, settings, signal);
   if (checkUp === null) print(`\nTo check the whole archive: ${commandText([], { store })}`);
-  else if (checkUp.meetings > 0) print(`\n${checkUpText(checkUp, { store })}`);
+  else if (checkUp.meetings + checkUp.kindDoubts.length > 0) print(`\n${checkUpText(checkUp, { store })}`);
 }
 
 /** If the record of a single document goes to standard output, only its problems are reported. */

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { bodyNames, meetingsOfBodies } from '../tables/meeting-bodies.ts';
+import { isGraded } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
 
@@ -165,7 +166,7 @@ function conditionsOf(
   const isOfBody = hasJoint ? `+m.id IN ${meetingsOfBodies('?')}` : 'm.body_id IS ?';
   if (body) conditions.push([isOfBody, body === 'none' ? null : currentBodyId(db, body)]);
   if (year) conditions.push(year === 'none' ? [`${date} = ''`] : [`${date} BETWEEN ? AND ?`, year, `${year}-12-31`]);
-  if (grade) conditions.push(['d.grade = ?', grade]);
+  if (grade) conditions.push([`d.grade = ? AND ${isGraded('d')}`, grade]);
   if (review === 'disputed') conditions.push([`${undecided} > 0`]);
   else if (review) conditions.push(['d.review = ?', review]);
   if (cleared) conditions.push(['d.cleared = ?', cleared === 'true' ? 1 : 0]);
@@ -173,10 +174,14 @@ function conditionsOf(
   return conditions;
 }
 
-export const meetingDates = z.object({ dates: z.record(z.string(), optionalText).describe('by document id') });
+export const meetingDates = z.object({
+  dates: z.record(z.string(), optionalText).describe('by document id'),
+  kinds: z.record(z.string(), documentKind).describe('by document id, as the catalogue has settled them'),
+});
 export type MeetingDates = z.infer<typeof meetingDates>;
 
 export function meetingDatesOf(db: DatabaseSync, file: string): MeetingDates {
-  const rows = db.prepare('SELECT id, date FROM documents JOIN meetings USING (id) WHERE file_id = ?').all(file);
-  return meetingDates.parse({ dates: Object.fromEntries(rows.map(({ id, date }) => [id, date])) });
+  const rows = db.prepare('SELECT id, date, kind FROM documents JOIN meetings USING (id) WHERE file_id = ?').all(file);
+  const byId = (column: string): object => Object.fromEntries(rows.map((row) => [row.id, row[column]]));
+  return meetingDates.parse({ dates: byId('date'), kinds: byId('kind') });
 }

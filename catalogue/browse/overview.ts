@@ -1,6 +1,7 @@
 // Counts the documents of an archive, and its meetings per body and year.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { isGraded } from '../tables/views.ts';
 import { grade } from './documents.ts';
 import { optionalText } from './parameters.ts';
 
@@ -28,7 +29,9 @@ export type Overview = z.infer<typeof overview>;
 
 export function overviewOf(db: DatabaseSync, isPublic: boolean): Overview {
   const count = (rows: string): unknown => db.prepare(`SELECT count(*) AS n FROM ${rows}`).get()?.n;
-  const grades = db.prepare('SELECT grade, count(*) AS n FROM documents WHERE grade IS NOT NULL GROUP BY grade').all();
+  const grades = db
+    .prepare(`SELECT grade, count(*) AS n FROM documents d WHERE grade IS NOT NULL AND ${isGraded('d')} GROUP BY grade`)
+    .all();
   const bodies = db.prepare(
     `SELECT coalesce(b.id, 'none') AS id, b.name, b.organization, sum(n) AS meetings,
         json_group_object(coalesce(year, 'none'), n) AS years

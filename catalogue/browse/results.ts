@@ -24,6 +24,7 @@ export type MarkedText = z.infer<typeof markedText>;
 const result = z.object({
   item: z.string().describe('document id, a full stop, and the id in the record or `text` for text outside the items'),
   document: z.string(),
+  paper: z.enum(['agenda', 'other']).optional().describe('the kind of its document, unless that is minutes'),
   number: optionalText,
   title: markedText,
   organization: optionalText,
@@ -71,9 +72,17 @@ export function resultsOf(db: DatabaseSync, query: z.infer<typeof resultsQuery>)
         .map((item) => readHit(item, false));
   const hasMore = hits.length > limit && end < searchLimits.ranked;
   return {
-    results: hits.slice(0, limit).map(resultReader(db)),
+    results: hits.slice(0, limit).map(resultReader(db)).map(paperLabeller(db)),
     next: hasMore ? String(end) : null,
     ...(found?.suggestion && { suggestion: found.suggestion }),
+  };
+}
+
+function paperLabeller(db: DatabaseSync): (found: SearchResult) => SearchResult {
+  const kinds = db.prepare('SELECT kind FROM documents WHERE id = ?');
+  return (found) => {
+    const kind = kinds.get(found.document)?.kind;
+    return kind === 'agenda' || kind === 'other' ? { ...found, paper: kind } : found;
   };
 }
 

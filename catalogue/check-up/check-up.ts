@@ -9,7 +9,7 @@ import { findOffer } from '../look-alikes/offers.ts';
 import { portable } from '../portable.ts';
 import { dismissalTest, doubtId } from './doubt-ids.ts';
 import { readFindings } from './findings.ts';
-import type { CheckUp, Doubt, Finding } from './schema.ts';
+import type { CheckUp, Doubt, Finding, KindDoubt } from './schema.ts';
 import { questionOf, withSimilarFolded } from './similar.ts';
 
 /** Doubts that are listed, in all and of one kind. The next ones appear as these are settled. */
@@ -33,20 +33,27 @@ export function checkUpOf(db: DatabaseSync, dismissed: ReadonlySet<string>, all 
   const leading = new Set(
     [...Map.groupBy(found, ({ kind }) => kind).values()].flatMap((same) => same.slice(0, listed.ofKind)),
   );
-  const doubts = all ? found : found.filter((doubt) => leading.has(doubt)).slice(0, listed.total);
+  const first = found.filter((doubt) => leading.has(doubt));
+  // A wrong kind affects only one meeting, but loses or invents all of it.
+  const doubts = all
+    ? found
+    : [...first.filter(isOfKind), ...first.filter((doubt) => !isOfKind(doubt)).slice(0, listed.total)];
   return {
     ...counts,
-    doubts: doubts.flatMap(({ kind, ...rest }) =>
-      kind === 'conflicting-office' || kind === 'unknown-chair' ? [] : { ...rest, kind },
+    doubts: doubts.flatMap((one) =>
+      one.kind === 'conflicting-office' || one.kind === 'unknown-chair' || isOfKind(one) ? [] : one,
     ),
-    officeDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'conflicting-office' ? { ...rest, kind } : [])),
-    chairDoubts: doubts.flatMap(({ kind, ...rest }) => (kind === 'unknown-chair' ? { ...rest, kind } : [])),
+    officeDoubts: doubts.filter((one) => one.kind === 'conflicting-office'),
+    chairDoubts: doubts.filter((one) => one.kind === 'unknown-chair'),
+    kindDoubts: doubts.filter(isOfKind),
     recurringDoubts: recurring
       .filter(({ id }) => all || !dismissed.has(id))
       .slice(0, all ? undefined : listed.recurring),
     moreDoubts: found.length - doubts.length,
   };
 }
+
+const isOfKind = (doubt: Doubt): doubt is KindDoubt => doubt.action === 'kind' || doubt.kind === 'enclosed-minutes';
 
 /** Throws `bad_args` if there is none. */
 export function findDoubt(db: DatabaseSync, id: string): Doubt {
@@ -80,5 +87,5 @@ function findDoubts(db: DatabaseSync, dismissed: ReadonlySet<string> = new Set()
 function doubtOf(finding: Finding, dismissed: boolean): Doubt {
   const { key: _key, kind, meetings, ...fields } = finding;
   const empty = { body: null, names: [], dates: [], reason: null, subjects: [], documents: [], suggestions: [] };
-  return { id: doubtId(finding), kind, meetings, ...empty, ...fields, dismissed };
+  return { id: doubtId(finding), kind, meetings, ...empty, ...fields, dismissed } as Doubt;
 }

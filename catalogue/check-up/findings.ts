@@ -5,8 +5,10 @@ import { nameForm } from '../links/name-forms.ts';
 import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
+import { isHeld } from '../tables/views.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
+import { kindDoubts } from './kinds.ts';
 import { chairDoubts, officeDoubts } from './offices.ts';
 import { peopleDoubts } from './people.ts';
 import { heldMeetings, rowsOf } from './rows.ts';
@@ -22,7 +24,14 @@ export interface Findings {
 export function findingsOf(db: DatabaseSync): Findings {
   return {
     counts: countsOf(db),
-    doubts: [...bodyDoubts(db), ...peopleDoubts(db), ...dateDoubts(db), ...officeDoubts(db), ...chairDoubts(db)],
+    doubts: [
+      ...bodyDoubts(db),
+      ...peopleDoubts(db),
+      ...dateDoubts(db),
+      ...officeDoubts(db),
+      ...chairDoubts(db),
+      ...kindDoubts(db),
+    ],
     recurring: recurringDoubts(db),
   };
 }
@@ -49,7 +58,12 @@ function countsOf(db: DatabaseSync): Findings['counts'] {
   const held = db
     .prepare(`SELECT count(*) AS count, min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`)
     .get();
+  const documents = db
+    .prepare(`SELECT total(${isHeld('d')}) AS minutes, total(NOT ${isHeld('d')}) AS papers FROM documents d`)
+    .get();
   return {
+    minutes: Number(documents?.minutes),
+    papers: Number(documents?.papers),
     organizations: new Set(bodies.map((body) => slug(body.organization))).size,
     bodies: bodies.length,
     meetings: Number(held?.count),

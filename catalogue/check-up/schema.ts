@@ -42,10 +42,16 @@ const doubt = single.extend({
 });
 const officeDoubt = doubt.extend({ kind: z.literal('conflicting-office') });
 const chairDoubt = doubt.extend({ kind: z.literal('unknown-chair') });
-export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoubt>;
+const kindDoubt = doubt.extend({
+  kind: z.enum(['doubtful-minutes', 'doubtful-paper', 'enclosed-minutes']),
+  action: z.literal('kind').nullable().describe('settling it makes minutes a paper, or a paper minutes'),
+});
+export type KindDoubt = z.infer<typeof kindDoubt>;
+export type Doubt = z.infer<typeof doubt | typeof officeDoubt | typeof chairDoubt | typeof kindDoubt>;
 
 /** What a query finds. Its kind, subjects and `key` identify it from one check-up to the next. */
-export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> & Partial<Doubt> & { readonly key?: string };
+export type Finding = Pick<Doubt, 'kind' | 'meetings' | 'action'> &
+  Partial<Omit<Doubt, 'kind' | 'action'>> & { readonly key?: string };
 
 export const checkUp = z.strictObject({
   organizations: z.int(),
@@ -54,9 +60,14 @@ export const checkUp = z.strictObject({
   firstDate: z.string().nullable(),
   lastDate: z.string().nullable(),
   members: z.int(),
+  minutes: z.int().describe('documents that show a meeting, with all their versions'),
+  papers: z.int().describe('other documents, such as agendas and reports'),
   doubts: z.array(doubt).describe('those with the widest effect first'),
   officeDoubts: z.array(officeDoubt).describe('elections that other minutes contradict; `reason` is the office'),
   chairDoubts: z.array(chairDoubt).describe('bodies whose minutes leave open which of two people presides'),
+  kindDoubts: z
+    .array(kindDoubt)
+    .describe('documents that may be of the wrong kind, or enclose the only copy of minutes'),
   recurringDoubts: z.array(recurringDoubt).describe('the doubtful wordings that touch the most facts'),
   lookAlikes: z
     .int()

@@ -6,6 +6,7 @@ import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
 import { setMetadata } from '../../pipeline/review/metadata.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import { type DocumentKind, documentKind } from '../../schemas/record.ts';
 import { appendEdit, type NameEdit } from '../links/edits/repository.ts';
 import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';
 import { slug } from '../links/names.ts';
@@ -22,6 +23,7 @@ interface NewDate {
 export interface Settlement {
   readonly edits: readonly NameEdit[];
   readonly dates: readonly NewDate[];
+  readonly kind?: { readonly file: string; readonly documentKind: DocumentKind };
 }
 
 /** Throws `bad_args` if the answer does not fit the doubt. */
@@ -34,6 +36,18 @@ export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | un
     refuse('Correct the election in its document, or dismiss this doubt if the office is in another body.');
   if (doubt.kind === 'unknown-chair')
     refuse('Correct the roles in one meeting that both attend, or dismiss this doubt if they take turns.');
+  if (doubt.kind === 'enclosed-minutes')
+    refuse('Open the agenda and mark where the minutes begin, or dismiss this doubt if you do not need them.');
+  if (action === 'kind') {
+    const opposite = doubt.kind === 'doubtful-paper' ? 'minutes' : 'other';
+    const kind = documentKind.safeParse(answer ?? opposite).data ?? refuse('Answer minutes, agenda or other.');
+    const [row] = rowsOf<{ file: string }>(
+      db,
+      'SELECT file_id AS file FROM documents WHERE id = ?',
+      documents[0]?.id ?? '',
+    );
+    return { edits: [], dates: [], ...(row && { kind: { file: row.file, documentKind: kind } }) };
+  }
   if (action === null) return refuse('Import the missing minutes, or dismiss this doubt if there are none.');
   if (action === 'name') {
     // The printed command has this word where the answer goes.
@@ -107,10 +121,11 @@ function voterEdit(db: DatabaseSync, { subjects: [body = ''], names }: Doubt, na
 }
 
 export async function saveSettlement(
-  { edits, dates }: Settlement,
+  { edits, dates, kind }: Settlement,
   { store, rebuilder, author }: { readonly store: Store; readonly rebuilder: Rebuilder; readonly author: string },
 ): Promise<void> {
   for (const edit of edits) await appendEdit(store, edit);
+  if (kind) await setMetadata(kind.file, { documentKind: kind.documentKind }, { store, rebuilder });
   for (const { id, date, needsCorrection } of dates) {
     const correction = { author, edits: [{ op: 'set', fact: 'date', values: { value: date } } as const] };
     if (needsCorrection) await saveCorrection({ store, rebuilder }, id, correction);

@@ -8,6 +8,9 @@ const recurringKinds: ReadonlySet<Doubt['kind']> = new Set([
   'doubtful-date',
   'same-day',
   'gap',
+  'doubtful-minutes',
+  'doubtful-paper',
+  'enclosed-minutes',
 ]);
 
 /** These recur too, but one that affects a series of meetings is asked about by itself. */

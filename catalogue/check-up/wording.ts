@@ -16,6 +16,12 @@ export function summaryText({ organizations, bodies, meetings, firstDate, lastDa
   ].join(', ');
 }
 
+/** Empty if there are no papers. */
+export function papersText({ minutes, papers }: CheckUp): string {
+  if (papers === 0) return '';
+  return `Its documents are ${counted(minutes, 'set of minutes', 'sets of minutes')} and ${counted(papers, 'paper')}. Papers, such as agendas and reports, can be searched but give no meetings or decisions.`;
+}
+
 /** `dates` are those of the doubt, as they are to be shown. */
 export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): string {
   const [name, otherName] = doubt.names.map((each) => `“${each}”`);
@@ -37,6 +43,9 @@ export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): s
     'overruled-date': `${file} is dated ${date} by its name or series, but prints ${otherDate}.`,
     'doubtful-date': `A meeting in ${file} is dated ${date}, but ${doubt.reason}.`,
     'same-day': `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
+    'doubtful-minutes': `${file} is counted as minutes, but shows few signs of a meeting. Is it a paper, such as an agenda or a report?`,
+    'doubtful-paper': `${file} is taken for a paper, so it gives no meeting or decision. Is it minutes?`,
+    'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${date}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,
     gap: `There are no minutes of ${body} between ${date} and ${otherDate}. About ${meetings} may be missing.`,
   };
   return texts[doubt.kind];

@@ -1,5 +1,6 @@
 // Reads what the comparison of versions needs from the catalogue's tables.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { isPaperKind } from '../../schemas/papers.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
 import { isKindOfMeeting } from './bodies/name-similarity.ts';
@@ -50,7 +51,9 @@ export function versionReader(db: DatabaseSync): VersionReader {
       const around = daysAround(body, textOrNull(row.date));
       return {
         id,
-        body,
+        // The versions of a paper must find each other without a body, or they would not share their masks.
+        body: body ?? (isPaperKind(row.kind) && row.body !== null ? slug(String(row.body)) : null),
+        isPaper: isPaperKind(row.kind),
         isStray: around.length === 0,
         isUnnamed: row.body === null || isKindOfMeeting(String(row.body)),
         bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),

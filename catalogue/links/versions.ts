@@ -29,6 +29,7 @@ export interface Version {
   /** Its body, and the others of a joint meeting. */
   bodies(): ReadonlySet<string>;
   readonly isAgenda: boolean;
+  readonly isPaper: boolean;
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
   /** Different values of these indicate two meetings. */
@@ -60,7 +61,7 @@ export function linkVersions(documents: readonly Version[], isDated: boolean): M
     });
     const own = kept.filter((other) => isDated && document.body !== null && other.document.body === document.body);
     const main = copy ? undefined : own.find((other) => arePartsOfOne(other.document, document));
-    const rival = main ? undefined : own.find((other) => !areTwoSittings(other.document, document));
+    const rival = main || document.isPaper ? undefined : own.find((other) => !areTwoSittings(other.document, document));
     const meetingKey = main?.meetingKey ?? document.id;
     const reason = main ? 'other items of the same meeting' : null;
     links.set(document.id, copy ?? { supersededBy: null, meetingKey, reason, rival: rival?.document.id ?? null });
@@ -79,7 +80,11 @@ function ranked(documents: readonly Version[]): Version[] {
       const lengths = own.map((each) => (own.length > 1 ? each.content().headings.length : 1));
       const longest = Math.max(...lengths);
       return own.map(
-        (each, i) => [each, each.isAgenda ? 2 : Number((lengths[i] ?? 0) <= maxExtractShare * longest)] as const,
+        (each, i) =>
+          [
+            each,
+            each.isPaper ? 2 + Number(each.isAgenda) : Number((lengths[i] ?? 0) <= maxExtractShare * longest),
+          ] as const,
       );
     }),
   );

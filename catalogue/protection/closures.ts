@@ -6,7 +6,7 @@ import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { covers } from '../../extractors/privacy/masks/matches.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Attachment, Item } from '../../schemas/record.ts';
+import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { hiddenAt, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 
 /** Fewer word pairs than this are in two texts by chance. */
@@ -39,8 +39,7 @@ export function inheritedClosures(
     const { isByPerson, isFromVersion, since } = closureOf(source, key, spanOf(item), 'heading', versions);
     const inherited = { document: source.record.id, key: `${key}@${since}` };
     const isDoubtful = ['possibly-closed', 'closed-document'].includes(reasons?.get(item.id) ?? '');
-    if (isFromVersion || (!isByPerson && (!isVersion || isDoubtful || source.record.documentKind === 'agenda')))
-      return [];
+    if (isFromVersion || (!isByPerson && (!isVersion || isDoubtful || isMereAgenda(source.record)))) return [];
     const secret = pairsIn(source, spanOf(item)).difference(publicPairs);
     const holds = (pairs: ReadonlySet<string>, share: number, size = secret.size): boolean =>
       pairs.intersection(secret).size >= Math.max(minPairs, share * size);
@@ -140,4 +139,9 @@ const pairsIn = ({ words }: Meeting, span: Span): Set<string> => pairsOf(spansIn
 function pairsOutside({ words }: Meeting, items: readonly Item[]): Set<string> {
   const spans = items.map(spanOf);
   return pairsOf(words.filter((word) => !spans.some((span) => covers(span, word))));
+}
+
+/** Minutes that a user has called an agenda keep their decisions, and still close their other versions. */
+export function isMereAgenda({ documentKind, items }: MinutesRecord): boolean {
+  return documentKind === 'agenda' && items.every(({ decisions }) => decisions.length === 0);
 }

@@ -23,7 +23,7 @@ import { readFilings } from '../links/bodies/public.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
-import { inheritedClosures } from './closures.ts';
+import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { type ClosedListing, possiblePapers } from './papers/closed.ts';
@@ -200,7 +200,6 @@ async function inherit(
 function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Sources): Protection[] {
   const { versions, rivals, spellings, listings } = sources;
   const others = meetings.filter(({ record }) => versions.includes(record.id) || rivals.includes(record.id));
-  const { documentKind } = target.record;
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
   const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
   const all = [target, ...others];
@@ -208,7 +207,7 @@ function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Source
     const isVersion = versions.includes(source.record.id);
     const found = [...inheritedMasks(source, target, all), ...inheritedClosures(source, target, all, isVersion)];
     // An agenda, or another meeting of that day, need not have the hidden text at all.
-    needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && documentKind !== 'agenda')));
+    needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && !isMereAgenda(target.record))));
   }
   return [...needed, ...closedPaperHold(target, listings, meetings)];
 }

@@ -12,7 +12,10 @@ export const documents = table({
     name: column('text', 'file name at import; not an identifier'),
     status: column('text', '`read`, `partly-read` (pages are missing), `failed`, or `unread` (no result yet)'),
     language: optional('text', 'BCP 47 code, `und` if undetermined'),
-    kind: optional('text', '`minutes`, `decision-list`, `agenda` or `other`'),
+    kind: optional(
+      'text',
+      '`minutes` or `decision-list`, or for a [paper](importing.md#minutes-and-papers) `agenda` or `other`; the name and neighbours of the file can overrule the record',
+    ),
     approval: optional(
       'text',
       'status stated in the document: `draft`, `provisional`, `approved`, `corrected`, else `unknown`',

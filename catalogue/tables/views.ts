@@ -42,10 +42,13 @@ export const partyMembers = `attendance a ON a.meeting = m.id AND a.party_key = 
   AND NOT EXISTS (SELECT 1 FROM json_each(i.recusals) r WHERE ${isRecused})
   AND NOT EXISTS (SELECT 1 FROM attendance_changes c WHERE c.attendance = a.id AND c.item = i.id AND c.change = 'recusal')`;
 
-/** False if the document is an agenda or an index. Minutes that were taken for one count, by their members or decisions. */
-export const isHeld = (document: string): string =>
-  `(${document}.kind NOT IN ('agenda', 'other') OR EXISTS (SELECT 1 FROM attendance WHERE meeting = ${document}.id AND role NOT IN ('staff', 'guest'))
-  OR EXISTS (SELECT 1 FROM items hi CROSS JOIN decisions hx ON hx.item = hi.id WHERE hi.meeting = ${document}.id))`;
+/** False if the document is a paper. */
+export const isHeld = (document: string): string => `${document}.kind NOT IN ('agenda', 'other')`;
+
+/** False for a paper, unless its pages were hard to read. Its grade only says that no meeting was found in it. */
+export const isGraded = (document: string): string =>
+  `(${isHeld(document)} OR ${document}.status <> 'read'
+  OR EXISTS (SELECT 1 FROM issues WHERE document = ${document}.id AND code = 'OCR_LOW_CONFIDENCE'))`;
 
 /** The meetings `l` that the body of `m` has held. */
 const heldMeetings = `FROM meetings l JOIN documents ld ON ld.id = l.id WHERE l.body_id = m.body_id AND ${isHeld('ld')}`;
@@ -257,7 +260,7 @@ export const views: readonly View[] = [
   },
   {
     name: 'body_years',
-    note: 'Meetings, items, decisions and pages of each body by year. A document that is only an agenda or an index is not counted as a meeting.',
+    note: 'Meetings, items, decisions and pages of each body by year. Papers are not counted.',
     sql: `SELECT b.id AS body_id, b.organization, b.name AS body, ${yearOf('m.date')} AS year,
       ${meetingCount} AS meetings, sum(d.pages) AS pages,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
@@ -269,7 +272,9 @@ export const views: readonly View[] = [
     name: 'meeting_documents',
     note: 'The documents of every meeting, including superseded versions, the preferred ones first.',
     sql: `SELECT m.meeting_key, ${meetingColumns}, d.id AS document, d.name, d.approval, m.preferred, m.version_reason
-      FROM meetings m JOIN documents d ON d.id = m.id ORDER BY m.date, m.meeting_key, m.preferred DESC, d.id`,
+      FROM meetings m JOIN documents d ON d.id = m.id
+      WHERE ${isHeld('d')} OR EXISTS (SELECT 1 FROM documents o WHERE o.id = m.meeting_key AND ${isHeld('o')})
+      ORDER BY m.date, m.meeting_key, m.preferred DESC, d.id`,
   },
   {
     name: 'item_facets',

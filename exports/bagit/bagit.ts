@@ -22,6 +22,7 @@ import { readmeText } from './readme.ts';
 export const bagit: ExportFormat = {
   name: 'bagit',
   summary: 'a BagIt deposit package with originals, records, text and Dublin Core metadata',
+  isVerbatim: true,
   publicByDefault: false,
   refuses: {
     public:

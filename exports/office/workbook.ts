@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
-import { organizationName } from '../../catalogue/tables/views.ts';
+import { isHeld, organizationName } from '../../catalogue/tables/views.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
@@ -118,7 +118,8 @@ function meetingsOf(db: DatabaseSync): TableRow[] {
   return db
     .prepare(
       `SELECT m.id, m.date, m.superseded_by, coalesce(b.name, m.body) AS body, ${organizationName} AS organization
-      FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id ORDER BY m.date NULLS LAST, m.rowid`,
+      FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id
+      WHERE m.id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')}) ORDER BY m.date NULLS LAST, m.rowid`,
     )
     .all();
 }

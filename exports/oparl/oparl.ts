@@ -1,4 +1,5 @@
 // The OParl 1.1 export: one file per document, and the lists that each Body links to.
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
@@ -31,6 +32,8 @@ export const oparl: ExportFormat = {
     const listed = new Set<unknown>();
     return {
       async add(shown) {
+        // A paper is no meeting. It appears as a file of the one that it belongs to.
+        if (isPaperKind(shown.record.documentKind)) return;
         await files.add(shown);
         const { record } = shown;
         const document = oparlDocument(record, settings, shown.withheldItems, papers?.get(record.id));

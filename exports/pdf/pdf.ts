@@ -4,6 +4,7 @@ import type { ExportFormat } from '../format.ts';
 export const pdf: ExportFormat = {
   name: 'pdf',
   summary: 'searchable PDFs with bookmarks; with --public, redacted PDF/A files',
+  isVerbatim: true,
   publicByDefault: false,
   // Imported on demand, because it loads the whole pipeline.
   open: async (...parts) => (await import('./pdf-files.ts')).openPdfFiles(...parts),

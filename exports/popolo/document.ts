@@ -3,6 +3,7 @@
 // https://www.popoloproject.com/specs/ – names and meaning of all fields are theirs. Ids are those of the catalogue.
 
 import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingStart } from '../date-time.ts';
 import { withheldNote } from '../output/withheld-list.ts';
@@ -46,6 +47,8 @@ export interface PopoloDocument {
 const attending = new Set<Attendance['status']>(['present', 'partial', 'remote']);
 
 export function popoloDocument(record: MinutesRecord, timeZone?: string, withheldItems = 0): PopoloDocument {
+  if (isPaperKind(record.documentKind))
+    return { persons: [], organizations: [], memberships: [], events: [], motions: [], vote_events: [] };
   // Minutes rarely time a motion or vote, and Popolo requires a time with the date.
   const start = meetingStart(record.meeting, timeZone);
   const roster = openRoster(record);

@@ -15,10 +15,13 @@ export function wordIssues(layout: Layout): Issue[] {
   return [...pageIssues(layout), ...excludedIssues(layout)];
 }
 
+/** Opens the message of an agenda's issue, by which the catalogue knows a packet. */
+export const enclosureNote = 'The enclosed minutes of an earlier meeting';
+
 const excluded = [
   ['comment', 'Comments in the margin'],
   ['translation', 'A column in a second language'],
-  ['enclosure', 'The enclosed minutes of an earlier meeting'],
+  ['enclosure', enclosureNote],
 ] as const;
 
 function excludedIssues(layout: Layout): Issue[] {

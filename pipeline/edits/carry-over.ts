@@ -15,6 +15,7 @@ import { baseVersion, isNewer } from '../store/records/versions.ts';
 import { orCorruption } from '../system-errors.ts';
 import { addedCorrection, appendOnce, personalCorrections } from './added-corrections.ts';
 import { keepHiddenInScans, type NewReading } from './changed-scans.ts';
+import { keepKind } from './kept-kind.ts';
 import { masksOfClosedNames, textOutsideItems } from './mentions-of-closed.ts';
 import { inputsIn } from './plan.ts';
 import { overlaps } from './routing.ts';
@@ -45,7 +46,9 @@ export async function carryOver(store: Store, fileId: string, version: string, s
   if (baseVersion(file.record.version) === version && !hasNewText) return;
   const earlier = await orCorruption(listedMeetings(store, file));
   const inputs = await readInputs(store, fileId);
-  const old = split.isReflowed ? await orCorruption(readRecord(store, file.record)) : null;
+  const current = await orCorruption(readRecord(store, file.record));
+  if (current && !(current instanceof Error) && !hasNewText) await keepKind(store, current.record, split);
+  const old = split.isReflowed ? current : null;
   // Revised pages may have kept the stored places, or have been set without the style sheets.
   const isAfresh = (record: MinutesRecord): boolean =>
     !record.file.revised || hasNewText || !isNewer(record.extraction.pipelineVersion, lastInPlace);

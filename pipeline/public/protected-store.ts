@@ -1,4 +1,5 @@
 // The types that all public output and all requests to a model require. Only catalogue/protection/boundary.ts makes them.
+import type { DocumentKind } from '../../schemas/record.ts';
 import type { Store } from '../store/objects/store.ts';
 
 /** Why a document is withheld for the present: until a repair, or until a record has been made again. */
@@ -6,6 +7,7 @@ export type Hold = 'damaged' | 'outdated';
 
 /** Where the full catalogue has filed a meeting. Its names and ids may hold withheld words. */
 export interface Filing {
+  readonly kind: DocumentKind;
   /** A digest of the names and the title that it prints. */
   readonly heading: string;
   readonly scope: string | null;

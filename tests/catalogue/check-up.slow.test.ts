@@ -236,7 +236,13 @@ describe('the check-up in the terminal', () => {
     const checkUp = await archiveOf(...series({ organization: null }));
     const textOf = (name: string) => {
       const doubts = [
-        { ...checkUp.doubt(), kind: 'inferred-organization' as const, names: [name], suggestions: [name] },
+        {
+          ...checkUp.doubt(),
+          kind: 'inferred-organization' as const,
+          action: 'name' as const,
+          names: [name],
+          suggestions: [name],
+        },
       ];
       return checkUpText({ ...checkUp, doubts }, { store: 'my store' });
     };

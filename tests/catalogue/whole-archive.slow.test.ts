@@ -249,12 +249,12 @@ describe('an edit that was made before the linking joined its target to another'
   });
 });
 
-it('counts no bare agenda as a meeting, but minutes that were taken for one', async () => {
+it('counts no paper as a meeting, even if it lists the members', async () => {
   const agenda = { more: { documentKind: 'agenda' as const } };
   const items = [item(1, 'Weir', { decisions: [decision(1, 'Postponed.', { outcome: 'postponed' })] })];
   const index = meeting(5, [], { more: { documentKind: 'other' } });
   const held = [meeting(0, board, { items }), ...months(1, 2, board), meeting(4, board, agenda)];
   const file = await catalogueOf(...held, meeting(3, [], agenda), index);
-  expect(lines(file, 'SELECT later_meetings FROM open_matters')).toEqual(['3']);
-  expect(lines(file, 'SELECT meetings FROM body_years')).toEqual(['4']);
+  expect(lines(file, 'SELECT later_meetings FROM open_matters')).toEqual(['2']);
+  expect(lines(file, 'SELECT meetings FROM body_years')).toEqual(['3']);
 });

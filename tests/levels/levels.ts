@@ -43,7 +43,7 @@ const core: Level = {
     'catalogue/{catalogue,query,questions}',
     // Facts
     'extractors/unlabelled',
-    'catalogue/{check-up,former-ids,offices,person-record,whole-archive}',
+    'catalogue/{check-up,former-ids,kinds,offices,person-record,whole-archive}',
     'facts/*',
     'extractors/**',
     'evaluation/held-out-floor',

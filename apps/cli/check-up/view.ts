@@ -2,7 +2,7 @@
 
 import pc from 'picocolors';
 import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
-import { doubtText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { doubtText, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
 import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
 import { storeOption } from '../options.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
@@ -19,8 +19,9 @@ const maxSuggestions = 4;
 /** With `all`, it also lists the similar doubts that stand under one. */
 export function checkUpText(checkUp: CheckUp, place: Place, all = false): string {
   const { moreDoubts, recurringDoubts, lookAlikes } = checkUp;
-  const doubts = [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
-  const lines = [`The archive has ${summaryText(checkUp)}.`, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
+  const doubts = [...checkUp.kindDoubts, ...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
+  const summary = [`The archive has ${summaryText(checkUp)}.`, papersText(checkUp)].filter(Boolean).join('\n');
+  const lines = [summary, ...doubts.map((doubt) => doubtLines(doubt, place, all))];
   lines.push(...recurringDoubts.map((doubt) => recurringLines(doubt, place)));
   if (lookAlikes)
     lines.push(
@@ -42,6 +43,7 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
   const answer = isPlainName(likely) ? `"${likely}"` : action === 'date' ? 'YYYY-MM-DD' : '"NAME"';
   const remedies: Partial<Record<Doubt['kind'], string>> = {
     'conflicting-office': 'Correct the election, or if it is right',
+    'enclosed-minutes': 'Open it in the app and mark the start of the minutes, or if you do not need them',
     'unknown-chair': 'If they take turns',
   };
   const commands = {
@@ -49,6 +51,7 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
     date: command('Confirm or give the date', 'settle', id, answer),
     merge: command('Merge them', 'settle', id),
     confirm: command('Confirm the dates', 'settle', id),
+    kind: command(doubt.kind === 'doubtful-paper' ? 'Count it as minutes' : 'Make it a paper', 'settle', id),
     none: command(remedies[doubt.kind] ?? 'Import the minutes, or if there are none', 'dismiss', id),
   };
   return [

@@ -2,9 +2,9 @@
 
 import { type Command, Option } from 'commander';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
+import { correctOnce } from '../../../operations/kept-kind.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { correctOnce } from '../../../pipeline/review/corrections/local.ts';
 import { findCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { addExamples } from '../examples.ts';
 import { doubtsHint } from '../masks/doubts.ts';

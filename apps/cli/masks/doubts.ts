@@ -1,9 +1,9 @@
 // Lists and decides the doubtful matches of masks.
 import type { Command } from 'commander';
 import { type Span, sliceOf } from '../../../extractors/text/span.ts';
+import { correctOnce } from '../../../operations/kept-kind.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { markedPlaces } from '../../../pipeline/public/markers.ts';
-import { correctOnce } from '../../../pipeline/review/corrections/local.ts';
 import { findCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { listDocuments, readRecord, readText } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';

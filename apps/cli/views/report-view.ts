@@ -87,10 +87,11 @@ export function poorPagesText({
     .join('\n');
 }
 
-export function gradesText({ grades }: Quality): string {
+export function gradesText({ grades, papers }: Quality): string {
   const named = (['excellent', 'good', 'fair', 'poor'] as const).filter((grade) => grades[grade] > 0);
-  if (named.length === 0) return '';
-  return `${'grades'.padEnd(columnWidth)}  ${named.map((grade) => `${grades[grade]} ${grade}`).join(', ')}`;
+  const counts = named.map((grade) => `${grades[grade]} ${grade}`);
+  if (papers) counts.push(`${counted(papers, 'paper')} without a grade`);
+  return counts.length === 0 ? '' : `${'grades'.padEnd(columnWidth)}  ${counts.join(', ')}`;
 }
 
 /** Failures by code, each with what to do and the first few names. */

@@ -1,5 +1,5 @@
 // Runs the library calls that read and save corrections.
-import { correctOnce } from '../../../pipeline/review/corrections/local.ts';
+import { correctOnce } from '../../../operations/kept-kind.ts';
 import { findMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
 import { findCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { type CorrectionState, correctionRequest } from '../../../schemas/edits/correction.ts';

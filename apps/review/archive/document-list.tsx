@@ -1,8 +1,10 @@
 // The table of documents, with its filters.
+
 import { type PropsWithChildren, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { DocumentPage, ListedDocument } from '../../../catalogue/browse/documents.ts';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
@@ -172,7 +174,7 @@ function DocumentRow({ row, children }: PropsWithChildren<{ readonly row: Listed
       <td className="numeric">{format.number(row.items)}</td>
       <td>
         <div className="row">
-          <TermBadge kind="grade" value={row.grade} />
+          {!isPaperKind(row.kind) && <TermBadge kind="grade" value={row.grade} />}
           {row.kind !== 'minutes' && <TermBadge kind="kind" value={row.kind} />}
           {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
           {row.disputes > 0 && <Badge tone="warning">{t.disputes(row.disputes)}</Badge>}

@@ -24,7 +24,12 @@ import { messages } from './messages.ts';
 import { BatchList, RecurringCard } from './recurring.tsx';
 import { Warnings } from './warnings.tsx';
 
-const doubtsIn = (checkUp: CheckUp): Doubt[] => [...checkUp.doubts, ...checkUp.officeDoubts, ...checkUp.chairDoubts];
+const doubtsIn = (checkUp: CheckUp): Doubt[] => [
+  ...checkUp.kindDoubts,
+  ...checkUp.doubts,
+  ...checkUp.officeDoubts,
+  ...checkUp.chairDoubts,
+];
 
 /** The check-up is not asked for again while an import keeps changing the catalogue. */
 const quietMilliseconds = 2_000;
@@ -82,6 +87,7 @@ export function CheckUpPage(): ReactNode {
         {(checkUp) => (
           <>
             <h2>{t.summary(checkUp)}</h2>
+            {checkUp.papers > 0 && <p>{t.papers(checkUp)}</p>}
             <LookAlikeNotice offer={offer} isForAll />
             {doubts.length + checkUp.recurringDoubts.length === 0 ? (
               prompts.every(({ dismissed }) => dismissed) && <EmptyState title={t.none} />
@@ -175,7 +181,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
           </datalist>
           {action !== null && (
             <Button type="submit" variant="primary" disabled={isPending}>
-              {t.actions[action]}
+              {action === 'kind' ? t.makeIt[doubt.kind === 'doubtful-paper' ? 'minutes' : 'paper'] : t.actions[action]}
             </Button>
           )}
           <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>

@@ -1,6 +1,6 @@
 // Messages of the check-up page.
 import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
-import { doubtText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import { doubtText, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
 import { defineMessages } from '../frame/language.tsx';
 
 const counted = (count: number, one: string, several: string): string =>
@@ -45,6 +45,9 @@ function danishDoubt(doubt: Doubt, [date, otherDate]: readonly string[]): string
     'overruled-date': `${file} er dateret ${date} ud fra filnavnet eller møderækken, men der står ${otherDate} i referatet.`,
     'doubtful-date': `Et møde i ${file} er dateret ${date}, men ${danishReasons[doubt.reason ?? ''] ?? 'noget taler imod det'}.`,
     'same-day': `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
+    'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det et andet dokument, fx en dagsorden eller en rapport?`,
+    'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
+    'enclosed-minutes': `Dagsordenen ${file} indeholder et referat${date ? ` fra ${date}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
     gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
   };
   return texts[doubt.kind];
@@ -54,6 +57,8 @@ export const messages = defineMessages({
   en: {
     title: 'Check-up',
     summary: (checkUp: CheckUp) => `The archive has ${summaryText(checkUp)}.`,
+    papers: papersText,
+    makeIt: { minutes: 'Count it as minutes', paper: 'Make it a paper' },
     help: 'These doubts affect the most meetings. Your answer applies to the whole archive.',
     none: 'Nothing is in doubt',
     more: (n: number) => `${n.toLocaleString('en')} more will appear as you settle these.`,
@@ -68,6 +73,9 @@ export const messages = defineMessages({
   da: {
     title: 'Arkivtjek',
     summary: (checkUp) => `Arkivet har ${danishSummary(checkUp)}.`,
+    papers: ({ minutes, papers }) =>
+      `Det består af ${counted(minutes, 'referat', 'referater')} og ${counted(papers, 'andet dokument', 'andre dokumenter')}. Dagsordener, rapporter og lignende kan søges, men giver hverken møder eller beslutninger.`,
+    makeIt: { minutes: 'Tæl det som referat', paper: 'Det er ikke et referat' },
     help: 'Disse tvivlsspørgsmål berører flest møder. Dit svar gælder for hele arkivet.',
     none: 'Der er ingen tvivlsspørgsmål',
     more: (n) => `Yderligere ${n.toLocaleString('da')} vises, efterhånden som du afgør disse.`,

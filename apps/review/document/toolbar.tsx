@@ -5,11 +5,13 @@ import { Link } from 'wouter';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
+import { useKind } from '../manage/kind-switch.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { TermBadge } from '../ui/term.tsx';
 import { AskModel } from './ask-model.tsx';
@@ -34,13 +36,17 @@ export function Toolbar(): ReactNode {
   useTitle(title);
   const organization = given?.name ?? meeting.organization;
   const models = transcribedBy(record);
+  const kind = useKind(record);
   return (
     <div className="document-toolbar">
       <div className="document-title">
         <h1 className="truncate">{title}</h1>
         <p className="truncate muted">{joined(organization, supplied?.shelfMark, file.name)}</p>
       </div>
-      {state.status !== 'reviewed' && <TermBadge kind="grade" value={cappedExtraction(record).grade} />}
+      {isPaperKind(kind) && <TermBadge kind="kind" value={kind} />}
+      {!isPaperKind(kind) && state.status !== 'reviewed' && (
+        <TermBadge kind="grade" value={cappedExtraction(record).grade} />
+      )}
       {state.status !== 'unreviewed' && (
         <Badge tone={state.status === 'reviewed' ? 'success' : 'info'}>{t[state.status]}</Badge>
       )}

@@ -5,6 +5,7 @@ import type { MinutesRecord } from '../../../schemas/record.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
+import { KindSwitch } from './kind-switch.tsx';
 import { messages } from './messages.ts';
 import { MetadataDialog } from './metadata-dialog.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
@@ -18,6 +19,7 @@ export function DocumentActions({ record }: { readonly record: MinutesRecord }):
   return (
     <div className="row">
       {canEdit && <Button onClick={() => setOpen('metadata')}>{t.metadata.title}…</Button>}
+      <KindSwitch record={record} />
       {isAdmin && (
         <Button variant="danger" onClick={() => setOpen('removal')}>
           {t.removal.open}…

@@ -14,6 +14,11 @@ export const messages = defineMessages({
       removal: 'Other versions of the same meeting stay in the archive:',
       restriction: 'Other versions of the same meeting are not restricted:',
     },
+    kind: {
+      paper: 'This is a paper, such as an agenda or a report. It can be searched, but gives no meeting or decision.',
+      toMinutes: 'Count it as minutes',
+      toPaper: (isVolume: boolean): string => (isVolume ? 'Make the whole file a paper' : 'Make it a paper'),
+    },
     metadata: {
       title: 'Edit metadata',
       help: 'Organisation, body and date replace what was read from the page, unless you have corrected it. Empty a field to remove its value.',
@@ -87,6 +92,12 @@ export const messages = defineMessages({
     otherVersions: {
       removal: 'Andre udgaver af samme møde bliver i arkivet:',
       restriction: 'Andre udgaver af samme møde er ikke klausuleret:',
+    },
+    kind: {
+      paper:
+        'Dette er ikke et referat, men fx en dagsorden eller en rapport. Det kan søges, men giver hverken møde eller beslutninger.',
+      toMinutes: 'Tæl det som referat',
+      toPaper: (isVolume) => (isVolume ? 'Filen rummer ingen referater' : 'Det er ikke et referat'),
     },
     metadata: {
       title: 'Redigér metadata',

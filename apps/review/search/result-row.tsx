@@ -52,6 +52,7 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
         {[...new Set(result.outcomes)].map((outcome) => (
           <TermBadge key={outcome} kind="outcome" value={outcome} />
         ))}
+        {result.paper && <TermBadge kind="kind" value={result.paper} />}
         {isOutside && <Badge>{t.outside}</Badge>}
         {result.closed && <Badge tone="warning">{t.closed}</Badge>}
       </div>

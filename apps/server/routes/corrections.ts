@@ -1,10 +1,10 @@
 // Routes to read and save the corrections of a document, to suggest some, to preview its public view, and to export it as gold.
 import * as z from 'zod';
+import { correctKeepingKind } from '../../../operations/kept-kind.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { readPublicView } from '../../../pipeline/public/view.ts';
 import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
 import { readMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
 import { type CorrectedMeeting, readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
 import { correctionRequest, correctionState, suggestionList } from '../../../schemas/edits/correction.ts';
@@ -68,7 +68,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       // A client may name the person who uses a shared key, but cannot sign as another key.
       const signer = authorOf(request);
       const author = body.author === undefined || body.author === signer ? signer : `${body.author} (${signer})`;
-      return saveCorrection(context, params.id, { ...body, author });
+      return correctKeepingKind(context, (use) => context.catalogue.read(false, use), params.id, { ...body, author });
     },
   );
   app.get(

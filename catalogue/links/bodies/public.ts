@@ -29,8 +29,8 @@ export function readFilings(db: DatabaseSync): Map<string, Filing> {
   );
   const rows = rowsOf<Heading & Omit<Filing, 'heading' | 'bodies'> & { id: string }>(
     db,
-    `SELECT id, organization, body, title, scope, body_reason AS reason, answer, default_currency AS currency
-      FROM meetings JOIN link_signatures ON meeting = id`,
+    `SELECT id, organization, body, m.title, scope, body_reason AS reason, answer, default_currency AS currency, kind
+      FROM meetings m JOIN documents USING (id) JOIN link_signatures ON meeting = id`,
   );
   return new Map(
     rows.map(({ id, organization, body, title, ...filing }) => {
@@ -174,6 +174,7 @@ function withOwnFilings(filings: ReadonlyMap<Signature, Filing>, own: Resolution
         const reason = own.reasons.get(meeting.id) ?? 'its name';
         const bodies = host?.bodies.slice(0, 1) ?? (named ? [named] : []);
         all.set(meeting, {
+          kind: 'minutes',
           heading: '',
           scope: (host ?? home)?.scope ?? scope ?? null,
           bodies,

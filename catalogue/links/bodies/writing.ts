@@ -2,6 +2,7 @@
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { replaceRows } from '../../inserts.ts';
 import { type BodyRow, bodies as bodiesTable, type MeetingBodyRow, meetingBodies } from '../../tables/meetings.ts';
+import { isHeld } from '../../tables/views.ts';
 import { byFrequency } from '../frequency.ts';
 import type { Signature } from '../signature.ts';
 import { jointReason } from './joint.ts';
@@ -11,7 +12,8 @@ import type { Body, Resolution } from './resolution.ts';
 export type Placement = Readonly<Record<string, SQLOutputValue>>;
 
 /** Returns the old and new placement of each meeting that is new or has moved. */
-export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers, joint }: Resolution): Placement[] {
+export function writeBodies(db: DatabaseSync, resolution: Resolution): Placement[] {
+  const { bodies, scopes, reasons, answers, joint } = withoutBodiesOfPapers(db, resolution);
   const bodyOf = new Map(bodies.flatMap((body) => body.meetings.map(({ id }) => [id, body] as const)));
   const update = db.prepare('UPDATE meetings SET scope = ?, body_id = ?, body_reason = ? WHERE id = ?');
   const rows = new Map(Array.from(bodyOf.keys(), (id) => [id, bodyRowsOf(id, joint.get(id) ?? [], bodyOf)]));
@@ -49,6 +51,17 @@ export function writeBodies(db: DatabaseSync, { bodies, scopes, reasons, answers
   );
   replaceRows(db, meetingBodies, db.prepare('SELECT * FROM meeting_bodies').all(), [...rows.values()].flat());
   return moved;
+}
+
+/** A paper belongs to a body that minutes show, but makes none. It keeps its organization. */
+function withoutBodiesOfPapers(db: DatabaseSync, resolution: Resolution): Resolution {
+  const rows = db.prepare(`SELECT id FROM documents d WHERE NOT ${isHeld('d')}`).all();
+  const papers = new Set(rows.map(({ id }) => id));
+  const { met = [], unmet = [] } = Object.groupBy(resolution.bodies, ({ meetings }) =>
+    meetings.every(({ id }) => papers.has(id)) ? 'unmet' : 'met',
+  );
+  const scopes = unmet.flatMap(({ meetings, scope }) => meetings.map(({ id }) => [id, scope] as const));
+  return { ...resolution, bodies: met, scopes: new Map([...resolution.scopes, ...scopes]) };
 }
 
 function bodyRowsOf(

@@ -1,4 +1,5 @@
 // Decides whether a document is published, and takes its public view.
+
 import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
 import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
@@ -7,6 +8,7 @@ import { publicMatches } from '../../../pipeline/public/undecided.ts';
 import { readPublicView, type StoredView } from '../../../pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../../pipeline/system-errors.ts';
+import { shownAs } from '../../../schemas/papers.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { type Filter, matches } from '../../selection/filter.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
@@ -65,7 +67,10 @@ export async function judge(
     return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };
   const content = {
     // A file name is not on the page, where a reviewer could mask it.
-    record: { ...view.record, file: { ...view.record.file, name: `${shortId(id)}.pdf` } },
+    record: {
+      ...shownAs(view.record, store.checked[id]?.filing?.kind),
+      file: { ...view.record.file, name: `${shortId(id)}.pdf` },
+    },
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
     ...textOutsideItems(record, view),

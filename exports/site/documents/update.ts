@@ -33,6 +33,7 @@ export async function updateCache(
       damage ?? revision,
       isOutdated && currentVersion,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
+      records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
   const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();
   const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));

@@ -36,6 +36,8 @@ export interface Quality {
   readonly poorPages?: number;
   /** Those of them that the second OCR engine has read already; omitted if there are none. */
   readonly stillPoorPages?: number;
+  /** Documents that read as papers, and so have no grade; omitted if there are none. */
+  readonly papers?: number;
   readonly grades: Readonly<Record<Grade, number>>;
   /** Worst first; those that are read whole, with a good grade and without errors never stand here. */
   readonly lookFirst: readonly NamedSummary[];
@@ -43,7 +45,8 @@ export interface Quality {
 
 /** Counts and the worst-first list of documents that have a record. `fileIds` has the files of a volume's meetings. */
 export function qualityOf(documents: readonly NamedSummary[], fileIds?: ReadonlyMap<string, string>): Quality {
-  const having = (grade: Grade) => documents.filter(({ summary }) => summary.grade === grade).length;
+  const having = (grade: Grade) => documents.filter(({ summary }) => summary.grade === grade && !summary.paper).length;
+  const papers = documents.filter(({ summary }) => summary.paper).length;
   const handwrittenPages = documents.reduce((sum, { summary }) => sum + (summary.handwrittenPages?.length ?? 0), 0);
   // Two meetings can share a page.
   const [poorPages = 0, stillPoorPages = 0] = (['poorPages', 'stillPoorPages'] as const).map(
@@ -59,6 +62,7 @@ export function qualityOf(documents: readonly NamedSummary[], fileIds?: Readonly
     ...(handwrittenPages > 0 && { handwrittenPages }),
     ...(poorPages > 0 && { poorPages }),
     ...(stillPoorPages > 0 && { stillPoorPages }),
+    ...(papers > 0 && { papers }),
     grades: { poor: having('poor'), fair: having('fair'), good: having('good'), excellent: having('excellent') },
     lookFirst: documents.filter(deservesALook).sort(worstFirst).slice(0, mostNamed),
   };
@@ -80,6 +84,7 @@ export function failureGroups(
 }
 
 function deservesALook({ summary }: NamedSummary): boolean {
+  if (summary.paper) return false;
   return summary.status === 'partly-read' || summary.errors > 0 || grades.indexOf(summary.grade) < 2;
 }
 

@@ -1,6 +1,7 @@
 // Summarises the quality of a record for reports and run logs.
 import * as z from 'zod';
 import { type IssueCode, issueCode } from '../../../schemas/codes.ts';
+import { isReadPaper } from '../../../schemas/papers.ts';
 import { appliedProfile, grade, type MinutesRecord } from '../../../schemas/record.ts';
 
 export const summary = z.strictObject({
@@ -23,6 +24,8 @@ export const summary = z.strictObject({
   /** Why a transcription was not used, for the first few. */
   ignoredTranscriptions: z.array(z.string()).optional(),
   profile: appliedProfile.optional(),
+  /** Set if it is a paper whose text was read. Its grade then says nothing. */
+  paper: z.literal(true).optional(),
   /** Only for a file that was split. The other fields then cover all its meetings. */
   meetings: z.int().positive().optional(),
 });
@@ -61,6 +64,7 @@ export function summarise(record: MinutesRecord): Summary {
     codes: [...new Set([...errors, ...warnings].map((issue) => issue.code))],
     ...ignored(warnings.filter(({ path }) => path?.endsWith('/transcription')).map(({ message }) => message)),
     ...(profile && { profile }),
+    ...(isReadPaper(record) && { paper: true }),
   };
 }
 
@@ -90,6 +94,7 @@ export function summariseFile(records: readonly MinutesRecord[], later: readonly
     warnings: all.warnings + one.warnings,
     codes: [...new Set([...all.codes, ...one.codes])],
     ...ignored([all, one].flatMap(({ ignoredTranscriptions = [] }) => ignoredTranscriptions)),
+    ...(all.paper && one.paper && { paper: true as const }),
     meetings: records.length + later.length,
   }));
 }

@@ -7,6 +7,7 @@ import { useFormat } from '../../frame/format.ts';
 import { useLanguage, useMessages } from '../../frame/language.tsx';
 import { useCan } from '../../frame/session.ts';
 import { DocumentActions } from '../../manage/document-actions.tsx';
+import { useKind } from '../../manage/kind-switch.tsx';
 import { useTerm } from '../../ui/term.tsx';
 import { CommandRow } from '../commands/command-button.tsx';
 import { factMessages } from '../messages/facts.ts';
@@ -25,6 +26,7 @@ export function Details(): ReactNode {
   const transcriptions = extraction.pages.flatMap(({ transcription: own }) =>
     own ? `${own.name} (${own.producer ?? own.format})` : [],
   );
+  const kind = useKind(record);
   const canRead = useCan('read');
   const url = supplied.sourceUrl ?? '';
   const source = /^https?:\/\//i.test(url) ? (
@@ -52,7 +54,7 @@ export function Details(): ReactNode {
         title={t.document}
         rows={[
           [t.file, file.path ?? file.name],
-          [t.documentKind, term('kind', record.documentKind)],
+          [t.documentKind, term('kind', kind)],
           [t.pages, file.part ? `${file.part.firstPage}–${file.part.lastPage}` : file.pageCount],
           [t.ocrPages, extraction.coverage.ocrPages + extraction.coverage.mixedPages],
           [t.transcription, [...new Set(transcriptions)].join(', ')],

@@ -1,8 +1,11 @@
 // Explains the grade of a document, above the list of what to check.
 import type { ReactNode } from 'react';
 import { cappedExtraction, contradictoryVotes } from '../../../../schemas/contradictory-votes.ts';
+import { isPaperKind } from '../../../../schemas/papers.ts';
 import { useFormat } from '../../frame/format.ts';
 import { useMessages } from '../../frame/language.tsx';
+import { KindSwitch, useKind } from '../../manage/kind-switch.tsx';
+import { messages } from '../../manage/messages.ts';
 import { TermBadge } from '../../ui/term.tsx';
 import { gradeMessages } from '../messages/panels.ts';
 import { useWorkspace } from '../workspace.ts';
@@ -11,15 +14,24 @@ export function GradeSummary(): ReactNode {
   const t = useMessages(gradeMessages);
   const format = useFormat();
   const { record, state } = useWorkspace();
-  const { meeting, attendance, items, issues, documentKind } = record;
+  const { meeting, attendance, items, issues } = record;
+  const { paper } = useMessages(messages).kind;
+  if (isPaperKind(useKind(record)))
+    return (
+      <div className="grade-summary stack">
+        <p className="muted">{paper}</p>
+        <div className="row">
+          <KindSwitch record={record} />
+        </div>
+      </div>
+    );
   if (state.status === 'reviewed') return null;
   const extraction = cappedExtraction(record);
-  const isMinutes = documentKind !== 'agenda' && documentKind !== 'other';
   const missing = [
     meeting.date === null && t.date,
-    isMinutes && attendance.length === 0 && t.attendees,
+    attendance.length === 0 && t.attendees,
     items.length === 0 && t.items,
-    isMinutes && items.every(({ decisions }) => decisions.length === 0) && t.decisions,
+    items.every(({ decisions }) => decisions.length === 0) && t.decisions,
   ].filter(Boolean);
   const errors = issues.filter(({ severity }) => severity === 'error').length;
   const reasons = [

@@ -1,0 +1,86 @@
+// Stores what each document and its file's name say about its kind.
+import type { DatabaseSync } from 'node:sqlite';
+import { type Sign, weighKind } from '../../extractors/assemble/kind/weighing.ts';
+import { lexiconFor } from '../../extractors/languages/languages.ts';
+import { findDates } from '../../extractors/text/dates.ts';
+import { fold } from '../../extractors/text/folding.ts';
+import { enclosureNote } from '../../extractors/validation/word-checks.ts';
+import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import { readFileName } from '../links/dates/file-names.ts';
+import { mayBeMisjudged, namedKind } from './file-name.ts';
+
+export const kindDefinitions: readonly string[] = [
+  `CREATE TABLE link_kinds (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, evidence TEXT NOT NULL,
+    doubt TEXT) STRICT`,
+];
+
+export interface KindEvidence {
+  readonly id: string;
+  readonly file: string;
+  readonly isPart: boolean;
+  /** As in the record. */
+  readonly kind: DocumentKind;
+  /** A person has given the kind, or has corrected or approved the document. */
+  readonly isSettled: boolean;
+  readonly named: DocumentKind | null;
+  readonly folder: string;
+  /** Equal for the files of one folder whose names differ only in their dates and numbers. */
+  readonly series: string;
+  readonly date: string | null;
+  /** Null if nothing speaks against the record's kind, or its text is missing. */
+  readonly weighed: { readonly weight: number; readonly signs: readonly Sign[] } | null;
+  /** Set if it is an agenda that encloses earlier minutes. */
+  readonly encloses: { readonly date: string | null } | null;
+}
+
+/** Characters after an agenda's last item in which the enclosed minutes give their date. */
+const enclosureReach = 3_000;
+
+/** `record` is as it is stored. */
+export function kindEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, text: string | null) => void {
+  const insert = db.prepare('INSERT INTO link_kinds VALUES (?, ?, NULL)');
+  return (record, text) => insert.run(record.id, JSON.stringify(evidenceOf(record, text)));
+}
+
+function evidenceOf(record: MinutesRecord, text: string | null): KindEvidence {
+  const { id, file, language, meeting, documentKind: kind, issues } = record;
+  const path = file.path ?? file.name;
+  const folder = path.split('/').slice(0, -1).join('/');
+  const isPacket = isPaperKind(kind) && issues.some(({ message }) => message.startsWith(enclosureNote));
+  return {
+    id,
+    file: file.sha256,
+    isPart: file.part !== undefined,
+    kind,
+    isSettled: hasSettledKind(record),
+    named: namedKind(record),
+    folder,
+    series: `${folder} ${readFileName(path, language).pattern}`,
+    date: meeting.date,
+    weighed: text !== null && !isPacket && mayBeMisjudged(record) ? weighed(record, text) : null,
+    encloses: isPacket ? { date: text === null ? null : enclosedDate(record, text) } : null,
+  };
+}
+
+function weighed(record: MinutesRecord, text: string): KindEvidence['weighed'] {
+  const [body = '', margins = ''] = text.split('\f');
+  if (body.trim() === '') return null;
+  const [lexicon, isPart] = [lexiconFor(record.language), record.file.part !== undefined];
+  const { weight, signs, kind } = weighKind({ ...record, body, margins, lexicon, isPart });
+  // An index of meetings has no date, and is a paper whatever its weight.
+  const isIndex = isPaperKind(record.documentKind) && !isPaperKind(kind) && record.meeting.date === null;
+  return isIndex ? null : { weight, signs };
+}
+
+/** The first date below the items that is earlier than the agenda's own. */
+function enclosedDate({ items, meeting, language }: MinutesRecord, text: string): string | null {
+  const last = items.at(-1);
+  const end = Math.max(
+    0,
+    ...(last ? [last, ...last.sections] : []).flatMap(({ evidence }) => evidence.map((each) => each.end)),
+  );
+  const dates = findDates(fold(text.slice(end, end + enclosureReach)), lexiconFor(language).calendar);
+  return dates.find(({ iso }) => iso !== null && (meeting.date === null || iso < meeting.date))?.iso ?? null;
+}
