@@ -129,6 +129,13 @@ describe('the original of a redacted PDF', () => {
     expect(await archive.inherit()).toEqual([]);
   });
 
+  it('has masks if its name has no extension', async () => {
+    const archive = await openArchive();
+    await archive.addFile({ ...original, original: { ...original.original, name: 'JANUARY' } });
+    await archive.addFile(redacted(draft, ({ text }) => secret.test(text)));
+    expect(await published(archive, original.id)).toMatch(/^(?!.*(?:Hester|Quill)).*after Easter/);
+  });
+
   it('has a mask for a whole line, also if it is an undated paper', async () => {
     const lines = [
       '!Survey of the pier',

@@ -9,14 +9,18 @@ import { keyWords, readName } from '../../links/papers/names.ts';
 const maxGroup = 12;
 const openingWords = 12;
 
-const isText = ({ path }: Document): boolean =>
-  !hasExtension(path, 'pdf', 'image', 'jpeg2000', 'zip') && /\.\w{2,8}$/u.test(path);
+const isNamedPdfOrScan = ({ path }: Document): boolean => hasExtension(path, 'pdf', 'image', 'jpeg2000', 'zip');
+const isNamedText = (document: Document): boolean => !isNamedPdfOrScan(document) && /\.\w{2,8}$/u.test(document.path);
 
 /** For each possible original, the ids of the documents that may black out some of it. */
 export function redactedCopies(db: DatabaseSync): Map<string, string[]> {
   const documents = readDocuments(db);
   const sql = 'SELECT document AS id FROM link_openings WHERE has_redactions';
   const marked = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
+  // A Word file may have no extension.
+  const typesetSql = 'SELECT id FROM documents WHERE producer IS NULL AND text_pages + blank_pages = pages';
+  const typeset = new Set(rowsOf<{ id: string }>(db, typesetSql).map(({ id }) => id));
+  const isText = (each: Document): boolean => isNamedText(each) || (!isNamedPdfOrScan(each) && typeset.has(each.id));
   const copies = new Map<string, Set<string>>();
   const pair = (
     keyOf: (each: Document) => string | null,
@@ -26,7 +30,9 @@ export function redactedCopies(db: DatabaseSync): Map<string, string[]> {
     for (const [key, group] of Map.groupBy(documents, keyOf)) {
       if (!key || group.length > limit) continue;
       for (const original of group)
-        for (const copy of group.filter((each) => each.file !== original.file && !isText(each) && fits(original, each)))
+        for (const copy of group.filter(
+          (each) => each.file !== original.file && !isNamedText(each) && fits(original, each),
+        ))
           copies.set(original.id, (copies.get(original.id) ?? new Set<string>()).add(copy.id));
     }
   };
