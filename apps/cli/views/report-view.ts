@@ -133,7 +133,7 @@ export function skipWarnings(skipped: readonly Skipped[]): string[] {
   return lines.map((line) => `${pc.yellow('warning')} ${line}`);
 }
 
-export const waitingText = (files: number): string =>
+const waitingText = (files: number): string =>
   `${counted(files, 'Word or OpenDocument file')} ${files === 1 ? 'is' : 'are'} waiting for LibreOffice. ${printable(installAdvice())}`;
 
 /** Files that could not be opened are all named, because they may be minutes. */
