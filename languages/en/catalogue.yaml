@@ -39,7 +39,7 @@ councils: [council, commission, commissioners, aldermen, selectmen, governing, b
 joint: [joint, combined]
 conjunctions: [and, with, between]
 organizations: [association, homeowners, hoa, society, club, city, town, township, parish, council, district]
-areas: [historic, historical, heritage]
+areas: [historic district, historical district, heritage district]
 jurisdictions: [commonwealth, state, province, county, city, town, township, borough, village]
 derivations: [age]
 compoundParts: []

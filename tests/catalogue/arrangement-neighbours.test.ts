@@ -42,6 +42,8 @@ describe('a series that prints the name of the same place', () => {
     ['es', 'Ayuntamiento de Olmeda', 'Pleno', 'Diputación de Olmeda', 'Junta de Gobierno', false],
     ['fi', 'Jalavan kunta', 'Kunnanvaltuusto', 'Jalavan seurakunta', 'Kirkkoneuvosto', false],
     ['pt', 'Município de Olmos', 'Câmara Municipal', 'Freguesia de Olmos', 'Assembleia de Freguesia', false],
+    ['en', 'Town of Elm', 'Town Council', 'Elm Historical Society', 'Collections Committee', false],
+    ['en', 'Town of Elm', 'Town Council', 'Elm Heritage Society', 'Events Committee', false],
     ['fr', 'Commune de Valorme', 'Conseil municipal', 'Ville de Valorme', 'Commission des sports', true],
     ['fr', 'Commune de Valorme', 'Conseil municipal', 'Mairie de Valorme', 'Commission des sports', true],
     ['en', 'Town of Elm', 'Town Council', 'Elm Historic District', 'Historic District Commission', true],
@@ -97,6 +99,12 @@ describe('a heading with two bodies that recurs', () => {
   ])('is a standing committee in "%s" if only delegates attend: %s', async (folder, name) => {
     const found = await bodiesOf(council, schools, filed(folder, name, 0, 4, delegates, elm));
     expect(found).toContain(`Town of Elm | ${name} | 4`);
+  });
+
+  it('is a joint meeting if the minutes of the bodies are of other years', async () => {
+    const heading = 'Joint Meeting of the Town Council and School Board';
+    const joint = filed('council', heading, -100, 4, [...readers, ...rowers], elm);
+    expect(await bodiesOf(council, schools, joint)).toHaveLength(2);
   });
 
   it('is a joint meeting if the bodies attend', async () => {

@@ -135,9 +135,9 @@ function areOfDelegates(meetings: Group, bodies: readonly Group[]): boolean {
   if (bodies.length === 0 || new Set(listing.map(({ date }) => date)).size < rules.series) return false;
   const lacksMajority = (meeting: Signature, body: Group): boolean => {
     const near = meetingsNear(meeting, body).filter(listsMembers);
-    const isMinority = (other: Signature): boolean =>
-      2 * sharedMembers(meeting.members(), other.members()).count <= other.members().keys.size;
-    return near.length > 0 && near.every(isMinority);
+    const attending = (other: Signature): number => sharedMembers(meeting.members(), other.members()).count;
+    // If none of its members attends, the body's own minutes may just be of other years.
+    return near.some(attending) && near.every((other) => 2 * attending(other) <= other.members().keys.size);
   };
   const sorted = bodies.map((body) => body.toSorted(inOrder));
   return 2 * listing.filter((one) => sorted.every((body) => lacksMajority(one, body))).length > listing.length;

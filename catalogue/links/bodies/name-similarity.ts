@@ -19,7 +19,7 @@ const annual = new Set(listOf('annual'));
 const boards = new Set(listOf('boards'));
 const councils = new Set(listOf('councils'));
 const joint = new Set(listOf('joint'));
-const areas = new Set(listOf('areas'));
+const areas = new Set(wordList('areas').map((name) => nameWords(name).join(' ')));
 const municipalities = listOf('municipalities');
 const jurisdictions = listOf('jurisdictions');
 const meetingEnding = ending(listOf('meetings'));
@@ -163,7 +163,7 @@ export const ownWords = (name: string): string[] =>
 /** All words for a municipality count as one. A "Historic District" is no kind of organization. */
 export const kindWords = (name: string): string[] =>
   significantWords(name)
-    .filter((word, at, words) => isKindOfOrganization(word) && !areas.has(words[at - 1] ?? ''))
+    .filter((word, at, words) => isKindOfOrganization(word) && !areas.has(`${words[at - 1]} ${word}`))
     .map((word) => (municipalities.includes(word) ? 'municipality' : word));
 
 /** True if the name says what kind of organization it is: "Town of Elm", "Elm Water Ltd". */

@@ -46,7 +46,7 @@ export const catalogueWords = z.strictObject({
   organizations: words,
   /** Those of them, and of the jurisdictions, that one municipality uses side by side: "commune", "ville", "mairie". */
   municipalities: words.default([]),
-  /** Words that make the following one of them a part of a town: "Historic District". */
+  /** Two words that end in one of them, but name a part of a town: "historic district". */
   areas: words.default([]),
   /** The levels of government that a letterhead lists, the largest first: "State of …, County of …". */
   jurisdictions: words.default([]),
