@@ -29,7 +29,7 @@ const maxResultLength = 32;
 const adjacentSentences = 3;
 
 /** Two figures at the end of a sentence: "(2-3)", "Result: 2/3", "Vote: 2 to 3". The second has one digit, unlike a time. */
-const closingPair = /(?:(?<![\d./-])(\d{1,2}) ?[-/] ?|: (\d{1,2}) \p{L}{2,3} )(\d)\)?\.?$/u;
+const closingPair = /(?:(?<![\d./-])(\d{1,2}) ?[-/:] ?|(?:^\p{L}{1,20}|:) (\d{1,2}) \p{L}{2,3} )(\d)\)?\.?$/u;
 
 const phrasesFor = (rows: readonly (readonly [string, readonly string[]])[], ...meanings: string[]): string[] =>
   rows.flatMap(([meaning, list]) => (meanings.includes(meaning) ? list : []));
@@ -138,7 +138,13 @@ function resultIn(
     ];
     isInterrupted ||= objections.some((phrases) => hasPhrase(phrases, text));
     // After a debate or a refusal, "The offer was approved" is about something else, unlike "Carried".
-    const isOwnResult = namesMotion || Boolean(openingOf(approvals(lexicon), text));
+    const opening = openingOf(approvals(lexicon), text);
+    // So is "Approved the offer" after a count that was lost.
+    const isOfOther =
+      opening &&
+      isLost(statement, later.slice(0, index), lexicon) &&
+      /^:? \p{L}/u.test(text.slice(opening.endAt(text, 0)));
+    const isOwnResult = namesMotion || (opening && !isOfOther);
     if (success !== null && (isOwnResult || !(isInterrupted || isOutvoted))) return 'pass';
     isInterrupted ||= !isFormal;
   }
@@ -147,16 +153,24 @@ function resultIn(
 
 /** "Ayes 2, Nays 3." Also if there are votes against, and the two sides are not given in figures. */
 function lacksMajority(statement: string, later: readonly string[], lexicon: Lexicon): boolean {
-  const { yes, no } = [statement, ...later].map((folded) => tallyIn(folded, lexicon)).reduce(filledIn, noCounts);
-  if (no === null) return later.some((text) => hasDissent(text, lexicon));
+  const { yes, no } = firstCounts([statement, ...later], lexicon);
+  if (no === null) return yes === 0 || later.some((text) => hasDissent(text, lexicon));
   return no > 0 && (yes ?? 0) <= no;
 }
+
+function isLost(statement: string, later: readonly string[], lexicon: Lexicon): boolean {
+  const { yes, no } = firstCounts([statement, ...later], lexicon);
+  return yes !== null && no !== null && yes < no;
+}
+
+const firstCounts = (sentences: readonly string[], lexicon: Lexicon): VoteCounts =>
+  sentences.map((folded) => tallyIn(folded, lexicon)).reduce(filledIn, noCounts);
 
 /** "Nays: Ode", unlike "Nays: None" and "none opposed". */
 function hasDissent(folded: string, lexicon: Lexicon): boolean {
   return findPhrases(dissent(lexicon), folded).some(({ start, end }) => {
     const [, voter = ''] =
-      /^ ?[:-] ?(\p{L}+|-)/u.exec(folded.slice(end)) ?? /(\p{L}{1,20}) $/u.exec(folded.slice(0, start)) ?? [];
+      /^ ?[:-] ?\(?([\p{L}/]+|-)/u.exec(folded.slice(end)) ?? /(\p{L}{1,20}) $/u.exec(folded.slice(0, start)) ?? [];
     return !lexicon.language.general.none.includes(voter);
   });
 }
