@@ -137,6 +137,16 @@ describe('a new import does not publish a later title page', () => {
   });
 });
 
+it.each(['!2. Minutes of the Private Council Meeting', 'Minutes of the In Camera Council Meeting, 6 April 1987'])(
+  'a new import publishes the items after "%s"',
+  async (line) => {
+    const business = [...talk(0), line, 'RESOLVED that they be signed.', '', ...talk(2)];
+    const store = openMemoryStore();
+    await importFile(store, fileWith(sitting('Council', '7.00', 1, business)));
+    expect(await shownIn(store)).toContain('RESOLVED that the pump be repaired');
+  },
+);
+
 describe('once the file is divided', () => {
   it('its id is that of the first meeting', async () => {
     const archive = await undivided(...regular, ...open);
