@@ -9,7 +9,6 @@ import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import { writeFindings } from './check-up/findings.ts';
 import { renewGeneration } from './database.ts';
-import { deleteDocuments } from './rows/deletion.ts';
 import { damagedRows, rowsOf, type SourcedRows } from './document-source.ts';
 import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
@@ -20,7 +19,7 @@ import { digestOfFilings } from './links/bodies/public.ts';
 import type { Placement } from './links/bodies/writing.ts';
 import { dateEvidenceWriter } from './links/dates/evidence.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
-import { keepBusiness } from './links/kept-business.ts';
+import { keepLinks } from './links/kept-links.ts';
 import { paperEvidenceWriter } from './links/papers/evidence.ts';
 import { presidingWriter } from './links/people/presiding.ts';
 import { relink } from './links/relinking.ts';
@@ -29,6 +28,7 @@ import { writeDoubtfulFacts } from './look-alikes/doubts.ts';
 import { promptWriter } from './prompts/rows.ts';
 import { readPublicEdits } from './protection/typed-text.ts';
 import { readAhead } from './read-ahead.ts';
+import { deleteDocuments } from './rows/deletion.ts';
 import { outsideSumWriter } from './rows/outside-sums.ts';
 import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { passagesEntry } from './search/indexed-item.ts';
@@ -108,7 +108,7 @@ export async function writeChanges(
   const publicStore = checked && { ...store, checked };
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
   const incoming = [...changes.added, ...changes.changed];
-  const restoreBusiness = keepBusiness(db, outgoing);
+  const restoreLinks = keepLinks(db, outgoing);
   const stale = await replaceDocuments(
     db,
     outgoing,
@@ -126,7 +126,7 @@ export async function writeChanges(
     // Their doubts were deleted with their rows.
     settleKinds(db, checked);
   }
-  relink(db, changes.edits, stale, { restoreBusiness: () => kinds.size === 0 && restoreBusiness(), checked });
+  relink(db, changes.edits, stale, { restoreLinks: kinds.size === 0 ? restoreLinks : undefined, checked });
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
   renewGeneration(db);
   if (checked) return;

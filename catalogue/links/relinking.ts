@@ -8,6 +8,7 @@ import { writeDates } from './dates/writing.ts';
 import { fileMeetings } from './edits/bodies.ts';
 import { changedEdits, isOfBodies, reachOf } from './edits/reach.ts';
 import type { LinkEdit } from './edits/repository.ts';
+import { nothingRestored, type Restored } from './kept-links.ts';
 import { writePaperLinks } from './papers/writing.ts';
 import { linkAcrossBodies } from './people/across-bodies.ts';
 import { writeOffices } from './people/office-writing.ts';
@@ -20,8 +21,8 @@ import { writeVersions } from './version-writing.ts';
 interface RelinkOptions {
   /** For public output, whose meetings also move when the full catalogue files them elsewhere. */
   readonly checked?: Checked | undefined;
-  /** From `keepBusiness`. */
-  readonly restoreBusiness?: () => boolean;
+  /** From `keepLinks`. */
+  readonly restoreLinks?: (() => Restored) | undefined;
 }
 
 /**
@@ -32,7 +33,7 @@ export function relink(
   db: DatabaseSync,
   edits: readonly LinkEdit[],
   stale: readonly Placement[] = [],
-  { restoreBusiness, checked }: RelinkOptions = {},
+  { restoreLinks, checked }: RelinkOptions = {},
 ): void {
   const changed = changedEdits(db, edits);
   const bodiesBefore = bodyRows(db);
@@ -44,8 +45,9 @@ export function relink(
   if (mayMove || changed.some(({ subject }) => subject === 'paper')) writePaperLinks(db, edits, checked);
   const renamed = Array.from(bodyRows(db).symmetricDifference(bodiesBefore), (row): Placement => JSON.parse(row));
   const edited = reachOf(db, changed);
-  relinkPeople(db, [...moved, ...renamed, ...edited.people], edits);
-  relinkBusiness(db, [...(restoreBusiness?.() ? [] : moved), ...renamed, ...edited.matters], edits);
+  const restored = restoreLinks?.() ?? nothingRestored;
+  relinkPeople(db, [...(restored.people ? [] : moved), ...renamed, ...edited.people], edits);
+  relinkBusiness(db, [...(restored.business ? [] : moved), ...renamed, ...edited.matters], edits);
 }
 
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
