@@ -57,6 +57,8 @@ const support = perLexicon(({ language: { votes } }) =>
 
 const dissent = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.options, 'no')));
 
+const castingVotes = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.majorities, 'casting-vote')));
+
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
 /** The offset of the statement, or null if there is none, or the sentence closes the meeting again. */
@@ -142,7 +144,7 @@ function resultIn(
     // So is "Approved the offer" after a count that was lost.
     const isOfOther =
       opening &&
-      isLost(statement, later.slice(0, index), lexicon) &&
+      isLost(statement, later.slice(0, index), text, lexicon) &&
       /^:? \p{L}/u.test(text.slice(opening.endAt(text, 0)));
     const isOwnResult = namesMotion || (opening && !isOfOther);
     if (success !== null && (isOwnResult || !(isInterrupted || isOutvoted))) return 'pass';
@@ -158,9 +160,11 @@ function lacksMajority(statement: string, later: readonly string[], lexicon: Lex
   return no > 0 && (yes ?? 0) <= no;
 }
 
-function isLost(statement: string, later: readonly string[], lexicon: Lexicon): boolean {
+/** A tie is lost too, unless the `result` names a casting vote. */
+function isLost(statement: string, later: readonly string[], result: string, lexicon: Lexicon): boolean {
   const { yes, no } = firstCounts([statement, ...later], lexicon);
-  return yes !== null && no !== null && yes < no;
+  if (yes === null || no === null) return yes === 0;
+  return yes < no || (yes === no && !hasPhrase(castingVotes(lexicon), result));
 }
 
 const firstCounts = (sentences: readonly string[], lexicon: Lexicon): VoteCounts =>
