@@ -15,7 +15,7 @@ closedParts: [(items|business|matters) not for publication,
   (closed|private|confidential|exempt|restricted|reserved|non-public|in camera|in-camera|public excluded) (items|business|matters|minutes|agenda|reports|meeting),
   'part (ii|2|two|b) [-|:] (exempt|confidential|private|closed)', items … in private,
   '[the] following minutes are [strictly] (confidential|not for publication|private)',
-  (private|confidential|non-public|in camera|in-camera) (council|board|committee) meeting]
+  '[minutes of] [the|a] (private|confidential|non-public|in camera|in-camera) (council|board|committee) meeting']
 numberedParts: ['part (ii|2|two|b) [items|business|minutes]']
 openParts: ['(open|public) (session|portion|part|business|items) [resumed]', unrestricted items,
   'part (i|1|one|a) [-|:] (public|open) [items|business]']

@@ -16,7 +16,7 @@ import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { marginNotesIn } from './margin-notes.ts';
-import { isHeldBeforehand } from './other-meeting.ts';
+import { isHeldBeforehand, namesEarlierMinutes } from './other-meeting.ts';
 import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
@@ -58,15 +58,15 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const isValue = (span: Span): boolean => values.some((value) => overlaps(value, span));
   const listed = statementsIn(source.text, entry.body, lexicon).map((span, index) => {
     const text = sliceOf(source.text, span);
-    const signal = itemSignal(text, language, index < metaSentences ? 'meta' : 'text');
+    const signal = itemSignal(text, entry, language, index < metaSentences ? 'meta' : 'text');
     if (signal?.kind !== 'marker' || !isValue(span)) return { span, text, signal };
     if (values.some((value) => !value.isCertain && overlaps(value, span)))
       findings.add('item', span, [], [entry.item.id]);
     return { span, text, signal: null };
   });
   const listedTitle =
-    itemSignal(sliceOf(source.text, entry.heading), language, 'title') ??
-    itemSignal(entry.item.title, language, 'title');
+    itemSignal(sliceOf(source.text, entry.heading), entry, language, 'title') ??
+    itemSignal(entry.item.title, entry, language, 'title');
   const isUnderstood = [listedTitle, ...listed.map(({ signal }) => signal)].some(
     (signal) => signal && !isOpening(signal),
   );
@@ -154,10 +154,12 @@ function withoutReopening(signal: Signal | null, mayBeClosed: boolean): Signal |
 }
 
 /** As `signalOf`, but a closed session at another time closes no more than the item that reports it. */
-function itemSignal(text: string, language: string, position: Position): Signal | null {
+function itemSignal(text: string, { item }: ItemText, language: string, position: Position): Signal | null {
   const signal = signalOf(text, language, position);
   if (signal?.kind === 'mention' && approvesClosedMinutes(text)) return null;
-  const isOver = signal?.kind === 'closing' && isHeldBeforehand(text, signal, language);
+  const isOver =
+    (signal?.kind === 'closing' && isHeldBeforehand(text, signal, language)) ||
+    (signal?.kind === 'closed-part' && namesEarlierMinutes(text, signal, item, language));
   return isOver ? { kind: 'mention', bare: false, at: signal.at } : signal;
 }
 

@@ -4,10 +4,12 @@
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
 
+import type { Item } from '../../../schemas/record.ts';
 import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
+import { mentions } from '../../meetings/cues.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
@@ -78,5 +80,13 @@ function namesPrivateMeeting(folded: string, language: string): boolean {
   const meetings = findPhrases(phrases(lexiconFor(language)).meetings, folded);
   return findPhrases(accessPhrases('closedWords'), folded).some((word) =>
     meetings.some(({ start, end }) => start <= word.end + 1 && word.start - 1 <= end),
+  );
+}
+
+/** "Minutes of the Private Council Meeting" heads no closed part if it is, or is in, a numbered item about minutes. */
+export function namesEarlierMinutes(text: string, { at }: Signal, { number, title }: Item, language: string): boolean {
+  const [first = ''] = fold(text.trim()).slice(at).split(' ');
+  return (
+    /\d/u.test(number ?? '') && [first, fold(title)].every((words) => mentions('minutes', words, lexiconFor(language)))
   );
 }

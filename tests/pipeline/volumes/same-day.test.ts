@@ -137,15 +137,26 @@ describe('a new import does not publish a later title page', () => {
   });
 });
 
-it.each(['!2. Minutes of the Private Council Meeting', 'Minutes of the In Camera Council Meeting, 6 April 1987'])(
-  'a new import publishes the items after "%s"',
-  async (line) => {
-    const business = [...talk(0), line, 'RESOLVED that they be signed.', '', ...talk(2)];
+describe('a new import', () => {
+  const shownAfter = async (...lines: string[]) => {
+    const business = [...talk(0), ...lines, 'RESOLVED that they be signed.', '', ...talk(2), ...talk(3), ...talk(4)];
     const store = openMemoryStore();
     await importFile(store, fileWith(sitting('Council', '7.00', 1, business)));
-    expect(await shownIn(store)).toContain('RESOLVED that the pump be repaired');
-  },
-);
+    return shownIn(store);
+  };
+
+  it.each([
+    [['!2. Minutes of the Private Council Meeting']],
+    [['!2. Adoption of minutes', 'Minutes of the In Camera Council Meeting, 6 April 1987', '']],
+  ])('publishes the items after %j', async (lines) => {
+    expect(await shownAfter(...lines)).toContain('RESOLVED that the pump be repaired');
+  });
+
+  it.each(['!MINUTES OF THE PRIVATE COUNCIL MEETING', 'Minutes of the In Camera Council Meeting, 6 April 1987'])(
+    'withholds all items after the heading "%s"',
+    async (line) => expect(await shownAfter(line, '')).not.toMatch(/pump|gate|pond/u),
+  );
+});
 
 describe('once the file is divided', () => {
   it('its id is that of the first meeting', async () => {
