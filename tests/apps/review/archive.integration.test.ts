@@ -61,7 +61,7 @@ it('takes a new user from a missing store and a busy port to a search result', a
     [`=${markup}.pdf`]: await makePdf([{ lines }]),
     'script.pdf': javascript(),
     'locked.pdf': await userPassword(),
-    'notes.rtf': Buffer.from('notes'),
+    'notes.wpd': Buffer.from('notes'),
   });
   await page.getByRole('cell').filter({ hasText: markup }).waitFor();
   await expectAccessible(page, '4 of 4 finished');
