@@ -73,6 +73,8 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   await json('check-up', 'settle', checkUp.kindDoubts[0].id);
   expect(await kindOf('roof.md')).toBe('minutes');
   expect(await json('check-up')).toMatchObject({ minutes: 2, papers: 1, kindDoubts: [] });
+  await json('metadata', '--id', checkUp.kindDoubts[0].documents[0].id, '--unset', 'documentKind', '--jobs', '1');
+  expect(await kindOf('roof.md')).toBe('other');
 });
 
 it('gives an agenda its decisions when the metadata calls it minutes', async () => {

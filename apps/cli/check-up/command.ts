@@ -67,7 +67,8 @@ async function settle(id: string, answer: string | undefined, command: Command):
   report({ settled: id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
 }
 
-function undoCommands({ edits, dates }: Settlement): string[] {
+function undoCommands({ edits, dates, kind }: Settlement): string[] {
+  if (kind) return [`minutebook metadata --id ${kind.file.slice(0, shownDigits)} --unset documentKind`];
   const undo = `minutebook ${edits[0]?.subject === 'body' ? 'bodies' : 'people'} undo`;
   if (edits.length > 0)
     return [edits.length > 1 ? `${undo} (${counted(edits.length, 'time')}, once for each body)` : undo];
