@@ -13,7 +13,7 @@ export function hasSettledKind({ supplied, review }: MinutesRecord): boolean {
 }
 
 /** Stores the kind as metadata, which applies to a whole file. */
-export async function pinKind(store: Store, fileId: string, documentKind: DocumentKind): Promise<void> {
+async function pinKind(store: Store, fileId: string, documentKind: DocumentKind): Promise<void> {
   await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values: { documentKind } }, {}));
 }
 

@@ -13,7 +13,7 @@ import { kindMatchers } from './matchers.ts';
 import { type Titled, titleOf } from './title.ts';
 
 export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
-  readonly meeting: Pick<MinutesRecord['meeting'], 'date'>;
+  readonly meeting: Pick<MinutesRecord['meeting'], 'date' | 'body'>;
   /** The canonical text, without what stands in the margins. */
   readonly body: string;
   readonly margins: string;
@@ -48,6 +48,8 @@ const weights = {
   signatures: 1,
   /** Old minutes have no title and list nobody: they are dated entries in a book. */
   entry: 2,
+  /** Or they open by saying that the body met. It counts only where they show no business. */
+  heldOpening: 3,
   noticeTitle: -4,
   agendaTitle: -2,
   paperTitle: -3,
@@ -66,6 +68,8 @@ export const minutesWeight = 2;
 
 /** Characters at the top that may call a meeting, and at the end that may sign the document. */
 const edgeLength = 1_500;
+/** Characters of an opening sentence. */
+const openingLength = 150;
 /** Characters that are searched for reports of business. */
 const searchedLength = 20_000;
 /** Characters of the margins that hold the running headers of the first pages. */
@@ -114,6 +118,7 @@ function titleSigns({ title, namesMeeting, hasFigures }: Titled, content: Shown,
     paperTitle: title === 'other' && !isHeading,
     paperHeading: isHeading && !(title === 'agenda' && content.inProse),
     meetingHead: namesMeeting && meeting.date !== null && (title !== 'other' || isPart),
+    heldOpening: content.heldOpening && content.noBusiness && title === null && !content.summons && !content.letter,
     entry: content.entry && (!isCall || content.decisions),
     names: content.names && (title === null ? content.decisions || content.reported : isHeading),
     oneName: content.oneName && title === null && !content.letter && !content.summons,
@@ -162,15 +167,20 @@ function isStated(folded: string, lexicon: Lexicon): boolean {
   return [formal, soft, bare].some((each) => matchesExcept(each, wordings, folded, keys).length > 0);
 }
 
-function wordSigns({ body, lexicon }: Weighed): Shown {
+function wordSigns({ meeting, body, lexicon }: Weighed): Shown {
   const matchers = kindMatchers(lexicon);
   const searched = fold(body.slice(0, searchedLength));
   const [top, end] = [searched.slice(0, edgeLength), fold(body.slice(-edgeLength))];
   const isAtEdge = (matcher: PhraseMatcher<true>): boolean => hasPhrase(matcher, top) || hasPhrase(matcher, end);
   const reports = new Set(findPhrases(matchers.reported, searched).map((match) => match.end)).size;
+  const opening = top.slice(0, openingLength);
   const isOfNextMeeting = (call: Span): boolean =>
     hasPhrase(meetingMatchers(lexicon).next, top.slice(Math.max(0, call.start - nextReach), call.end));
   return {
+    heldOpening:
+      meeting.body !== null &&
+      hasPhrase(meetingMatchers(lexicon).held, opening) &&
+      hasPhrase(matchers.meetings, opening),
     proceedings: isAtEdge(matchers.proceedings),
     signatures: isAtEdge(matchers.signatures),
     reported: reports > 0 && 2 * reports * reportSpacing >= searched.length,
