@@ -1,5 +1,6 @@
 // An update keeps the links of people that a correction does not reach, and finds the others again.
 import path from 'node:path';
+import type { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it } from 'vitest';
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { editFor } from '../../catalogue/links/edits/requests.ts';
@@ -7,6 +8,7 @@ import { rosterEditFor } from '../../catalogue/links/edits/roster-requests.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
+import type { MinutesRecord } from '../../schemas/record.ts';
 import { assumeProtected } from '../protected.ts';
 import { dumped, reading, testFolder, updated } from './archive.ts';
 import * as club from './club.ts';
@@ -21,9 +23,9 @@ const usual = {
   mover: 'Holm',
   dissenter: 'Carl Dam',
   body: 'Byrådet',
-};
+} as const;
 
-function meeting(year, more = {}) {
+function meeting(year: number, more: object = {}) {
   const { title, outcome, elected, role, voter, mover, dissenter, body } = { ...usual, ...more };
   const decisions = [
     decision(1, 'Valgt.', {
@@ -68,21 +70,21 @@ it.each([
 describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) => {
   const text = 'Anna Holm, Bo Lind, Carl Dam';
   const retitled = { title: 'Konstituering' };
-  const series = [2020, 2021, 2022, 2023].map((year) => meeting(year, { role: year > 2020 ? 'chair' : 'member' }));
-  const held = (record, more) => ({ ...record, meeting: { ...record.meeting, ...more } });
-  const withReview = (record, more) => ({
+  const series = [meeting(2020), ...[2021, 2022, 2023].map((year) => meeting(year, { role: 'chair' }))] as const;
+  const held = (record: MinutesRecord, more: object) => ({ ...record, meeting: { ...record.meeting, ...more } });
+  const withReview = (record: MinutesRecord, more: object): MinutesRecord => ({
     ...record,
     review: { status: 'corrected', unanchored: [], openedItems: [], closedText: [], closedNames: [], ...more },
   });
 
-  async function archiveOf(...records) {
+  async function archiveOf(...records: MinutesRecord[]) {
     const [store, folder] = [await storeOf(), testFolder()];
-    const put = async (record, version) => {
+    const put = async (record: MinutesRecord, version: string) => {
       for await (const { key } of store.list('')) if (key.includes(record.id)) await store.delete(key);
       await keep(store, { ...record, extraction: { ...record.extraction, textSha256: sha256(text) } }, version);
       await store.putIfAbsent(keys.text(record.id, version), Buffer.from(text));
     };
-    const update = async (name, rebuild = false) => {
+    const update = async (name: string, rebuild = false) => {
       const checked = view === 'public' ? (await assumeProtected(store)).checked : undefined;
       return (await updateCatalogue({ store, file: path.join(folder, name), public: checked, rebuild })).file;
     };
@@ -91,13 +93,13 @@ describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) =>
     let corrections = 1;
     return {
       store,
-      rows: (sql) => club.lines(file, sql),
-      edit: (make, request) =>
+      rows: (sql: string) => club.lines(file, sql),
+      edit: (make: (db: DatabaseSync, request: never) => Parameters<typeof appendEdit>[1], request: object) =>
         appendEdit(
           store,
-          reading(file, (db) => make(db, request)),
+          reading(file, (db) => make(db, request as never)),
         ),
-      async correct(record) {
+      async correct(record: MinutesRecord) {
         corrections += 1;
         await put(record, `0.1.0-${corrections}`);
         expect(dumped(await update('grown.sqlite'))).toEqual(dumped(await update('fresh.sqlite', true)));
@@ -115,7 +117,7 @@ describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) =>
     await archive.edit(make, request);
     await archive.correct(meeting(2020, retitled));
     await archive.correct(meeting(2020, { title: 'Valg' }));
-    await undoEdit(archive.store, request.subject ?? 'roster');
+    await undoEdit(archive.store, 'subject' in request ? (request.subject as 'person' | 'body') : 'roster');
     await archive.correct(meeting(2020));
   });
 
@@ -149,7 +151,7 @@ describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) =>
   });
 
   it('after corrections of a joint meeting', async () => {
-    const joint = (more) =>
+    const joint = (more: object) =>
       club.meeting(9, [...club.board, ...club.strangers], { body: 'Joint Board and Regatta Committee', ...more });
     const committee = club.months(4, 4, club.strangers, { body: 'Regatta Committee' });
     const archive = await archiveOf(...club.months(0, 4, club.board), ...committee, joint({}));
@@ -159,7 +161,7 @@ describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) =>
   });
 
   it('after corrections of either version of a meeting', async () => {
-    const copy = (more) => ({
+    const copy = (more: object = {}) => ({
       ...meeting(2020, more),
       id: sha256('copy'),
       file: inventedRecord({ name: 'copy' }).file,
@@ -173,7 +175,7 @@ describe.each(['full', 'public'])('the %s catalogue equals a rebuild', (view) =>
   });
 
   it("after corrections of the general meeting that elects a board's chair", async () => {
-    const general = (title, name) => {
+    const general = (title: string, name: string) => {
       const elected = [{ name, office: 'Chair of the Board', evidence: on(3) }];
       const items = [item(5, title, { decisions: [decision(5, 'Elected.', { outcome: 'elected', elected })] })];
       return club.meeting(0, [], { body: 'General Assembly', items });

@@ -4,7 +4,6 @@
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
 
-import type { Item } from '../../../schemas/record.ts';
 import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Signal } from '../../languages/closures/signals.ts';
@@ -14,7 +13,7 @@ import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { clockTime } from './announcements.ts';
-import type { Source } from './source.ts';
+import type { ItemText, Source } from './source.ts';
 
 /** Lines from a meeting's title to its attendance. */
 const maxHeaderLines = 6;
@@ -84,7 +83,12 @@ function namesPrivateMeeting(folded: string, language: string): boolean {
 }
 
 /** "Minutes of the Private Council Meeting" heads no closed part if it is, or is in, a numbered item about minutes. */
-export function namesEarlierMinutes(text: string, { at }: Signal, { number, title }: Item, language: string): boolean {
+export function namesEarlierMinutes(
+  text: string,
+  { at }: Signal,
+  { number, title }: ItemText['item'],
+  language: string,
+): boolean {
   const [first = ''] = fold(text.trim()).slice(at).split(' ');
   return (
     /\d/u.test(number ?? '') && [first, fold(title)].every((words) => mentions('minutes', words, lexiconFor(language)))
