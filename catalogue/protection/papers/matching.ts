@@ -1,4 +1,4 @@
-// Decides which documents a closed attachment, or the text of a closed item, may refer to. A likeness that is too
+// Decides which documents a closed attachment, or the text of a closed item, may refer to. A match that is too
 // doubtful to be shown as a link is enough, because a person can release the file.
 import { type Document, isPaper, type Listing } from '../../links/papers/documents.ts';
 import { differ, keyWords, type Name, numbersIn, readName } from '../../links/papers/names.ts';
