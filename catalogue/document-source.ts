@@ -50,14 +50,18 @@ export async function rowsOf(
   const record = shownAs(own, kind);
   // The hash of the full record would let a reader confirm guesses at masked text.
   const sha256 = isPublic ? hash('sha256', JSON.stringify(own)) : loaded.sha256;
-  const rows = recordRows(record, version, sha256, { withheldItems: loaded.record.items.length - record.items.length });
+  const withheldItems = loaded.record.items.length - record.items.length;
+  const rows = recordRows({ ...record, issues: own.issues }, version, sha256, { withheldItems });
+  // An issue keeps its position in the record, although a paper leaves out others before it.
+  const kept = new Set<unknown>(record.issues);
+  const issues = rows.issues.filter(({ position }) => kept.has(own.issues[position - 1]));
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({
     ...row,
     review: loaded.record.review?.status ?? row.review,
     withheld: inputs.damage.length > 0 ? 1 : row.withheld,
   }));
-  return { ...rows, documents, passages, failures, record, own, text };
+  return { ...rows, documents, issues, passages, failures, record, own, text };
 }
 
 /** A damaged text costs only the passages; `minutebook verify` reports it. */

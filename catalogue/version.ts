@@ -6,10 +6,10 @@ import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '24';
+const rules = '25';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '13';
+const publicRules = '14';
 
 /** Digest of all definitions and rules. */
 export function catalogueVersion(isPublic = false): string {

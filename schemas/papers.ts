@@ -9,6 +9,7 @@ export const isPaperKind = (kind: unknown): boolean => kind === 'agenda' || kind
 const paperIssues: ReadonlySet<IssueCode> = new Set([
   'PAGE_FAILED',
   'PAGE_WITHOUT_TEXT',
+  'TEXT_LAYER_SUSPECT',
   'METADATA_MISMATCH',
   'ATTACHMENTS_EMBEDDED',
   'ACTIVE_CONTENT',
@@ -21,9 +22,18 @@ const paperIssues: ReadonlySet<IssueCode> = new Set([
   'REVIEW_OUTDATED',
 ]);
 
-/** A document whose pages could not be read may well be minutes, so it still counts as a poor reading. */
+/** A shorter text, such as the labels of a map, has too few words to show its language. */
+const minCharactersForLanguage = 1_000;
+
+/** A document that could not be read or understood may well be minutes, so it still counts as a poor reading. */
 export function isReadPaper({ documentKind, extraction: { coverage }, issues }: MinutesRecord): boolean {
-  const isUnread = issues.some(({ code, severity }) => code.startsWith('PAGE_') && severity !== 'info');
+  const isUnread = issues.some(
+    ({ code, path, severity }) =>
+      severity !== 'info' &&
+      (code.startsWith('PAGE_') ||
+        (code === 'TEXT_LAYER_SUSPECT' && path.endsWith('/garbled')) ||
+        (code === 'LANGUAGE_UNSUPPORTED' && coverage.characters >= minCharactersForLanguage)),
+  );
   const hasPoorPages = Boolean(coverage.handwrittenPages?.length || coverage.poorPages?.length);
   return isPaperKind(documentKind) && coverage.characters > 0 && !isUnread && !hasPoorPages;
 }
