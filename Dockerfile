@@ -3,6 +3,8 @@
 #   docker build -t minutebook .
 #   docker run --rm --read-only --tmpfs /tmp -v "$PWD:/in:ro" minutebook extract /in/minutes.pdf
 #
+# With --build-arg LIBREOFFICE=yes, it also reads .doc, .rtf and .odt files. See SECURITY.md.
+#
 # A test keeps the Node.js version equal to the one in package.json.
 FROM node:24.21.0-bookworm-slim AS build
 WORKDIR /app
@@ -37,6 +39,12 @@ ENV NODE_ENV=production TMPDIR=/scratch
 RUN mkdir /scratch /ocr-models && chown node:node /scratch /ocr-models \
   && rm -rf /usr/local/lib/node_modules/npm /usr/local/lib/node_modules/corepack \
      /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /opt/yarn-* /usr/local/bin/yarn /usr/local/bin/yarnpkg
+ARG LIBREOFFICE=no
+RUN case "$LIBREOFFICE" in \
+    yes) apt-get update && apt-get install -y --no-install-recommends libreoffice-writer && rm -rf /var/lib/apt/lists/* ;; \
+    no) ;; \
+    *) echo 'LIBREOFFICE must be yes or no.' >&2 && exit 1 ;; \
+  esac
 WORKDIR /app
 COPY --from=build /app/node_modules ./node_modules
 COPY --from=build /app/dist ./dist

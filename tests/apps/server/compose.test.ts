@@ -134,6 +134,11 @@ describe('the Dockerfile', () => {
     expect(image).not.toMatch(/^COPY .*(?:apps|pipeline|\.ts)/m);
   });
 
+  it('has LibreOffice only on request, in the package that the tests use', () => {
+    const tested = /libreoffice\) from_apt soffice (\S+)/.exec(read('.ci/servers'))?.[1];
+    expect(dockerfile).toMatch(new RegExp(`^ARG LIBREOFFICE=no\\n.*\\n +yes\\) .* ${tested} `, 'm'));
+  });
+
   it('runs as nobody special, and holds no secret', () => {
     expect(dockerfile).toMatch(/^USER node$/m);
     expect(dockerfile).not.toMatch(/^(?:ENV|ARG).*(?:KEY|SECRET|PASSWORD|TOKEN)/m);
