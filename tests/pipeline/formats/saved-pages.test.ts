@@ -111,7 +111,10 @@ describe('a Word file', () => {
   const field = (code: string, result: string) =>
     `${fieldMark('begin')}<w:r><w:instrText> ${code} </w:instrText></w:r>${fieldMark('separate')}${run(result)}${fieldMark('end')}`;
   const withFooter = (footer: string, isRevision = true) =>
-    readDocx(Buffer.from(withMargin(paragraph('Minutes') + paragraph('1. Opening'), footer, 'footer')), isRevision);
+    readDocx(
+      Buffer.from(withMargin(paragraph('Minutes') + paragraph('1. Opening'), footer, 'footer')),
+      isRevision ? {} : undefined,
+    );
 
   it.each([
     [field('PAGE', '15'), ''],
@@ -146,7 +149,7 @@ describe('a Word file', () => {
     ['<w:sym w:font="Arial" w:char="00A7"/>', '§'],
     ['<w:rPr><w:rFonts w:ascii="Symbol" w:hAnsi="Symbol"/></w:rPr><w:t>\uF0D6</w:t>', '✓'],
   ])('shows the symbol %s', async (content, text) => {
-    expect(textOf((await readDocx(Buffer.from(docx(paragraph(`<w:r>${content}</w:r>`))), true)).blocks)).toBe(text);
+    expect(textOf((await readDocx(Buffer.from(docx(paragraph(`<w:r>${content}</w:r>`))), {})).blocks)).toBe(text);
   });
 });
 

@@ -75,6 +75,24 @@ describe('visibility', () => {
     expect(await read(docx(body, parts))).toMatchObject({ blocks: [], omitted: { [reason]: 1 } });
   });
 
+  const [blue, blackened] = [set('color', '0563C1'), set('highlight', 'black')];
+  const link = (properties: string) => `<w:hyperlink>${run('x', properties)}</w:hyperlink>`;
+  const fieldStart = `${fieldMark('begin')}<w:r><w:instrText>HYPERLINK "mailto:a@example.org"</w:instrText></w:r>`;
+  it.each([
+    [paragraph(link(blue + blackened)), ''],
+    [paragraph(link(blue), fill('000000')), ''],
+    [paragraph(fieldStart + fieldMark('separate') + run('x', blue + fill('000000')) + fieldMark('end')), ''],
+    [text(set('rStyle', 'Link') + blackened), ''],
+    [paragraph(link(blue)), 'x'],
+    [paragraph(link(white + blackened)), 'x'],
+    [text(set('color', 'FF0000') + blackened), 'x'],
+  ])('leaves out a blackened link, except from the pages that decide the id (%#)', async (body, expected) => {
+    const style = `<w:style w:styleId="Link">${set('name', 'Hyperlink')}<w:rPr>${blue}</w:rPr></w:style>`;
+    const file = docx(body, { 'styles.xml': style });
+    const { blocks } = (await parseFormatted(Buffer.from(file), 'docx', {})).text;
+    expect([paragraphsIn(blocks).map(plainText).join(), await shown(file)]).toEqual([expected, 'x']);
+  });
+
   it.each([
     ['a yellow highlighter', text(set('highlight', 'yellow'))],
     ['white on black', text(white + set('highlight', 'black'))],

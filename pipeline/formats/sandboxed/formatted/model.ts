@@ -59,7 +59,11 @@ export type SavedSheets = ReadonlyMap<string, string>;
  */
 export interface RevisionOptions {
   readonly styleSheets?: SavedSheets | undefined;
+  /** LibreOffice made the DOCX file. It keeps the paragraph of a text box, but not whether its anchor is hidden text. */
+  readonly hasLostAnchors?: boolean;
 }
+
+export const hiddenBoxDoubt = 'one of its text boxes may be hidden in Word, and the conversion does not say which';
 
 /** Only `blocks` and `footer` decide the document's id. */
 export interface FormattedText {

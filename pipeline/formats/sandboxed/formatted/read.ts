@@ -42,5 +42,5 @@ async function parse(bytes: Buffer, format: TextFormat, revision?: RevisionOptio
   const start = bytes.toString('latin1', 0, 100);
   if (!start.startsWith('PK'))
     throw new Error(`it is ${otherFormat(start)?.name ?? 'not a Word document'}. Save it as DOCX or PDF`);
-  return (await import('./word/docx.ts')).readDocx(bytes, revision !== undefined);
+  return (await import('./word/docx.ts')).readDocx(bytes, revision);
 }

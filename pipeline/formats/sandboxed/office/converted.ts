@@ -12,6 +12,7 @@ import { writeTextPdf } from '../text-pdf.ts';
 import { changingResults } from './fields.ts';
 import {
   attributeOf,
+  descendantsOf,
   elementsIn,
   pack,
   parseXml,
@@ -20,6 +21,7 @@ import {
   type XmlElement,
   type XmlNode,
 } from './package.ts';
+import { hiddenShapeName, preparedRtf } from './rich-text.ts';
 
 /** The parts that hold text. */
 const story = /^word\/(?:document|header\d{0,9}|footer\d{0,9}|footnotes|endnotes|comments)\.xml$/;
@@ -47,25 +49,29 @@ export function cleaned(docx: Buffer, now: number): Buffer {
   return pack(entries, 6);
 }
 
-function withoutResults(parent: XmlElement, results: ReadonlySet<XmlElement>, isInLink = false): XmlNode[] {
+const isMarked = (element: XmlElement): boolean =>
+  /^(?:docPr|cNvPr)$/.test(element.name) && attributeOf(element, 'name')?.startsWith(hiddenShapeName) === true;
+
+function withoutResults(parent: XmlElement, results: ReadonlySet<XmlElement>): XmlNode[] {
   return parent.children.flatMap((child): XmlNode | [] => {
     if (typeof child === 'string') return child;
     if (results.has(child)) return [];
-    const isLink = isInLink || child.name === 'hyperlink';
-    const children = child.name === 'rPr' ? runProperties(child, isLink) : withoutResults(child, results, isLink);
-    return { ...child, children };
+    if (isMarked(child)) return { ...child, attributes: { ...child.attributes, hidden: '1' } };
+    return { ...child, children: child.name === 'rPr' ? runProperties(child) : withoutResults(child, results) };
   });
 }
 
-const groundOf = (property: XmlElement): string | undefined =>
-  property.name === 'highlight' ? attributeOf(property, 'val') : attributeOf(property, 'fill');
-
-/** Keeps blacked-out text black. */
-function runProperties(properties: XmlElement, isLink: boolean): XmlNode[] {
+/** LibreOffice gives a run of RTF an empty shading, which cancels the black one of its style. */
+function runProperties(properties: XmlElement): XmlNode[] {
   const all = elementsIn(properties);
-  // LibreOffice gives a link its own colour, which would count as readable on black.
-  if (isLink && all.some((one) => /^(?:000000|black)$/.test(groundOf(one) ?? '')))
-    return all.filter(({ name }) => name !== 'color' && name !== 'rStyle');
-  // It also gives a run of RTF an empty shading, which cancels the black one of its style.
-  return all.some(({ name }) => name === 'rStyle') ? all.filter((one) => groundOf(one) !== 'auto') : all;
+  return all.some(({ name }) => name === 'rStyle') ? all.filter((one) => attributeOf(one, 'fill') !== 'auto') : all;
+}
+
+/** True if an RTF file has more hidden shapes than are marked in the DOCX that was made of it. */
+export function hasUnmarkedShapes(rtf: Buffer, docx: Buffer): boolean {
+  const { hiddenShapes } = preparedRtf(rtf);
+  if (hiddenShapes === 0) return false;
+  const stories = [...unpack(docx, (name) => story.test(name)).values()].filter(({ length }) => length > 0);
+  const marked = stories.flatMap((bytes) => descendantsOf(parseXml(bytes))).filter(isMarked);
+  return new Set(marked.map((each) => attributeOf(each, 'name'))).size < hiddenShapes;
 }

@@ -8,6 +8,7 @@ import { type ConvertedFormat, isCompoundFile, isConverted, wordHeaderIn } from 
 import { attachedFiles, streamsOf } from '../revision/stored-pdf.ts';
 import { a4, type TextFile } from '../text-pdf.ts';
 import { withoutHiddenText } from './open-document.ts';
+import { preparedRtf } from './rich-text.ts';
 
 /** It is part of the document's id, so it must never change. */
 const coverText = 'The original document is attached to this PDF.';
@@ -33,16 +34,9 @@ export function uncover(pdf: Buffer, output: string): ImportFilter | null {
   const { format, bytes } = file;
   const filter = format === 'doc' ? binaryFilter(bytes) : format;
   if (format === 'odt') writeFileSync(output, withoutHiddenText(bytes).bytes());
-  else writeFileSync(output, format === 'rtf' ? withoutLinkedPictures(bytes) : bytes);
+  else writeFileSync(output, format === 'rtf' ? preparedRtf(bytes).bytes : bytes);
   return filter;
 }
-
-/**
- * LibreOffice's RTF filter reads the file that an INCLUDEPICTURE field names, whatever the profile says. It looks for
- * exactly these bytes, and shows the saved result of a field that it does not know.
- */
-export const withoutLinkedPictures = (rtf: Buffer): Buffer =>
-  Buffer.from(rtf.toString('latin1', rtf.indexOf('{')).replace(/INCLUDEPICTURE/gi, 'IGNOREDPICTURE'), 'latin1');
 
 function binaryFilter(bytes: Buffer): ImportFilter {
   const start = bytes.toString('latin1', 0, 1_024);

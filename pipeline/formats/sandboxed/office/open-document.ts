@@ -2,6 +2,8 @@
 // hidden paragraphs or conditions, so the conversion would show them.
 import { wordsIn } from '../../../../extractors/text/word-changes.ts';
 import { MinutebookError } from '../../../errors.ts';
+import { colourOf, isDark } from '../../../pdf/graphics/colour.ts';
+import { collapsedCells } from './collapsed-cells.ts';
 import { Conditions } from './conditions.ts';
 import {
   attributeOf,
@@ -24,7 +26,8 @@ const dropped =
 const saved = /^(?:conditional-text|dde-connection|database-display|expression|author-\w{1,9}|sender-[\w-]{1,20})$/;
 const outsideAddress = /^(?:[a-z][\w+.-]{0,30}:|[/\\]|\.\.)/i;
 /** They would be seen although the text around them is hidden. */
-const anchored = /^(?:frame|custom-shape|g|rect|ellipse|caption|note|drop-down)$/;
+const anchored =
+  /^(?:frame|custom-shape|g|rect|ellipse|circle|(?:regular-)?polygon|(?:poly)?line|path|connector|control|caption|note|drop-down)$/;
 
 export interface VisibleDocument {
   readonly bytes: () => Buffer;
@@ -72,10 +75,27 @@ const stylesIn = (root: XmlElement, group: string): XmlElement[] =>
 /** Styles inherit through far fewer levels, unless they form a loop. */
 const maxStyleDepth = 50;
 
+/** The family of styles that each element takes. */
+const families = new Map(
+  Object.entries({
+    span: 'text',
+    a: 'text',
+    p: 'paragraph',
+    h: 'paragraph',
+    section: 'section',
+    table: 'table',
+    'table-cell': 'table-cell',
+    frame: 'graphic',
+  }),
+);
+
 class Filter {
   hiddenWords = 0;
   readonly #styles: ReadonlyMap<string, XmlElement>;
   readonly #conditions: Conditions;
+  readonly #collapsed = new Set<XmlElement>();
+  /** DOCX has no background for a section, so the conversion would show black text on a black one. */
+  #isOnDarkSection = false;
 
   constructor(styles: readonly XmlElement[], conditions: Conditions) {
     this.#styles = new Map(styles.map((one) => [`${attributeOf(one, 'family')} ${attributeOf(one, 'name')}`, one]));
@@ -99,18 +119,15 @@ class Filter {
     this.#conditions.note(element);
     const address = name === 'a' ? '' : (attributeOf(element, 'href') ?? '');
     if (dropped.test(name) || outsideAddress.test(address)) return [];
-    if (this.#isHidden(element) || (isInHidden && anchored.test(name))) {
-      for (const inner of descendantsOf(element)) this.#conditions.note(inner);
-      return this.#omit(element);
-    }
+    if (this.#isHidden(element) || (isInHidden && anchored.test(name))) return this.#omitAll(element);
+    if (name === 'table') for (const cell of collapsedCells(element)) this.#collapsed.add(cell);
     if (name === 'covered-table-cell') return [{ ...element, children: this.#omit(element) }];
     if (name === 'date' || name === 'time')
       return attributeOf(element, 'fixed') === 'true' ? this.content(element, isInHidden) : [];
     if (name === 'hidden-text')
       return this.content({ ...element, children: [attributeOf(element, 'string-value') ?? ''] }, isInHidden);
     if (saved.test(name)) return this.content(element, isInHidden);
-    const isHidden = this.#styleHides(element) ?? isInHidden;
-    const children = this.content(element, isHidden);
+    const children = this.#collapsed.has(element) ? this.#omitAll(element) : this.#styledContent(element, isInHidden);
     // An entry of a list that has lost its paragraphs would still take a number.
     const isEmptied = name === 'list-item' && children.every((child) => typeof child === 'string');
     return isEmptied && elementsIn(element).length > 0 ? [] : [{ ...element, children }];
@@ -120,24 +137,45 @@ class Filter {
     const { name } = element;
     const display = attributeOf(element, 'display');
     if (name === 'section') return display === 'none' || (display === 'condition' && this.#conditions.mayHide(element));
+    if (name === 'table') return this.#property(element, 'table', 'display') === 'false';
     if (name === 'hidden-text') return this.#conditions.mayHide(element);
     if (name === 'p' || name === 'h') return fieldsIn(element).some((field) => this.#conditions.mayHide(field));
     const isDrawing = anchored.test(name) && (display === 'none' || display === 'printer');
     return isDrawing || (display === 'none' && /^(?:variable|user-field)-/.test(name));
   }
 
-  /** Undefined if its style does not say. */
-  #styleHides(element: XmlElement): boolean | undefined {
-    const family = /^(?:span|a)$/.test(element.name) ? 'text' : /^[ph]$/.test(element.name) ? 'paragraph' : null;
-    let name = family === null ? undefined : attributeOf(element, 'style-name');
-    for (let depth = 0; name !== undefined && depth < maxStyleDepth; depth++) {
-      const style = this.#styles.get(`${family} ${name}`);
-      const properties = style && elementsIn(style).find((child) => child.name === 'text-properties');
-      const display = properties && attributeOf(properties, 'display');
-      if (display !== undefined) return display !== 'true';
-      name = style && attributeOf(style, 'parent-style-name');
-    }
+  #styledContent(element: XmlElement, isInHidden: boolean): XmlNode[] {
+    const wasOnDark = this.#isOnDarkSection;
+    const family = families.get(element.name);
+    if (family === undefined) return this.content(element, isInHidden);
+    const ground = colourOf(this.#property(element, family, 'background-color'));
+    if (ground !== null) this.#isOnDarkSection = isDark(ground) && (wasOnDark || family === 'section');
+    const isBlackedOut = this.#isOnDarkSection && isDark(colourOf(this.#property(element, 'text', 'color')));
+    const display = this.#property(element, 'text', 'display');
+    const children = this.content(element, isBlackedOut || (display === undefined ? isInHidden : display !== 'true'));
+    this.#isOnDarkSection = wasOnDark;
+    return children;
+  }
+
+  /** From the element's style, or else from the last of its classes that has it. `group` is as in `text-properties`. */
+  #property(element: XmlElement, group: string, property: string): string | undefined {
+    const family = families.get(element.name);
+    const classes = attributeOf(element, 'class-names')?.split(/\s/) ?? [];
+    for (let name of [attributeOf(element, 'style-name'), ...classes.reverse()])
+      for (let depth = 0; name !== undefined && depth < maxStyleDepth; depth++) {
+        const style = this.#styles.get(`${family} ${name}`);
+        const properties = style && elementsIn(style).find((child) => child.name === `${group}-properties`);
+        const value = properties && attributeOf(properties, property);
+        if (value !== undefined) return value;
+        name = style && attributeOf(style, 'parent-style-name');
+      }
     return undefined;
+  }
+
+  /** A variable is set even where it is hidden. */
+  #omitAll(element: XmlElement): [] {
+    for (const inner of descendantsOf(element)) this.#conditions.note(inner);
+    return this.#omit(element);
   }
 
   #omit(node: XmlNode): [] {

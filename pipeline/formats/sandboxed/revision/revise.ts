@@ -9,9 +9,10 @@ import type { Operation } from '../../messages.ts';
 import { hasBlackening } from '../../transcriptions/regions.ts';
 import { decodeMarkup } from '../../transcriptions/sandboxed/markup.ts';
 import { parseTranscription } from '../../transcriptions/sandboxed/parse.ts';
-import type { FormattedText, Omitted, RevisionOptions } from '../formatted/model.ts';
+import { type FormattedText, hiddenBoxDoubt, type Omitted, type RevisionOptions } from '../formatted/model.ts';
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
 import { parseFormatted } from '../formatted/read.ts';
+import { hasUnmarkedShapes } from '../office/converted.ts';
 import { coveredFile } from '../office/cover.ts';
 import { withoutHiddenText } from '../office/open-document.ts';
 import { unpackSheets } from '../packed-sheets.ts';
@@ -49,14 +50,16 @@ async function reviseConversion(
 ): Promise<Revision> {
   if (conversion === undefined)
     throw new Error(`the PDF only holds a .${original.format} file. Save that attachment and import it`);
-  const revision = await reviseWith(Buffer.from(conversion, 'base64'), progress, {});
+  const { format, bytes } = original;
+  const pdf = Buffer.from(conversion, 'base64');
+  const revision = await reviseWith(pdf, progress, { hasLostAnchors: format !== 'odt' });
   const { omitted = {}, revised = 'in-place' } = revision.typeset;
-  const hiddenWords = original.format === 'odt' ? withoutHiddenText(original.bytes).hiddenWords : 0;
-  const invisible = (omitted.invisible ?? 0) + hiddenWords;
-  return {
-    ...revision,
-    typeset: { ...revision.typeset, revised, omitted: { ...omitted, ...(invisible > 0 && { invisible }) } },
-  };
+  const invisible = (omitted.invisible ?? 0) + (format === 'odt' ? withoutHiddenText(bytes).hiddenWords : 0);
+  const typeset = { ...revision.typeset, revised, omitted: { ...omitted, ...(invisible > 0 && { invisible }) } };
+  const isUnclear =
+    format === 'rtf' && attachedFiles(streamsOf(pdf)).some((docx) => hasUnmarkedShapes(bytes, docx.bytes));
+  if (!isUnclear) return { ...revision, typeset };
+  return { ...revision, typeset: { ...typeset, doubt: hiddenBoxDoubt }, withholdsMore: true };
 }
 
 /** Without `options`, it only draws the markings and corrects the typesetting of releases before 0.8.0. */

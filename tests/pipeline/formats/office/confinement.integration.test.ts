@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { convertToDocx } from '../../../../pipeline/formats/office/libreoffice.ts';
-import { withoutLinkedPictures } from '../../../../pipeline/formats/sandboxed/office/cover.ts';
+import { preparedRtf } from '../../../../pipeline/formats/sandboxed/office/rich-text.ts';
 import { describeSandbox } from '../../../../pipeline/processes/sandbox/sandbox.ts';
 import { isRunning } from '../../../../pipeline/temporary-folders.ts';
 import { folderWith, image } from '../folder.ts';
@@ -45,7 +45,7 @@ async function linkedDocuments() {
     requests,
     folder: folderWith({
       'a.odt': odt(inOdt.join('')),
-      'a.rtf': withoutLinkedPictures(Buffer.from(`{\\rtf1 Minutes ${inRtf.join('')}}`)),
+      'a.rtf': preparedRtf(Buffer.from(`{\\rtf1 Minutes ${inRtf.join('')}}`)).bytes,
     }),
   };
 }

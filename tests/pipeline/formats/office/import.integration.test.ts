@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
+import { hiddenBoxDoubt } from '../../../../pipeline/formats/sandboxed/formatted/model.ts';
 import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
 import { minutebook, program, warmEnvironment } from '../../../apps/command.ts';
 import { form, openSite } from '../../../apps/server/site.ts';
@@ -12,7 +13,19 @@ import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
 import { meetingsIn } from '../../volumes/samples.ts';
 import { docx, paragraph, run } from '../documents.ts';
 import { folderWith } from '../folder.ts';
-import { hidingCases, lockedDoc, markedWords, odt, sample, wordRtf } from './samples.ts';
+import {
+  hidingCases,
+  hidingDoc,
+  lockedDoc,
+  markedWords,
+  odt,
+  rtf,
+  rtfBox,
+  rtfGroup,
+  sample,
+  shadedRtf,
+  wordRtf,
+} from './samples.ts';
 
 const withoutLibreOffice = { MINUTEBOOK_LIBREOFFICE: 'none' };
 const samples = { '--may 2004.doc': sample('doc'), 'rich text.doc': sample('rtf'), 'may.odt': sample('odt') };
@@ -75,6 +88,30 @@ it('leaves out what only OpenDocument or Word hides, and says so', async () => {
     expect(text).not.toMatch(/\d/);
     expect(textIn(folder, `${name}.json`)).toContain('HIDDEN_TEXT');
   }
+});
+
+it('leaves out blackened text and hidden text boxes, and withholds a file in which it cannot tell', async () => {
+  const clear = {
+    'a.rtf': shadedRtf,
+    'b.doc': hidingDoc(),
+    'c.rtf': String.raw`{\rtf1 Shownplain {\chshdng10000 Secretplain}\par}`,
+  };
+  const unclear = {
+    'd.rtf': rtf(String.raw`Minutes {\v Note {\b ${rtfBox('Unknown')}}}`),
+    'e.rtf': rtf(`Minutes ${rtfGroup(rtfBox('Unknown'), 1)}`),
+  };
+  const [folder, out] = [folderWith({ ...clear, ...unclear }), newFolder()];
+  await minutebook(['extract', folder, '--text-files', '--text', '--out', out]);
+  for (const [name, source] of Object.entries(clear)) {
+    const text = textIn(out, `${name}.txt`);
+    const shown = markedWords(
+      typeof source === 'string' ? source : source.toString('latin1').replaceAll('\0', ''),
+      'Shown',
+    );
+    expect([markedWords(text, 'Shown'), markedWords(text, 'Secret')], name).toEqual([shown, []]);
+    expect(textIn(out, `${name}.json`), name).not.toContain(hiddenBoxDoubt);
+  }
+  for (const name of Object.keys(unclear)) expect(textIn(out, `${name}.json`), name).toContain(hiddenBoxDoubt);
 });
 
 it('prints the records that follow a skipped file', async () => {

@@ -56,7 +56,7 @@ export function themeOf({ theme, settings }: WordPackage): Theme {
 }
 
 /** `share` is that of the first colour. */
-function mixed(one: string, other: string, share: number): string {
+export function mixed(one: string, other: string, share: number): string {
   const [first, second] = [one, other].map((colour) => Buffer.from(colour.slice(1), 'hex'));
   const channels = [0, 1, 2].map((i) => Math.round((first?.[i] ?? 0) * share + (second?.[i] ?? 0) * (1 - share)));
   return `#${Buffer.from(Uint8ClampedArray.from(channels)).toString('hex')}`;

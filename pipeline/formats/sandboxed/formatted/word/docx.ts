@@ -1,6 +1,15 @@
 // Reads a Word document as it is shown with its tracked changes accepted, without comments and footnotes.
 import { childrenOf, type Element, findAll } from '../../../transcriptions/sandboxed/markup.ts';
-import { type Block, type FormattedText, type Marking, paragraphsIn, plainText, type Section } from '../model.ts';
+import {
+  type Block,
+  type FormattedText,
+  hiddenBoxDoubt,
+  type Marking,
+  paragraphsIn,
+  plainText,
+  type RevisionOptions,
+  type Section,
+} from '../model.ts';
 import { withoutClosedDays } from '../opening-hours.ts';
 import { at, isOn } from './elements.ts';
 import { holdsAttendance, withDetails, withoutPageNumbers } from './margins.ts';
@@ -15,10 +24,10 @@ interface Margin {
   readonly isEmpty: boolean;
 }
 
-/** For `isRevision`, see `RevisionOptions`. */
-export async function readDocx(bytes: Buffer, isRevision = false): Promise<FormattedText> {
+export async function readDocx(bytes: Buffer, revision?: RevisionOptions): Promise<FormattedText> {
+  const isRevision = revision !== undefined;
   const parts = await readPackage(bytes);
-  const reader = new StoryReader(parts, isRevision);
+  const reader = new StoryReader(parts, revision);
   const stories = new Map<string | undefined, Margin>();
   /** By kind and type. A section inherits those that it does not set. */
   const references = new Map<string, string | undefined>();
@@ -62,7 +71,7 @@ export async function readDocx(bytes: Buffer, isRevision = false): Promise<Forma
     footer: paragraphsIn(footer ?? []),
     sections,
     omitted: reader.omitted,
-    doubt,
+    doubt: doubt ?? (reader.mayShowHiddenBox ? hiddenBoxDoubt : undefined),
     isRearranged: moved.size > 0,
   };
 }

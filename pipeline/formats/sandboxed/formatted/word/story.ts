@@ -3,7 +3,7 @@ import { black, isDark } from '../../../../pdf/graphics/colour.ts';
 import { sourceLimits } from '../../../limits.ts';
 import { childrenOf, type Element, findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import { blocksOf, type Meaning } from '../blocks.ts';
-import { type Block, type Omitted, paragraphsIn, plainText } from '../model.ts';
+import { type Block, type Omitted, paragraphsIn, plainText, type RevisionOptions } from '../model.ts';
 import { omissionOf } from '../visibility.ts';
 import { shadingOf, type Theme, themeOf, wordColour } from './colours.ts';
 import { at, isOn, setting, valueAt } from './elements.ts';
@@ -12,7 +12,16 @@ import { numberer } from './lists.ts';
 import { pageNumberMark } from './margins.ts';
 import type { WordPackage } from './package.ts';
 import { isBackdrop, isBlackGround, mayBeLogo, mayCoverText, shapesIn } from './shapes.ts';
-import { appearanceOf, isCollapsed, type Styles, type Surroundings, stylesOf } from './styles.ts';
+import {
+  appearanceOf,
+  asLink,
+  hiddenPartOf,
+  isCollapsed,
+  isLinkStyle,
+  type Styles,
+  type Surroundings,
+  stylesOf,
+} from './styles.ts';
 import { cellsOf } from './tables.ts';
 
 const skipped = /^(?:del|moveFrom|Fallback|rt|[a-zA-Z]{1,9}Pr)$/;
@@ -39,6 +48,7 @@ interface Context extends Surroundings {
   readonly isOnBlack?: boolean;
   /** Within a simple field that gives a page number. */
   readonly isPageNumber?: boolean;
+  readonly isLink?: boolean;
   /** Only in the body, because a header or footer has relationships of its own. */
   readonly addresses?: WordPackage['addresses'] | undefined;
 }
@@ -61,6 +71,8 @@ const plain = (name: string, ...children: Element['children']): Element => ({ na
 /** Read the stories in order, because their lists count on. */
 export class StoryReader {
   readonly omitted: Omitted = {};
+  /** A text box is anchored in a paragraph of which a part is hidden. See `hasLostAnchors`. */
+  mayShowHiddenBox = false;
   readonly #styles: Styles;
   readonly #theme: Theme;
   readonly #numberOf: ReturnType<typeof numberer>;
@@ -69,6 +81,7 @@ export class StoryReader {
   readonly #tickedBox: string;
   readonly #cells = new Map<Element, Surroundings>();
   readonly #isRevision: boolean;
+  readonly #hasLostAnchors: boolean;
   #marksPageNumbers = false;
   #fields = new Fields();
   #watermarks: string[] = [];
@@ -76,12 +89,15 @@ export class StoryReader {
   /** A shape may hide some text if the story has at least this many characters. */
   #coveredFrom = Number.POSITIVE_INFINITY;
 
-  constructor(parts: WordPackage, isRevision: boolean) {
-    this.#isRevision = isRevision;
+  constructor(parts: WordPackage, revision: RevisionOptions | undefined) {
+    this.#isRevision = revision !== undefined;
+    this.#hasLostAnchors = revision?.hasLostAnchors === true;
     this.#styles = stylesOf(parts.styles);
     this.#theme = themeOf(parts);
     this.#numberOf = numberer(parts.numbering);
-    this.#tickedBox = findAll(parts.body, 'sym').some((symbol) => symbolOf(symbol, isRevision) === '☒') ? '☑' : '☒';
+    this.#tickedBox = findAll(parts.body, 'sym').some((symbol) => symbolOf(symbol, this.#isRevision) === '☒')
+      ? '☑'
+      : '☒';
     const isColoured = !parts.settings || isOn([parts.settings], 'displayBackgroundShape');
     this.#page = {
       paragraph: [],
@@ -129,13 +145,17 @@ export class StoryReader {
         return [];
       case 'fldSimple': {
         const { instr = '' } = attributes;
+        const link = fieldLink(instr);
         return [
-          node({ link: fieldLink(instr) }, this.#content(element, { ...context, isPageNumber: isPageField(instr) })),
+          node({ link }, this.#content(element, { ...context, isPageNumber: isPageField(instr), isLink: !!link })),
         ];
       }
       case 'hyperlink':
         return [
-          node({ link: { url: context.addresses?.get(attributes.id) ?? null } }, this.#content(element, context)),
+          node(
+            { link: { url: context.addresses?.get(attributes.id) ?? null } },
+            this.#content(element, { ...context, isLink: true }),
+          ),
         ];
       case 'sym':
         return this.#text(symbolOf(element, this.#isRevision)?.replace('☑', this.#tickedBox), context);
@@ -181,8 +201,10 @@ export class StoryReader {
   }
 
   #run(run: Element, context: Context): Element[] {
-    const { font, ...appearance } = appearanceOf(run, context, this.#styles, this.#theme);
+    const { font, ...own } = appearanceOf(run, context, this.#styles, this.#theme);
     const chain = [run, ...this.#styles.chain(valueAt(run, 'rPr', 'rStyle'))];
+    const isLink = context.isLink || this.#fields.link !== undefined || chain.some(isLinkStyle);
+    const appearance = this.#isRevision && isLink ? asLink(own) : own;
     const raised = setting(chain, 'rPr', 'vertAlign')?.attributes.val === 'superscript';
     if (context.isOnBlack && hasText(run) && isDark(appearance.colour ?? black)) this.#coveredFrom = 0;
     // A collapsed line does not hide the shapes that are anchored in it.
@@ -195,7 +217,7 @@ export class StoryReader {
     const styles = this.#styles.chain(valueAt(element, 'pPr', 'pStyle'));
     const chain = [element, ...styles];
     const boxes: Context['boxes'] = { before: [], after: [], hasText: false };
-    const context = { ...this.#within(element, outer), boxes };
+    const context = { ...this.#withAnchors(element, this.#within(element, outer)), boxes };
     const isDeleted = ['del', 'moveFrom'].some((change) => at(element, 'pPr', 'rPr', change));
     // A cell that continues the one above repeats its paragraph properties.
     const isCounted = !isDeleted && !(outer.isNumberCell && outer.hidden);
@@ -229,6 +251,13 @@ export class StoryReader {
       background: shadingOf(setting(chain, 'pPr', 'shd'), this.#theme) ?? ground,
       hidden: outer.hidden || (isCollapsed(spacing?.lineRule, spacing?.line) && 'tiny'),
     };
+  }
+
+  #withAnchors(paragraph: Element, context: Context): Context {
+    if (!this.#hasLostAnchors || context.hidden) return context;
+    const part = hiddenPartOf(paragraph, context, this.#styles, this.#theme);
+    if (part === 'some' && findAll(paragraph, 'txbxContent').some(hasText)) this.mayShowHiddenBox = true;
+    return part === 'all' ? { ...context, hidden: 'invisible' } : context;
   }
 
   #row(row: Element, context: Context): Element {

@@ -1,7 +1,7 @@
 // Resolves the style hierarchy of a Word document (ECMA-376, 17.7) to the appearance of a run.
 import { black, isDark } from '../../../../pdf/graphics/colour.ts';
 import { sight } from '../../../../pdf/thresholds.ts';
-import { type Element, findAll } from '../../../transcriptions/sandboxed/markup.ts';
+import { childrenOf, type Element, findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import type { Appearance } from '../visibility.ts';
 import { drawingColour, plainColour, shadingOf, shareOf, type Theme, wordColour } from './colours.ts';
 import { at, byId, type Chain, isOn, isTrue, points, setting, valueAt } from './elements.ts';
@@ -77,6 +77,32 @@ export function appearanceOf(
         .map((fonts) => fonts?.asciiTheme ?? fonts?.ascii ?? fonts?.hAnsi)
         .find(Boolean) ?? '',
   };
+}
+
+/** Of 255. The usual colours of links, from `#0000ff` to `#467886`, have less green, which gives most of the light. */
+const minLightGreen = 128;
+
+/** Whoever blackens a link means to hide it, although its style keeps it blue. A light link is meant for a dark ground. */
+export function asLink(appearance: Appearance): Appearance {
+  const { colour, background = null } = appearance;
+  const isDim = colour && Number.parseInt(colour.slice(3, 5), 16) < minLightGreen;
+  return isDim && isDark(background) ? { ...appearance, colour: black } : appearance;
+}
+
+export const isLinkStyle = (style: Element): boolean => /hyperlink$/i.test(valueAt(style, 'name') ?? '');
+
+/** How much of a paragraph is formatted as hidden text. `all` includes its mark. Its text boxes do not count. */
+export function hiddenPartOf(
+  paragraph: Element,
+  around: Surroundings,
+  styles: Styles,
+  theme: Theme,
+): 'none' | 'some' | 'all' {
+  const isHidden = (run: Element | undefined): boolean =>
+    appearanceOf(run, around, styles, theme).hidden === 'invisible';
+  const runs = findAll(paragraph, 'r').filter((run) => childrenOf(run, 't').some((text) => /\S/.test(textOf(text))));
+  if (isHidden(at(paragraph, 'pPr')) && runs.every(isHidden)) return 'all';
+  return runs.some(isHidden) ? 'some' : 'none';
 }
 
 /** In the fill of text, `alpha` is the transparency. */
