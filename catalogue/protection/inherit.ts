@@ -115,7 +115,7 @@ export async function inheritProtection(
     }
     const intact = others.filter((other) => other !== null);
     const copies = intact.filter(({ record }) => sources.copies.includes(record.id));
-    const redacted = await Array.fromAsync(copies, (copy) => readRedacted(store, copy, target));
+    const redacted = await Array.fromAsync(copies, (copy) => readRedacted(store, copy, target, copies));
     if (redacted.includes(null)) {
       withhold(id, 'damaged', sources.copies);
       continue;

@@ -2,7 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Meeting } from '../../catalogue/protection/meeting.ts';
+import { inheritedRedactions } from '../../catalogue/protection/redactions/masks.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
+import { searchable } from '../../extractors/privacy/masks/matches.ts';
 import { readCorrections } from '../../pipeline/review/corrections/state.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
 import type { PageModel, Word } from '../../schemas/pages.ts';
@@ -94,14 +97,20 @@ describe('the file of a closed attachment', () => {
 
 describe('the original of a redacted PDF', () => {
   const secret = /Hester|Quill|^owes|^rent/;
-  const boxes = (words: Word[]) => words.map(({ box }) => ({ box, fill: '#000000' }));
+  const boxes = (words: Word[], fill = '#000000') => words.map(({ box }) => ({ box, fill }));
+  const labelled = (text: string) => (shown: Word[], hidden: Word[]) => ({
+    words: [...shown, ...hidden.map((word) => ({ ...word, text }))],
+  });
   const ways: Record<string, (shown: Word[], hidden: Word[]) => Partial<PageModel>> = {
     'a box in place of the words': (words, hidden) => ({ words, areas: boxes(hidden) }),
     'a box over the words': (shown, hidden) => ({
       words: [...shown, ...hidden.map((word): Word => ({ ...word, text: '█', hidden: 'redacted' }))],
     }),
     'a gap': (words) => ({ words }),
-    'a placeholder': (shown, hidden) => ({ words: [...shown, ...hidden.map((word) => ({ ...word, text: 'XXXX' }))] }),
+    'a grey box': (words, hidden) => ({ words, areas: boxes(hidden, '#bfbfbf') }),
+    'a placeholder': labelled('XXXX'),
+    'a label': labelled('GESCHWÄRZT'),
+    initials: labelled('NN'),
   };
   function redacted(lines: string[], hides: (word: Word) => boolean, way = 'a box in place of the words') {
     const file = fileOf('published.pdf', [lines]);
@@ -115,9 +124,10 @@ describe('the original of a redacted PDF', () => {
     return { ...file, document: { ...file.document, pages } };
   }
   const extra = 'The painters will start after Easter.';
-  const original = fileOf('minutes.docx', [[...draft.slice(0, 9), extra, ...draft.slice(9)]]);
+  const longer = [...draft.slice(0, 9), extra, ...draft.slice(9)];
+  const original = fileOf('minutes.html', [longer]);
 
-  it.each(Object.keys(ways))('has masks where the PDF has %s, and nowhere else', async (way) => {
+  it.each(Object.keys(ways))('has masks where the PDF has %s, and nowhere else if it is no Word file', async (way) => {
     const archive = await openArchive();
     await archive.addFile(original);
     const copy = await archive.addFile(redacted(draft, ({ text }) => secret.test(text), way));
@@ -133,7 +143,56 @@ describe('the original of a redacted PDF', () => {
     const archive = await openArchive();
     await archive.addFile({ ...original, original: { ...original.original, name: 'JANUARY' } });
     await archive.addFile(redacted(draft, ({ text }) => secret.test(text)));
-    expect(await published(archive, original.id)).toMatch(/^(?!.*(?:Hester|Quill)).*after Easter/);
+    expect(await published(archive, original.id)).toMatch(/^(?!.*(?:Hester|Quill|Easter)).*three estimates/);
+  });
+
+  /** The public text of each file, by its name. */
+  async function publicTexts(files: Record<string, string[]>) {
+    const archive = await openArchive();
+    const ids = await Array.fromAsync(Object.entries(files), ([name, lines], at) =>
+      archive.addFile(fileOf(name, [[...lines, ...Array<string>(at).fill('')]])),
+    );
+    return Array.fromAsync(ids, (id) => published(archive, id));
+  }
+  const reworded = (words: string) => draft.map((line) => line.replace('Hester Quill', words));
+
+  it.each(['a resident', 'name withheld', ''])(
+    'has masks for all that the PDF of a Word file lacks: %s',
+    async (words) => {
+      const [word, pdf] = await publicTexts({ 'minutes.docx': longer, 'minutes.pdf': reworded(words) });
+      expect(word).toMatch(/^(?!.*(?:Hester|Quill|Easter)).*three estimates/);
+      expect(pdf).toMatch(/^(?!.*█).*about the hedge/);
+    },
+  );
+
+  it('has only its names masked beside the PDF of a draft', async () => {
+    const [word] = await publicTexts({ 'minutes.docx': longer, 'minutes draft.pdf': reworded('a resident') });
+    expect(word).toMatch(/^(?!.*(?:Hester|Quill)).*after Easter/);
+  });
+
+  it.each<Record<string, string[]>>([
+    { 'minutes.docx': draft, 'minutes.pdf': draft.map((line) => line.replace('Caretaker', 'Care taker')) },
+    { 'minutes.docx': longer, 'minutes.pdf': longer, 'minutes 1.pdf': draft },
+    { 'minutes final.pdf': longer, 'minutes.pdf': draft },
+    { 'minutes.pdf': longer, 'minutes draft.pdf': reworded('TBC') },
+  ])('has no masks beside an ordinary PDF or an earlier version (%#)', async (files) => {
+    for (const text of await publicTexts(files)) expect(text).toMatch(/^(?!.*█).*about the hedge/);
+  });
+
+  it('has no masks for a footer that it repeats on more pages', () => {
+    const text = (pages: number) => `${draft.join('\n')}\n\f\n${'As corrected in May\n'.repeat(pages)}`;
+    const blackouts = [{ offset: text(2).length - 1, isCertain: false }];
+    const copy = { id: 'pdf', text: text(2), blackouts, isScan: false, likeness: 'print' } as const;
+    const masked = (own: string) =>
+      inheritedRedactions(copy, { ...searchable(own), record: {} } as Meeting).map(({ quote }) => quote);
+    expect([masked(text(4)), masked(`${text(2)}Yarrow`)]).toEqual([[], ['Yarrow']]);
+  });
+
+  it('leaves the final PDF whole if it is the Word file of a draft', async () => {
+    const final = [...draft, 'The caretaker has since apologised.'];
+    const [word, pdf] = await publicTexts({ 'minutes draft.docx': longer, 'minutes.pdf': final });
+    expect(word).not.toContain('Easter');
+    expect(pdf).toMatch(/^(?!.*█).*has since apologised/);
   });
 
   it('has a mask for a whole line, also if it is an undated paper', async () => {

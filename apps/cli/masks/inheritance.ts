@@ -59,7 +59,8 @@ function tell({ id, name, added: all }: Inheritance): void {
     notice(
       `${pc.yellow('warning')} ${document} is withheld from the public: it may be the file of a closed attachment or item. To see why or to release it, run \`minutebook corrections list ${short}\`, or open it in the app.`,
     );
-  if (all.some(isRedactionMask)) notice(`${document} has words that a copy of it blacks out, which are now masked.`);
+  if (all.some(isRedactionMask))
+    notice(`${document} has words that a copy of it blacks out or leaves out, which are now masked.`);
   const added = all.filter((each) => !isAttachmentHold(each) && !isRedactionMask(each));
   const placed = added.filter(({ isUnplaced }) => !isUnplaced);
   const { versions = [], spellings = [] } = Object.groupBy(placed, ({ inherited }) =>

@@ -1,4 +1,4 @@
-// Masks the words of an original at the places where its PDF blacks something out.
+// Masks the words of an original at the places where its PDF blacks something out, or leaves it out.
 import { hull } from '../../../extractors/annotations/spans.ts';
 import { layOut } from '../../../extractors/layout/lay-out.ts';
 import { type NameWord, nameWordsIn } from '../../../extractors/privacy/masks/spellings.ts';
@@ -9,6 +9,7 @@ import { align } from '../../../pipeline/formats/sandboxed/revision/alignment.ts
 import { readMeeting } from '../../../pipeline/meeting-pages.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { isMasked, keyOf, type Meeting, type Protection } from '../meeting.ts';
+import { type Likeness, likenessOf } from './likeness.ts';
 import { type Blackout, blackoutsIn } from './places.ts';
 
 export interface RedactedCopy {
@@ -17,6 +18,7 @@ export interface RedactedCopy {
   readonly blackouts: readonly Blackout[];
   /** Its black marks are only pixels, so any word that it lacks may be under one. */
   readonly isScan: boolean;
+  readonly likeness: Likeness;
 }
 
 /** Words of the original that the copy lacks, with the place in the copy's text where they would stand. */
@@ -36,15 +38,28 @@ const minLostLetters = 2;
 
 const lettersIn = (words: readonly NameWord[]): number => words.reduce((sum, { key }) => sum + key.length, 0);
 
+/** The same for words that are hyphenated or spaced out differently. */
+const joined = (words: readonly NameWord[]): string => words.map(({ key }) => key).join('');
+
 const pairsOf = (words: readonly NameWord[]): Set<string> =>
   new Set(words.slice(1).map(({ key }, at) => `${words[at]?.key} ${key}`));
 
-/** The pages are loaded only if the original has the copy's text and more. Null if they cannot be read. */
-export async function readRedacted(store: Store, copy: Meeting, original: Meeting): Promise<RedactedCopy[] | null> {
-  const bodyOf = ({ words, text }: Meeting): NameWord[] => {
-    const end = text.indexOf('\f');
-    return words.filter(({ start }) => end < 0 || start < end);
-  };
+/** Without the page headers and footers, which follow a form feed. */
+function bodyOf({ words, text }: Meeting): NameWord[] {
+  const end = text.indexOf('\f');
+  return words.filter(({ start }) => end < 0 || start < end);
+}
+
+/**
+ * The pages are loaded only if the original has the copy's text and more. Null if they cannot be read. `copies` are all
+ * that the original may have.
+ */
+export async function readRedacted(
+  store: Store,
+  copy: Meeting,
+  original: Meeting,
+  copies: readonly Meeting[],
+): Promise<RedactedCopy[] | null> {
   const own = pairsOf(bodyOf(copy));
   if (own.size === 0 || own.intersection(pairsOf(original.words)).size < minShared * own.size) return [];
   const counts = Map.groupBy(copy.words, ({ key }) => key);
@@ -53,7 +68,8 @@ export async function readRedacted(store: Store, copy: Meeting, original: Meetin
   try {
     const layout = layOut((await readMeeting(store, id)).pages);
     const isScan = layout.lines.some(({ scanned }) => scanned);
-    return [{ id, text: layout.text, blackouts: blackoutsIn(layout), isScan }];
+    const likeness = likenessOf(copy, original, copies);
+    return [{ id, text: layout.text, blackouts: blackoutsIn(layout), isScan, likeness }];
   } catch (error) {
     if (error instanceof MinutebookError && error.row.retry !== 'backoff') return null;
     throw error;
@@ -61,7 +77,6 @@ export async function readRedacted(store: Store, copy: Meeting, original: Meetin
 }
 
 export function inheritedRedactions(copy: RedactedCopy, original: Meeting): Protection[] {
-  if (copy.blackouts.length === 0 && !copy.isScan) return [];
   const words = nameWordsIn(copy.text);
   const shown = Map.groupBy(words, ({ key }) => key);
   const printed = Map.groupBy(original.words, ({ key }) => key);
@@ -69,13 +84,34 @@ export function inheritedRedactions(copy: RedactedCopy, original: Meeting): Prot
   const isAt = ({ place }: Omission, { offset }: Blackout): boolean => place.start <= offset && offset <= place.end;
   // The two may have their tables or columns in a different order.
   const isAstray = copy.blackouts.some((each) => each.isCertain && !omissions.some((one) => isAt(one, each)));
+  const body = bodyOf(original);
+  const inBody = Map.groupBy(body, ({ key }) => key);
+  // A Word file has other pages than its PDF, and so another number of headers and footers.
+  const isTakenOut = ({ key, start }: NameWord): boolean =>
+    !shown.has(key) ||
+    (start < (body.at(-1)?.end ?? 0) && (inBody.get(key)?.length ?? 0) > (shown.get(key)?.length ?? 0));
+  const inMargins = new Set(nameWordsIn(copy.text.split('\f')[1] ?? '').map(({ key }) => key));
+  const isRepeatedMargin = (omission: Omission): boolean =>
+    omission.words.every(({ key, start }) => start >= (body.at(-1)?.end ?? 0) && inMargins.has(key));
+  const isMissing = ({ words: own, replacements }: Omission): boolean => {
+    if (!own.some(isTakenOut) || joined(own) === joined(replacements)) return false;
+    if (copy.likeness === 'print' && !copy.isScan) return true;
+    if (copy.likeness === 'draft' || replacements.length === 0) return false;
+    // A label, such as "REDACTED" or "NN" in any language, has taken the place of ordinary words.
+    const isLabel = replacements.every((word) => /^\p{Lu}{1,80}$/u.test(word.printed) && !printed.has(word.key));
+    if (isLabel && own.some((word) => /\p{Ll}|\d{3}/u.test(word.printed))) return true;
+    const hasName = own.some(({ key, isCapitalised }) => isCapitalised && !shown.has(key));
+    return copy.likeness === 'earlier-print' && !copy.isScan && hasName;
+  };
   const isRedacted = (omission: Omission): boolean => {
+    if (isRepeatedMargin(omission) && !copy.blackouts.some((each) => each.isCertain && isAt(omission, each)))
+      return false;
     // OCR misreads words, and runs them together, but keeps about as many letters.
     const isLost = lettersIn(omission.words) > 2 * lettersIn(omission.replacements) + minLostLetters;
     // Otherwise the copy has the words in another place.
     const isSecret = omission.words.some(({ key }) => (printed.get(key)?.length ?? 0) > (shown.get(key)?.length ?? 0));
     if (isSecret && (isAstray || (copy.isScan && isLost))) return true;
-    return copy.blackouts.some((each) => isAt(omission, each) && (each.isCertain || isSecret));
+    return isMissing(omission) || copy.blackouts.some((each) => isAt(omission, each) && (each.isCertain || isSecret));
   };
   const redacted = omissions.filter(isRedacted);
   const quoteOf = (omission: Omission): string => sliceOf(original.text, hull(omission.words));

@@ -30,7 +30,10 @@ export function blackoutsIn(layout: Layout): Blackout[] {
   const drawn = layout.pdfPages.flatMap((page) => {
     const own = byPage.get(page.number) ?? [];
     const pageStart = words.findLast((word) => word.page < page.number && word.end <= layout.bodyEnd)?.end ?? 0;
-    return [...blackBoxes(page).flatMap((box) => besideBox(box, own, pageStart)), ...gapsIn(own)];
+    const black = blackBoxes(page).flatMap((box) => besideBox(box, own, pageStart));
+    // A box of another colour may as well be an empty cell or a field to fill in.
+    const others = blankBoxes(page, own).flatMap((box) => besideBox(box, own, pageStart));
+    return [...black, ...others.map(({ offset }) => ({ offset, isCertain: false })), ...gapsIn(own)];
   });
   const typed = Array.from(layout.text.matchAll(placeholder), ({ index }) => ({ offset: index, isCertain: false }));
   return [...drawn, ...typed];
@@ -42,8 +45,15 @@ const isDark = (fill: string | null): boolean =>
 const holds = ([x, y, width, height]: Box, [left, top, w, h]: Box): boolean =>
   x <= left + w / 2 && left + w / 2 <= x + width && y <= top + h / 2 && top + h / 2 <= y + height;
 
+const mayHoldWord = ([, , width, height]: Box): boolean => width >= limits.width && height >= limits.height;
+
+const blankBoxes = ({ areas }: PageModel, words: readonly Printed[]): Box[] =>
+  areas.flatMap(({ box, fill }) =>
+    fill !== null && !isDark(fill) && mayHoldWord(box) && !words.some((word) => holds(box, word.box)) ? [box] : [],
+  );
+
 function blackBoxes({ areas, words, redactionMarks = [] }: PageModel): Box[] {
-  const dark = areas.filter(({ box, fill }) => isDark(fill) && box[2] >= limits.width && box[3] >= limits.height);
+  const dark = areas.filter(({ box, fill }) => isDark(fill) && mayHoldWord(box));
   const removed = words.filter(({ hidden }) => hidden === 'redacted' || hidden === 'covered');
   return [...dark, ...removed].map(({ box }) => box).concat(redactionMarks);
 }
