@@ -1,6 +1,5 @@
 // Decides how much it means that a PDF lacks some words of a document that may be its original.
 import { hasExtension, importedExtension } from '../../../pipeline/formats/file-kind.ts';
-import { restrictionsOf } from '../../../pipeline/public/restrictions.ts';
 import type { MinutesRecord } from '../../../schemas/record.ts';
 import { isNamedDraft, readName } from '../../links/papers/names.ts';
 import type { Meeting } from '../meeting.ts';
@@ -23,12 +22,11 @@ export function likenessOf(copy: Meeting, original: Meeting, copies: readonly Me
   const keys = vocabularyOf(original);
   const lacking = (each: Meeting): number => keys.difference(vocabularyOf(each)).size;
   const isFuller = (other: Meeting): boolean =>
-    other !== copy &&
-    lacking(other) < lacking(copy) &&
-    isPrintOf(other, original) &&
-    restrictionsOf(other.record, other.text).documentReason === null;
+    other !== copy && lacking(other) < lacking(copy) && isPrintOf(other, original) && isOpen(other.record);
   return isEarlier(copy.record, original.record) || copies.some(isFuller) ? 'earlier-print' : 'print';
 }
+
+const isOpen = ({ closures = [], supplied }: MinutesRecord): boolean => closures.length === 0 && !supplied?.restricted;
 
 const isDraft = ({ file, approvalStatus }: MinutesRecord): boolean =>
   approvalStatus === 'draft' || isNamedDraft(file.name);

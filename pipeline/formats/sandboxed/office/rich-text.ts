@@ -57,14 +57,15 @@ const shadings = [
 
 /** Control words in a row that format the same text or cell. An escaped backslash starts none. */
 const formatting = /\\\\|(?:\\(?!cellx|(?:pard?|plain)(?![a-z]))[a-z]{1,32}-?\d{0,10}\s{0,9}){1,200}/g;
-const colourTable = /(\{\s{0,9}\\colortbl)([^{}]{0,99999})\}/;
+const colourTable = '\\colortbl';
 /** More added colours than any real document needs. */
 const maxAddedColours = 1_000;
 
 /** LibreOffice ignores patterns, which may be solid black, and `\cb`, with which macOS highlights text. */
 function withPlainFills(rtf: string): string {
-  const [, , table] = colourTable.exec(rtf) ?? [];
-  const entries = (table ?? ';').split(';').slice(0, -1);
+  const start = rtf.indexOf(colourTable);
+  const table = start < 0 ? undefined : rtf.slice(start, rtf.indexOf('}', start));
+  const entries = (table?.slice(colourTable.length) ?? ';').split(';').slice(0, -1);
   const added: string[] = [];
   const indexOf = (entry: string): number => {
     if (!added.includes(entry) && added.push(entry) > maxAddedColours) throw new Error('it has too many colours');
@@ -86,10 +87,10 @@ function withPlainFills(rtf: string): string {
     return own;
   });
   if (added.length === 0) return text;
-  const colours = `{\\colortbl${[...entries, ...added].join(';')};}`;
+  const colours = `${colourTable}${[...entries, ...added].join(';')};`;
   return table === undefined
-    ? text.replace(/^\{\\rtf\d?/, (start) => start + colours)
-    : text.replace(colourTable, () => colours);
+    ? text.replace(/^\{\\rtf\d?/, (header) => `${header}{${colours}}`)
+    : text.replace(table, () => colours);
 }
 
 const channels = ['red', 'green', 'blue'] as const;
