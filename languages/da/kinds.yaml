@@ -1,14 +1,15 @@
 # Danish: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [mødenotat*, mødenoter, noter fra …, protokollat, protokoludskrift]
+notes: [noter]
 notices: [indkaldelse*, '*indkaldelse', invitation, mødeinvitation]
 papers: ['*beretning', '*regnskab', '*rapport', '*budget', budget*, nyhedsbrev, nyt fra, beboerinformation,
   information, orientering om, '*notat', vedtægt*, forretningsorden, husorden, ordensregler, forslag, bilag,
-  høringssvar, pressemeddelelse, brev, tilbud, fuldmagt, '*politik', vejledning, ansøgning]
+  høringssvar, pressemeddelelse, brev, tilbud, fuldmagt, '*politik', vejledning, ansøgning, mødeplan, mødekalender]
 business: [godkendelse, godkende, underskrivelse, underskrift af, opfølgning, sidste, forrige, seneste, valg af,
   lovlig*]
 summons: ['indkaldes [hermed|herved] til', (hermed|herved) indkalde*, 'indkalder [hermed|herved] til', inviteres,
   inviterer, der afholdes, 'afholdes [den|d.|mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag] #', vel mødt,
-  afbud (bedes|meddeles|sendes)]
+  afbud (bedes|meddeles|sendes), alle er velkomne]
 letters: [kære, med venlig hilsen, venlig hilsen, mvh, 'emne:', 'sendt:']
 drafts: [forslag til (beslutning|vedtagelse), beslutningsforslag, indstilling, det indstilles,
   bestyrelsen (foreslår|indstiller)]

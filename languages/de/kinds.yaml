@@ -1,10 +1,12 @@
 # German: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [ergebnisvermerk, besprechungsnotiz*, sitzungsnotiz*, mitschrift]
+notes: [notizen]
 notices: [einladung, '*einladung', einberufung, ladung]
 papers: [jahresbericht, kassenbericht, rechenschaftsbericht, tätigkeitsbericht, prüfbericht, geschäftsbericht,
   bericht (des|der), jahresabschluss, jahresrechnung, haushaltsplan, wirtschaftsplan, budget, newsletter,
   rundschreiben, rundbrief, mitteilungsblatt, '*information', '*satzung', statuten, geschäftsordnung, hausordnung,
-  '*vorlage', antrag, anfrage, anlage, stellungnahme, pressemitteilung, angebot, vollmacht, richtlinie*, präsentation]
+  '*vorlage', antrag, anfrage, anlage, stellungnahme, pressemitteilung, angebot, vollmacht, richtlinie*, präsentation,
+  sitzungskalender, sitzungstermine, terminplan]
 business: [genehmigung, bestätigung, feststellung, verlesung, abnahme, annahme, kontrolle, letzte*, vorige*,
   vorherige*, ordnungsgemäß*]
 summons: [(lade|laden) … ein, (lade|laden) (ich|wir), '(wird|werden|sind) [hiermit|herzlich] eingeladen',

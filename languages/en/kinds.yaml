@@ -1,18 +1,21 @@
 # English: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [meeting (summary|record|report), summary record, (record|summary) of … meeting, action notes, notes from …]
+notes: [notes]
 notices: [notice of … meeting, meeting notice, public notice, notice of … hearing, summons, invitation,
   notice and agenda, agenda pack*, call for … meeting]
 papers: [report, reports, newsletter, news, bulletin, budget, accounts, financial statement*, balance sheet, policy,
   plan, bylaws, by-laws, constitution, standing orders, regulations, terms of reference, memorandum, memo,
   press release, proposal, appendix, attachment, annex, enclosure, exhibit, presentation, guidance, guidelines,
-  briefing, letter, draft resolution, proposed resolution, risk assessment, application form]
+  briefing, letter, draft resolution, proposed resolution, risk assessment, application form,
+  (schedule|calendar) of meetings, meeting (dates|calendar)]
 business: [approv* (of|the), to (approve|confirm|receive|agree|sign),
   (confirmation|adoption|acceptance|reading|review|consideration|signing) of,
   '(confirm|adopt|accept|review) [the] minutes', previous, last meeting, prior meeting, matters arising,
-  for approval, '\(# minutes', '(for|about|within|takes) # minutes']
+  for approval, '\(# minutes', '(for|about|within|takes) # minutes',
+  to (consider|discuss|note|decide), non-agenda, consent agenda, regular agenda items, (are|is) (published|available)]
 summons: ['(are|is) [hereby] (summoned|invited|requested to attend|required to attend)', hereby summon*,
   'notice is [hereby] given', give notice, meeting … will (be held|take place), meeting … to be held,
-  will (meet|hold), you to attend]
+  will (meet|hold), you to attend, 'all [are] welcome']
 letters: [dear, yours (sincerely|faithfully|truly), sincerely, (kind|best) regards, 'subject:', 'from:', 'sent:']
 drafts: [(draft|proposed|suggested|recommended) (resolution|motion|decision|action), recommendation,
   it is recommended, be it resolved]

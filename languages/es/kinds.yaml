@@ -1,9 +1,11 @@
 # Spanish: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [minuta, resumen de la reunión, notas de la reunión]
+notes: [notas]
 notices: [convocatoria, citación, invitación]
 papers: [informe, memoria, presupuesto*, cuentas anuales, balance, boletín, circular, carta, estatutos, reglamento,
   ordenanza, propuesta, moción, anexo, nota de prensa, comunicado, bando, solicitud, presentación, plan]
-business: [aprobación, aprobar, lectura, ratificación, anterior, anteriores, última]
+business: [aprobación, aprobar, lectura, ratificación, anterior, anteriores, última,
+  '(fecha|tipo) [de] [la] convocatoria']
 summons: [se (convoca|le convoca|les convoca|cita), (le|les|os) (convoco|convocamos|invitamos), queda* convocad*,
   se celebrará, tendrá lugar, ruega su asistencia]
 letters: [estimad*, querid*, atentamente, 'un [cordial] saludo', saludos cordiales, 'asunto:', 'enviado:']

@@ -1,5 +1,6 @@
 # Finnish: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [kokousmuistiinpanot, palaverimuistio]
+notes: [muistiinpanot]
 notices: [kutsu, '*kutsu']
 papers: ['*kertomus', '*raportti', talousarvio*, tilinpäätös, '*suunnitelma', '*tiedote', '*kirje', säännöt,
   '*sääntö', '*ehdotus', aloite, liite, lausunto, selvitys, tarjous, valtakirja, hakemus, '*ohje']

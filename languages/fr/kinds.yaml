@@ -1,10 +1,12 @@
 # French: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [notes de réunion, résumé de la réunion, extrait des délibérations]
+notes: [notes]
 notices: [convocation, avis de convocation, invitation, avis de (réunion|séance), avis public]
 papers: [rapport, bilan, budget, comptes annuels, compte de résultat, bulletin, lettre, infolettre, newsletter, note,
   statuts, règlement, projet de (délibération|résolution*), proposition, annexe, communiqué, devis, formulaire,
-  présentation, courrier]
-business: [approbation, adoption, approuver, validation, lecture, précédent*, dernier, dernière]
+  présentation, courrier, (compte rendu|compte-rendu) (d'activité*|financier|moral), calendrier des réunions]
+business: [approbation, adoption, approuver, validation, lecture, précédent*, dernier, dernière,
+  'date de [la] convocation']
 summons: [(êtes|sont) (convoqué*|invité*|prié*|convié*),
   vous (convoquer|inviter|convier|convie|invite|invitons|prie d'assister), se (tiendra|réunira), aura lieu]
 letters: ['madame, monsieur', (cher|chère|chers|chères), veuillez agréer, (prie|prions) d'agréer, cordialement,

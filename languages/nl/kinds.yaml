@@ -1,9 +1,11 @@
 # Dutch: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [aantekeningen van …]
+notes: [aantekeningen]
 notices: [uitnodiging, oproep, oproeping, convocatie, bijeenroeping]
 papers: [jaarverslag, financieel verslag, '*rapport', '*rapportage', jaarrekening, '*begroting', nieuwsbrief,
   '*brief', statuten, '*reglement', '*voorstel', bijlage, notitie, nota, memo, toelichting, persbericht, offerte,
-  volmacht, '*plan', motie, presentatie]
+  volmacht, '*plan', motie, presentatie,
+  'verslag [van] [de] (kascommissie|kascontrolecommissie|penningmeester)', vergaderschema]
 business: [goedkeuring, goedkeuren, vaststelling, vaststellen, vorige, voorgaande, laatste, naar aanleiding van]
 summons: [(nodigt|nodigen|nodig) … uit, (wordt|worden|bent) … uitgenodigd, uit te nodigen,
   (zal|zullen) … (plaatsvinden|worden gehouden|gehouden worden), vindt plaats op]

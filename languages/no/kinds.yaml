@@ -1,5 +1,6 @@
 # Norwegian: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [møtenotat*, notater fra …]
+notes: [notater]
 notices: [innkalling*, '*innkalling', innkallelse, invitasjon, varsel om]
 papers: ['*beretning', '*melding', '*regnskap', '*rekneskap', '*rapport', '*budsjett', budsjett*, nyhetsbrev,
   '*informasjon', infoskriv, rundskriv, '*notat', vedtekt*, husordensregler, forslag, framlegg, vedlegg,

@@ -1,5 +1,6 @@
 # Portuguese: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [memória da reunião, resumo da reunião, súmula da reunião]
+notes: [notas]
 notices: [convocatória, convocação, edital de convocação, convite]
 papers: [relatório, orçamento, balanço, balancete, prestação de contas, boletim, informativo, circular, carta,
   ofício, estatuto*, regulamento, regimento, proposta, moção, parecer, anexo, comunicado, requerimento, apresentação,

@@ -1,9 +1,10 @@
 # Swedish: the words that tell minutes from papers. Keys: extractors/languages/word-lists/kind-words.ts.
 minutes: [mötesreferat, mötesnoteringar]
+notes: [anteckningar]
 notices: [kallelse, '*kallelse', inbjudan, underrättelse]
 papers: ['*berättelse', '*redovisning', '*rapport', '*budget', budget*, bokslut, nyhetsbrev, medlemsbrev,
   '*information', informationsblad, stadgar*, ordningsregler, förslag, motion, proposition, bilaga, tjänsteskrivelse,
-  tjänsteutlåtande, pm, brev, offert, fullmakt, '*policy', riktlinjer, ansökan]
+  tjänsteutlåtande, pm, brev, offert, fullmakt, '*policy', riktlinjer, ansökan, sammanträdesplan, sammanträdestider]
 business: [godkännande, godkänna, justering, justera, föregående, förra, val av, behörig*, genomgång]
 summons: ['kallas [härmed] till', härmed kalla*, 'kallar [härmed] till', inbjuds, bjuder in,
   kommer att (hållas|äga rum), välkomna till, förhinder (anmäls|meddelas)]

@@ -18,9 +18,9 @@ const versions = {
   split: '10',
   segment: '22',
   extract: '27',
-  tag: `26 ${checksums['network.onnx']}`,
-  annotate: '23',
-  assemble: '21',
+  tag: `27 ${checksums['network.onnx']}`,
+  annotate: '24',
+  assemble: '22',
   validate: '20',
   emit: '4',
 };

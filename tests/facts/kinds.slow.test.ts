@@ -75,3 +75,12 @@ it('takes the body of an extract from its decision label, also if a page header 
     |Beslutning i Direktionen den 12-10-2022|Godkendt.`);
   expect(meeting).toMatchObject({ body: 'Direktionen', date: '2022-10-12' });
 });
+
+it('is as sure of the only heading of an extract as of its labelled decision', async () => {
+  const { items, extraction } =
+    await read(`Punkter til drøftelse|Sagsfremstilling|Taget er utæt, og forvaltningen har indhentet to tilbud på at skifte det.
+    |Indstilling|Direktøren indstiller, at taget skiftes.|Beslutning i Direktionen den 12-10-2022|Godkendt.`);
+  expect(items).toMatchObject([{ title: 'Punkter til drøftelse' }]);
+  expect(items[0]?.confidence).toBeGreaterThan(0.7);
+  expect(extraction.grade).not.toBe('poor');
+});

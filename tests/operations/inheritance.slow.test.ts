@@ -1,6 +1,7 @@
 // Masks and closures reach the other versions of a meeting, and the other spellings of a name.
 import { expect, it } from 'vitest';
 import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
+import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
 import { addArchiveMask, removeArchiveMask } from '../../pipeline/review/archive-masks.ts';
 import { readCorrections } from '../../pipeline/review/corrections/state.ts';
 import { deleteFile } from '../../pipeline/store/records/removal.ts';
@@ -51,6 +52,17 @@ it('closes an item whose marking a copy has lost, but publishes the edition that
   const ids = [await archive.add(signed), await archive.add(signed.slice(0, -2))];
   await archive.inherit();
   for (const id of ids) expect(await archive.published(id)).toMatch(/^(?!.*reprimand).*shelter/);
+});
+
+it('lets only a correction by a person settle the kind of a document', async () => {
+  const archive = await openArchive();
+  const [old, id] = [await archive.add(draft), await archive.add(signed)];
+  await archive.correct(old, { op: 'close', fact: 'i3' });
+  await archive.inherit();
+  const recordOf = async (which: string) => (await readCorrections(archive.store, which)).state.record;
+  const heir = await recordOf(id);
+  expect([heir.items[2]?.public, heir.review?.status, hasSettledKind(heir)]).toEqual([false, 'unreviewed', false]);
+  expect(hasSettledKind(await recordOf(old))).toBe(true);
 });
 
 it('masks the spellings that the catalogue links to a person, for as long as the name is masked', async () => {

@@ -69,7 +69,9 @@ export function withCorrections(
     issues.push(issueOf('REVIEW_OUTDATED', 'warning', '/review/status', message, evidence));
   }
   const unanchored = [...new Set(lost.map(({ number }) => number))];
-  const status = isReviewed ? 'reviewed' : 'corrected';
+  // A closure that is inherited from another version of the meeting does not say that a person has seen this one.
+  const isByPerson = inForce.some(({ inherited }) => !inherited);
+  const status = isReviewed ? 'reviewed' : isByPerson ? 'corrected' : 'unreviewed';
   const changes = batches.flatMap((batch) => batch.changes);
   return withSource(withCorrectedEntries(before, assemble(withCorrectedVotes(before, draft))), 'correction', [], {
     issues,

@@ -6,6 +6,12 @@ import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
 /** A `notice` calls a meeting, whereas `agenda` may also head the list of items in minutes. */
 export type Title = DocumentKind | 'notice';
 
+/** Also as the end of a compound. */
+const withCompounds = (phrases: readonly string[]): string[] => [
+  ...phrases,
+  ...phrases.filter((phrase) => /^\p{L}{4,20}$/u.test(phrase)).map((word) => `*${word}`),
+];
+
 export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } }) => ({
   titles: phraseMatcher<Title>([
     ['notice', kinds.notices],
@@ -15,10 +21,12 @@ export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } })
   ]),
   /** Names of meetings and of the bodies that hold them. */
   meetings: listMatcher([
-    ...meeting.meetings,
-    ...meeting.meetings.filter((phrase) => /^\p{L}{4,20}$/u.test(phrase)).map((word) => `*${word}`),
+    ...withCompounds(meeting.meetings),
     ...meeting.names.flatMap(([role, phrases]) => (role === 'opens' || role === 'closes' ? [] : phrases)),
   ]),
+  /** Words for a meeting, without the names of bodies. */
+  sittings: listMatcher(withCompounds(meeting.meetings)),
+  notes: listMatcher(kinds.notes),
   business: listMatcher(kinds.business),
   summons: listMatcher(kinds.summons),
   letters: listMatcher(kinds.letters),

@@ -4,8 +4,9 @@
 //   Notice of the annual meeting        ← the title
 //   1. Minutes of the last meeting      ← an item, which only mentions minutes
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { overlaps } from '../../text/span.ts';
 import { kindMatchers, type Title } from './matchers.ts';
 
@@ -24,6 +25,8 @@ const leftoverLines = 2;
 
 const itemMark =
   /^(?:[•●▪–-]|\* |§ ?\d|\(?(?:\d{1,3}(?:\.\d{1,2}){0,3}|[a-z]|[ivx]{2,4})[.)]\s|\d{1,2}(?:\.\d{1,2}){0,3}\t)/u;
+/** "Annual report 2023" and "Budget 2024/25", but no date. */
+const onlyYear = /^\D{1,140}(?:19|20)\d\d(?:[/–-]\d{2,4})?\D{0,140}$/u;
 
 export interface Titled {
   readonly title: Title | null;
@@ -31,6 +34,12 @@ export interface Titled {
   readonly namesMeeting: boolean;
   /** Whether those lines may hold a date. */
   readonly hasFigures: boolean;
+  /** Whether one of those lines is a heading such as "Board meeting", with a date on it or on the next. */
+  readonly hasMeetingHeading: boolean;
+  /** Whether the title of a paper names a year. */
+  readonly isYearly: boolean;
+  /** Whether a line at the top opens with words such as "Board members present:". */
+  readonly hasPresenceLabel: boolean;
 }
 
 interface Found {
@@ -39,33 +48,64 @@ interface Found {
   readonly at: number;
 }
 
-const isOfMinutes = (title: Title): boolean => title === 'minutes' || title === 'decision-list';
+export const isOfMinutes = (title: Title | null): boolean => title === 'minutes' || title === 'decision-list';
+
+const isSentence = (text: string): boolean =>
+  text.length > titleLength || /\p{L}{3}[.!?]$|(?:\s\S{1,30}){7}:$/u.test(text);
 
 /** `margins` holds the running headers. */
 export function titleOf(body: string, margins: string, lexicon: Lexicon): Titled {
-  const lines = headOf(linesOf(body));
+  const { meetings, notes, presence } = kindMatchers(lexicon);
+  const top = linesOf(body);
+  const lines = headOf(top, lexicon);
   const found = lines.flatMap((line, at) => titlesIn(line, lexicon).map((title): Found => ({ title, at })));
   const paper = paperTitle(found, lines, lexicon);
   const running = paper?.title === 'notice' ? [] : linesOf(margins).flatMap((line) => titlesIn(line, lexicon));
-  const minutes = minutesTitle(found, paper) ?? running.find(isOfMinutes);
+  const isNotes = !paper && wholeIn(notes, lines[0] ?? '') !== null && hasDate(lines[1]?.slice(0, titleLead), lexicon);
+  const minutes = minutesTitle(found, paper, lines) ?? running.find(isOfMinutes) ?? (isNotes ? 'minutes' : undefined);
   const above = lines.slice(0, paper && !minutes ? paper.at : paperTitleLines);
   return {
     title: minutes ?? paper?.title ?? null,
-    namesMeeting: above.some((line) => hasPhrase(kindMatchers(lexicon).meetings, line.slice(0, titleLength))),
+    namesMeeting: above.some((line) => hasPhrase(meetings, line.slice(0, titleLength))),
     hasFigures: above.some((line) => /\d\d/u.test(line)),
+    hasMeetingHeading: headsMeeting(above, lexicon),
+    isYearly: paper?.title === 'other' && onlyYear.test(lines[paper.at] ?? ''),
+    hasPresenceLabel: top.some(
+      (line) => startsWithPhrase(presence, line) || hasPhrase(presence, /^[^:]{1,50}:/u.exec(line)?.[0] ?? ''),
+    ),
   };
+}
+
+/** A date in a sentence does not count. */
+const hasDate = (line: string | undefined, { calendar }: Lexicon): boolean =>
+  line !== undefined && !isSentence(line) && findDates(line, calendar).length > 0;
+
+function headsMeeting(lines: readonly string[], lexicon: Lexicon): boolean {
+  return lines.some(
+    (line, at) =>
+      !isSentence(line) &&
+      hasPhrase(kindMatchers(lexicon).sittings, line) &&
+      (hasDate(line, lexicon) || hasDate(lines[at + 1], lexicon)),
+  );
 }
 
 /** It stands above the attendees. Only a notice's may follow a paragraph. */
 function paperTitle(found: readonly Found[], lines: readonly string[], lexicon: Lexicon): Found | undefined {
+  const { presence, meetings, titles } = kindMatchers(lexicon);
   const lineOf = (test: (line: string) => unknown): number => {
     const at = lines.findIndex(test);
     return at < 0 ? lines.length : at;
   };
-  const people = lineOf((line) => startsWithPhrase(kindMatchers(lexicon).presence, line));
+  const people = lineOf((line) => startsWithPhrase(presence, line));
   const prose = lineOf((line) => line.length > titleLength);
+  // Below the heading of a meeting, "Invitation from the tennis club" is an item.
+  const isItem = ({ title, at }: Found, line = lines[at] ?? ''): boolean =>
+    title === 'notice' &&
+    !hasPhrase(meetings, line) &&
+    !wholeIn(titles, line) &&
+    headsMeeting(lines.slice(0, at), lexicon);
   const first = (title: Title, end: number): Found | undefined =>
-    found.find((each) => each.title === title && each.at < Math.min(people, end));
+    found.find((each) => each.title === title && each.at < Math.min(people, end) && !isItem(each));
   const [agenda, other] = [first('agenda', headLines), first('other', Math.min(prose, paperTitleLines))];
   return (
     first('notice', headLines) ??
@@ -73,12 +113,19 @@ function paperTitle(found: readonly Found[], lines: readonly string[], lexicon: 
   );
 }
 
-/** Below "Agenda", a line such as "Minutes" is an item without a number. */
-function minutesTitle(found: readonly Found[], paper: Found | undefined): Title | undefined {
+/**
+ * Below "Agenda", a line such as "Minutes" is an item without a number. In the text of a newsletter or of standing
+ * orders it heads a section, unless it has a date.
+ */
+function minutesTitle(found: readonly Found[], paper: Found | undefined, lines: readonly string[]): Title | undefined {
   const notice = paper?.title === 'notice' ? paper.at : undefined;
   const agenda = found.find(({ title, at }) => title === 'agenda' && at !== notice)?.at ?? headLines;
   const last = Math.min(agenda, (notice ?? headLines) + leftoverLines);
-  const titles = found.filter(({ title, at }) => isOfMinutes(title) && at <= last).map(({ title }) => title);
+  const isSection = (at: number): boolean =>
+    paper?.title === 'other' && lines.slice(paper.at, at + 1).some(isSentence) && !/\d\d/u.test(lines[at] ?? '');
+  const titles = found
+    .filter(({ title, at }) => isOfMinutes(title) && at <= last && !isSection(at))
+    .map(({ title }) => title);
   return titles.includes('decision-list') ? 'decision-list' : titles[0];
 }
 
@@ -86,11 +133,20 @@ function minutesTitle(found: readonly Found[], paper: Found | undefined): Title 
 const linesOf = (text: string): string[] =>
   text.split('\n', headLines).map((line) => line.split('\t').map(fold).join('\t'));
 
-/** The lines above the numbered items. Other items are emptied. */
-function headOf(lines: readonly string[]): string[] {
-  const isNumbered = (number: number) => (line: string) => new RegExp(`^${number}[.)]?\\s`, 'u').test(line);
-  const first = lines.findIndex((line, at) => at >= unnumberedLines && isNumbered(1)(line));
-  const head = first >= 0 && lines.slice(first).some(isNumbered(2)) ? lines.slice(0, first) : lines;
+/** The lines above the items "1.", "§ 1" or "Item 1:", if a second follows. Other items are emptied. */
+function headOf(lines: readonly string[], lexicon: Lexicon): string[] {
+  const markOf = (line: string, number: number): string | undefined =>
+    new RegExp(`^((?:§ ?|\\p{L}{2,8} )?)${number}[.):]?\\s`, 'u').exec(line)?.[1];
+  const first = lines.findIndex((line, at) => {
+    const mark = markOf(line, 1);
+    if (mark === undefined || at === 0) return false;
+    const isOfMeeting = at < unnumberedLines && hasPhrase(kindMatchers(lexicon).meetings, line);
+    // "Ward 1" and "Page 1" may stand above the title.
+    const isTitle = (later: string): boolean => !later.startsWith(mark) && titlesIn(later, lexicon).some(isOfMinutes);
+    if (isOfMeeting || (/\p{L}/u.test(mark) && lines.slice(at).some(isTitle))) return false;
+    return lines.slice(at).some((later) => markOf(later, 2) === mark);
+  });
+  const head = first >= 0 ? lines.slice(0, first) : lines;
   return head.map((line, at) => (at >= unnumberedLines && itemMark.test(line) ? '' : line));
 }
 
@@ -99,18 +155,25 @@ export function titlesIn(line: string, lexicon: Lexicon): Title[] {
   const { titles, business, meetings } = kindMatchers(lexicon);
   return line.split('\t').flatMap((cell) => {
     const text = cell.slice(0, titleLength);
-    const isSentence = cell.length > titleLength || /\p{L}{3}[.!?]$|(?:\s\S{1,30}){7}:$/u.test(cell);
-    const matches = findPhrases(titles, text).filter(({ start }) => !isSentence || start === 0);
+    const isText = isSentence(cell);
+    const matches = findPhrases(titles, text).filter(({ start }) => !isText || start === 0);
     if (matches.length === 0) return [];
     const isTitle = (match: PhraseMatch<Title>): boolean => {
-      // "Budget Committee" is a body.
+      const [own, rest] = [text.slice(match.start, match.end), text.slice(match.end)];
+      // "Budget Committee" is a body, also where a language writes it as one word.
       if (match.meaning === 'other')
-        return !isSentence && match.start <= titleLead && !startsWithPhrase(meetings, text.slice(match.end));
+        return !isText && match.start <= titleLead && !startsWithPhrase(meetings, rest) && !wholeIn(meetings, own);
       // In some languages, a financial report has the word for minutes in its name.
       const isWithin = matches.some(
-        (other) => other.meaning === 'other' && overlaps(other, match) && other.start < match.start,
+        (other) =>
+          other.meaning === 'other' &&
+          overlaps(other, match) &&
+          (other.start < match.start || (other.start === match.start && other.end > match.end)),
       );
-      return !isWithin && !hasPhrase(business, text) && (isOfMinutes(match.meaning) || match.start <= titleLead);
+      if (isWithin || hasPhrase(business, text)) return false;
+      // "Notice sent: 5 March" is a field in the header of minutes.
+      const isField = match.start > 0 && /^ ?: ?\d/u.test(rest);
+      return isOfMinutes(match.meaning) || (match.start <= titleLead && !isField);
     };
     return matches
       .filter(isTitle)

@@ -9,8 +9,9 @@ import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import type { Span } from '../../text/span.ts';
-import { kindMatchers } from './matchers.ts';
-import { type Titled, titleOf } from './title.ts';
+import { lineSigns } from './line-signs.ts';
+import { kindMatchers, type Title } from './matchers.ts';
+import { isOfMinutes, type Titled, titleOf } from './title.ts';
 
 export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
   readonly meeting: Pick<MinutesRecord['meeting'], 'date' | 'body'>;
@@ -50,14 +51,22 @@ const weights = {
   entry: 2,
   /** Or they open by saying that the body met. It counts only where they show no business. */
   heldOpening: 3,
+  /** Terse minutes have only the heading of their meeting, and a few words under each item. */
+  meetingNotes: 2,
+  /** An agenda with much text and no proposals may have been filled in at the meeting. Only its neighbours can tell. */
+  annotatedAgenda: 0,
   noticeTitle: -4,
   agendaTitle: -2,
   paperTitle: -3,
+  /** An annual report recalls the meetings and decisions of its year. */
+  yearlyTitle: -2,
   /** Words of a title that may as well head a part of minutes. */
   paperHeading: -1,
   /** Nobody is present and nothing is decided. */
   noBusiness: -1,
   summons: -2,
+  /** "To approve the accounts", under most items. */
+  tasks: -2,
   letter: -1,
   drafts: -1,
 } as const;
@@ -82,50 +91,98 @@ const many = 3;
 const reportSpacing = 1_500;
 /** An agenda may print a few resolutions in full, but on less than this share of its items. */
 const draftShare = 0.3;
+/** The least lines of text under the items of terse minutes, and of an agenda that may have been filled in. */
+const minNotes = { terse: 2, filledIn: 20 } as const;
 /** About when word processors replaced minute books. */
 const firstModernYear = '1985';
 
 export function weighKind(document: Weighed): Weighing {
-  const titled = titleOf(document.body, document.margins.slice(0, marginLength), document.lexicon);
-  const content = { ...factSigns(document), ...wordSigns(document) };
+  const { body, margins, items, lexicon, isPart } = document;
+  const lines = lineSigns(body.slice(0, searchedLength), items, lexicon);
+  const content: Shown = {
+    ...factSigns(document),
+    ...wordSigns(document),
+    notes: lines.notes >= minNotes.terse,
+    manyNotes: lines.notes >= minNotes.filledIn,
+    sentences: lines.hasSentences,
+    tasks: lines.hasTasks,
+  };
+  const printed = titleOf(body, margins.slice(0, marginLength), lexicon);
+  const isLetter = lines.isLetter && !content.attendance && !content.labelledDecisions && !isPart;
+  const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons);
   const shown: Shown = { ...content, ...titleSigns(titled, content, document) };
   const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);
   const weight = signs.reduce((sum, sign) => sum + weights[sign], 0);
   const { title } = titled;
   if (weight >= minutesWeight) return { kind: title === 'decision-list' ? title : 'minutes', weight, signs };
-  const isAgenda = title === 'agenda' || title === 'notice' || (title === null && shown.summons);
+  const isAgenda = title === 'agenda' || title === 'notice' || (title === null && (shown.summons || shown.tasks));
   return { kind: isAgenda ? 'agenda' : 'other', weight, signs };
 }
 
-/** Two have no weight: a decision is worded as taken, or most stand within sentences. A draft may do so too. */
-type Shown = Partial<Record<Sign | 'stated' | 'inProse', boolean | undefined>>;
+/** Labels such as "Minutes:" overrule the title of an agenda, and a letter needs no title to be a paper. */
+function withImpliedTitle(titled: Titled, hasMinutesLabels: boolean, isLetter: boolean): Titled {
+  if (hasMinutesLabels && !isOfMinutes(titled.title) && titled.title !== 'other')
+    return { ...titled, title: 'minutes' };
+  return isLetter && titled.title === null ? { ...titled, title: 'other', namesMeeting: false } : titled;
+}
 
-function titleSigns({ title, namesMeeting, hasFigures }: Titled, content: Shown, { meeting, isPart }: Weighed): Shown {
-  const isCall = title === 'agenda' || title === 'notice';
+/**
+ * These have no weight of their own. A decision is `stated` if it is worded as taken, and `inProse` if most stand within
+ * sentences. A draft may do so too.
+ */
+type Condition = 'stated' | 'inProse' | 'notes' | 'manyNotes' | 'sentences' | 'absentees';
+type Shown = Partial<Record<Sign | Condition, boolean | undefined>>;
+
+/** Minutes are written over their notice or agenda, and an extract is titled with its matter. */
+function mayHeadMinutes(titled: Titled, content: Shown, isPart: boolean): boolean {
   const isWorded = content.stated || (content.inProse && content.manyDecisions);
-  const isTold = content.decisions && (content.reported || (isWorded && !content.drafts && !content.summons));
+  const isProposed = content.drafts || content.summons;
+  const isTold = content.decisions && (content.reported || (isWorded && !isProposed));
+  const isAttended = content.attendance && titled.hasPresenceLabel;
+  const isBelowMeeting = titled.isYearly ? titled.hasMeetingHeading : titled.namesMeeting && titled.hasFigures;
+  const byTitle: Partial<Record<Title, boolean | undefined>> = {
+    agenda: content.muchReported || content.votes || isTold || (isAttended && content.notes && !isProposed),
+    notice: isAttended && content.reported && !isProposed,
+    other: isBelowMeeting || isPart || content.labelledDecisions || isAttended,
+  };
+  return titled.title !== null && Boolean(byTitle[titled.title]);
+}
+
+function titleSigns(titled: Titled, content: Shown, { meeting, isPart, items }: Weighed): Shown {
+  const { title, namesMeeting, hasMeetingHeading } = titled;
+  const isCall = title === 'agenda' || title === 'notice';
+  const isHeading = mayHeadMinutes(titled, content, isPart);
+  const isPaper = title === 'other' && !isHeading;
+  // A report names its officers, and says somewhere who attended an event.
+  const attendance = content.attendance && (!isPaper || content.absentees);
   // Minutes quote proposals and letters too, so these only add to a title or to a lack of business.
-  const mayQuote = !isCall && (content.attendance || (title === null && content.decisions));
-  // Minutes are written over their agenda, and an extract is titled with its matter.
-  const isHeading =
-    title === 'agenda'
-      ? content.muchReported || content.votes || isTold
-      : title === 'other' && ((namesMeeting && hasFigures) || isPart || content.labelledDecisions);
+  const mayQuote = !isCall && (attendance || (title === null && content.decisions));
+  const isPlain = !content.summons && !content.letter && !content.drafts && !content.tasks;
+  // "Board meeting, 12 March" stands above "Treasurer's report", which is then only the first item.
+  const isFirstItem = hasMeetingHeading && isPlain && items.length > 1;
+  const isUntitled = title === null && isFirstItem;
+  const isBareList = title === 'agenda' && !content.notes && !content.decisions && !content.reported;
   return {
-    minutesTitle: title === 'minutes' || title === 'decision-list',
-    noticeTitle: title === 'notice',
+    minutesTitle: isOfMinutes(title),
+    noticeTitle: title === 'notice' && !isHeading,
     agendaTitle: title === 'agenda' && !isHeading,
-    paperTitle: title === 'other' && !isHeading,
+    paperTitle: isPaper,
+    yearlyTitle: isPaper && titled.isYearly,
     paperHeading: isHeading && !(title === 'agenda' && content.inProse),
-    meetingHead: namesMeeting && meeting.date !== null && (title !== 'other' || isPart),
+    meetingHead: namesMeeting && meeting.date !== null && (title !== 'other' || isPart || isFirstItem),
     heldOpening: content.heldOpening && content.noBusiness && title === null && !content.summons && !content.letter,
+    meetingNotes: isUntitled && content.notes && content.sentences && content.noBusiness && !content.heldOpening,
+    annotatedAgenda: content.manyNotes && (isUntitled || (title === 'agenda' && isPlain)),
+    attendance,
+    noBusiness: content.noBusiness || (isBareList && !content.absentees && !isPart),
     entry: content.entry && (!isCall || content.decisions),
     names: content.names && (title === null ? content.decisions || content.reported : isHeading),
     oneName: content.oneName && title === null && !content.letter && !content.summons,
     manyDecisions: content.manyDecisions && (title === null || isHeading),
+    tasks: content.tasks && !isOfMinutes(title) && !attendance && !content.reported && !content.labelledDecisions,
     drafts: content.drafts && !content.labelledDecisions && !isPart && !mayQuote,
     letter: content.letter && !mayQuote,
-    summons: content.summons && !(mayQuote && (content.attendance || content.reported || content.votes)),
+    summons: content.summons && !(mayQuote && (attendance || content.reported || content.votes)),
   };
 }
 
@@ -146,6 +203,7 @@ function factSigns({ meeting: { date }, attendance, items, isPart, body, lexicon
   const isOld = date !== null && date < firstModernYear;
   return {
     attendance: isAttended,
+    absentees: hasAbsentees,
     names: isListed && !isAttended,
     oneName: attendance.length === 1 && isDecided,
     votes: votes > 0 && isDecided,
@@ -180,7 +238,8 @@ function wordSigns({ meeting, body, lexicon }: Weighed): Shown {
     heldOpening:
       meeting.body !== null &&
       hasPhrase(meetingMatchers(lexicon).held, opening) &&
-      hasPhrase(matchers.meetings, opening),
+      hasPhrase(matchers.meetings, opening) &&
+      !findPhrases(matchers.titles, opening).some(({ meaning }) => isOfMinutes(meaning)),
     proceedings: isAtEdge(matchers.proceedings),
     signatures: isAtEdge(matchers.signatures),
     reported: reports > 0 && 2 * reports * reportSpacing >= searched.length,

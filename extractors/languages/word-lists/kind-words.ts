@@ -5,6 +5,8 @@ import { phrases } from './list-schemas.ts';
 export const kindWords = z.strictObject({
   /** Titles of minutes besides those of items.yaml, which also divide a volume into its meetings. */
   minutes: phrases,
+  /** A title of minutes only if it is the whole first line, above a date. */
+  notes: phrases,
   /** Titles of a document that calls a meeting. Unlike "Agenda", they do not head a list inside minutes. */
   notices: phrases,
   /** Titles of reports, budgets, newsletters and the like. */

@@ -96,12 +96,19 @@ function afterMark(title: Candidate, { rules }: Outline): Candidate {
   return start > title.start ? { ...title, start } : title;
 }
 
-/** A decision under a label belongs to an item, so the likeliest heading above the first one is accepted. */
+/**
+ * A decision under a label belongs to an item, so the likeliest heading above the first one is accepted. An extract of
+ * one item has no other headings to compare it with. If the rules find the same one, it is as sure as the decision.
+ */
 export function decisionHasHeading(headings: readonly Heading[], outline: Outline): readonly Heading[] {
   const decision = accepted(outline, 'decision').find(({ verdict }) => verdict?.rule === 'decision-label');
   if (!decision || (headings[0]?.from ?? Infinity) < decision.end) return headings;
   const above = outline.candidates.filter(({ role, end }) => role === 'heading' && end <= decision.start);
-  return [...proposedHeadings(outline, above.sort((a, b) => b.probability - a.probability).slice(0, 1)), ...headings];
+  const likeliest = above.sort((a, b) => b.probability - a.probability).slice(0, 1);
+  const isExtract = headings.length === 0 && outline.items.length === 1 && likeliest.some(sameVerdict);
+  const least = isExtract ? decision.probability : 0;
+  const added = proposedHeadings(outline, likeliest);
+  return [...added.map((heading) => ({ ...heading, confidence: Math.max(heading.confidence, least) })), ...headings];
 }
 
 /** The number of the list entry that the title opens, if the title above is not in that entry. */
