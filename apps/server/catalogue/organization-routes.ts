@@ -3,11 +3,11 @@ import * as z from 'zod';
 import { editForAnswer, editForSeries, seriesOf } from '../../../catalogue/links/edits/organization-requests.ts';
 import { isConfirmed, listProposals, proposal } from '../../../catalogue/links/edits/proposals.ts';
 import { appendEdit, readEdits } from '../../../catalogue/links/edits/repository.ts';
-import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import { portable } from '../../../catalogue/portable.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
 import { addQueryRoute } from './query-route.ts';
 
 const config = { scope: 'review' } as const;
@@ -33,19 +33,14 @@ const organizationRequest = z.discriminatedUnion('action', [
       body: typed,
     })
     .describe('files a series of meetings under a body'),
-  z.strictObject({ action: z.literal('undo'), number: z.int().describe('of the latest edit') }),
+  undoRequest,
 ]);
 export type OrganizationRequest = z.infer<typeof organizationRequest>;
 
-const editState = z.strictObject({
-  latest: z
-    .object({ number: z.int(), action: z.enum(['confirm', 'file', 'undo']) })
-    .nullable()
-    .describe('the edit that an undo would revert'),
-});
-export type OrganizationEditState = z.infer<typeof editState>;
+const organizationState = editState('confirm', 'file');
+export type OrganizationEditState = z.infer<typeof organizationState>;
 
-const proposalList = editState.extend({ proposals: z.array(proposal).describe('largest first') });
+const proposalList = organizationState.extend({ proposals: z.array(proposal).describe('largest first') });
 export type ProposalList = z.infer<typeof proposalList>;
 
 const series = z.strictObject({
@@ -54,10 +49,8 @@ const series = z.strictObject({
 });
 export type Series = z.infer<typeof series>;
 
-export function addOrganizationRoutes(app: App, { store, catalogue }: ServerContext): void {
-  const state = async (): Promise<OrganizationEditState> => ({
-    latest: (await latestEdit(store, 'organization')) ?? null,
-  });
+export function addOrganizationRoutes(app: App, context: ServerContext): void {
+  const { store, catalogue } = context;
   app.get(
     '/v1/organizations',
     {
@@ -75,25 +68,22 @@ export function addOrganizationRoutes(app: App, { store, catalogue }: ServerCont
         .send({ latest: edits.findLast((edit) => edit.subject === 'organization') ?? null, proposals });
     },
   );
-  const summary = 'Confirm an organization, file a series under a body, or undo that';
-  app.post(
-    '/v1/organizations',
-    { config, schema: { summary, body: organizationRequest, response: { 200: editState, ...errorResponses } } },
-    async ({ body }, reply) => {
-      if (body.action === 'undo') await undoEdit(store, 'organization', body.number);
-      else {
-        // The edit remembers how each meeting names its body, which the user may just have corrected.
-        await catalogue.caughtUp();
-        const edits = await readEdits(store);
-        const edit = await catalogue.read(false, (db) =>
-          body.action === 'file' ? editForSeries(db, body.documents, body.body) : editForAnswer(db, body, edits),
-        );
-        await appendEdit(store, edit);
-      }
-      catalogue.changed(null);
-      return reply.code(200).send(await state());
+  addEditRoutes<Exclude<OrganizationRequest, { action: 'undo' }>>(app, context, {
+    url: '/v1/organizations',
+    subject: 'organization',
+    summaries: { post: 'Confirm an organization, file a series under a body, or undo that' },
+    body: organizationRequest,
+    state: organizationState,
+    async save(body) {
+      // The edit remembers how each meeting names its body, which the user may just have corrected.
+      await catalogue.caughtUp();
+      const edits = await readEdits(store);
+      const edit = await catalogue.read(false, (db) =>
+        body.action === 'file' ? editForSeries(db, body.documents, body.body) : editForAnswer(db, body, edits),
+      );
+      await appendEdit(store, edit);
     },
-  );
+  });
   addQueryRoute(app, catalogue, {
     url: '/v1/series',
     summary: 'The other meetings that name their body as this one does, or not at all',

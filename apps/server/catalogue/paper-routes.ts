@@ -10,12 +10,10 @@ import {
 } from '../../../catalogue/browse/papers.ts';
 import { paperEditFor } from '../../../catalogue/links/edits/papers.ts';
 import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
-import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import type { App, ServerContext } from '../app.ts';
-import { errorResponses } from '../responses.ts';
+import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
 import { addQueryRoute } from './query-route.ts';
 
-const config = { scope: 'review' } as const;
 const id = z.string().min(1).max(200);
 
 const body = z.discriminatedUnion('action', [
@@ -24,19 +22,15 @@ const body = z.discriminatedUnion('action', [
     paper: id,
     target: id.describe('the id of a meeting, or of an item or attachment: `….i3`, `….i3.a1`'),
   }),
-  z.strictObject({ action: z.literal('undo'), number: z.int().describe('of the latest edit') }),
+  undoRequest,
 ]);
 export type PaperEditRequest = z.infer<typeof body>;
 
-const paperState = z.strictObject({
-  latest: z
-    .object({ number: z.int(), action: z.enum(['link', 'unlink', 'undo']) })
-    .nullable()
-    .describe('the edit that an undo would revert'),
-});
+const paperState = editState('link', 'unlink');
 export type PaperState = z.infer<typeof paperState>;
 
-export function addPaperRoutes(app: App, { store, catalogue }: ServerContext): void {
+export function addPaperRoutes(app: App, context: ServerContext): void {
+  const { store, catalogue } = context;
   addQueryRoute(app, catalogue, {
     url: '/v1/papers',
     summary: 'The papers of a meeting, or the meetings of a paper',
@@ -53,24 +47,15 @@ export function addPaperRoutes(app: App, { store, catalogue }: ServerContext): v
     hasPublicView: false,
     run: listPaperChoices,
   });
-  const response = { 200: paperState, ...errorResponses };
-  const state = async (): Promise<PaperState> => ({ latest: (await latestEdit(store, 'paper')) ?? null });
-  app.get(
-    '/v1/links/paper',
-    { config, schema: { summary: 'The latest edit of the links of papers', response } },
-    state,
-  );
-  app.post(
-    '/v1/links/paper',
-    {
-      config,
-      schema: { summary: 'Link a paper to a meeting, item or attachment, unlink it, or undo that', body, response },
+  addEditRoutes<Exclude<PaperEditRequest, { action: 'undo' }>>(app, context, {
+    url: '/v1/links/paper',
+    subject: 'paper',
+    summaries: {
+      get: 'The latest edit of the links of papers',
+      post: 'Link a paper to a meeting, item or attachment, unlink it, or undo that',
     },
-    async ({ body: edit }) => {
-      if (edit.action === 'undo') await undoEdit(store, 'paper', edit.number);
-      else await appendEdit(store, await catalogue.read(false, (db) => paperEditFor(db, edit)));
-      catalogue.changed(null);
-      return state();
-    },
-  );
+    body,
+    state: paperState,
+    save: async (edit) => appendEdit(store, await catalogue.read(false, (db) => paperEditFor(db, edit))),
+  });
 }
