@@ -185,7 +185,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeDateEvidence(record, rows);
       writePresiding(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.
-      writePaperEvidence(own ?? record, text ?? null);
+      writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind));
       if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);
       if (text) writePrompts(own ?? record, text);
     }

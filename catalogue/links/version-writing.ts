@@ -9,9 +9,10 @@ import { textOrNull } from './values.ts';
 import { type Row, type VersionReader, versionReader } from './version-reading.ts';
 import { linkVersions } from './versions.ts';
 
-const statusRank = `10 * (d.kind = 'decision-list') +
+export const statusRank = `10 * (d.kind = 'decision-list') +
   CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
-const preference = 'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
+export const preference =
+  'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
 
 /** A file that is named as a draft follows all others of its kind, whatever its pages say. */
 function withDraftNames(rows: readonly Row[], checked?: Checked): Row[] {

@@ -6,6 +6,7 @@ import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
 import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
 import { covers } from '../../extractors/privacy/masks/matches.ts';
 import { type Span, sliceOf } from '../../extractors/text/span.ts';
+import { isEntryClosure } from '../../pipeline/edits/added-corrections.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { hiddenAt, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 
@@ -28,7 +29,6 @@ export function inheritedClosures(
     withheldItems(record, closuresOf(record, text)),
   );
   const isWithheld = ({ id }: Item): boolean => withheld?.has(id) === true;
-  const isAgenda = target.record.documentKind === 'agenda';
   const sourceItems = source.record.items.filter(({ id }) => reasons?.has(id));
   const publicPairs = pairsOutside(source, sourceItems);
   const ofItems = sourceItems.flatMap((item): Protection[] => {
@@ -47,14 +47,7 @@ export function inheritedClosures(
     const same = target.record.items.filter((other) => {
       const pairs = pairsIn(target, spanOf(other));
       const isNamesake = namesakes.includes(other) && (namesakes.length === 1 || other.number === item.number);
-      // The agenda may lack the marking that the title has in the minutes.
-      const isAnnounced =
-        isAgenda &&
-        (isNamesake || (other.number === item.number && textKey(item.title).includes(textKey(other.title))));
-      return (
-        (isVersion && (isAnnounced || (isByPerson && isNamesake))) ||
-        holds(pairs, shares.same, Math.min(secret.size, pairs.size))
-      );
+      return (isVersion && isByPerson && isNamesake) || holds(pairs, shares.same, Math.min(secret.size, pairs.size));
     });
     const opened = isByPerson ? [] : (target.record.review?.openedItems ?? []);
     const closed = same.filter((other) => !isWithheld(other) && !opened.includes(other.id)).map(({ id }) => id);
@@ -119,7 +112,9 @@ function closureOf(
   // A correction from before a volume was divided may be stored with another of its meetings.
   const own = source.ownLog.filter(closes);
   const entries = own.length > 0 ? own : source.log.filter((entry) => !entry.inherited && closes(entry));
-  const times = entries.filter((entry) => !isPassedOn(source, entry, versions)).map((entry) => hiddenAt(source, entry));
+  const times = entries
+    .filter((entry) => !isEntryClosure(entry) && !isPassedOn(source, entry, versions))
+    .map((entry) => hiddenAt(source, entry));
   const isByPerson = entries.length > 0;
   return { isByPerson, isFromVersion: isByPerson && times.length === 0, since: times.sort().at(-1) ?? '' };
 }
@@ -127,7 +122,7 @@ function closureOf(
 const attachmentsOf = ({ record }: Meeting): Attachment[] =>
   [record, ...record.items].flatMap((each) => each.attachments);
 
-const spanOf = ({ evidence, sections }: Item): Span =>
+export const spanOf = ({ evidence, sections }: Item): Span =>
   hull([...evidence.slice(0, 1), ...sections.flatMap((section) => section.evidence)]);
 
 function pairsOf(words: Meeting['words']): Set<string> {

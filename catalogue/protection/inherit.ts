@@ -20,12 +20,14 @@ import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
+import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
 import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
+import { closedEntries, minutesOfAgendas } from './papers/agendas.ts';
 import { type ClosedListing, possiblePapers } from './papers/closed.ts';
 import { closedPaperHold } from './papers/holds.ts';
 import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
@@ -43,8 +45,10 @@ export interface Inheritance {
 interface Sources {
   /** The ids of the other versions that may hide something. */
   readonly versions: readonly string[];
-  /** Likewise, of the meetings of the same body and day that are not known to be versions. */
+  /** Likewise, of the meetings of the same body and day that are not known to be versions, and of a paper's meetings. */
   readonly rivals: readonly string[];
+  /** If it is the agenda of a meeting with closed business: the ids of the minutes. */
+  readonly minutes: readonly string[];
   readonly spellings: readonly Spelling[];
   /** The closed attachments and items of other documents that it may be the file of. */
   readonly listings: readonly ClosedListing[];
@@ -57,7 +61,10 @@ const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main F
     WHERE superseded_by NOT NULL OR id IN (SELECT superseded_by FROM meetings)),
   pairs AS (SELECT a.id, b.id AS source, 1 AS is_version FROM days a JOIN days b USING (main) WHERE a.id <> b.id
     UNION SELECT id, same_day_as, 0 FROM meetings WHERE same_day_as NOT NULL
-    UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL)
+    UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL
+    UNION SELECT paper, meeting, 0 FROM paper_links
+    UNION SELECT p.id, m.id, 0 FROM documents d JOIN meetings p USING (id) JOIN meetings m USING (body_id, date)
+      WHERE d.kind = 'other' AND m.id NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds}))
   SELECT pairs.*, fingerprint FROM pairs JOIN documents d ON d.id = source JOIN document_inputs i ON i.document = source
     WHERE version GLOB '*-i*' OR fingerprint GLOB '*unsettled*'
       OR is_version AND (EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
@@ -90,15 +97,26 @@ export async function inheritProtection(
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
-    return Array.from(new Set([pairs, spellings, closed, redacted].flatMap((each) => [...each.keys()])), (id) => {
-      const others = pairs.get(id) ?? [];
-      const ids = (kind: number): string[] =>
-        others.flatMap((row) => (row.is_version === kind ? String(row.source) : []));
-      const [listings, copies] = [closed.get(id) ?? [], redacted.get(id) ?? []];
-      const sources = { versions: ids(1), rivals: ids(0), spellings: spellings.get(id) ?? [], listings, copies };
-      const states = sourceIds(sources).map((source) => documents[source]?.fingerprint);
-      return { id, sources, key: keyOf(id, documents[id], states, sources) };
-    });
+    const agendas = minutesOfAgendas(db);
+    return Array.from(
+      new Set([pairs, spellings, closed, redacted, agendas].flatMap((each) => [...each.keys()])),
+      (id) => {
+        const others = pairs.get(id) ?? [];
+        const ids = (kind: number): string[] =>
+          others.flatMap((row) => (row.is_version === kind ? String(row.source) : []));
+        const [listings, copies] = [closed.get(id) ?? [], redacted.get(id) ?? []];
+        const sources = {
+          versions: ids(1),
+          rivals: ids(0),
+          minutes: agendas.get(id) ?? [],
+          spellings: spellings.get(id) ?? [],
+          listings,
+          copies,
+        };
+        const states = sourceIds(sources).map((source) => documents[source]?.fingerprint);
+        return { id, sources, key: keyOf(id, documents[id], states, sources) };
+      },
+    );
   });
   const withhold = (id: string, hold: Hold, from: readonly string[]): void => {
     const document = documents[id];
@@ -148,8 +166,8 @@ export async function inheritProtection(
   return { documents, inheritances };
 }
 
-const sourceIds = ({ versions, rivals, listings, copies }: Sources): string[] => [
-  ...new Set([...versions, ...rivals, ...listings.map(({ meeting }) => meeting), ...copies]),
+const sourceIds = ({ versions, rivals, minutes, listings, copies }: Sources): string[] => [
+  ...new Set([...versions, ...rivals, ...minutes, ...listings.map(({ meeting }) => meeting), ...copies]),
 ];
 
 /** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
@@ -198,7 +216,7 @@ async function inherit(
 }
 
 function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Sources): Protection[] {
-  const { versions, rivals, spellings, listings } = sources;
+  const { versions, rivals, minutes, spellings, listings } = sources;
   const others = meetings.filter(({ record }) => versions.includes(record.id) || rivals.includes(record.id));
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
   const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
@@ -209,7 +227,11 @@ function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Source
     // An agenda, or another meeting of that day, need not have the hidden text at all.
     needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && !isMereAgenda(target.record))));
   }
-  return [...needed, ...closedPaperHold(target, listings, meetings)];
+  const entries = closedEntries(
+    target,
+    meetings.filter(({ record }) => minutes.includes(record.id)),
+  );
+  return [...needed, ...entries, ...closedPaperHold(target, listings, meetings)];
 }
 
 function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {

@@ -3,7 +3,12 @@ import { spansIn } from '../../extractors/annotations/spans.ts';
 import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
 import { merged } from '../../extractors/privacy/masks/occurrences.ts';
 import type { Span } from '../../extractors/text/span.ts';
-import { isAttachmentHold, isRedactionMask, isReturnHold } from '../../pipeline/edits/added-corrections.ts';
+import {
+  isAttachmentHold,
+  isEntryClosure,
+  isRedactionMask,
+  isReturnHold,
+} from '../../pipeline/edits/added-corrections.ts';
 import { hiddenAt, isMasked, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 
 /** Characters on each side of a place by which it is told from other places with the same words. */
@@ -15,7 +20,13 @@ export function inheritedMasks(source: Meeting, target: Meeting, versions: reado
   const numbers = review?.masks?.map(({ correction }) => correction) ?? [];
   return [...new Set([...numbers, ...(review?.lostMasks ?? [])])].flatMap((number) => {
     const entry = source.log.find((each) => each.number === number);
-    if (entry === undefined || isReturnHold(entry) || isAttachmentHold(entry) || isPassedOn(source, entry, versions))
+    if (
+      entry === undefined ||
+      isReturnHold(entry) ||
+      isAttachmentHold(entry) ||
+      isEntryClosure(entry) ||
+      isPassedOn(source, entry, versions)
+    )
       return [];
     const masks = entry.changes.filter((change) => change.op === 'mask');
     const since = hiddenAt(source, entry);

@@ -3,7 +3,8 @@ import type { DatabaseSync } from 'node:sqlite';
 import { overlap } from '../../extractors/annotations/spans.ts';
 import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
 import { merged } from '../../extractors/privacy/masks/occurrences.ts';
-import { fullness, nameForm } from '../links/name-forms.ts';
+import { rowsOf } from '../check-up/rows.ts';
+import { fullness, mayStandFor, nameForm } from '../links/name-forms.ts';
 import { expandQuery } from '../search/expansion.ts';
 import { typedWords } from '../search/folding.ts';
 import { isMasked, keyOf, type Meeting, type Protection } from './meeting.ts';
@@ -45,6 +46,7 @@ export function spellingsIn(db: DatabaseSync, masks: readonly NameMask[]): Spell
     SELECT id, name FROM (${mentions.join(' UNION ')}) WHERE name NOT NULL`,
   );
   const fileOf = db.prepare('SELECT file_id FROM documents WHERE id = ?');
+  const inPapers = paperSearch(db);
   return masks.flatMap((mask) => {
     const ids = isFull(mask.quote) ? (byKey.get(nameForm(mask.quote)?.key) ?? []).map(({ id }) => id) : [];
     const rows = linked.all(JSON.stringify(ids)).map(({ id, name }) => ({ id: String(id), name: String(name) }));
@@ -52,10 +54,34 @@ export function spellingsIn(db: DatabaseSync, masks: readonly NameMask[]): Spell
     const printed = [...new Set([mask.quote, ...rows.map(({ name }) => name).filter(isFull)])].flatMap((name) =>
       meetingsWith(db, typedWords(name)).map((id) => ({ id, name })),
     );
-    return [...rows, ...printed]
+    return [...rows, ...printed, ...(isFull(mask.quote) ? inPapers(mask.quote, [...rows, ...printed]) : [])]
       .filter(({ id }) => !mask.file || fileOf.get(id)?.file_id === mask.file)
       .map((row) => ({ ...row, mask }));
   });
+}
+
+type Mention = Pick<Spelling, 'id' | 'name'>;
+
+/**
+ * The names that a paper lists are linked to nobody, so each that may stand for the masked name counts. The paper must be
+ * of an organization that has the person, or of no known body.
+ */
+function paperSearch(db: DatabaseSync): (quote: string, known: readonly Mention[]) => Mention[] {
+  const listed = rowsOf<Mention & { scope: string | null; body: string | null }>(
+    db,
+    `SELECT m.id, n.value AS name, m.scope, m.body_id AS body
+      FROM link_openings JOIN meetings m ON m.id = document, json_each(people) n WHERE people <> '[]' ORDER BY 1, 2`,
+  );
+  const scopesOf = db.prepare('SELECT DISTINCT scope FROM meetings WHERE id IN (SELECT value FROM json_each(?))');
+  return (quote, known) => {
+    const scopes = new Set(scopesOf.all(JSON.stringify(known.map(({ id }) => id))).map(({ scope }) => scope));
+    const names = [...new Set([quote, ...known.map(({ name }) => name).filter(isFull)])];
+    const fits = (name: string): boolean =>
+      names.some((full) => mayStandFor(name, full) || (isFull(name) && mayStandFor(full, name)));
+    return listed.flatMap(({ id, name, scope, body }) =>
+      scopes.size > 0 && (body === null || scopes.has(scope)) && fits(name) ? { id, name } : [],
+    );
+  };
 }
 
 /** The ids of the meetings that have this phrase. */

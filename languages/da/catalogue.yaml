@@ -17,6 +17,7 @@ annual: [årlig, årlige]
 drafts: [udkast, kladde, foreløbig, ikke-godkendt, koncept]
 attachments: [bilag, appendiks, vedlæg, underbilag]
 agendaItems: [punkt, pkt, sag, dagsordenspunkt]
+folders: [dagsordener, materiale, mødemateriale, dokumenter, filer, indkaldelser, rapporter, indstillinger]
 titles: [hr, fru, frk, borgmester, formand, byrådsmedlem]
 particles: []
 offices:

@@ -14,6 +14,7 @@ annual: [jährliche]
 drafts: [entwurf, rohfassung, vorläufig, ungenehmigt, nicht-genehmigt, vorabfassung, arbeitsfassung]
 attachments: [anlage, anhang, beilage, anl]
 agendaItems: [top, punkt, tagesordnungspunkt, traktandum]
+folders: [unterlagen, sitzungsunterlagen, vorlagen, dokumente, dateien, einladungen, berichte, tagesordnungen]
 titles: [herr, herrn, frau, dr, prof, stadtrat, stadträtin, gemeinderat, gemeinderätin, ratsherr, ratsfrau, bürgermeister,
   bürgermeisterin, bgm, str, gr]
 particles: [von, v, zu, der]

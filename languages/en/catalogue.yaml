@@ -16,6 +16,7 @@ annual: [annual]
 drafts: [draft, unapproved, unadopted, unconfirmed, provisional, preliminary, not-approved]
 attachments: [attachment, appendix, exhibit, enclosure, annex, annexure, schedule, app, appx, att, enc, encl]
 agendaItems: [item]
+folders: [papers, documents, docs, files, pack, packet, supporting, background, scans, pdf, word, originals, public, notices]
 titles: [cllr, cllrs, clr, councillor, councilor, councilmember, councilman, councilwoman, alderman, commissioner, trustee,
   supervisor, director, mayor, deputy, vice, chair, chairman, president, mr, mrs, ms, miss, dr, rev, revd]
 particles: []

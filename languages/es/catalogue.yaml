@@ -11,6 +11,7 @@ annual: [anual]
 drafts: [borrador, proyecto, provisional, preliminar]
 attachments: [anexo, apéndice, adjunto]
 agendaItems: [punto]
+folders: [documentos, documentación, archivos, informes, convocatorias]
 titles: [sr, sra, señor, señora, doña, dña, dª, concejal, concejala, alcalde, alcaldesa]
 particles: [de, del, la, los]
 offices:

@@ -12,6 +12,7 @@ annual: []
 drafts: [luonnos, alustava, tarkastamaton, tarkistamaton]
 attachments: [liite, oheismateriaali, oheisliite]
 agendaItems: [asia, pykälä, kohta]
+folders: [asiakirjat, aineisto, liitteet, esityslistat, kutsut, raportit]
 titles: [valtuutettu, jäsen, puheenjohtaja]
 particles: []
 offices:

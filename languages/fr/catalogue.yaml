@@ -13,6 +13,7 @@ annual: [annuelle]
 drafts: [projet, brouillon, provisoire, ébauche, non-approuvé, version-de-travail]
 attachments: [annexe, appendice, pj, pièce-jointe]
 agendaItems: [point]
+folders: [documents, dossiers, fichiers, pièces, jointes, rapports, convocations]
 titles: [mme, mmes, mlle, mr, monsieur, madame, messieurs, mesdames, dr, maire, conseiller, conseillère]
 particles: [de, du, des, le, la]
 offices:

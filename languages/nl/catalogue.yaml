@@ -12,6 +12,7 @@ annual: [jaarlijkse]
 drafts: [concept, ontwerp, klad, voorlopig]
 attachments: [bijlage, addendum]
 agendaItems: [agendapunt, punt]
+folders: [stukken, vergaderstukken, documenten, bestanden, agendas, rapporten]
 titles: [dhr, mw, mevr, heer, mevrouw, drs, ir, raadslid, wethouder, schepen, burgemeester]
 particles: [van, de, der, den, ten, ter, het]
 offices:

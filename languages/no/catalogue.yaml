@@ -12,6 +12,7 @@ annual: [årlig]
 drafts: [utkast, kladd, foreløpig, ikke-godkjent]
 attachments: [vedlegg, bilag, appendiks]
 agendaItems: [sak, punkt]
+folders: [dokumenter, sakspapirer, saksdokumenter, innkallinger, sakslister, rapporter]
 titles: [hr, fru, ordfører, varaordfører, representant, representanten]
 particles: []
 offices:

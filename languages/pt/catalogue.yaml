@@ -11,6 +11,7 @@ annual: [anual]
 drafts: [rascunho, projeto, preliminar, provisória, minuta, esboço]
 attachments: [anexo, apêndice]
 agendaItems: [ponto]
+folders: [documentos, arquivos, ficheiros, relatórios, convocatórias, pautas]
 titles: [sr, sra, srª, senhor, senhora, dr, dra, drª, ver, verª, vers, vereador, vereadora, presidente]
 particles: [da, de, do, das, dos]
 offices:

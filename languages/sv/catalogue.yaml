@@ -12,6 +12,7 @@ annual: [årlig]
 drafts: [utkast, koncept, ojusterat, ojusterad, ej-justerat, preliminär]
 attachments: [bilaga, bil]
 agendaItems: [ärende, punkt]
+folders: [handlingar, underlag, dokument, bilagor, kallelser, dagordningar, rapporter]
 titles: [herr, fru, ordförande, ledamot]
 particles: [af, von]
 offices:

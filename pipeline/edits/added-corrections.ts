@@ -59,6 +59,14 @@ const returnKey = 'removed';
 export const returnHold = (): NewInput =>
   addedCorrection(null, { changes: [unplacedMask('')], inherited: { key: returnKey } });
 
+const entryPrefix = 'entry:';
+
+/** Of the correction that closes an entry of an agenda, or withholds all of it, because its minutes close some business. */
+export const entryKey = (entry: string, since: string): string => `${entryPrefix}${entry}@${since}`;
+
+export const isEntryClosure = ({ inherited }: Pick<Correction, 'inherited'>): boolean =>
+  inherited?.key.startsWith(entryPrefix) === true;
+
 const [attachmentPrefix, redactionPrefix] = ['attachment:', 'redaction:'];
 
 /** Of the correction that withholds a file for some closed attachments or items of other documents. */

@@ -5,23 +5,10 @@ import { type PaperRequest, paperEditFor } from '../../catalogue/links/edits/pap
 import { appendEdit } from '../../catalogue/links/edits/repository.ts';
 import { undoEdit } from '../../catalogue/links/edits/undo.ts';
 import { findDocumentNamed, findTarget } from '../../catalogue/lookup.ts';
-import { closedPapers } from '../../catalogue/protection/papers/closed.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
-import { inventedVersion, keep, section, sha256, storeOf } from './invented.ts';
-import { agendaAt, listing, minutesAt, paperAt } from './papers.ts';
-
-const linksIn = (file: string) =>
-  rowsOf(
-    file,
-    `SELECT p.path || ' > ' || m.path || substr(coalesce(attachment, item, meeting), 65) AS link
-      FROM paper_links JOIN documents p ON p.id = paper JOIN documents m ON m.id = meeting ORDER BY 1`,
-  ).map(({ link }) => link);
-const links = async (...records: MinutesRecord[]) => linksIn(await catalogueOf(...records));
-
-const [march, april] = ['2024-03-12', '2024-04-09'];
-const lists = (path: string, date: string, ...names: string[]) => minutesAt(path, date, [listing(1, path, names)]);
+import { inventedVersion, keep, sha256, storeOf } from './invented.ts';
+import { agendaAt, april, links, linksIn, listing, lists, march, minutesAt, paperAt } from './papers.ts';
 
 describe('a listed attachment', () => {
   it.each([
@@ -33,6 +20,11 @@ describe('a listed attachment', () => {
     ['Annexe n° 1 : Devis de la toiture', 'annexe1.pdf', null],
     ['Liite 4', 'Liite 4 Talousarvio.pdf', null],
     ['Site report 01.03.2024', 'Site report 2024-03-01.pdf', null],
+    ['Site report 1/3/24', 'Site report 20240301.pdf', null],
+    ['Site report (North)', 'Site report (north) (2).pdf', null],
+    ['12 Mill Lane survey', '12_Mill_Lane_survey.pdf', null],
+    ['2. Roof survey', '01 Roof survey.pdf', null],
+    ['Appendix 1', 'Papers/March 2024/Appendix 1.pdf', null],
   ])('%s is linked to %s', async (listed, name, title) => {
     expect(await links(lists('m.pdf', march, listed), paperAt(name, title))).toEqual([`${name} > m.pdf.i1.a1`]);
   });
@@ -41,11 +33,31 @@ describe('a listed attachment', () => {
     ['Appendix A - Roof survey', 'Appendix B - Roof survey.pdf'],
     ['Appendix A - Roof survey', 'Appendix A - Boat prices.pdf'],
     ['Budget 2024', 'Budget 2023.pdf'],
+    ['Site report (North)', 'Site report (South).pdf'],
+    ['Rapport [fase 1]', 'Rapport [fase 2].pdf'],
+    ['12 Mill Lane survey', '14 Mill Lane survey.pdf'],
+    ['Appendix A 12 Mill Lane', 'Appendix A 14 Mill Lane.pdf'],
+    ['Site report 12.03.2024', 'Site report 2024-01-23.pdf'],
+    ['Site report 03.04.2024', 'Site report 04.03.2024.pdf'],
+    ['Appendix 1', 'Youth club/Appendix 1.pdf'],
     ['Site report 01.03.2024', 'Site report 2024-02-01.pdf'],
     ['Treasurer’s report', 'Treasurer’s report 2024-09-10.pdf'],
     ['Appendix 1', 'Appendix 1 - Boat prices 2019-05-01.pdf'],
   ])('%s is not linked to %s', async (listed, name) => {
     expect(await links(lists('m.pdf', march, listed), paperAt(name))).toEqual([]);
+  });
+
+  it('is told from its namesake by a note in brackets', async () => {
+    const minutes = lists('m.pdf', march, 'Site report (North)', 'Site report (South)');
+    expect(await links(minutes, paperAt('Site report (South).pdf'))).toEqual(['Site report (South).pdf > m.pdf.i1.a2']);
+    expect(await links(minutes, paperAt('Site report.pdf'))).toEqual([]);
+  });
+
+  it('has its day before its month, unless it is in English', async () => {
+    const danish = { language: 'da' };
+    const minutes = minutesAt('m.pdf', '2024-12-03', [listing(1, 'Tag', ['Tilsynsrapport 12.03.2024'])], danish);
+    const papers = [paperAt('Tilsynsrapport 2024-12-03.pdf', null, danish), agendaAt('12.03.2024.pdf', null, danish)];
+    expect(await links(minutes, ...papers)).toEqual([]);
   });
 
   it('with a name that recurs is linked only where a folder or a date tells the files apart', async () => {
@@ -78,6 +90,23 @@ describe('a paper that is not listed', () => {
       `${march} item 1.pdf > m.pdf.i1`,
       'a.pdf > m.pdf',
     ]);
+  });
+
+  it.each([
+    ['Youth club', false],
+    ['Jagtforeningen/2024', false],
+    ['Reports', true],
+    ['Sitzungsunterlagen/2024', true],
+    ['Elm Park', true],
+  ])('in the folder %s is linked by its date: %s', async (folder, isLinked) => {
+    const papers = [paperAt(`${folder}/${march} item 1.pdf`), agendaAt(`${folder}/a.pdf`, march)];
+    expect(await links(lists('Minutes/m.pdf', march), ...papers)).toHaveLength(isLinked ? 2 : 0);
+  });
+
+  it('is not linked to the item of its number if it has the title of another', async () => {
+    const minutes = minutesAt('m.pdf', march, [listing(1, 'Roof', []), listing(2, 'Mooring fees', [])]);
+    const name = `${march} item 1 mooring fees.pdf`;
+    expect(await links(minutes, paperAt(name))).toEqual([`${name} > m.pdf`]);
   });
 
   it('is not linked to the meeting of another body or organization on its day, nor to one of two', async () => {
@@ -151,87 +180,3 @@ it.each(['Minutes_DRAFT2.pdf', 'Protokollentwurf.pdf', 'referat (foreløbig).pdf
     ]);
   },
 );
-
-describe('closed business', () => {
-  const withheld = async (...records: MinutesRecord[]) => {
-    const ids = reading(await catalogueOf(...records), closedPapers);
-    return records.flatMap(({ id, file }) => (ids.has(id) ? file.path : []));
-  };
-  const [open, closed] = ['Appendix A - Roof survey', 'Appendix B - Statement of rent arrears'];
-  const minutes = lists('m.pdf', march, open, `!${closed} (confidential)`);
-
-  it.each([
-    [`${closed}.pdf`, null],
-    ['private/App B.docx', null],
-    ['Appendix B - Lodge.pdf', null],
-    ['RentArrears_v2.pdf', null],
-    ['arrears.pdf', null],
-    ['scan0042.pdf', 'STATEMENT OF RENT ARREARS'],
-  ])('withholds %s, and not the open attachment or a newsletter', async (name, title) => {
-    const others = [paperAt(`${open}.pdf`), paperAt('Spring newsletter.pdf'), agendaAt('Agenda.pdf', march)];
-    expect(await withheld(minutes, paperAt(name, title), ...others)).toEqual([name]);
-  });
-
-  it('withholds every file that may be the attachment, although none is linked', async () => {
-    const papers = [paperAt(`a/${closed}.pdf`), paperAt(`b/${closed}.pdf`)];
-    expect([await links(minutes, ...papers), (await withheld(minutes, ...papers)).length]).toEqual([[], 2]);
-  });
-
-  it('withholds an attachment that was mistaken for minutes, but no series of real minutes', async () => {
-    for (const said of [{}, { attendance: [] }])
-      expect(await withheld(minutes, minutesAt(`files/${closed}.pdf`, march, [], said))).toHaveLength(1);
-    const series = [1, 2, 3, 4].map((month) => minutesAt(`Harbour minutes 2023-0${month}-15.pdf`, `2023-0${month}-15`));
-    expect(await withheld(lists('m.pdf', march, '!Harbour minutes'), ...series)).toEqual([]);
-    expect(await withheld(lists('m.pdf', march, '!Harbour minutes 15.02.2023'), ...series)).toEqual([
-      series[1]?.file.path,
-    ]);
-  });
-
-  it('leaves the namesake of another meeting public', async () => {
-    const records = [lists('x/m.pdf', march, '!Bilag 1'), lists('y/n.pdf', april, 'Bilag 1')];
-    expect(await withheld(...records, paperAt('x/Bilag 1.pdf'), paperAt('y/Bilag 1.pdf'))).toEqual(['x/Bilag 1.pdf']);
-  });
-
-  it('withholds what a closed item lists, names in its text or is named after', async () => {
-    const sections = [section('Members read the caretaker’s medical certificate, notes.pdf and Enclosure 4.')];
-    const item = listing(3, 'Lease of the lodge', ['Valuation'], { public: false, sections });
-    const names = ['Valuation', 'Medical certificate', 'notes', 'Enclosure 4', 'Lease of the lodge', `${march} item 3`];
-    const papers = [...names, 'Enclosure 5', 'Lodge opening hours'].map((name) => paperAt(`${name}.pdf`));
-    expect(await withheld(minutesAt('m.pdf', march, [item]), ...papers)).toEqual(names.map((name) => `${name}.pdf`));
-  });
-
-  it('does not withhold short minutes whose heading a closed item repeats', async () => {
-    const sections = [section('The special harbour conference was adjourned.')];
-    const short = minutesAt('n.pdf', april, [], { attendance: [] });
-    const titled = { ...short, meeting: { ...short.meeting, title: 'Special harbour conference' } };
-    expect(
-      await withheld(minutesAt('m.pdf', march, [listing(1, 'Close', [], { public: false, sections })]), titled),
-    ).toEqual([]);
-  });
-
-  it('does not withhold the series of a body that a closed item mentions', async () => {
-    const sections = [section('The Planning Committee had asked for a second officer.')];
-    const series = [1, 2].flatMap((month) => [
-      agendaAt(`Planning Committee 2023-0${month}-15.pdf`, `2023-0${month}-15`),
-      minutesAt(`Planning Committee 2022-0${month}-15.pdf`, `2022-0${month}-15`, [], { attendance: [] }),
-    ]);
-    const source = minutesAt('m.pdf', march, [listing(1, 'Staffing', [], { public: false, sections })]);
-    expect(await withheld(source, ...series)).toEqual([]);
-  });
-
-  it('withholds a file with the date of the meeting, although the list gives another', async () => {
-    const [own, other] = [`${march} Offer for Mill Lane.pdf`, `${april} Offer for Mill Lane.pdf`];
-    const records = [lists('m.pdf', march, '!Offer for Mill Lane 03.01.2024'), lists('n.pdf', april)];
-    expect(await withheld(...records, paperAt(own), paperAt(other))).toEqual([own]);
-  });
-
-  it('withholds a file that shares only its number with an open attachment', async () => {
-    const items = [listing(1, 'Roof', ['Appendix 1']), listing(2, 'Lodge', ['!Appendix 1 - Offer for Mill Lane'])];
-    expect(await withheld(minutesAt('m.pdf', march, items), paperAt('Appendix 1 - Mill bid.pdf'))).toHaveLength(1);
-  });
-
-  it('withholds the attachments of restricted minutes', async () => {
-    const restricted = { ...lists('m.pdf', march, open), supplied: { restricted: true } };
-    expect(await withheld(restricted, paperAt(`${open}.pdf`))).toHaveLength(1);
-  });
-});

@@ -1,5 +1,6 @@
 // Invented minutes with listed attachments, and papers that lie beside them.
 import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { catalogueOf, rowsOf } from './archive.ts';
 import { attachment, inventedRecord, item, person, type Said, section } from './invented.ts';
 
 function atPath(path: string, said: Partial<Said>, title: string | null = null): MinutesRecord {
@@ -27,3 +28,15 @@ export const paperAt = (path: string, title: string | null = null, said: Partial
 
 export const agendaAt = (path: string, date: string | null, said: Partial<Said> = {}) =>
   paperAt(path, 'Agenda', { date, more: { documentKind: 'agenda' }, ...said });
+
+export const linksIn = (file: string) =>
+  rowsOf(
+    file,
+    `SELECT p.path || ' > ' || m.path || substr(coalesce(attachment, item, meeting), 65) AS link
+      FROM paper_links JOIN documents p ON p.id = paper JOIN documents m ON m.id = meeting ORDER BY 1`,
+  ).map(({ link }) => link);
+export const links = async (...records: MinutesRecord[]) => linksIn(await catalogueOf(...records));
+
+export const [march, april] = ['2024-03-12', '2024-04-09'];
+export const lists = (path: string, date: string, ...names: string[]) =>
+  minutesAt(path, date, [listing(1, path, names)]);

@@ -1,7 +1,18 @@
 // Finds the file of each listed attachment. Only a listing and a paper that share a key are compared.
 import { type Document, fileNameOf, folderOf, type Listing, namedItem, titlesOf } from './documents.ts';
+import { liesApart } from './folders.ts';
 import { areOfTwoOrganizations, type Places } from './meetings.ts';
-import { differ, isDistinctive, isNamedDraft, type Name, readName, stemsOf } from './names.ts';
+import {
+  datesDiffer,
+  differ,
+  haveSameDate,
+  isDistinctive,
+  isNamedDraft,
+  type Name,
+  notesDiffer,
+  readName,
+  stemsOf,
+} from './names.ts';
 
 export interface AttachmentLink {
   readonly listing: Listing;
@@ -46,11 +57,13 @@ export function linkAttachments(
     const keys = keysOf(listing.name, listing.files);
     const near = [...keys, `#${listing.name.number}`]
       .flatMap((key) => index.get(`${meeting.key} ${key}`) ?? [])
-      .filter((each) => !isOfOtherDay(listing, meeting, each, places));
+      .filter(
+        (each) => !isOfOtherDay(listing, meeting, each, places) && !isOfOtherFolder(listing, meeting, each, places),
+      );
     const all = keys.map((key) => index.get(key) ?? []).filter(({ length }) => length <= maxNamesakes);
-    const own = best(listing, near, byNumber);
+    const own = best(listing, near, byNumber, meeting.language);
     const far = own === undefined && all.flat().filter((each) => mayBeFarOff(listing, meeting, each, places));
-    const match = far ? best(listing, far, byTitle) : own;
+    const match = far ? best(listing, far, byTitle, meeting.language) : own;
     return match ? [{ listing, meeting, isNear: !far, ...match }] : [];
   });
   return [...Map.groupBy(found, ({ paper }) => paper).values()].flatMap((rivals) =>
@@ -82,11 +95,20 @@ function indexOf(candidates: readonly Candidate[]): Map<string, Candidate[]> {
   return index;
 }
 
-function rankOf({ name: listed, files, itemNumber }: Listing, { name, titles, item }: Candidate): number {
+function rankOf(
+  { name: listed, files, itemNumber }: Listing,
+  { name, titles, item }: Candidate,
+  language: string,
+): number {
   if (differ(itemNumber, item)) return Infinity;
   if (files.includes(name.whole)) return byFileName;
-  if (differ(listed.number, name.number) || differ(listed.date, name.date)) return Infinity;
-  const named = [name, ...titles].filter((each) => !differ(listed.number, each.number));
+  const isOther = (other: Name): boolean =>
+    differ(listed.number, other.number) ||
+    notesDiffer(listed, other) ||
+    // A file's name may begin with the number of its item.
+    (differ(listed.lead, other.lead) && other.lead !== itemNumber);
+  if (isOther(name) || datesDiffer(listed, name, language)) return Infinity;
+  const named = [name, ...titles].filter((each) => !isOther(each));
   const numbered = named.filter(({ number }) => number !== null && number === listed.number);
   const hasSubject = ({ subject }: Name): boolean => subject !== '' && subject === listed.subject;
   if (numbered.some(hasSubject)) return byNumberAndName;
@@ -103,8 +125,9 @@ function best(
   listing: Listing,
   candidates: readonly Candidate[],
   maxRank: number,
+  language: string,
 ): { paper: Document; rank: number } | null | undefined {
-  const ranked = [...new Set(candidates)].map((each) => ({ ...each, rank: rankOf(listing, each) }));
+  const ranked = [...new Set(candidates)].map((each) => ({ ...each, rank: rankOf(listing, each, language) }));
   const rank = Math.min(...ranked.map((each) => each.rank));
   if (rank > maxRank) return undefined;
   const preferences: ((each: Candidate) => boolean)[] = [
@@ -127,9 +150,15 @@ function best(
 /** The folder for a year may have the minutes of one meeting, and the reports to all of them. */
 function isOfOtherDay(listing: Listing, meeting: Document, { paper, name }: Candidate, places: Places): boolean {
   const isListedSo = listing.files.includes(name.whole) || name.whole === listing.name.whole;
-  if (isListedSo || (name.date !== null && name.date === listing.name.date) || places.meetingOf(paper)) return false;
+  if (isListedSo || haveSameDate(name, listing.name, meeting.language) || places.meetingOf(paper)) return false;
   const days = places.namedDays(paper);
   return days.length > 0 && !days.includes(meeting.date ?? '');
+}
+
+/** Any folder may have an "Appendix 1". */
+function isOfOtherFolder(listing: Listing, meeting: Document, { paper, name }: Candidate, places: Places): boolean {
+  if (listing.files.includes(name.whole) || (isDistinctive(listing.name) && name.subject !== '')) return false;
+  return !places.meetingOf(paper) && liesApart(paper, meeting, `${listing.itemTitle ?? ''} ${listing.printed}`);
 }
 
 /** A paper that does not lie with the meeting needs a name of its own, and must not belong to another. */
@@ -151,6 +180,8 @@ interface Claim {
 function contests(other: Claim, one: Claim): boolean {
   if (other.meeting.key !== one.meeting.key) return !one.isNear;
   if (other === one || other.meeting !== one.meeting) return false;
-  const isRepeated = other.listing.name.subject === one.listing.name.subject && isDistinctive(one.listing.name);
+  const [own, others] = [one.listing.name, other.listing.name];
+  const isRepeated =
+    own.subject === others.subject && isDistinctive(own) && !notesDiffer(own, others) && !datesDiffer(own, others);
   return other.rank < one.rank || (other.rank === one.rank && !isRepeated);
 }

@@ -21,8 +21,6 @@ export interface Document {
   readonly opening: string;
 }
 
-export const isPaper = ({ kind }: Pick<Document, 'kind'>): boolean => kind === 'agenda' || kind === 'other';
-
 export const paperKinds = "('agenda', 'other')";
 
 export const readDocuments = (db: DatabaseSync): Document[] =>
@@ -59,6 +57,7 @@ export interface Listing {
   readonly meeting: string;
   readonly item: string | null;
   readonly itemNumber: string | null;
+  readonly itemTitle: string | null;
   readonly printed: string;
   readonly name: Name;
   /** Its document number. */
@@ -68,7 +67,7 @@ export interface Listing {
 }
 
 type ListingRow = Record<'id' | 'meeting' | 'printed', string> &
-  Record<'item' | 'itemNumber' | 'number' | 'reference' | 'fileName' | 'url', string | null>;
+  Record<'item' | 'itemNumber' | 'itemTitle' | 'number' | 'reference' | 'fileName' | 'url', string | null>;
 
 /** A shorter document number is in other names by chance. */
 const minReference = 5;
@@ -77,11 +76,11 @@ const minReference = 5;
 export function readListings(db: DatabaseSync, condition: string): Listing[] {
   const rows = rowsOf<ListingRow>(
     db,
-    `SELECT a.id, a.meeting, a.item, i.number AS itemNumber, a.number, a.name AS printed, a.reference,
-        a.file_name AS fileName, a.url
+    `SELECT a.id, a.meeting, a.item, i.number AS itemNumber, i.title AS itemTitle, a.number, a.name AS printed,
+        a.reference, a.file_name AS fileName, a.url
       FROM attachments a LEFT JOIN items i ON i.id = a.item WHERE ${condition} ORDER BY a.id`,
   );
-  return rows.map(({ id, meeting, item, itemNumber, number, printed, reference, fileName, url }) => {
+  return rows.map(({ id, meeting, item, itemNumber, itemTitle, number, printed, reference, fileName, url }) => {
     const name = readName(printed);
     const references = (reference?.length ?? 0) >= minReference ? [reference] : [];
     return {
@@ -89,13 +88,17 @@ export function readListings(db: DatabaseSync, condition: string): Listing[] {
       meeting,
       item,
       itemNumber: itemNumber && numberKey(itemNumber),
+      itemTitle,
       printed,
       reference: references[0] ?? null,
-      name: name.number === null && number !== null ? { ...name, number: numberKey(number) } : name,
+      name: name.number === null && number !== null ? withNumber(name, numberKey(number)) : name,
       files: [fileName, linkedFile(url), ...references].flatMap((each) => (each && readName(each).whole) || []),
     };
   });
 }
+
+/** What was read as the number of an entry may be the beginning of its name: "12 Mill Lane". */
+const withNumber = (name: Name, number: string): Name => ({ ...name, number, lead: name.lead ?? number });
 
 function linkedFile(url: string | null): string | null {
   const [, name] = /([^/\\=]{1,255}\.(?:pdf|docx?|rtf|odt))(?:$|[?#&])/iu.exec(url?.slice(-400) ?? '') ?? [];

@@ -8,14 +8,17 @@ import type { Attachment, MinutesRecord } from '../../../schemas/record.ts';
 /** `digest` covers all that `links/papers` and `protection` read of the record. It comes first, because each update reads it. */
 export const paperEvidenceDefinition = `CREATE TABLE link_openings (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE,
   digest TEXT NOT NULL, withheld_items TEXT NOT NULL, closed_names TEXT NOT NULL, is_closed INTEGER NOT NULL,
-  is_attended INTEGER NOT NULL, has_redactions INTEGER NOT NULL, lines TEXT NOT NULL) STRICT`;
+  is_attended INTEGER NOT NULL, has_redactions INTEGER NOT NULL, lines TEXT NOT NULL, people TEXT NOT NULL) STRICT`;
 
 const opening = { characters: 500, lines: 8 } as const;
 const minAttendees = 2;
 
-export function paperEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, text: string | null) => void {
-  const insert = db.prepare('INSERT INTO link_openings VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
-  return (record, text) => {
+/** `record` still has the people that the other tables leave out of a paper. */
+export function paperEvidenceWriter(
+  db: DatabaseSync,
+): (record: MinutesRecord, text: string | null, isPaper: boolean) => void {
+  const insert = db.prepare('INSERT INTO link_openings VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  return (record, text, isPaper) => {
     const { id, file, language, meeting, attendance, items, attachments, issues } = record;
     const closures = closuresOf(record, text);
     const withheld = withheldItems(record, closures);
@@ -36,8 +39,19 @@ export function paperEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, t
     ]);
     const names = [file.path ?? file.name, language, meeting.organization, meeting.body, meeting.title];
     const digest = hash('sha256', JSON.stringify([values, names, attachments.map(listed), business]));
-    insert.run(id, digest.slice(0, 16), ...values);
+    insert.run(id, digest.slice(0, 16), ...values, JSON.stringify(isPaper ? peopleIn(record) : []));
   };
+}
+
+function peopleIn({ attendance, items }: MinutesRecord): string[] {
+  const names = items.flatMap(({ votes, decisions }) => [
+    ...votes.flatMap(({ mover, seconder, ballots }) => [mover, seconder, ...ballots.map(({ name }) => name)]),
+    ...decisions.flatMap(({ dissent, elected = [] }) => [
+      ...dissent.map(({ person }) => person),
+      ...elected.map(({ name }) => name),
+    ]),
+  ]);
+  return [...new Set([...attendance.map(({ name }) => name), ...names])].filter((name) => name !== null);
 }
 
 const listed = (each: Attachment): unknown => [

@@ -1,19 +1,21 @@
 // Links each paper to the attachments that list it, or else to its item or its meeting.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import { memoised } from '../../memoised.ts';
 import type { PaperLinkRow } from '../../tables/papers.ts';
 import { paperTargets } from '../edits/papers.ts';
 import type { PaperEdit } from '../edits/repository.ts';
 import { linkAttachments } from './attachments.ts';
-import { type Document, fileNameOf, isPaper, namedItem, paperKinds, readDocuments, readListings } from './documents.ts';
+import { type Document, fileNameOf, namedItem, paperKinds, readDocuments, readListings } from './documents.ts';
 import { digestOfEvidence } from './evidence.ts';
 import { placesIn } from './meetings.ts';
-import { isDistinctive, numberKey, readName } from './names.ts';
+import { isDistinctive, numberKey, readName, stemsOf } from './names.ts';
 
 export type Link = Omit<PaperLinkRow, 'id'>;
 
-const linkedByUser = 'linked by a user';
+export const linkedByUser = 'linked by a user';
 
 export function linkPapers(db: DatabaseSync, edits: readonly PaperEdit[]): Link[] {
   const keys = db.prepare('SELECT meeting_key AS key FROM meetings WHERE id = ?');
@@ -39,7 +41,7 @@ function keptLinks(db: DatabaseSync): Link[] {
 
 function findLinks(db: DatabaseSync): Link[] {
   const documents = readDocuments(db);
-  const papers = documents.filter(isPaper);
+  const papers = documents.filter(({ kind }) => isPaperKind(kind));
   const places = placesIn(documents);
   const listings = readListings(db, `a.meeting NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds})`);
   const ofAttachments = linkAttachments(listings, papers, places).map(
@@ -70,7 +72,11 @@ function itemFinder(db: DatabaseSync): (paper: Document, meeting: string) => str
     const [only, second] = itemsOf(meeting).filter((item) =>
       number === null ? readName(item.title).subject === name.subject : numberKey(item.number ?? '') === number,
     );
-    return only && !second ? only.id : null;
+    if (!only || second) return null;
+    // The agenda may have numbered the items otherwise.
+    const shared = ({ title }: { title: string }): number =>
+      stemsOf(readName(title).words).intersection(stemsOf(name.words)).size;
+    return itemsOf(meeting).some((item) => shared(item) > shared(only)) ? null : only.id;
   };
 }
 

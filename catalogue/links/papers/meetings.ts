@@ -1,12 +1,15 @@
 // Finds the meeting that a paper belongs to, by its date and its folder.
+
 import { findDates, isoDate } from '../../../extractors/text/dates.ts';
 import { fold } from '../../../extractors/text/folding.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
 import { calendarFor } from '../dates/calendars.ts';
 import { covers, type NamedDate, readFileName } from '../dates/file-names.ts';
-import { type Document, fileNameOf, folderOf, isPaper, namedItem } from './documents.ts';
-import { keyWords, readName, stemsOf } from './names.ts';
+import { type Document, fileNameOf, folderOf, namedItem } from './documents.ts';
+import { liesApart } from './folders.ts';
+import { keyWords, readingsIn, readName, stemsOf } from './names.ts';
 
 export interface PaperPlace {
   /** The main document of the meeting. */
@@ -29,7 +32,7 @@ const heading = { lines: 5, length: 160 } as const;
 
 export function placesIn(documents: readonly Document[]): Places {
   const byId = new Map(documents.map((document) => [document.id, document]));
-  const minutes = documents.filter((document) => !isPaper(document));
+  const minutes = documents.filter((document) => !isPaperKind(document.kind));
   const meetings = minutes.filter(({ id, key }) => id === key);
   const byDate = Map.groupBy(meetings, ({ date }) => date);
   const inFolder = meetingsByFolder(minutes);
@@ -65,9 +68,9 @@ export function placesIn(documents: readonly Document[]): Places {
   const placeOf = memoised((id): { place: PaperPlace | null } => {
     const paper = byId.get(id);
     const main = byId.get(byId.get(paper?.preferred ?? '')?.key ?? '');
-    if (paper?.kind === 'agenda' && paper.preferred !== id && main && !isPaper(main))
+    if (paper?.kind === 'agenda' && paper.preferred !== id && main && !isPaperKind(main.kind))
       return { place: { meeting: main, reason: 'it has the items of the meeting' } };
-    return { place: paper && isPaper(paper) ? (byDay(paper) ?? byFolder(paper)) : null };
+    return { place: paper && isPaperKind(paper.kind) ? (byDay(paper) ?? byFolder(paper)) : null };
   });
   return {
     byId,
@@ -93,7 +96,7 @@ function meetingsByFolder(minutes: readonly Document[]): Map<string, string> {
 
 const readings = memoised((languageAndName): readonly NamedDate[] => {
   const [language = '', name = ''] = languageAndName.split('/');
-  return readFileName(name, language).readings;
+  return readingsIn(readFileName(name, language).readings, language);
 });
 
 const daysIn = (name: string, language: string): string[] =>
@@ -113,7 +116,7 @@ function meetingDays(paper: Document): string[] {
   const { kind, date, language } = paper;
   const name = fileNameOf(paper);
   const named = [...daysIn(name, language), ...folderDays(paper)];
-  if (kind === 'agenda') return date === null ? named : [date, ...named];
+  if (kind === 'agenda') return date === null ? named : named.includes(date) ? [date] : [date, ...named];
   const lines = headingOf(paper);
   const printed = lines.flatMap((line, at) => {
     if (!/\d/u.test(line) || !namesMeeting(`${lines[at - 1] ?? ''} ${line}`)) return [];
@@ -156,5 +159,8 @@ export function areOfTwoOrganizations(one: Document, other: Document): boolean {
 function mayBeOf(paper: Document, meeting: Document): boolean {
   const [own, others] = [bodyStems(paper.body ?? ''), bodyStems(meeting.body ?? '')];
   const isSameBody = own.isSubsetOf(others) || others.isSubsetOf(own) || namesBody(headingOf(paper).join(' '), meeting);
-  return isSameBody && !areOfTwoOrganizations(paper, meeting);
+  if (!isSameBody || areOfTwoOrganizations(paper, meeting)) return false;
+  const namesOwner =
+    paper.body !== null || paper.organization !== null || namesBody(headingOf(paper).join(' '), meeting);
+  return namesOwner || !liesApart(paper, meeting);
 }

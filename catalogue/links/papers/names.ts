@@ -4,6 +4,7 @@
 import { normaliseText } from '../../../extractors/text/normalisation.ts';
 import { memoised } from '../../memoised.ts';
 import { wordList } from '../../word-lists.ts';
+import { type NamedDate, readFileName } from '../dates/file-names.ts';
 
 export interface Name {
   /** All its letters and digits. */
@@ -12,8 +13,12 @@ export interface Name {
   readonly number: string | null;
   /** The number of the agenda item that it names. */
   readonly item: string | null;
-  /** The digits of a date in it, sorted, because names put its parts in any order. */
-  readonly date: string | null;
+  /** A number in front of its words, which may be its place in a list or a house number. */
+  readonly lead: string | null;
+  /** The ways to read a date in digits. */
+  readonly dates: readonly NamedDate[];
+  /** The words and numbers that it has in brackets. */
+  readonly notes: readonly string[];
   /** What it is about: its words without those numbers, a date in digits and a note in brackets. */
   readonly words: readonly string[];
   /** Those words, joined. */
@@ -45,21 +50,42 @@ const itemLabel = labelPattern(`${anyOf('agendaItems')}|§`);
 const dateInDigits =
   /(?<!\d)(?:\d{4}[ ._-]\d\d?[ ._-]\d\d?|\d\d?[._/-]\d\d?[._/-]\d\d(?:\d\d)?|(?:19|20)\d{6})(?!\d)/gu;
 const note = /[([][^()[\]]{0,80}[)\]]/gu;
-const runningNumber = /^\s{0,9}\d{1,2}(?:\.\d{1,2})?[ ._)-]{1,4}(?=\p{L})/u;
+const runningNumber = /^\s{0,9}(\d{1,2}(?:\.\d{1,2})?)[ ._)-]{1,4}(?=\p{L})/u;
 const extension = /(?:\.(?:pdf|doc[xm]?|dotx?|rtf|odt|html?|txt|md|xml|tiff?|jpe?g|png|xlsx?|pptx?)){1,2}(?!\p{L})/giu;
 
 /** "03." and "3" are the same. */
 export const numberKey = (printed: string): string =>
   (plain(printed).match(/\d+|\p{L}+/gu) ?? []).map((part) => part.replace(/^0{1,5}(?=\d)/u, '')).join('.');
 
-const dateKey = (printed: string | undefined): string | null =>
-  printed === undefined
-    ? null
-    : [...printed.replace(/(?<!\d)(?:19|20)(?=\d\d)/u, '').replaceAll(/[^1-9]/gu, '')].sort().join('');
-
 /** Both are known, and not the same. */
 export const differ = (one: string | null, other: string | null): boolean =>
   one !== null && other !== null && one !== other;
+
+/** Only English may put the month before the day. */
+export const readingsIn = (dates: readonly NamedDate[], language: string): NamedDate[] =>
+  dates.filter(({ order }) => order !== 'mdy' || /^(?:en|und)\b/u.test(language));
+
+/** Some reading of one's date is one of the other's. Both are taken to put the day and the month in the same order. */
+export const haveSameDate = (one: Name, other: Name, language = 'und'): boolean =>
+  readingsIn(one.dates, language).some(({ order, year, month, day }) =>
+    readingsIn(other.dates, language).some(
+      (each) =>
+        each.year === year &&
+        each.month === month &&
+        each.day === day &&
+        (each.order === order || each.order === 'ymd' || order === 'ymd'),
+    ),
+  );
+
+export const datesDiffer = (one: Name, other: Name, language = 'und'): boolean =>
+  one.dates.length > 0 && other.dates.length > 0 && !haveSameDate(one, other, language);
+
+/** "(North)" is not "(South)", but "(2)" may only count the copies of a file. */
+export const notesDiffer = (one: Name, other: Name): boolean =>
+  [/\d/u, /\p{L}/u].some((kind) => {
+    const [own, others] = [one, other].map(({ notes }) => new Set(notes.filter((word) => kind.test(word))));
+    return own !== undefined && others !== undefined && !own.isSubsetOf(others) && !others.isSubsetOf(own);
+  });
 
 export const readName = memoised((printed): Name => {
   const text = plain(spaced(printed.replaceAll(extension, '')));
@@ -69,9 +95,20 @@ export const readName = memoised((printed): Name => {
     return first?.[1] && numberKey(first[1]);
   });
   const rest = undated.replaceAll(attachmentLabel, ' ').replaceAll(itemLabel, ' ').replaceAll(note, ' ');
-  const date = dateKey(text.match(dateInDigits)?.[0]);
+  const [date] = text.match(dateInDigits) ?? [];
+  const dates = date ? readFileName(date.replaceAll('/', '-'), 'und').readings.filter(({ day }) => day) : [];
+  const lead = runningNumber.exec(rest)?.[1];
   const words = rest.replace(runningNumber, '').match(/\p{L}+|\d+/gu) ?? [];
-  return { whole: text.replaceAll(/[^\p{L}\d]/gu, ''), number, item, date, words, subject: words.join('') };
+  return {
+    whole: text.replaceAll(/[^\p{L}\d]/gu, ''),
+    number,
+    item,
+    lead: lead === undefined ? null : numberKey(lead),
+    dates,
+    notes: keyWords(undated.match(note)?.join() ?? ''),
+    words,
+    subject: words.join(''),
+  };
 });
 
 /** The numbers of the attachments that a text refers to. */

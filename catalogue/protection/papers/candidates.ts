@@ -1,14 +1,11 @@
 // Indexes the documents that closed business may refer to, by the words of their names and titles.
+
 import type { DatabaseSync } from 'node:sqlite';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import { rowsOf } from '../../check-up/rows.ts';
-import {
-  type Document,
-  fileNameOf,
-  isPaper,
-  namedItem,
-  readDocuments,
-  titlesOf,
-} from '../../links/papers/documents.ts';
+import { readFileName } from '../../links/dates/file-names.ts';
+import { type Document, fileNameOf, namedItem, readDocuments, titlesOf } from '../../links/papers/documents.ts';
+import { foldersApart } from '../../links/papers/folders.ts';
 import { placesIn } from '../../links/papers/meetings.ts';
 import { keyWords, type Name, readName, stemsOf } from '../../links/papers/names.ts';
 import { memoised } from '../../memoised.ts';
@@ -26,13 +23,15 @@ export interface Candidate {
 
 export interface Candidates {
   readonly byId: ReadonlyMap<string, Document>;
-  /** By a `whole`, a `subject`, a stem, or `#` and a number. Minutes have no stems. */
+  /** By a `whole`, a `subject`, a stem, `#` and its number, or `§` and that of its item. Minutes have no stems. */
   withKey(key: string): readonly Candidate[];
   /** The names of papers, and their titles unless those recur, by their first word. */
   startingWith(word: string): readonly { readonly candidate: Candidate; readonly name: Name }[];
   /** Whether its date or its folder puts it with this meeting or with another. */
   placeOf(candidate: Candidate, meeting: Document | undefined): 'here' | 'elsewhere' | 'unknown';
-  /** The other documents with the same text. */
+  /** Whether it is linked to this meeting by its date or by the meeting's own folder. */
+  isLinkedTo(candidate: Candidate, meeting: Document | undefined): boolean;
+  /** The other documents with the same text, or with the same path but for the extension. */
   versionsOf(document: Document): readonly Document[];
 }
 
@@ -62,10 +61,10 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
   const documents = readDocuments(db);
   const sql = 'SELECT document AS id FROM link_openings WHERE is_attended';
   const attended = new Set(rowsOf<{ id: string }>(db, sql).map(({ id }) => id));
-  const isMinutes = (document: Document): boolean => !isPaper(document) && attended.has(document.id);
+  const isMinutes = (document: Document): boolean => !isPaperKind(document.kind) && attended.has(document.id);
   const places = placesIn(
     documents.map((each) =>
-      isPaper(each) || isMinutes(each) || sources.has(each.id) ? each : { ...each, kind: 'other' },
+      isPaperKind(each.kind) || isMinutes(each) || sources.has(each.id) ? each : { ...each, kind: 'other' },
     ),
   );
   const headings = documents
@@ -94,7 +93,10 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
       const loose = candidate.isMinutes
         ? []
         : [...specificStems(name, candidate.document.language), ...longNumbersIn(name)];
-      return [name.whole, name.subject, ...loose, ...(name.number === null ? [] : [`#${name.number}`])].map((key) => ({
+      const numbers = [name.number && `#${name.number}`, candidate.item && `§${candidate.item}`].flatMap(
+        (key) => key || [],
+      );
+      return [name.whole, name.subject, ...loose, ...numbers].map((key) => ({
         key,
         candidate,
       }));
@@ -118,6 +120,11 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
     return { home, days: [...(document ? places.namedDays(document) : []), ...(home?.date ? [home.date] : [])] };
   });
   const versions = Map.groupBy(documents, ({ preferred }) => preferred);
+  const stemOf = ({ id, file, path }: Document): string => (id === file ? path.replace(/\.\w{2,4}$/u, '') : id);
+  const formats = Map.groupBy(
+    documents.filter((each) => !isMinutes(each)),
+    stemOf,
+  );
   return {
     byId,
     withKey,
@@ -128,6 +135,28 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
       if (home?.key === meeting.key || days.includes(meeting.date ?? '')) return 'here';
       return home && home.id !== document.id ? 'elsewhere' : 'unknown';
     },
-    versionsOf: (document) => versions.get(document.preferred)?.filter((other) => other !== document) ?? [],
+    isLinkedTo: ({ document }, meeting) =>
+      meeting !== undefined && places.meetingOf(document)?.meeting.key === meeting.key,
+    versionsOf: (document) => [
+      ...(versions.get(document.preferred)?.filter((other) => other !== document) ?? []),
+      ...(formats.get(stemOf(document))?.filter(({ path }) => path !== document.path) ?? []),
+    ],
   };
+}
+
+/** A meeting receives the accounts of last year and the budget for the next. */
+const nearYears = 1;
+
+/** Its name or its own folders give a year, and none that is near that of the meeting. */
+export function isOfOtherYear({ document }: Candidate, meeting: Document | undefined): boolean {
+  if (!meeting?.date) return false;
+  const year = Number(meeting.date.slice(0, 4));
+  const years = [fileNameOf(document), ...foldersApart(document, meeting)].flatMap((name) => [
+    // Digits that could be a date with a short year may as well be a case number.
+    ...readFileName(name, document.language).readings.flatMap((each) =>
+      Math.abs(each.year - year) <= nearYears ? each.year : [],
+    ),
+    ...(name.match(/(?<!\d)(?:19|20)\d\d(?=\D|$|[01]\d[0-3]\d(?!\d))/gu) ?? []).map(Number),
+  ]);
+  return years.length > 0 && years.every((each) => Math.abs(each - year) > nearYears);
 }

@@ -1,11 +1,11 @@
 // Finds the files that minutes list as a closed attachment, or under a closed item.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../check-up/rows.ts';
-import { numberReason } from '../../links/papers/attachments.ts';
 import { type Document, readListings } from '../../links/papers/documents.ts';
 import { numberKey, readName } from '../../links/papers/names.ts';
 import { readCandidates } from './candidates.ts';
-import { filesInText, filesOfListing, type Search } from './matching.ts';
+import { filesInText, filesOfItem, filesOfListing, type Search } from './matching.ts';
+import { closedItems, isClosed, readOpenBusiness } from './open.ts';
 
 /** The place in some minutes for which a file is withheld. The ids are those of the catalogue. */
 export interface ClosedListing {
@@ -16,17 +16,15 @@ export interface ClosedListing {
   readonly quote: string;
 }
 
-const closedItems = `SELECT value FROM link_openings, json_each(withheld_items) WHERE withheld_items <> '[]'
-  UNION SELECT id FROM link_openings CROSS JOIN items ON meeting = document WHERE is_closed`;
-const isClosed = `(a.closed OR a.item IN (${closedItems}) OR a.meeting IN (SELECT document FROM link_openings WHERE is_closed))`;
 const heading = "trim(coalesce(i.number, '') || ' ' || i.title)";
 
 /** By the id of the document that must be withheld. */
 export function closedPapers(db: DatabaseSync): Map<string, ClosedListing[]> {
   const listings = readListings(db, isClosed);
-  const items = rowsOf<ClosedListing & { number: string | null; text: string }>(
+  const items = rowsOf<ClosedListing & { number: string | null; title: string; place: number; text: string }>(
     db,
-    `SELECT i.meeting, i.id AS item, NULL AS attachment, i.number, ${heading} AS quote,
+    `SELECT i.meeting, i.id AS item, NULL AS attachment, i.number, i.title, ${heading} AS quote,
+        (SELECT count(*) FROM items o WHERE o.meeting = i.meeting AND o.level = 1 AND o.position <= i.position) AS place,
         i.title || ' ' || coalesce((SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id), '') AS text
       FROM items i JOIN documents d ON d.id = i.meeting WHERE i.id IN (${closedItems}) AND d.kind <> 'other' ORDER BY i.id`,
   );
@@ -66,26 +64,28 @@ export function closedPapers(db: DatabaseSync): Map<string, ClosedListing[]> {
   }
   for (const listing of formerNames)
     add(listing, (search) => filesOfListing({ name: readName(listing.quote), files: [], itemNumber: null }, search));
-  for (const { text, number, ...listing } of items)
-    add(listing, (search) => filesInText(text, number && numberKey(number), search));
+  for (const { text, number, title, place, ...listing } of items)
+    add(listing, (search) => {
+      const itemNumber = number && numberKey(number);
+      // Minutes that number their items through the year may have an agenda that counts from 1.
+      const numbers = [itemNumber ?? [], search.open.hasItem(search.source, `${place}`) ? [] : `${place}`].flat();
+      return [...filesInText(text, { itemNumber, itemTitle: title }, search), ...filesOfItem(title, numbers, search)];
+    });
   return found;
 }
 
 /** The ids of the papers of minutes of which it is not known what they close. `text` is all that they say. */
 export function possiblePapers(db: DatabaseSync, meeting: string, text: string): string[] {
   const linked = rowsOf<{ id: string }>(db, 'SELECT paper AS id FROM paper_links WHERE meeting = ?', meeting);
-  const named = text === '' ? [] : filesInText(text, null, searchIn(db, new Set([meeting]))(meeting));
+  const named =
+    text === ''
+      ? []
+      : filesInText(text, { itemNumber: null, itemTitle: null }, searchIn(db, new Set([meeting]))(meeting));
   return [...new Set([...linked, ...named].map(({ id }) => id))];
 }
 
 function searchIn(db: DatabaseSync, sources: ReadonlySet<string>): (source: string) => Search {
   const candidates = readCandidates(db, sources);
-  const sql = `SELECT paper FROM paper_links JOIN attachments a ON a.id = attachment
-    WHERE ${isClosed} IS NOT TRUE AND reason <> ?`;
-  const open = new Set(rowsOf<{ paper: string }>(db, sql, numberReason).map(({ paper }) => paper));
-  return (id) => ({
-    candidates,
-    source: candidates.byId.get(id),
-    isListedAsOpen: ({ document }) => open.has(document.id),
-  });
+  const open = readOpenBusiness(db, candidates);
+  return (id) => ({ candidates, open, source: candidates.byId.get(id) });
 }

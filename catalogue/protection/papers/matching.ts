@@ -1,18 +1,34 @@
 // Decides which documents a closed attachment, or the text of a closed item, may refer to. A match that is too
 // doubtful to be shown as a link is enough, because a person can release the file.
-import { type Document, isPaper, type Listing } from '../../links/papers/documents.ts';
-import { differ, keyWords, type Name, numbersIn, readName } from '../../links/papers/names.ts';
-import { type Candidate, type Candidates, longNumbersIn, maxNamesakes, specificStems } from './candidates.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
+import type { Document, Listing } from '../../links/papers/documents.ts';
+import {
+  datesDiffer,
+  differ,
+  haveSameDate,
+  keyWords,
+  type Name,
+  numbersIn,
+  readName,
+} from '../../links/papers/names.ts';
+import {
+  type Candidate,
+  type Candidates,
+  isOfOtherYear,
+  longNumbersIn,
+  maxNamesakes,
+  specificStems,
+} from './candidates.ts';
+import type { OpenBusiness } from './open.ts';
 
 export interface Search {
   readonly candidates: Candidates;
   /** The document with the closed business. Undefined if its record is lost. */
   readonly source: Document | undefined;
-  /** Whether a document is linked to a public attachment, by more than its number. */
-  isListedAsOpen(candidate: Candidate): boolean;
+  readonly open: OpenBusiness;
 }
 
-type Listed = Pick<Listing, 'name' | 'files' | 'itemNumber'> & Partial<Pick<Listing, 'reference'>>;
+type Listed = Pick<Listing, 'name' | 'files' | 'itemNumber'> & Partial<Pick<Listing, 'reference' | 'itemTitle'>>;
 
 /** The share of the shorter name's words that two names must have in common. */
 const minShare = 0.6;
@@ -22,7 +38,7 @@ const maxWithWord = 100;
 const minWordLength = 12;
 
 export function filesOfListing(listed: Listed, search: Search): Document[] {
-  const { candidates, source, isListedAsOpen } = search;
+  const { candidates, source, open } = search;
   const { name, files } = listed;
   const stems = specificStems(name, source?.language ?? 'und');
   const words = [...stems, ...longNumbersIn(readName(listed.reference ?? ''))].filter(
@@ -32,15 +48,54 @@ export function filesOfListing(listed: Listed, search: Search): Document[] {
   const all = [...new Set(keys.flatMap(candidates.withKey))].filter(({ document }) => document.file !== source?.file);
   const same = all.filter((each) => hasSameName(listed, stems, each));
   const hasOwn = same.some((each) => candidates.placeOf(each, source) === 'here');
+  const business = stems.union(specificStems(readName(listed.itemTitle ?? ''), source?.language ?? 'und'));
   const isMeant = (each: Candidate): boolean => {
     const isNamed = same.includes(each);
     if (each.isMinutes) return isNamed && (same.length <= maxNamesakes || each.document.date === source?.date);
     const place = candidates.placeOf(each, source);
-    if (isNamed) return place !== 'elsewhere' || (!hasOwn && stems.size > 0 && !isListedAsOpen(each));
-    if (place === 'elsewhere' || isListedAsOpen(each) || differ(listed.itemNumber, each.item)) return false;
-    return isSimilar(name, stems, each, place === 'here');
+    if (isNamed) return place !== 'elsewhere' || (!hasOwn && stems.size > 0 && !open.isLinked(each));
+    if (place === 'elsewhere' || open.isLinked(each)) return false;
+    // Any meeting and any item may have an attachment of that number.
+    const isOfOther =
+      (differ(listed.itemNumber, each.item) && open.hasItem(source, each.item)) ||
+      (place !== 'here' && isOfOtherYear(each, source)) ||
+      (business.isDisjointFrom(specificStems(each.name, each.document.language)) && open.isOfItem(each));
+    return isSimilar(name, stems, each, place === 'here', !isOfOther);
   };
-  return all.filter(isMeant).map(({ document }) => document);
+  return withoutOtherYears(all.filter(isMeant), name, search).map(({ document }) => document);
+}
+
+/** An old lease may well be the attachment. But of files that differ only in their dates, those of other years are not. */
+function withoutOtherYears(found: readonly Candidate[], listed: Name, { candidates, source }: Search): Candidate[] {
+  const wordsOf = ({ name, document }: Candidate): string => [...specificStems(name, document.language)].join();
+  return [...Map.groupBy(found, wordsOf).values()].flatMap((series) => {
+    const isOld = (each: Candidate): boolean => isOfOtherYear(each, source) && !candidates.isLinkedTo(each, source);
+    const isDated = ({ name }: Candidate): boolean => name.dates.length > 0 || yearIn(name) !== null;
+    const current = series.filter((each) => !isOld(each));
+    const isListedWithDate = listed.dates.length > 0 || yearIn(listed) !== null;
+    return !isListedWithDate && (series.length > maxNamesakes || current.some(isDated)) ? current : series;
+  });
+}
+
+/** The papers that are named after an item, and may mean this one: the agenda may have numbered it otherwise. */
+export function filesOfItem(
+  title: string,
+  numbers: readonly string[],
+  { candidates, source, open }: Search,
+): Document[] {
+  const subject = specificStems(readName(title), source?.language ?? 'und');
+  const isMeant = (each: Candidate): boolean => {
+    if (each.item === null || each.isMinutes || each.document.file === source?.file || open.isLinked(each))
+      return false;
+    const place = candidates.placeOf(each, source);
+    const own = specificStems(each.name, each.document.language);
+    const shared = own.intersection(subject).size;
+    if (place === 'elsewhere' || open.sharedWords(source, own) > shared) return false;
+    if (place === 'here') return shared > 0 || numbers.includes(each.item);
+    return shared >= Math.max(1, minShare * own.size) && !isOfOtherYear(each, source);
+  };
+  const keys = [...subject, ...numbers.map((number) => `§${number}`)];
+  return [...new Set(keys.flatMap(candidates.withKey))].filter(isMeant).map(({ document }) => document);
 }
 
 function hasSameName(
@@ -50,10 +105,10 @@ function hasSameName(
 ): boolean {
   const { name, titles, isMinutes } = candidate;
   const hasSubject = (other: Name): boolean =>
-    other.subject !== '' && other.subject === listed.subject && !differ(other.date, listed.date);
+    other.subject !== '' && other.subject === listed.subject && !datesDiffer(other, listed);
   const hasNumber = ({ number }: Name): boolean => number !== null && number === listed.number;
   // Minutes are often called just that.
-  const isEnough = !isMinutes || stems.size > 0 || hasNumber(name) || (name.date !== null && name.date === listed.date);
+  const isEnough = !isMinutes || stems.size > 0 || hasNumber(name) || haveSameDate(name, listed);
   if (isEnough && (files.includes(name.whole) || hasSubject(name))) return true;
   if (isMinutes && hasNumber(name) && (name.subject === '' || listed.subject === '')) return true;
   const number = readName(reference ?? '').whole;
@@ -61,14 +116,22 @@ function hasSameName(
   return titles.some((title) => hasSubject(title) && (hasNumber(title) || stems.size > Number(isMinutes)));
 }
 
-function isSimilar(listed: Name, stems: ReadonlySet<string>, candidate: Candidate, isHere: boolean): boolean {
+/** `byNumber` is false if nothing but its words may show it. */
+function isSimilar(
+  listed: Name,
+  stems: ReadonlySet<string>,
+  candidate: Candidate,
+  isHere: boolean,
+  byNumber: boolean,
+): boolean {
   const { name, titles, document } = candidate;
   return [name, ...titles].some((other) => {
     // The list may give the attachment's own date, and the file's name that of the meeting.
-    if ((!isHere && differ(other.date, listed.date)) || differ(yearIn(other), yearIn(listed))) return false;
+    if ((!isHere && datesDiffer(other, listed)) || differ(yearIn(other), yearIn(listed))) return false;
     const own = specificStems(other, document.language);
     const [shared, fewer] = [own.intersection(stems).size, Math.min(own.size, stems.size)];
-    if (other.number !== null && other.number === listed.number) return isHere || fewer === 0 || shared > 0;
+    if (other.number !== null && other.number === listed.number)
+      return shared > 0 || (byNumber && (isHere || fewer === 0));
     // A line at the top of a paper may be any sentence.
     if (other !== name)
       return shared >= 2 && shared >= minShare * (shared === stems.size ? 1 : Math.max(own.size, stems.size));
@@ -79,23 +142,27 @@ function isSimilar(listed: Name, stems: ReadonlySet<string>, candidate: Candidat
 const yearIn = ({ words }: Name): string | null => words.find((word) => /^(?:1[6-9]|20)\d\d$/u.test(word)) ?? null;
 
 /** The papers whose name, title or number a text has, also where it has no list of attachments. */
-export function filesInText(text: string, itemNumber: string | null, search: Search): Document[] {
-  const { candidates, source, isListedAsOpen } = search;
+export function filesInText(text: string, item: Pick<Listing, 'itemNumber' | 'itemTitle'>, search: Search): Document[] {
+  const { candidates, source, open } = search;
+  const title = readName(item.itemTitle ?? '').subject;
   const words = keyWords(text);
   const isNamedAt = (at: number, candidate: Candidate, name: Name): boolean => {
     if (!name.words.every((word, offset) => words[at + offset] === word)) return false;
     const place = candidates.placeOf(candidate, source);
-    if (place === 'elsewhere' || isListedAsOpen(candidate)) return false;
+    if (place === 'elsewhere' || open.isLinked(candidate)) return false;
+    // What a closed item only cites, such as the standing orders, may be shown to be older or public.
+    const isOnlyCited = place !== 'here' && !title.includes(name.subject);
+    if (isOnlyCited && (isOfOtherYear(candidate, source) || open.isListed(candidate))) return false;
     // Agendas and minutes are often named after their body, which any item may mention.
     const { kind, date } = candidate.document;
     const isOfSeries = kind !== 'other' && candidates.withKey(name.subject).length > maxNamesakes;
-    if (isOfSeries && differ(date, source?.date ?? null) && (place !== 'here' || name.date !== null)) return false;
+    if (isOfSeries && differ(date, source?.date ?? null) && (place !== 'here' || name.dates.length > 0)) return false;
     const { size } = specificStems(name, candidate.document.language);
     const isSpecific = size >= 2 || (size === 1 && name.subject.length >= minWordLength);
     if (name === candidate.name)
       return isSpecific || /^(?:pdf|docx?|rtf|odt)$/u.test(words[at + name.words.length] ?? '');
     // The first lines of short minutes are the wording of any meeting.
-    return isSpecific && (isPaper(candidate.document) || (place === 'here' && name.number !== null));
+    return isSpecific && (isPaperKind(candidate.document.kind) || (place === 'here' && name.number !== null));
   };
   const named = words.flatMap((word, at) =>
     candidates.startingWith(word).filter(({ candidate, name }) => isNamedAt(at, candidate, name)),
@@ -112,7 +179,7 @@ export function filesInText(text: string, itemNumber: string | null, search: Sea
         .filter(isNear)
         .map(({ document }) => document),
     );
-    return filesOfListing({ name, files: [], itemNumber }, search).filter((document) => near.has(document));
+    return filesOfListing({ name, files: [], ...item }, search).filter((document) => near.has(document));
   });
   return [...named.map(({ candidate }) => candidate.document), ...numbered].filter(({ file }) => file !== source?.file);
 }

@@ -1,8 +1,9 @@
 // Reads the published bodies and meetings from the cache. Records are loaded one at a time.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { inflateRawSync } from 'node:zlib';
-import { isPaper, paperKinds } from '../../../catalogue/links/papers/documents.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
+import { isPaperKind } from '../../../schemas/papers.ts';
 import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
 import { bodyKey, undated } from '../paths.ts';
 import type { Content } from './selection.ts';
@@ -46,11 +47,10 @@ export interface Archive {
 }
 
 /** An agenda, a budget or a letter has a page and can be searched, but is not listed or counted as a meeting. */
-export const isOfMeeting = (document: Meeting): boolean => !isPaper(document);
+export const isOfMeeting = (document: Meeting): boolean => !isPaperKind(document.kind);
 
-/** An SQL condition on the meeting `m`. An agenda keeps its page when minutes supersede it, and so does an attachment. */
-export const hasPage = `(m.preferred OR EXISTS (SELECT 1 FROM paper_links l JOIN documents o ON o.id = m.superseded_by
-  WHERE l.paper = m.id AND (l.attachment NOT NULL OR o.kind NOT IN ${paperKinds})))`;
+/** An SQL condition on the meeting `m`. A linked agenda or attachment keeps its page when minutes supersede it. */
+export const hasPage = '(m.preferred OR m.id IN (SELECT paper FROM paper_links))';
 
 /** The names of all its bodies. Null if it has none. */
 export const bodyNamesOf = ({ bodies }: Meeting): string | null =>

@@ -1,4 +1,5 @@
 // The frame of every page, and the small parts that several pages share.
+import { isPaperKind } from '../../../schemas/papers.ts';
 import type { Outcome } from '../../../schemas/record.ts';
 import { type Body, bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
@@ -102,7 +103,7 @@ export function bodyLabel({ text }: Site, meeting: Meeting, body?: Body): Part {
 /** Says so if a document is not the final minutes. */
 export function kindLabel({ text }: Site, { kind, approval }: Meeting): Part {
   const labels = [
-    (kind === 'agenda' || kind === 'other') && text.kinds[kind],
+    isPaperKind(kind) && text.kinds[kind],
     ['draft', 'provisional'].includes(approval) && text.approvals[approval],
   ];
   return labels.map((label) => label && html` <span class="badge">${label}</span>`);

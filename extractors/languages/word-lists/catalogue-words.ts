@@ -20,6 +20,8 @@ export const catalogueWords = z.strictObject({
   attachments: words,
   /** Likewise before the number of an agenda item: "Item [4]". */
   agendaItems: words,
+  /** Names of folders that say only what sort of files they hold: "Papers", "Scans". */
+  folders: words.default([]),
   /** Titles that can remain in front of a printed name, without their full stops. */
   titles: words,
   /** The lowercase parts of surnames: "van", "da". */
