@@ -5,8 +5,9 @@ import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { resultLines } from '../result-lines.ts';
-import { bodyNamesOf, type Meeting } from './documents/archive.ts';
+import { bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
+import { headingOf } from './pages/papers.ts';
 import type { Site } from './pages/site.ts';
 import { itemAnchors, shortId } from './paths.ts';
 import { isParagraph, repeatsTitle, shortTitle, withoutGuesses } from './statements.ts';
@@ -25,7 +26,8 @@ const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ');
 /** Appendices are on no page of the site, so they are indexed only if the meeting has a PDF. */
 export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[] {
   const { id, bodies, year, date, reviewed, kind } = meeting;
-  const { record, text, header, appendices } = site.archive.contentOf(meeting);
+  const content = site.archive.contentOf(meeting);
+  const { record, text, header, appendices } = content;
   /** `others` are added unless the printed text has them. */
   const entry = (
     anchor: string,
@@ -74,7 +76,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   const { organization, title, location } = record.meeting;
   const whole = entry(
     '',
-    `${(kind === 'other' ? null : bodyNamesOf(meeting)) ?? title ?? site.text.kinds[kind]}, ${site.date(date)}`,
+    `${(isOfMeeting(meeting) ? bodyNamesOf(meeting) : headingOf(content)) ?? title ?? site.text.kinds[kind]}, ${site.date(date)}`,
     [...text, ...header, ...(hasPdf ? appendices : [])],
     [...[...record.attendance, ...record.attachments].map(({ name }) => name), organization, location],
     items.length === 0 ? [listed] : [],

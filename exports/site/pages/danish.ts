@@ -40,6 +40,7 @@ export const danish: SiteText = {
   substituteFor: 'stedfortræder for',
   attachments: 'Bilag',
   papers: 'Mødemateriale',
+  paperNote: 'Teksten er læst automatisk og kan indeholde fejl.',
   belongsTo: 'Hører til',
   openPdf: 'Åbn som PDF',
   pdfPage: (page) => `PDF, side ${page}`,

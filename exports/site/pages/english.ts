@@ -38,6 +38,7 @@ export const english = {
   substituteFor: 'substitute for',
   attachments: 'Attachments',
   papers: 'Papers',
+  paperNote: 'The text was read automatically and may contain errors.',
   belongsTo: 'Belongs to',
   openPdf: 'Open as PDF',
   pdfPage: (page: number) => `PDF, page ${page}`,

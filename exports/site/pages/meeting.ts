@@ -121,6 +121,8 @@ function meetingPage(site: Site, meeting: Meeting, content: Content, links: Link
   const name = printedName ?? text.kinds[meeting.kind];
   const papers = links.papers.filter(({ item, attachment }) => item === null && attachment === null);
   const date = isOfMeeting(meeting) || meeting.date !== null ? site.date(meeting.date) : null;
+  // A report may begin with its author or a summary. The heading of an agenda has only the facts of its meeting.
+  const opening = meeting.kind === 'other' ? content.header.flatMap((passage) => passage.split('\n')) : [];
   const heading = html`<header class="title">
 <p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
 <h1><span ${printedName !== null && lang}>${name}</span>${date && html` <span class="date">${date}</span>`}</h1>
@@ -137,8 +139,8 @@ ${notes(site, meeting, content, links)}</header>`;
     site,
     { path: paths.meeting(id), title: date ? `${name}, ${date}` : name, heading, parents },
     html`<div class="minutes">
-${contents.length > 0 && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
-<div class="business">${attendanceSection(site, meeting, record, links)}${papers.length > 0 && html`<section class="item"><h2>${text.papers}</h2>${paperList(papers)}</section>`}${items}
+${contents.length > (isOfMeeting(meeting) ? 0 : 1) && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
+<div class="business">${opening.length > 0 && html`<div class="text" ${lang}>${paragraphs(opening, meeting)}</div>`}${attendanceSection(site, meeting, record, links)}${papers.length > 0 && html`<section class="item"><h2>${text.papers}</h2>${paperList(papers)}</section>`}${items}
 ${entries.length === 0 && html`${isOfMeeting(meeting) && html`<p class="withheld">${text.noItems}</p>`}<div class="text" ${lang}>${paragraphs(content.text, meeting)}</div>`}
 ${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments, links.papers)}</section>`}
 </div></div>`,
@@ -156,11 +158,11 @@ function headerFacts({ text, locale }: Site, meeting: Meeting, record: MinutesRe
   return facts.length > 0 && html`<dl class="facts">${facts}</dl>`;
 }
 
-function notes({ text }: Site, { reviewed }: Meeting, content: Content, { pdfPages }: Links): Html {
+function notes({ text }: Site, meeting: Meeting, content: Content, { pdfPages }: Links): Html {
   const { record, withheldItems, withheldAttachments } = content;
-  const source = reviewed
+  const source = meeting.reviewed
     ? html`<strong>${text.reviewed}.</strong> ${text.reviewedNote}`
-    : html`<strong>${text.machineRead}.</strong> ${text.machineReadNote} ${pdfPages && text.checkPdf}`;
+    : html`<strong>${text.machineRead}.</strong> ${isOfMeeting(meeting) ? text.machineReadNote : text.paperNote} ${pdfPages && text.checkPdf}`;
   const gaps = [
     withheldItems.length > 0 && text.withheldItems(withheldItems.length),
     withheldAttachments > 0 && text.withheldAttachments(withheldAttachments),

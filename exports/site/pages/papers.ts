@@ -1,6 +1,7 @@
 // Links a meeting and its items to their papers, and each paper back.
 import { rowsOf } from '../../../catalogue/check-up/rows.ts';
 import { bodyNamesOf, type Meeting } from '../documents/archive.ts';
+import type { Content } from '../documents/selection.ts';
 import { paths } from '../paths.ts';
 import { shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
@@ -33,6 +34,14 @@ export interface Papers {
 
 type Row = Record<'paper' | 'meeting', string> & Record<'item' | 'attachment' | 'name', string | null>;
 
+/** The heading of a short paper may have been read as its first item. */
+export function headingOf({ record, text, header }: Content): string | null {
+  const lines = [...text, ...header, record.items[0]?.title ?? ''].flatMap((passage) => passage.split('\n'));
+  const title =
+    record.meeting.title ?? lines.find((line) => line.trim() !== '' && line !== record.meeting.organization);
+  return title === undefined ? null : shortTitle(title);
+}
+
 export function readPapers(site: Site): Papers {
   const { db, byId, contentOf } = site.archive;
   const rows = rowsOf<Row>(
@@ -44,12 +53,7 @@ export function readPapers(site: Site): Papers {
   const [ofMeetings, ofPapers] = [Map.groupBy(rows, ({ meeting }) => meeting), Map.groupBy(rows, ({ paper }) => paper)];
   const titleOf: Papers['titleOf'] = (paper) => {
     const listed = ofPapers.get(paper.id)?.find(({ name }) => name !== null)?.name;
-    if (listed) return shortTitle(listed);
-    const { record, text, header } = contentOf(paper);
-    const lines = [...text, ...header].flatMap((passage) => passage.split('\n'));
-    const title =
-      record.meeting.title ?? lines.find((line) => line.trim() !== '' && line !== record.meeting.organization);
-    return title === undefined ? null : shortTitle(title);
+    return listed ? shortTitle(listed) : headingOf(contentOf(paper));
   };
   return {
     titleOf,
