@@ -150,7 +150,7 @@ describe.each(wordings)('in $locale', ({ locale, ...t }) => {
     expect(await page.locator(`a[href*="${ids['Agenda.pdf']?.slice(0, 16)}"]`).count()).toBe(1);
     await typeAt(page.locator('#item-2').getByRole('link', { name: /Survey of the shelter/ }));
     await page.getByText('The purlins are rotten.').waitFor();
-    expect(await page.locator('.note').innerText()).not.toMatch(/votes|afstemning/i);
+    expect(await page.locator('.note').textContent()).not.toMatch(/votes|afstemning/i);
     expect(await axeFindings(page, `papers-site-paper-${locale}`)).toEqual([]);
     await typeAt(page.getByRole('link', { name: /Bus shelter/ }));
     await page.waitForURL(/#item-2$/);
