@@ -83,6 +83,7 @@ export const factMessages = defineMessages({
       deadline: 'Deadline',
       kind: 'Kind',
     },
+    levels: ['Main item', 'Sub-item', 'Part of a sub-item'],
     sources: {
       rules: 'Rules',
       tagger: 'Offline reader',
@@ -214,6 +215,7 @@ export const factMessages = defineMessages({
       deadline: 'Frist',
       kind: 'Art',
     },
+    levels: ['Hovedpunkt', 'Underpunkt', 'Del af et underpunkt'],
     sources: {
       rules: 'Regler',
       tagger: 'Offline-læser',

@@ -176,12 +176,13 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
 
 function Choices({ kind }: { readonly kind: FactKind }): ReactNode {
   const commands = use(CommandContext);
-  const { describe, textOf } = useValueNames();
+  const { textOf } = useValueNames();
+  const { levels } = useMessages(factMessages);
   const buttons = commandsIn('choices').map((name, i) => {
     const values = choicesOf[kind]?.[i];
     const [field] = fieldsOf(values ?? {});
     if (!values || !field || !commands[name]) return null;
-    const label = field === 'level' ? describe(values) : textOf(field, values[field]);
+    const label = field === 'level' ? levels[i] : textOf(field, values[field]);
     return <CommandButton key={name} name={name} label={label} small variant="quiet" />;
   });
   return <div className="command-row choices">{buttons}</div>;
