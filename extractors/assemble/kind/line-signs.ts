@@ -39,7 +39,7 @@ const saysSomething = (line: string): boolean => endsSentence(line) || /(?:\S{1,
 export function lineSigns(body: string, items: readonly Item[], lexicon: Lexicon): LineSigns {
   const { business, letters, titles } = kindMatchers(lexicon);
   const headings = items.flatMap(({ level, evidence: [first] }) => (level === 1 && first ? first.start : []));
-  const lines = Array.from(body.matchAll(/[^\n]+/gu), ({ 0: text, index }) => ({
+  const lines = Array.from(body.matchAll(/[^\n]{1,20000}/gu), ({ 0: text, index }) => ({
     text: fold(text.slice(0, openingLength)),
     end: index + text.length,
     isBelowHeading:
