@@ -11,17 +11,19 @@ export function kindDoubts(db: DatabaseSync): Finding[] {
     db,
     `SELECT d.id, d.name, p.date, d.kind ${from} WHERE k.doubt NOT NULL AND p.preferred ORDER BY p.date, d.id`,
   );
-  const packets = rowsOf<Document & { enclosed: string | null }>(
+  const packets = rowsOf<Document & { missing: string }>(
     db,
-    `SELECT d.id, d.name, p.date, k.evidence ->> '$.encloses.date' AS enclosed ${from}
-      WHERE k.evidence ->> '$.encloses' NOT NULL AND NOT EXISTS (SELECT 1 FROM ${heldMeetings}
-        WHERE m.date = enclosed AND coalesce(m.scope = p.scope, 1) AND coalesce(m.body_id = p.body_id, 1))
+    `SELECT d.id, d.name, p.date, (SELECT json_group_array(enclosed.value)
+        FROM json_each(k.evidence, '$.encloses.dates') enclosed WHERE NOT EXISTS (SELECT 1 FROM ${heldMeetings}
+        WHERE m.date = enclosed.value AND coalesce(m.scope = p.scope, 1) AND coalesce(m.body_id = p.body_id, 1))) AS missing
+      ${from} WHERE k.evidence ->> '$.encloses' NOT NULL
+        AND (missing <> '[]' OR json_array_length(k.evidence, '$.encloses.dates') = 0)
       ORDER BY p.date, d.id`,
   );
   const about = (document: Document) => ({ key: document.id, meetings: 1, documents: [documentOf(document)] });
   return [
     ...packets.map((one): Finding => {
-      return { ...about(one), kind: 'enclosed-minutes', dates: one.enclosed ? [one.enclosed] : [], action: null };
+      return { ...about(one), kind: 'enclosed-minutes', dates: JSON.parse(one.missing), action: null };
     }),
     ...doubtful.map((one): Finding => {
       return { ...about(one), kind: isPaperKind(one.kind) ? 'doubtful-paper' : 'doubtful-minutes', action: 'kind' };

@@ -23,7 +23,8 @@ export function papersText({ minutes, papers }: CheckUp): string {
 }
 
 /** `dates` are those of the doubt, as they are to be shown. */
-export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): string {
+export function doubtText(doubt: Doubt, dates: readonly string[]): string {
+  const [date, otherDate] = dates;
   const [name, otherName] = doubt.names.map((each) => `“${each}”`);
   const [file, otherFile] = doubt.documents.map((document) => document.name);
   const body = doubt.body === null ? 'an unknown body' : `“${doubt.body}”`;
@@ -45,7 +46,7 @@ export function doubtText(doubt: Doubt, [date, otherDate]: readonly string[]): s
     'same-day': `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
     'doubtful-minutes': `${file} is counted as minutes, but shows few signs of a meeting. Is it a paper, such as an agenda or a report?`,
     'doubtful-paper': `${file} is taken for a paper, so it gives no meeting or decision. Is it minutes?`,
-    'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${date}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,
+    'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${dates.join(' and ')}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,
     gap: `There are no minutes of ${body} between ${date} and ${otherDate}. About ${meetings} may be missing.`,
   };
   return texts[doubt.kind];

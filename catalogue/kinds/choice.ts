@@ -76,12 +76,14 @@ function chooseKind(one: KindEvidence, own: number, isBeside: boolean, isInSerie
     isBeside && !isExtract(one) && !shows(one, 'attendance') && weights.besideMinutes,
     mayFillGap && weights.inSeries,
   ].reduce((sum: number, each) => sum + (each || 0), 0);
-  const weight = own + outside;
+  // Nothing else is left of that meeting, and its clerk has filed this with the minutes.
+  const isAnnotated = shows(one, 'annotatedAgenda') && !isBeside && one.named !== 'agenda';
+  const weight = Math.max(own + outside, isAnnotated && mayFillGap ? minutesWeight : -Infinity);
   // A record of an earlier release may be minutes with a low weight. It takes other evidence to make it a paper.
   const isPaper = weight < minutesWeight && (wasPaper || outside < 0);
   if (!isPaper)
     return { kind: wasPaper ? 'minutes' : one.kind, isDoubtful: wasPaper || weight < minutesWeight + margin };
   const kind = wasPaper ? one.kind : one.named === 'agenda' ? 'agenda' : 'other';
   const isClose = weight >= minutesWeight - margin && shows(one, 'decisions', 'attendance', 'reported', 'proceedings');
-  return { kind, isDoubtful: !wasPaper || isClose || mayFillGap || one.named === 'minutes' };
+  return { kind, isDoubtful: !wasPaper || isClose || isAnnotated || mayFillGap || one.named === 'minutes' };
 }

@@ -2,13 +2,12 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { type Sign, weighKind } from '../../extractors/assemble/kind/weighing.ts';
 import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { findDates } from '../../extractors/text/dates.ts';
-import { fold } from '../../extractors/text/folding.ts';
 import { enclosureNote } from '../../extractors/validation/word-checks.ts';
 import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
 import { readFileName } from '../links/dates/file-names.ts';
+import { enclosedDates } from './enclosed-dates.ts';
 import { mayBeMisjudged, namedKind } from './file-name.ts';
 
 export const kindDefinitions: readonly string[] = [
@@ -32,11 +31,8 @@ export interface KindEvidence {
   /** Null if nothing speaks against the record's kind, or its text is missing. */
   readonly weighed: { readonly weight: number; readonly signs: readonly Sign[] } | null;
   /** Set if it is an agenda that encloses earlier minutes. */
-  readonly encloses: { readonly date: string | null } | null;
+  readonly encloses: { readonly dates: readonly string[] } | null;
 }
-
-/** Characters after an agenda's last item in which the enclosed minutes give their date. */
-const enclosureReach = 3_000;
 
 /** `record` is as it is stored. */
 export function kindEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, text: string | null) => void {
@@ -60,7 +56,7 @@ function evidenceOf(record: MinutesRecord, text: string | null): KindEvidence {
     series: `${folder} ${readFileName(path, language).pattern}`,
     date: meeting.date,
     weighed: text !== null && !isPacket && mayBeMisjudged(record) ? weighed(record, text) : null,
-    encloses: isPacket ? { date: text === null ? null : enclosedDate(record, text) } : null,
+    encloses: isPacket ? { dates: text === null ? [] : enclosedDates(record, text) } : null,
   };
 }
 
@@ -72,15 +68,4 @@ function weighed(record: MinutesRecord, text: string): KindEvidence['weighed'] {
   // An index of meetings has no date, and is a paper whatever its weight.
   const isIndex = isPaperKind(record.documentKind) && !isPaperKind(kind) && record.meeting.date === null;
   return isIndex ? null : { weight, signs };
-}
-
-/** The first date below the items that is earlier than the agenda's own. */
-function enclosedDate({ items, meeting, language }: MinutesRecord, text: string): string | null {
-  const last = items.at(-1);
-  const end = Math.max(
-    0,
-    ...(last ? [last, ...last.sections] : []).flatMap(({ evidence }) => evidence.map((each) => each.end)),
-  );
-  const dates = findDates(fold(text.slice(end, end + enclosureReach)), lexiconFor(language).calendar);
-  return dates.find(({ iso }) => iso !== null && (meeting.date === null || iso < meeting.date))?.iso ?? null;
 }

@@ -25,7 +25,8 @@ function danishSummary({ organizations, bodies, meetings, firstDate, lastDate, m
   ].join(', ');
 }
 
-function danishDoubt(doubt: Doubt, [date, otherDate]: readonly string[]): string {
+function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
+  const [date, otherDate] = dates;
   const [name, otherName] = doubt.names.map((each) => `“${each}”`);
   const [file, otherFile] = doubt.documents.map((document) => document.name);
   const body = doubt.body === null ? 'et ukendt organ' : `“${doubt.body}”`;
@@ -47,7 +48,7 @@ function danishDoubt(doubt: Doubt, [date, otherDate]: readonly string[]): string
     'same-day': `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
     'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det et andet dokument, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
-    'enclosed-minutes': `Dagsordenen ${file} indeholder et referat${date ? ` fra ${date}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
+    'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
     gap: `Der er ingen referater fra ${body} mellem ${date} og ${otherDate}. Der mangler måske omkring ${meetings}.`,
   };
   return texts[doubt.kind];
