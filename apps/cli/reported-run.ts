@@ -1,13 +1,13 @@
 // Shows a run over many documents: its progress, its report and its exit code.
 
 import pc from 'picocolors';
+import type { CheckUp } from '../../catalogue/check-up/schema.ts';
 import { type CompletedRun, completeRun, type RunPlan } from '../../operations/run.ts';
 import { errorTable } from '../../pipeline/errors.ts';
-import type { RunResult } from '../../pipeline/intake/local/run.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import { exitCodeOfAssist, showAssistReport } from './assist/report.ts';
-import { checkUpAfterImport } from './check-up/after-import.ts';
+import { checkUpAfterImport, withSettledKinds } from './check-up/after-import.ts';
 import { checkUpText, commandText } from './check-up/view.ts';
 import type { Delivery } from './delivery.ts';
 import { exitCodeOf, tell } from './exit.ts';
@@ -67,9 +67,10 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   const { assist, notJoined = [], metadata, replacements } = end.report;
   const isFinished = end.stop === null && !interruption.signal.aborted;
   const checked = run.checkUp && isFinished && !settings.quiet ? run.store : null;
-  const checkUp = checked !== null &&
-    settings.json && { checkUp: await checkUpAfterImport(checked, end.outcomes, settings, interruption.signal) };
-  show({ ...end, report: { ...end.report, ...checkUp } }, run);
+  const checkUp =
+    checked === null ? null : await checkUpAfterImport(checked, end.outcomes, settings, interruption.signal);
+  const report = checked !== null && checkUp !== null ? await withSettledKinds(end, checked) : end.report;
+  show({ ...end, report: { ...report, ...(checked !== null && settings.json && { checkUp }) } }, run);
   for (const line of skipWarnings(end.report.skipped)) notice(line);
   const tip = !settings.quiet && !settings.json && engineTip(ocrPages, run.configuration.ocrEngine);
   if (tip) notice(tip);
@@ -86,7 +87,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
     const store = run.store === null || end.stop !== null ? null : await openStore(run.store, { create: false });
     await writeReport(run.reportFile, rowsOfRun(end.sources, end.outcomes), end.report.skipped, store);
   }
-  if (checked !== null && !settings.json) await showCheckUp(checked, end, settings, interruption.signal);
+  if (checked !== null && !settings.json) showCheckUp(checked, checkUp);
   if (checked !== null) await warnOfIgnoredWeights(checked, settings);
   if (end.stop !== null) tell(end.stop, settings.json);
   showReplacements(replacements);
@@ -96,13 +97,7 @@ export async function runAndReport(run: ReportedRun): Promise<number> {
   return interruption.exitCode() ?? stopCode ?? Math.max(modelCode, exitCodeOf(end.outcomes, strict));
 }
 
-async function showCheckUp(
-  store: string,
-  { outcomes }: RunResult,
-  settings: Settings,
-  signal: AbortSignal,
-): Promise<void> {
-  const checkUp = await checkUpAfterImport(store, outcomes, settings, signal);
+function showCheckUp(store: string, checkUp: CheckUp | null): void {
   if (checkUp === null) print(`\nTo check the whole archive: ${commandText([], { store })}`);
   else if (checkUp.meetings + checkUp.kindDoubts.length > 0) print(`\n${checkUpText(checkUp, { store })}`);
 }

@@ -1,6 +1,8 @@
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
+import { exportCatalogue } from '../selection/catalogue.ts';
+import { kindSettler } from '../selection/kinds.ts';
 import { batchesOf } from './batches.ts';
 import { type Delivered, deliver } from './delivery.ts';
 import { pushLimits } from './limits.ts';
@@ -56,7 +58,10 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const progress = order.startProgress?.(changes.length);
   let [uncleared, outdated, damaged] = [0, 0, 0];
-  const updates = observed(updatesOf(store, changes, { publicStore, onlyCleared }), order.signal, (update) => {
+  const signal = order.signal ?? new AbortController().signal;
+  using catalogue = exportCatalogue({ store, publicStore, onlyCleared, signal });
+  const audience = { publicStore, onlyCleared, withKind: kindSettler(catalogue.update, publicStore) };
+  const updates = observed(updatesOf(store, changes, audience), order.signal, (update) => {
     if (update.uncleared) uncleared += 1;
     if (update.outdated) outdated += 1;
     if (update.damaged) damaged += 1;

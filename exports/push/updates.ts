@@ -4,7 +4,6 @@ import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readCurrentView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import { documentState, readRecord, readVersion } from '../../pipeline/store/records/repository.ts';
-import { shownAs } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
@@ -18,6 +17,8 @@ interface Audience {
   /** Set for the public view. */
   readonly publicStore: ProtectedStore | undefined;
   readonly onlyCleared: boolean;
+  /** Gives a record the kind that the catalogue has settled. */
+  readonly withKind: (record: MinutesRecord) => Promise<MinutesRecord>;
 }
 
 export interface Update {
@@ -45,7 +46,7 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
     // Items are numbered from 1, so deletions need no record.
     const items = new Set(Array.from({ length: last.items }, (_, index) => `i${index + 1}`));
     const { record, ...flags } = change === last ? await visible(store, change, audience) : { record: null };
-    const shown = record && shownAs(record, audience.publicStore?.checked[record.id]?.filing?.kind);
+    const shown = record && (await audience.withKind(record));
     const withheld = change === last ? items.difference(new Set(record?.items.map(({ id }) => id))) : [];
     const gone = [...change.removed.filter((id) => !items.has(id)), ...withheld];
     return {

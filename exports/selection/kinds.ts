@@ -12,11 +12,12 @@ export function kindSettler(
   catalogue: () => Promise<string>,
   publicStore: ProtectedStore | undefined,
 ): (record: MinutesRecord) => Promise<MinutesRecord> {
-  let kinds: Map<string, DocumentKind> | undefined;
+  let kinds: Promise<Map<string, DocumentKind>> | undefined;
   return async (record) => {
     if (publicStore) return shownAs(record, publicStore.checked[record.id]?.filing?.kind);
-    if (mayBeMisjudged(record)) kinds ??= await readKinds(await catalogue());
-    return shownAs(record, mayBeMisjudged(record) ? kinds?.get(record.id) : undefined);
+    if (!mayBeMisjudged(record)) return shownAs(record);
+    kinds ??= catalogue().then(readKinds);
+    return shownAs(record, (await kinds).get(record.id));
   };
 }
 

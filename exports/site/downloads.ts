@@ -1,4 +1,5 @@
 // The CSV and JSON downloads of each year, and the page that lists them.
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { BallotOption, MinutesRecord } from '../../schemas/record.ts';
 import { byteOrderMark, type Cell, csvLine } from '../csv/csv.ts';
 import { decisionText } from '../decision-text.ts';
@@ -20,9 +21,11 @@ const tables = {
     rows: (
       { meeting, documentKind, approvalStatus, language, items }: MinutesRecord,
       { withheldItems }: Meeting,
-    ): [string, ...Cell[]][] => [
-      ['', meeting.startTime, meeting.location, documentKind, approvalStatus, language, items.length, withheldItems],
-    ],
+    ): [string, ...Cell[]][] => {
+      if (isPaperKind(documentKind)) return [];
+      const { startTime, location } = meeting;
+      return [['', startTime, location, documentKind, approvalStatus, language, items.length, withheldItems]];
+    },
   },
   decisions: {
     columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text'],

@@ -1,6 +1,8 @@
 // Collects the ids of an export's documents, and then writes the catalogue's rows for them, table by table.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Table } from '../../catalogue/tables/column.ts';
+import { meetings } from '../../catalogue/tables/meetings.ts';
+import { isHeld } from '../../catalogue/tables/views.ts';
 import type { ExportWriter } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';
@@ -23,6 +25,8 @@ export async function tabularWriter(folder: OutFolder, writeTable: TableFile): P
   };
 }
 
-/** One row at a time. */
-export const rowsIn = (db: DatabaseSync, { name }: Table): Iterable<TableRow> =>
-  db.prepare(`SELECT * FROM ${name} ORDER BY rowid`).iterate();
+/** One row at a time. In the catalogue, a paper has a row in `meetings` only to own its text. */
+export function rowsIn(db: DatabaseSync, { name }: Table): Iterable<TableRow> {
+  const held = name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : '';
+  return db.prepare(`SELECT * FROM ${name} ${held} ORDER BY rowid`).iterate();
+}

@@ -28,13 +28,15 @@ const notice = `# Elm Park Trust\n\n# Notice of the Garden Committee meeting on 
 function archive() {
   const [cli, folder] = [cliFor(newFolder()), newFolder()];
   const one = async (sql: string) => Object.values((await cli.json('query', sql))[0])[0];
+  function write(files: Record<string, string>) {
+    fs.mkdirSync(folder, { recursive: true });
+    for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
+    return folder;
+  }
   return {
     ...cli,
-    async add(files: Record<string, string>) {
-      fs.mkdirSync(folder, { recursive: true });
-      for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
-      return cli.json('import', folder, '--text-files', '--jobs', '1');
-    },
+    write,
+    add: (files: Record<string, string>) => cli.json('import', write(files), '--text-files', '--jobs', '1'),
     idOf: (name: string) => one(`SELECT id FROM documents WHERE name = '${name}'`),
     kindOf: (name: string) => one(`SELECT kind FROM documents WHERE name = '${name}'`),
     totals: () =>
@@ -68,6 +70,12 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   );
   expect(exported.flatMap(({ items }) => items.flatMap(({ decisions }) => decisions))).toHaveLength(1);
 
+  const tables = path.join(newFolder(), 'tables');
+  await json('export', '--to', 'csv', '--out', tables);
+  const table = (name: string) => fs.readFileSync(path.join(tables, name), 'utf8');
+  expect(table('meetings.csv').trim().split('\n').slice(1)).toEqual([expect.stringContaining('2024-03-12')]);
+  expect(table('items.csv')).toContain('Hedge');
+
   const checkUp = await json('check-up');
   expect(checkUp).toMatchObject({ minutes: 1, papers: 2, kindDoubts: [{ kind: 'doubtful-paper' }] });
   await json('check-up', 'settle', checkUp.kindDoubts[0].id);
@@ -75,6 +83,40 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   expect(await json('check-up')).toMatchObject({ minutes: 2, papers: 1, kindDoubts: [] });
   await json('metadata', '--id', checkUp.kindDoubts[0].documents[0].id, '--unset', 'documentKind', '--jobs', '1');
   expect(await kindOf('roof.md')).toBe('other');
+});
+
+it('grades no document that its neighbours make a paper', async () => {
+  const { write, run, json } = archive();
+  const folder = write({ 'roof.md': untitled, 'march.md': minutes });
+  // A quiet import leaves the catalogue alone.
+  const { stdout } = await run('import', folder, '--text-files', '--jobs', '1', '--json');
+  for (const report of [JSON.parse(stdout), await json('status')]) {
+    expect(report.papers).toBe(1);
+    expect(Object.values<number>(report.grades).reduce((sum, count) => sum + count)).toBe(1);
+    expect(report.lookFirst.map(({ name }: { name: string }) => name)).not.toContain('roof.md');
+  }
+});
+
+it('takes an agenda that is filled in for the minutes that its series lacks', async () => {
+  const { add, json, kindOf } = archive();
+  const notes = ['hedge', 'pond', 'roof', 'gate', 'shed', 'path', 'lawn'].map(
+    (matter, at) => `## ${at + 1}. The ${matter}\n\nAda has had a look at the ${matter}.\n
+Boris rings a man about the ${matter}.\n\nCora has some money for the ${matter}.\n`,
+  );
+  const agenda = (day: string) => `# Elm Park Trust\n\n# Agenda for ${day}\n\n${notes.join('\n')}`;
+  const months = ['January', 'February', 'March', 'April', 'May', 'June'];
+  await add({
+    ...Object.fromEntries(months.map((month, at) => [`2024-0${at + 1}-12 board.md`, minutes.replace('March', month)])),
+    '2024-07-12 board.md': agenda('12 July 2024'),
+    '2024-08-12 agenda.md': agenda('12 August 2024'),
+    'loose.md': agenda('12 September 2024'),
+  });
+  const kinds = await Array.fromAsync(['2024-07-12 board.md', '2024-08-12 agenda.md', 'loose.md'], kindOf);
+  expect(kinds).toEqual(['minutes', 'agenda', 'agenda']);
+  expect((await json('check-up')).kindDoubts).toMatchObject([
+    { kind: 'doubtful-minutes', documents: [{ name: '2024-07-12 board.md' }] },
+    { kind: 'doubtful-paper', documents: [{ name: 'loose.md' }] },
+  ]);
 });
 
 it('gives an agenda its decisions when the metadata calls it minutes', async () => {
@@ -103,8 +145,12 @@ it('names an agenda that holds the only copy of some minutes, until they are imp
   const { add, json } = archive();
   const agenda = `Elm Park Trust\nAgenda\nYou are summoned to a meeting on 9 April 2024\n
 1. Minutes of the last meeting\nTo approve the minutes.\n\n2. Pond\nTo consider a fence.\n`;
-  await add({ 'packet.txt': `${agenda}\f${minutes.replaceAll(/#+ /g, '')}` });
-  expect((await json('check-up')).kindDoubts).toMatchObject([{ kind: 'enclosed-minutes', dates: ['2024-03-12'] }]);
+  const february = minutes.replace('March', 'February').replace('1,450', '600');
+  await add({ 'packet.txt': [agenda, february, minutes].join('\f').replaceAll(/#+ /g, '') });
+  const doubt = (...dates: string[]) => [{ kind: 'enclosed-minutes', dates }];
+  expect((await json('check-up')).kindDoubts).toMatchObject(doubt('2024-02-12', '2024-03-12'));
+  await add({ 'february.md': february });
+  expect((await json('check-up')).kindDoubts).toMatchObject(doubt('2024-03-12'));
   await add({ 'march.md': minutes });
   expect((await json('check-up')).kindDoubts).toEqual([]);
 });

@@ -1,7 +1,10 @@
 // Updates the catalogue and runs the check-up after an import, if that takes little time compared with the import.
 import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
+import type { CompletedRun, RunReport } from '../../../operations/run.ts';
+import { reportOn } from '../../../pipeline/intake/local/report.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
+import { withSettledKind } from '../../../pipeline/store/records/quality.ts';
 import type { Outcome } from '../../../pipeline/workers/outcome.ts';
 import { withCatalogueProgress } from '../progress/catalogue-progress.ts';
 import type { Settings } from '../settings.ts';
@@ -34,4 +37,17 @@ export async function checkUpAfterImport(
   } catch {
     return null;
   }
+}
+
+/** Grades the files of a run by the kinds that the check-up has just settled. */
+export async function withSettledKinds({ outcomes, report }: CompletedRun, address: string): Promise<RunReport> {
+  const { readOverruledKinds } = await import('../../../catalogue/kinds/overruled.ts');
+  const { ofFile } = await readOverruledKinds(await openStore(address, { create: false }));
+  const settled = outcomes.map(({ summary, ...outcome }) => ({
+    ...outcome,
+    summary: summary && withSettledKind(summary, ofFile(outcome.id)),
+  }));
+  const { papers, grades, lookFirst } = reportOn(settled, settled.length);
+  const { papers: _own, ...rest } = report;
+  return { ...rest, ...(papers !== undefined && { papers }), grades, lookFirst };
 }

@@ -68,6 +68,11 @@ export function qualityOf(documents: readonly NamedSummary[], fileIds?: Readonly
   };
 }
 
+/** `isPaper` is what the catalogue has settled, if that is known. */
+export function withSettledKind(summary: Summary, isPaper: boolean | undefined): Summary {
+  return isPaper === undefined ? summary : { ...summary, paper: isPaper || undefined };
+}
+
 /** Failures by code, the most frequent first. */
 export function failureGroups(
   failures: readonly { readonly name: string; readonly code: ErrorCode; readonly message: string }[],

@@ -5,7 +5,14 @@ import type { MinutebookError } from '../../errors.ts';
 import { orCorruption } from '../../system-errors.ts';
 import type { Store } from '../objects/store.ts';
 import { readStoredPath } from '../originals/stored-path.ts';
-import { type FailureGroup, failureGroups, type NamedSummary, type Quality, qualityOf } from './quality.ts';
+import {
+  type FailureGroup,
+  failureGroups,
+  type NamedSummary,
+  type Quality,
+  qualityOf,
+  withSettledKind,
+} from './quality.ts';
 import { listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';
 import { runEvents } from './run-log.ts';
 import { summarise } from './summary.ts';
@@ -36,8 +43,15 @@ export interface StoreStatus extends Quality {
   readonly lastRun: string | null;
 }
 
-/** `ours` is this program's version. It only determines what counts as outdated. */
-export async function statusOf(store: Store, ours: string): Promise<StoreStatus> {
+/**
+ * `ours` is this program's version. It only determines what counts as outdated.
+ * `isPaper` tells the records whose kind the catalogue has overruled.
+ */
+export async function statusOf(
+  store: Store,
+  ours: string,
+  isPaper?: (record: RecordRef) => boolean | undefined,
+): Promise<StoreStatus> {
   const { summaryOf, starts } = await readLogs(store);
   const counts = { documents: 0, bytes: 0, unfinished: 0, outdated: 0, pending: 0, failedWithRecord: 0 };
   const versions = new Map<string, number>();
@@ -62,7 +76,7 @@ export async function statusOf(store: Store, ours: string): Promise<StoreStatus>
     if (summary === null) counts.unfinished += 1;
     else if (summary instanceof Error)
       failures.push({ code: summary.code, message: summary.message, name: `${id}.pdf` });
-    else summaries.push(summary);
+    else summaries.push({ ...summary, summary: withSettledKind(summary.summary, isPaper?.(record)) });
   }
   return {
     version: starts.findLast(({ version }) => !isOutdated(version, ours))?.version ?? ours,

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings } from './browser.ts';
-import { recordOf, upload } from './document/driver.ts';
+import { openDocument, recordOf, upload } from './document/driver.ts';
 import { startSession } from './document/session.ts';
 
 const { server, page, store } = await startSession();
@@ -79,6 +79,17 @@ it('warns before a restriction is lifted, and names the fault of a sheet', async
   await dialog.getByText('has no header row').waitFor();
   expect(await dialog.getByText('Apply the spreadsheet').isDisabled()).toBe(true);
   expect((await recordOf(server, first)).supplied?.restricted).toBe(true);
+});
+
+it('changes the kind of a document either way with one click', async () => {
+  await openDocument(page, second);
+  await page.getByRole('tab', { name: 'Details' }).click();
+  await click('Count it as minutes');
+  await page.getByRole('button', { name: 'Make it a paper' }).waitFor();
+  expect((await recordOf(server, second)).documentKind).toBe('minutes');
+  await click('Make it a paper');
+  await page.getByRole('button', { name: 'Count it as minutes' }).waitFor();
+  expect((await recordOf(server, second)).documentKind).toBe('other');
 });
 
 it('offers to repair a document that has lost a file of its history', async () => {

@@ -6,9 +6,11 @@ import { followChanges } from '../../../exports/push/follow.ts';
 import { pushChanges } from '../../../exports/push/push.ts';
 import { withBackoff } from '../../../exports/push/retry.ts';
 import type { SearchIndex } from '../../../exports/push/search-index.ts';
+import type { SearchDocument } from '../../../exports/search/item-document.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { markApplied, putArchiveMask } from '../../../pipeline/store/edits/archive-masks.ts';
 import { keys } from '../../../pipeline/store/objects/keys.ts';
+import { fileOf, importFile } from '../../pipeline/volumes/samples.ts';
 import { withBoundary } from '../../protected.ts';
 import { startMock } from '../../servers/mock.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
@@ -52,6 +54,21 @@ async function setUp(...records: ReturnType<typeof recordOf>[]) {
 }
 
 describe('push', () => {
+  it('sends no decision of a document that the catalogue takes for a paper', async () => {
+    const { store, order } = await setUp();
+    const lines = ['!Board meeting on 12 March 2024', '!1. Roof', 'The Board approves spending £7,800 on a new roof.'];
+    await importFile(store, fileOf('Roof report.pdf', [lines]));
+    await importFile(store, fileOf('March.pdf', [lines.with(2, 'The Board approves spending £900 on the old roof.')]));
+    const sent: SearchDocument[] = [];
+    const encode = (document: SearchDocument) => JSON.stringify(sent[sent.push(document) - 1]);
+    await pushChanges({ ...order, onlyPublic: false, index: { ...order.index, encode } });
+    const kinds = sent.map((document) => [JSON.stringify(document).includes('7,800'), document.outcomes.length]);
+    expect(kinds.toSorted()).toEqual([
+      [false, 1],
+      [true, 0],
+    ]);
+  });
+
   it('converges after any sequence of changes, erasures and interruptions', async () => {
     const step = fc.record({
       name: fc.constantFrom('a', 'b'),

@@ -100,6 +100,7 @@ it('lists a document that is not minutes apart from the meetings', async () => {
   expect(read(out, paths.home)).toMatch(/3 møder.*href="documents.html"/s);
   expect(read(out, paths.home)).not.toContain('2019');
   expect(read(out, paths.meeting(budget.id))).not.toContain('../bodies/');
+  expect(read(out, 'downloads/2019-meetings.csv')).not.toContain(budget.id);
 });
 
 it('calls the person who took Danish minutes the referent', async () => {

@@ -46,7 +46,9 @@ export function addStatus(program: Command): void {
       const store = await openStore(options.store, { create: false });
       if (options.watch) return watchQueue(store, settingsOf(self).json);
       if (options.batch !== undefined) return showBatch(store, options.batch, settingsOf(self).json);
-      const status = await statusOf(store, buildWith(defaultConfiguration).version);
+      const { readOverruledKinds } = await import('../../../../catalogue/kinds/overruled.ts');
+      const { ofRecord } = await readOverruledKinds(store);
+      const status = await statusOf(store, buildWith(defaultConfiguration).version, ofRecord);
       const modelJobs = await allJobs(store);
       if (settingsOf(self).json) printJson({ ...status, modelJobs });
       else print(statusText(store.place, status, modelJobs));
