@@ -15,6 +15,7 @@ import {
   openingOf,
   type PhraseMatcher,
   phraseMatcher,
+  wholeIn,
 } from '../../text/phrases/matcher.ts';
 import { wordKeys } from '../../text/phrases/word-keys.ts';
 import { clockTime } from './announcements.ts';
@@ -43,7 +44,7 @@ const successes = perLexicon(({ language: { votes } }) =>
 );
 
 /** Also the words of a decision without a vote. Within a motion, those may only say what it proposes. */
-const approvals = perLexicon(({ language: { votes, decisions } }) =>
+export const approvals = perLexicon(({ language: { votes, decisions } }) =>
   listMatcher(phrasesFor([...votes.verdicts, ...votes.beside, ...decisions.outcomes], 'pass', 'adopted')),
 );
 
@@ -58,6 +59,10 @@ const support = perLexicon(({ language: { votes } }) =>
 const dissent = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.options, 'no')));
 
 const castingVotes = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.majorities, 'casting-vote')));
+
+const majorities = perLexicon(({ language: { votes } }) =>
+  listMatcher(phrasesFor(votes.majorities, 'majority', 'qualified')),
+);
 
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
 
@@ -125,7 +130,8 @@ function resultIn(
   const { motions, moving, opposing } = detailWords(lexicon);
   let isInterrupted = false;
   for (const [index, text] of later.entries()) {
-    const isOutvoted = lacksMajority(statement, later.slice(0, index), lexicon);
+    const earlier = later.slice(0, index);
+    const isOutvoted = lacksMajority(statement, earlier, lexicon);
     const isMoved = hasPhrase(moving, text);
     const namesMotion = isMotion && hasPhrase(motions, text);
     const isFormal = isMotion && (isMoved || isFormality(text, lexicon));
@@ -140,13 +146,12 @@ function resultIn(
     ];
     isInterrupted ||= objections.some((phrases) => hasPhrase(phrases, text));
     // After a debate or a refusal, "The offer was approved" is about something else, unlike "Carried".
-    const opening = openingOf(approvals(lexicon), text);
-    // So is "Approved the offer" after a count that was lost.
-    const isOfOther =
-      opening &&
-      isLost(statement, later.slice(0, index), text, lexicon) &&
-      /^:? \p{L}/u.test(text.slice(opening.endAt(text, 0)));
-    const isOwnResult = namesMotion || (opening && !isOfOther);
+    const isOwnResult =
+      namesMotion || (openingOf(approvals(lexicon), text) && !approvesOther(statement, earlier, text, lexicon));
+    // "Noes: C, D, E. Approved the offer" is one sentence, as "E." may be an initial.
+    const [votes, result] = [text.slice(0, success ?? 0), text.slice(success ?? 0)];
+    if (!namesMotion && hasDissent(votes, lexicon) && approvesOther(statement, [...earlier, votes], result, lexicon))
+      return 'doubtful';
     if (success !== null && (isOwnResult || !(isInterrupted || isOutvoted))) return 'pass';
     isInterrupted ||= !isFormal;
   }
@@ -160,11 +165,20 @@ function lacksMajority(statement: string, later: readonly string[], lexicon: Lex
   return no > 0 && (yes ?? 0) <= no;
 }
 
-/** A tie is lost too, unless the `result` names a casting vote. */
-function isLost(statement: string, later: readonly string[], result: string, lexicon: Lexicon): boolean {
-  const { yes, no } = firstCounts([statement, ...later], lexicon);
-  if (yes === null || no === null) return yes === 0;
-  return yes < no || (yes === no && !hasPhrase(castingVotes(lexicon), result));
+/**
+ * "Approved the offer" after a vote that may have been lost. A tie is lost, unless the `result` names a casting vote.
+ * Names do not show which side won, as they may be those of parties, so the result must say it: "Carried by majority".
+ */
+function approvesOther(statement: string, earlier: readonly string[], result: string, lexicon: Lexicon): boolean {
+  const opening = openingOf(approvals(lexicon), result);
+  const rest = opening ? result.slice(opening.endAt(result, 0)).trim() : '';
+  if (!/\p{L}/u.test(rest)) return false;
+  const { yes, no } = firstCounts([statement, ...earlier], lexicon);
+  const hasCastingVote = hasPhrase(castingVotes(lexicon), result);
+  if (yes !== null && no !== null) return yes < no || (yes === no && !hasCastingVote);
+  const isOnlyResult = wholeIn(approvals(lexicon), rest.replace(/\.$/u, '')) !== null;
+  const isWon = hasCastingVote || isOnlyResult || Boolean(openingOf(majorities(lexicon), rest));
+  return yes === 0 || (!isWon && lacksMajority(statement, earlier, lexicon));
 }
 
 const firstCounts = (sentences: readonly string[], lexicon: Lexicon): VoteCounts =>

@@ -93,6 +93,18 @@ it.each<[Language, string]>([
   ['da', 'Holm ønskede at genoptage det åbne møde; det tilsluttede byrådet sig aldrig.'],
   ['da', 'Holm bad om at genoptage det åbne møde, Lund ville vente, og det tilsluttede byrådet sig.'],
   ['no', 'Berg foreslo å gjenoppta det åpne møtet. 2 mot 5 stemmer.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Noes: Lund, Roth, Berg. Approved the offer.'],
+  [
+    'en',
+    'Quill moved to return to open session. Ayes: Quill, Ode. Noes: Lund, Roth, Berg. Approved the offer by majority.',
+  ],
+  ['en', 'Quill moved to return to open session. Roll call: Quill aye, Ode nay, Lund nay. Approved the offer.'],
+  ['en', 'Quill moved to return to open session. Ayes 2, Nays 3. Approved $5,000 for the claim.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. For: A. Imod: V, C, O. Godkendt salget af grunden.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. 2 for, 5 imod. Vedtaget, at grunden sælges.'],
+  ['sv', 'Lind föreslog att återuppta det öppna mötet. Ja: Lind. Nej: Lund, Berg. Godkände anbudet.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux. Contre : Blanc, Petit. Approuve la vente.'],
+  ['en', 'Quill moved to return to open session. Ayes: A, B. Noes: C, D, E. Approved the offer.'],
 ])('keeps the session closed in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
 });
@@ -156,6 +168,14 @@ it.each<[Language, string]>([
   ['en', 'Quill moved to return to open session (5-0).'],
   ['da', 'Holm foreslog at genoptage det åbne møde. Vedtaget, Lund deltog ikke.'],
   ['da', 'Holm bad om at genoptage det åbne møde, og det tilsluttede byrådet sig.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried 2-1.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode. Carried by casting vote.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. For: A, V, C. Imod: O. Vedtaget med flertal.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux, Petit. Contre : Blanc. Adopté à la majorité.'],
+  [
+    'de',
+    'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Ja: Roth, Berg. Nein: Lund. Mehrheitlich angenommen.',
+  ],
 ])('ends the session in %s with "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|Zebra.|${text}|3|4`)).toBe('134');
 });
