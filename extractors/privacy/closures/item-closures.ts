@@ -5,7 +5,7 @@
 //   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
 
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, type Position, type Signal, signalOf } from '../../languages/closures/signals.ts';
+import { isOpening, type Signal, signalOf } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { statementsIn } from '../../parse/closures/statements.ts';
 import { tableValuesIn } from '../../parse/closures/table-values.ts';
@@ -56,17 +56,19 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
   const lexicon = lexiconFor(language);
   const values = source.layout ? tableValuesIn(source.layout, entry.body, language) : [];
   const isValue = (span: Span): boolean => values.some((value) => overlaps(value, span));
-  const listed = statementsIn(source.text, entry.body, lexicon).map((span, index) => {
+  const spans = statementsIn(source.text, entry.body, lexicon);
+  const body = spans.map((span) => sliceOf(source.text, span));
+  const listed = spans.map((span, index) => {
     const text = sliceOf(source.text, span);
-    const signal = itemSignal(text, entry, language, index < metaSentences ? 'meta' : 'text');
+    const signal = itemSignal(text, entry, body, index, language);
     if (signal?.kind !== 'marker' || !isValue(span)) return { span, text, signal };
     if (values.some((value) => !value.isCertain && overlaps(value, span)))
       findings.add('item', span, [], [entry.item.id]);
     return { span, text, signal: null };
   });
   const listedTitle =
-    itemSignal(sliceOf(source.text, entry.heading), entry, language, 'title') ??
-    itemSignal(entry.item.title, entry, language, 'title');
+    itemSignal(sliceOf(source.text, entry.heading), entry, body, -1, language) ??
+    itemSignal(entry.item.title, entry, body, -1, language);
   const isUnderstood = [listedTitle, ...listed.map(({ signal }) => signal)].some(
     (signal) => signal && !isOpening(signal),
   );
@@ -75,7 +77,7 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     isUnderstood || (isValue(span) && isOneWord(span)) || approvesClosedMinutes(sliceOf(source.text, span))
       ? null
       : taggedSignal(source, span);
-  const texts = [entry.item.title, ...listed.map(({ text }) => text)];
+  const texts = [entry.item.title, ...body];
   let mayBeClosed = findings.active !== null;
   /** Settles whether the title (0) or a sentence (from 1) ends a closed session. Call it in that order. */
   const withSessionEnd = (signal: Signal | null, index: number): Signal | null => {
@@ -153,13 +155,13 @@ function withoutReopening(signal: Signal | null, mayBeClosed: boolean): Signal |
   return { ...signal, kind: 'closing', bare: false };
 }
 
-/** As `signalOf`, but a closed session at another time closes no more than the item that reports it. */
-function itemSignal(text: string, { item }: ItemText, language: string, position: Position): Signal | null {
-  const signal = signalOf(text, language, position);
+/** As `signalOf`, but a closed session at another time closes only the item that reports it. A title's `index` is -1. */
+function itemSignal(text: string, { item }: ItemText, body: string[], index: number, language: string): Signal | null {
+  const signal = signalOf(text, language, index < 0 ? 'title' : index < metaSentences ? 'meta' : 'text');
   if (signal?.kind === 'mention' && approvesClosedMinutes(text)) return null;
   const isOver =
     (signal?.kind === 'closing' && isHeldBeforehand(text, signal, language)) ||
-    (signal?.kind === 'closed-part' && namesEarlierMinutes(text, signal, item, language));
+    (signal?.kind === 'closed-part' && namesEarlierMinutes(text.trim().slice(signal.at), item, body, index, language));
   return isOver ? { kind: 'mention', bare: false, at: signal.at } : signal;
 }
 

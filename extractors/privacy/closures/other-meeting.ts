@@ -4,6 +4,7 @@
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
 
+import { detailWords } from '../../assemble/details/words.ts';
 import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Signal } from '../../languages/closures/signals.ts';
@@ -13,6 +14,7 @@ import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { clockTime } from './announcements.ts';
+import { approvals } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 
 /** Lines from a meeting's title to its attendance. */
@@ -82,15 +84,22 @@ function namesPrivateMeeting(folded: string, language: string): boolean {
   );
 }
 
-/** "Minutes of the Private Council Meeting" heads no closed part if it is, or is in, a numbered item about minutes. */
+/**
+ * "Minutes of the Private Council Meeting" heads no closed part if a numbered item about minutes goes on to approve
+ * them. After the item's decision, it may begin the next minutes. `index` is its place in `sentences`, -1 for the title.
+ */
 export function namesEarlierMinutes(
-  text: string,
-  { at }: Signal,
+  phrase: string,
   { number, title }: ItemText['item'],
+  sentences: readonly string[],
+  index: number,
   language: string,
 ): boolean {
-  const [first = ''] = fold(text.trim()).slice(at).split(' ');
-  return (
-    /\d/u.test(number ?? '') && [first, fold(title)].every((words) => mentions('minutes', words, lexiconFor(language)))
-  );
+  const lexicon = lexiconFor(language);
+  const namesMinutes = (text: string): boolean => mentions('minutes', fold(text), lexicon);
+  const approves = (text: string): boolean => hasPhrase(approvals(lexicon), fold(text));
+  if (!/\d/u.test(number ?? '') || !namesMinutes(title) || !namesMinutes(phrase.split(' ', 1)[0] ?? '')) return false;
+  const next = sentences[index + 1] ?? '';
+  const isTakenUp = approves(next) || namesMinutes(next) || hasPhrase(detailWords(lexicon).moving, fold(next));
+  return isTakenUp && !sentences.slice(0, Math.max(0, index)).some(approves);
 }
