@@ -35,11 +35,21 @@ const openingLength = 200;
 const endsSentence = (line: string): boolean => /\p{L}{3}[.!](?: |$)/u.test(line);
 const saysSomething = (line: string): boolean => endsSentence(line) || /(?:\S{1,40} ){4}/u.test(line);
 
+/** Those that are not empty, with their offsets. */
+function linesIn(body: string): { readonly text: string; readonly index: number }[] {
+  let next = 0;
+  return body.split('\n').flatMap((text) => {
+    const index = next;
+    next += text.length + 1;
+    return text === '' ? [] : [{ text, index }];
+  });
+}
+
 /** `body` is the start of the canonical text. */
 export function lineSigns(body: string, items: readonly Item[], lexicon: Lexicon): LineSigns {
   const { business, letters, titles } = kindMatchers(lexicon);
   const headings = items.flatMap(({ level, evidence: [first] }) => (level === 1 && first ? first.start : []));
-  const lines = Array.from(body.matchAll(/[^\n]{1,20000}/gu), ({ 0: text, index }) => ({
+  const lines = linesIn(body).map(({ text, index }) => ({
     text: fold(text.slice(0, openingLength)),
     end: index + text.length,
     isBelowHeading:
