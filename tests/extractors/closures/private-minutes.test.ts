@@ -12,6 +12,8 @@ it.each<[Language, string]>([
   ['en', `!2. Public forum (15 minutes)|~|${name}|The Mayor took the chair.`],
   ['en', `!2. ${name}`],
   ['en', `!2. ${name}|Present: Ann Reed, Tom Hale`],
+  ['da', '!2. Nyt tag|~|Referat af lukket møde|~'],
+  ['da', '!2. Godkendelse af referat|Godkendt.|Referat fra det lukkede bestyrelsesmøde|~'],
   ['sv', '!2. Justering av protokoll|~|Sekretessprotokoll|~'],
   ['sv', '!2. Sekretessprotokoll'],
   ['fr', '!2. Approbation du procès-verbal|~|Procès-verbal confidentiel|~'],
@@ -24,6 +26,8 @@ it.each<[Language, string]>([
   ['en', `!2. ${name}|The minutes were approved.`],
   ['en', `!2. ${name}|Moved by Quill, seconded by Ode.|Carried.`],
   ['en', `!2. Adoption of minutes|${name}, 6 April 1987|Minutes of the Council Meeting, 6 April 1987|Approved.`],
+  ['da', '!2. Godkendelse af referat|Referat af lukket møde|Godkendt.'],
+  ['da', '!2. Referat fra lukket møde|Godkendt.'],
   ['sv', '!2. Sekretessprotokoll|Protokollet godkändes.'],
   ['fr', '!2. Procès-verbal confidentiel du 4 mai 2020|Adopté.'],
 ])('publishes the later items in %s after "%s"', async (language, text) => {
