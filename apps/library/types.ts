@@ -202,11 +202,18 @@ export interface SearchHit {
   readonly byCompound: boolean;
 }
 
+export interface PartialSearchHit extends SearchHit {
+  /** The words of the query that it lacks, as typed. Stop words and question words are not listed. */
+  readonly missing: readonly string[];
+}
+
 export interface SearchResult {
   readonly hits: readonly SearchHit[];
   readonly total: number;
   /** If nothing matches: the query with its typing errors corrected. */
   readonly suggestion?: string;
+  /** If few items have all the words: the best that have some, up to `limit` with the hits. Absent if there are none. */
+  readonly partial?: readonly PartialSearchHit[];
 }
 
 export type SqlValue = string | number | null;

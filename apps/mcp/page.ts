@@ -8,12 +8,15 @@ const envelopeBytes = 100;
 /** UTF-16 units. One unit of JSON text takes at most three bytes when it is quoted again. */
 const fragmentLength = 7_800;
 
+/** The lists of a reply. `partial` is left out if it is empty. */
+type List = 'results' | 'partial';
+
 /** A cursor has the number and the hash of the results before it. If those change, continuing could skip one. */
 export class Page {
   readonly #cursor: string | undefined;
   readonly #skipped: number;
   readonly #hash = createHash('sha256');
-  readonly #results: string[] = [];
+  readonly #lists: Record<List, string[]> = { results: [], partial: [] };
   #count = 0;
   #bytes = envelopeBytes;
   #next: string | null = null;
@@ -24,18 +27,20 @@ export class Page {
   }
 
   /** Takes the results from the very first on. Returns false when the page is full. */
-  add(results: Iterable<object>): boolean {
+  add(results: Iterable<object>, list: List = 'results'): boolean {
     for (const result of results)
-      for (const json of partsOf(JSON.stringify(result))) if (!this.#take(json)) return false;
+      for (const json of partsOf(JSON.stringify(result))) if (!this.#take(json, list)) return false;
     return true;
   }
 
   text(): string {
-    if (this.#results.length === 0) this.#checkCursor();
-    return `{"results":[${this.#results.join()}],"next":${JSON.stringify(this.#next)}}`;
+    const { results, partial } = this.#lists;
+    if (results.length + partial.length === 0) this.#checkCursor();
+    const further = partial.length === 0 ? '' : `,"partial":[${partial.join()}]`;
+    return `{"results":[${results.join()}]${further},"next":${JSON.stringify(this.#next)}}`;
   }
 
-  #take(json: string): boolean {
+  #take(json: string, list: List): boolean {
     if (this.#count === this.#skipped) this.#checkCursor();
     if (this.#count >= this.#skipped) {
       this.#bytes += Buffer.byteLength(json) + 1;
@@ -43,7 +48,7 @@ export class Page {
         this.#next = this.#position();
         return false;
       }
-      this.#results.push(json);
+      this.#lists[list].push(json);
     }
     this.#hash.update(json);
     this.#count += 1;

@@ -6,7 +6,7 @@ import { peopleNamed } from '../../catalogue/person-account.ts';
 import { isPassages } from '../../catalogue/search/definitions.ts';
 import { conditionsOf } from '../../catalogue/search/filters.ts';
 import { searchLimits } from '../../catalogue/search/limits.ts';
-import { dateOrder, type SearchOptions, search } from '../../catalogue/search/search.ts';
+import { dateOrder, type Hit, type SearchOptions, search, strictSearch } from '../../catalogue/search/search.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { documentOf, type FactTable, facts, itemSummary, select, sourceOf } from './facts.ts';
 import { hiddenMeetingsNote, withheldSummary } from './withheld.ts';
@@ -24,17 +24,46 @@ export function* searchResults(db: DatabaseSync, words: string, options: SearchO
   if (words === '') return yield* filteredItems(db, options);
   const seen = new Set<string>();
   for (const limit of searchSteps) {
-    const { hits, total, suggestion } = search(db, words, options, limit);
+    const { hits, total, suggestion } = strictSearch(db, words, options, limit);
     const note = total < searchLimits.ranked ? undefined : 'More may match than are listed. Add filters, or use sql.';
     if (seen.size === 0) yield { type: 'count', total, suggestion, note, withheld: withheldSummary(db, options) };
-    for (const { item, document, snippet } of hits.filter((hit) => !seen.has(hit.item))) {
-      seen.add(item);
-      const match = snippet && { quote: snippet.text, page: snippet.page };
-      if (isPassages(item)) yield { type: 'passages', meeting: document, ...sourceOf(db, item, ['review']), match };
-      else yield { ...itemSummary(db, item), match };
+    for (const hit of hits.filter(({ item }) => !seen.has(item))) {
+      seen.add(hit.item);
+      yield hitSummary(db, hit);
     }
     if (hits.length < limit) return;
   }
+}
+
+/** The nearest results of a search with few matches. */
+export function* partialResults(db: DatabaseSync, words: string, options: SearchOptions): Results {
+  if (words === '') return;
+  for (const hit of search(db, words, options, searchLimits.fewHits).partial ?? [])
+    yield { missing: hit.missing, ...hitSummary(db, hit) };
+}
+
+function hitSummary(db: DatabaseSync, { item, document, snippet }: Hit): object {
+  if (!isPassages(item)) {
+    const match = snippet && {
+      quote: snippet.text,
+      ...(snippet.page === null ? itemPages(db, item) : { page: snippet.page }),
+    };
+    return { ...itemSummary(db, item), match };
+  }
+  const pages = passagePages(db, document, snippet?.span?.start);
+  const match = snippet && { quote: snippet.text, ...pages };
+  return { type: 'passages', meeting: document, ...pages, ...sourceOf(db, item, ['review']), match };
+}
+
+const pageRange = 'page_start AS page, nullif(page_end, page_start) AS page_end';
+
+const itemPages = (db: DatabaseSync, item: string): object | undefined =>
+  select(db, `SELECT ${pageRange} FROM items WHERE id = ?`, item)[0];
+
+/** The pages of the passage at an offset of the canonical text, or of the document's first passage. */
+function passagePages(db: DatabaseSync, document: string, offset = 0): object | undefined {
+  const sql = `SELECT ${pageRange} FROM passages WHERE meeting = ?1 ORDER BY text_start > ?2, abs(text_start - ?2) LIMIT 1`;
+  return select(db, sql, document, offset)[0];
 }
 
 function* filteredItems(db: DatabaseSync, options: SearchOptions): Results {
@@ -51,7 +80,8 @@ function* filteredItems(db: DatabaseSync, options: SearchOptions): Results {
 export function* meetingResults(db: DatabaseSync, typed: string): Results {
   const advice = `Give an id or a file name from search.${hiddenMeetingsNote(db)}`;
   const { id } = onlyMatch(documentsNamed(db, typed), 'meeting', typed, advice);
-  const header = 'm.title, date_page, body_page, start_time, location, kind, approval, status, review, shelf_mark';
+  const header =
+    'm.title, first_page AS page, date_page, body_page, start_time, location, kind, approval, status, review, shelf_mark';
   yield { type: 'meetings', meeting: id, ...sourceOf(db, id, [header]) };
   yield* listed(db, ['attendance', 'attendance_changes'], 'meeting = ?1', id);
   for (const item of select(db, 'SELECT id FROM items WHERE meeting = ? ORDER BY position', id))

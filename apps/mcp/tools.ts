@@ -8,7 +8,15 @@ import { outcome } from '../../schemas/record.ts';
 import { named } from '../cli/views/table-view.ts';
 import type { Archive } from './archive.ts';
 import type { Page } from './page.ts';
-import { caseResults, itemResults, meetingResults, personResults, searchResults, tableResults } from './results.ts';
+import {
+  caseResults,
+  itemResults,
+  meetingResults,
+  partialResults,
+  personResults,
+  searchResults,
+  tableResults,
+} from './results.ts';
 
 interface Call {
   readonly archive: Archive;
@@ -44,12 +52,14 @@ export const tools: Readonly<Record<string, Tool>> = {
     and the opponents in against), dissent and amounts. votes quotes every vote, also on amendments. Only an amount
     with counted = 1 is adopted expenditure; for totals use sql. Cite the quote, file and page, and tell the user if
     review is unreviewed or disputed. A missing fact may have been overlooked: read the text with item. The first
-    result says what is withheld: mention it if you find nothing.`,
+    result says what is withheld: mention it if you find nothing. If few items have all the words, the list partial has
+    the nearest ones, each with the words that it lacks in missing: check that they are about the subject. With
+    page_end, the text is somewhere from page to page_end.`,
     {
       query: typedText
         .default('')
         .describe(
-          'A few keywords in the language of the minutes, not a question. All must match, in any inflection. ' +
+          'A few keywords, or a question, in the language of the minutes. Words match in any inflection. ' +
             'Also "exact phrase", prefix*, a OR b, -excluded. Omit it to list items by date.',
         ),
       body: text.optional().describe('name of a council or committee'),
@@ -61,7 +71,10 @@ export const tools: Readonly<Record<string, Tool>> = {
       language: text.optional().describe('da, en, …'),
       sort: z.enum(sortOrders).optional(),
     },
-    ({ query, ...options }, { archive, page }) => archive.read((db) => page.add(searchResults(db, query, options))),
+    ({ query, ...options }, { archive, page }) =>
+      archive.read(
+        (db) => page.add(searchResults(db, query, options)) && page.add(partialResults(db, query, options), 'partial'),
+      ),
   ),
   meeting: tool(
     'One meeting: its header, attendance, every item with decisions, votes and amounts, and the text outside the items.',

@@ -50,10 +50,18 @@ const result = z.object({
 });
 export type SearchResult = z.infer<typeof result>;
 
+const partialResult = result.extend({
+  missing: z.array(z.string()).readonly().describe('the words of the query that it lacks, apart from stop words'),
+});
+
 export const resultPage = z.object({
   results: z.array(result),
   next: optionalText,
   suggestion: z.string().optional().describe('if nothing matches: the query with its typing errors corrected'),
+  partial: z
+    .array(partialResult)
+    .optional()
+    .describe('if few items have all the words: the best that have some, which fill the last page up to `limit`'),
 });
 export type ResultPage = z.infer<typeof resultPage>;
 
@@ -71,10 +79,14 @@ export function resultsOf(db: DatabaseSync, query: z.infer<typeof resultsQuery>)
         .slice(cursor)
         .map((item) => readHit(item, false));
   const hasMore = hits.length > limit && end < searchLimits.ranked;
+  const [read, label] = [resultReader(db), paperLabeller(db)];
+  const room = cursor > 0 && hits.length === 0 ? 0 : Math.max(0, limit - hits.length);
+  const partial = (found?.partial ?? []).slice(0, room).map((hit) => ({ ...label(read(hit)), missing: hit.missing }));
   return {
-    results: hits.slice(0, limit).map(resultReader(db)).map(paperLabeller(db)),
+    results: hits.slice(0, limit).map(read).map(label),
     next: hasMore ? String(end) : null,
     ...(found?.suggestion && { suggestion: found.suggestion }),
+    ...(partial.length > 0 && { partial }),
   };
 }
 

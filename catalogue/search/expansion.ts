@@ -18,11 +18,13 @@ export interface Expansion {
   readonly isKnown: boolean;
 }
 
-export interface ExpandedQuery {
+export interface ExpandedQuery extends Pick<Query, 'typed'> {
   readonly wanted: readonly (readonly Expansion[])[];
   /** For MATCH: forms only, and with compounds. Both are made of letters, digits and generated operators. */
   readonly narrow: string;
   readonly wide: string;
+  /** For MATCH: any excluded term. Empty if there is none. */
+  readonly unwanted: string;
 }
 
 /** Languages searched when there is no language filter. */
@@ -31,11 +33,22 @@ const allLanguages: readonly string[] = [...new Set([...stemmedLanguages, ...fol
 export function expandQuery(db: DatabaseSync, query: Query, language: string | null): ExpandedQuery {
   const expand = expander(db, language === null ? allLanguages : [language]);
   const wanted = query.wanted.map((terms) => terms.map(expand));
-  const excluded = query.excluded.map((term) => expressionOf({ ...expand(term), compounds: new Set() }, false));
-  const without = excluded.length === 0 ? '' : ` NOT (${excluded.join(' OR ')})`;
+  const unwanted = anyOf(query.excluded.map(expand), false);
+  const without = unwanted === '' ? '' : ` NOT (${unwanted})`;
   const all = (withCompounds: boolean): string =>
-    wanted.map((group) => `(${group.map((one) => expressionOf(one, withCompounds)).join(' OR ')})`).join(' AND ');
-  return { wanted, narrow: `(${all(false)})${without}`, wide: `(${all(true)})${without}` };
+    wanted.map((group) => `(${anyOf(group, withCompounds)})`).join(' AND ');
+  return {
+    wanted,
+    typed: query.typed,
+    narrow: `(${all(false)})${without}`,
+    wide: `(${all(true)})${without}`,
+    unwanted,
+  };
+}
+
+/** The FTS5 expression that matches any of the terms. */
+export function anyOf(terms: readonly Expansion[], withCompounds: boolean): string {
+  return terms.map((term) => expressionOf(term, withCompounds)).join(' OR ');
 }
 
 function expander(db: DatabaseSync, languages: readonly string[]): (term: Term) => Expansion {

@@ -27,6 +27,11 @@ export const searchLimits = {
   wordsPerTerm: 100,
   /** Maximum matches ranked and counted. Above it, title matches are preferred. */
   ranked: 1_000,
+  /** With fewer complete matches than this, partial ones follow. */
+  fewHits: 10,
+  /** Maximum partial matches that are listed, and that are ranked. */
+  partialHits: 50,
+  partialRanked: 300,
   /** Matches of equal rank around the last one shown that are put in a fixed order. */
   ties: 100,
   /** Letters that a word needs for a suggestion with one edit, and with two. Shorter words have too many neighbours. */

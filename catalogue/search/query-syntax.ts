@@ -20,6 +20,8 @@ export interface Term {
 export interface Query {
   /** One term of each group must match. */
   readonly wanted: readonly (readonly Term[])[];
+  /** Each of those groups as typed, with its phrases in straight quotes. */
+  readonly typed: readonly string[];
   /** None of these may match. */
   readonly excluded: readonly Term[];
 }
@@ -35,6 +37,7 @@ export function parseQuery(typed: string): Query {
   if (typed.length > searchLimits.queryCharacters)
     throw syntaxError(`It has more than ${searchLimits.queryCharacters} characters; shorten it.`);
   const wanted: Term[][] = [];
+  const groups: string[] = [];
   const excluded: Term[] = [];
   let count = 0;
   let operator: string | null = null;
@@ -49,8 +52,12 @@ export function parseQuery(typed: string): Query {
     const joined = termOf({ ...piece, text: withoutJoiners(piece.text) });
     const terms = joined && joined.words.length < term.words.length ? [term, joined] : [term];
     if (piece.excluded) excluded.push(...terms);
-    else if (operator === 'OR') wanted.push([...(wanted.pop() ?? []), ...terms]);
-    else wanted.push(terms);
+    else {
+      const text = piece.quoted ? `"${piece.text}"` : piece.text;
+      const isAlternative = operator === 'OR' && wanted.length > 0;
+      wanted.push([...((isAlternative && wanted.pop()) || []), ...terms]);
+      groups.push(isAlternative ? `${groups.pop()} OR ${text}` : text);
+    }
     count += 1;
     operator = null;
   }
@@ -58,7 +65,7 @@ export function parseQuery(typed: string): Query {
   if (wanted.length === 0)
     throw syntaxError(excluded.length > 0 ? 'It contains only excluded words.' : 'It contains no words.');
   if (count > searchLimits.terms) throw syntaxError(`It has more than ${searchLimits.terms} words; use fewer.`);
-  return { wanted, excluded };
+  return { wanted, typed: groups, excluded };
 }
 
 /** Invisible characters that come with pasted text, and the spaces in `R. D. C.` */

@@ -5,15 +5,16 @@ import type { ItemSummary } from '../../schemas/decision-summary.ts';
 import { type Box, boxSchema } from '../../schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
-import { decided, ineffective } from '../outcomes.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { organizationName } from '../tables/views.ts';
 import { summaryReader } from './decision-summaries.ts';
 import { isPassages, passagesSuffix } from './definitions.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
-import { columnWeights, decisionBoost, searchLimits } from './limits.ts';
+import { searchLimits } from './limits.ts';
+import { partialItems } from './partial.ts';
 import { parseQuery } from './query-syntax.ts';
+import { rank } from './relevance.ts';
 import { type Marked, marked, type Snippet, snippetOf } from './snippet.ts';
 import { suggestionFor } from './suggestions.ts';
 import { passageReader } from './texts.ts';
@@ -39,12 +40,19 @@ export interface Hit extends ItemSummary {
   readonly byCompound: boolean;
 }
 
+export interface PartialHit extends Hit {
+  /** The words of the query that it lacks, as typed. Stop words and question words are not listed. */
+  readonly missing: readonly string[];
+}
+
 export interface Found {
   readonly hits: readonly Hit[];
   /** Items that match; `searchLimits.ranked` means that many or more. */
   readonly total: number;
   /** If nothing matches: the query with its typing errors corrected, provided that it then has matches. */
   readonly suggestion?: string;
+  /** If few items match: the best that have some of the words, up to the limit. Absent if there are none. */
+  readonly partial?: readonly PartialHit[];
 }
 
 export const sortOrders = ['relevance', 'newest', 'oldest'] as const;
@@ -60,10 +68,41 @@ export interface SearchOptions extends Filters {
 
 /** Searches an open catalogue; throws `bad_args` for invalid syntax. */
 export function search(db: DatabaseSync, typed: string, options: SearchOptions, limit: number): Found {
+  const prepared = prepare(db, typed, options);
+  const found = completeMatches(db, prepared, limit);
+  if (found.total >= Math.min(limit, searchLimits.fewHits)) return found;
+  const complete = found.hits.map(({ item }) => item);
+  const room = Math.min(limit - complete.length, searchLimits.partialHits);
+  const { wanted, items } = partialItems(db, { ...prepared, complete }, room);
+  if (items.length === 0) return found;
+  const view = hitReader(db, { wanted });
+  return { ...found, partial: items.map(({ item, byCompound, missing }) => ({ ...view(item, byCompound), missing })) };
+}
+
+/** The same without `partial`. */
+export function strictSearch(db: DatabaseSync, typed: string, options: SearchOptions, limit: number): Found {
+  return completeMatches(db, prepare(db, typed, options), limit);
+}
+
+interface Prepared {
+  readonly typed: string;
+  readonly query: ExpandedQuery;
+  readonly conditions: readonly Condition[];
+  readonly language: string | null;
+  readonly sort: SortOrder;
+}
+
+function prepare(db: DatabaseSync, typed: string, options: SearchOptions): Prepared {
   const { language } = parseFilter(options);
-  const { sort = 'relevance' } = options;
   const query = expandQuery(db, parseQuery(typed), language);
-  const conditions = conditionsOf(db, options);
+  return { typed, query, conditions: conditionsOf(db, options), language, sort: options.sort ?? 'relevance' };
+}
+
+function completeMatches(
+  db: DatabaseSync,
+  { typed, query, conditions, language, sort }: Prepared,
+  limit: number,
+): Found {
   const found =
     sort === 'relevance' ? byRelevance(db, query, conditions, limit) : byDate(db, query, conditions, limit, sort);
   if (found.total > 0) return found;
@@ -122,10 +161,6 @@ interface Ranking {
   /** Number of matches; `searchLimits.ranked` means that many or more. */
   readonly total: number;
 }
-
-const hasDecision = [...decided, ...ineffective].map((outcome) => `instr(outcomes, ' ${outcome} ')`).join(' OR ');
-const rank = `bm25(search_index, ${columnWeights.title}, ${columnWeights.decisions}, ${columnWeights.text})
-  * (SELECT iif(${hasDecision}, ${decisionBoost}, 1) FROM search_items WHERE key = f.rowid)`;
 
 /**
  * The top items. With very many matches, only title matches are ranked if there are enough: titles weigh

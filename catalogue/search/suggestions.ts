@@ -6,6 +6,7 @@ import { foldWord } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import { cleanedQuery } from './query-syntax.ts';
 import type { Marked } from './snippet.ts';
+import { languagesIn } from './vocabulary.ts';
 
 /** The first match of a query under the filters of the search, or null. */
 type FirstHit = (query: string) => { readonly title: Marked; readonly snippet: Marked | null } | null;
@@ -44,17 +45,6 @@ function nearestWord(db: DatabaseSync, typed: string, only: string | null): stri
     if (best !== undefined) return best.word;
   }
   return null;
-}
-
-/** One index lookup for each language, where DISTINCT would read every word. */
-function languagesIn(db: DatabaseSync): string[] {
-  const next = db.prepare('SELECT min(language) AS language FROM search_words WHERE language > ?');
-  const languages = [''];
-  for (const language of languages) {
-    const found = next.get(language)?.language;
-    if (typeof found === 'string') languages.push(found);
-  }
-  return languages.slice(1);
 }
 
 interface Word {

@@ -64,3 +64,14 @@ function writeChanges(db: DatabaseSync, changes: ReadonlyMap<string, ReadonlyMap
   for (const [key, word] of added) addFragments.run(key, word);
   for (const [key] of removed) remove.run(key);
 }
+
+/** One index lookup for each language, where DISTINCT would read every word. */
+export function languagesIn(db: DatabaseSync): string[] {
+  const next = db.prepare('SELECT min(language) AS language FROM search_words WHERE language > ?');
+  const languages = [''];
+  for (const language of languages) {
+    const found = next.get(language)?.language;
+    if (typeof found === 'string') languages.push(found);
+  }
+  return languages.slice(1);
+}

@@ -20,6 +20,7 @@ export const paths = {
   style: 'assets/site.css',
   script: 'assets/search.js',
   queryScript: 'assets/query.js',
+  partialScript: 'assets/partial.js',
   stemmer: (language: string) => `search/stemmer-${language}.js`,
   shardList: 'search/shards.json',
   meeting: (id: string, extension: 'html' | 'pdf' | 'json' = 'html') => `meetings/${shortId(id)}.${extension}`,
@@ -38,7 +39,7 @@ const sitePath = new RegExp(
     `bodies/[a-z0-9-]{1,120}/(?:index|matters|${anyYear})${page}`,
     String.raw`meetings/${anyId}\.(?:html|pdf|json)`,
     String.raw`downloads/${anyYear}(?:\.json|-(?:meetings|decisions|votes)\.csv)`,
-    String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,
+    String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query|partial)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,
     String.raw`search/[a-z]{2,3}-[0-9a-f]{20}/(?:(?:index|fragment|filter)/)?\w[\w.-]{1,100}`,
   ].join('|')})$`,
 );

@@ -29,6 +29,7 @@ import { paths } from './paths.ts';
 import { addPdfs, dropWaitingPdfs } from './pdfs.ts';
 import { reportOn } from './report.ts';
 import { addSearchIndex, findPagefind } from './search-index.ts';
+import { partialScript } from './search-terms.ts';
 import { parseBaseUrl, sitemaps } from './sitemap.ts';
 
 /** Rejects with a MinutebookError, or with the reason of the signal. The previous site then remains usable. */
@@ -100,6 +101,7 @@ function assets(logo: string): SiteFile[] {
     [paths.style, read(paths.style) + logo],
     [paths.script, read(paths.script)],
     [paths.queryScript, read(paths.queryScript)],
+    [paths.partialScript, partialScript()],
   ];
 }
 

@@ -4,6 +4,8 @@ import { memoised } from '../../catalogue/memoised.ts';
 import { partFinder } from '../../catalogue/search/compounds.ts';
 import { foldingRules } from '../../catalogue/search/folding.ts';
 import { searchLimits } from '../../catalogue/search/limits.ts';
+import { minorWords } from '../../catalogue/search/minor-words.ts';
+import { partialMatches, soughtWords } from '../../catalogue/search/partial-rules.ts';
 import { ignoredPattern, piecePattern } from '../../catalogue/search/query-syntax.ts';
 import { endingsOf } from '../../catalogue/search/spellings.ts';
 import { stemmedLanguages, stemOf } from '../../catalogue/search/stems.ts';
@@ -22,6 +24,15 @@ export const searchRules: object = {
   marks,
   limits: searchLimits,
 };
+
+/** The catalogue's rules and word lists for partial matches, as a module for the search page. */
+export function partialScript(): string {
+  return `// The stop words are from @orama/stopwords (Apache-2.0).
+export const minorWords = ${JSON.stringify(minorWords())};
+export const soughtWords = ${soughtWords};
+export const partialMatches = ${partialMatches};
+`;
+}
 
 /** Given all folded words of a shard, returns the extra terms of some of them. Each is made from one word alone. */
 export function extraTermFinder(vocabulary: ReadonlySet<string>, language: string): (words: string[]) => string[] {

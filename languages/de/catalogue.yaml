@@ -34,6 +34,9 @@ councils: [rat, stadtrat, gemeinderat, marktgemeinderat, kreistag, gemeindevertr
 joint: [gemeinsame, gemeinsamen]
 conjunctions: [und, sowie, mit]
 organizations: [verein, gemeinde, stadt, landkreis, verbandsgemeinde, samtgemeinde, zweckverband, schulverband]
+questions: [wer, wen, wem, wessen, wann, warum, weshalb, wieso, wieviel, viele, wofür, woher, wohin, womit, worüber,
+  worum, wozu, wurde, wurden, worden, gab, gibt, dass, beim, jemals, passiert, geschah, geschehen, beschloss,
+  beschlossen, entschied, entschieden]
 derivations: [isierung, isation, ierung, ieren, ung]
 compoundParts: [weg, bad, hof, bau, haus, dach, zaun, park, plan, halle, platz, schule, straße, brücke]
 inflections: [bus=buss, eum=e, rium=ri, mium=mi, eln=el, rin=rinn, tin=tinn]

@@ -42,6 +42,8 @@ conjunctions: [and, with, between]
 organizations: [association, homeowners, hoa, society, club, city, town, township, parish, council, district]
 areas: [historic district, historical district, heritage district]
 jurisdictions: [commonwealth, state, province, county, city, town, township, borough, village]
+questions: [whose, whether, many, much, ever, anyone, anybody, anything, happen, happens, happened, decide, decides,
+  decided]
 derivations: [age]
 compoundParts: []
 inflections: [us=uses, us=usses, gas=gases, ias=iases, lens=lenses, ysis=yses, isis=ises, lf=lves, eaf=eaves, ife=ives, man=men,

@@ -29,6 +29,8 @@ councils: [valtuusto, kunnanvaltuusto, kaupunginvaltuusto]
 joint: [yhteiskokous, yhteinen]
 conjunctions: [ja, sekä]
 organizations: [yhdistys, kunta, kaupunki, seurakunta]
+questions: [milloin, miten, kuinka, kumpi, millainen, millaisia, paljonko, montako, monta, paljon, onko, oliko, ovatko,
+  olivatko, eikö, tapahtui, päätti, päättivät, päätettiin, päätettiinkö, päätetty]
 derivations: [ointi, öinti, minen]
 compoundParts: [tie, katu, talo, silta, halli, koulu, kaava, puisto]
 resumed: [jatkokäsittely, uudelleenkäsittely, uudelleen, jatkoa, pöydälle, pöydältä, siirretty, palautettu, jatkuu,

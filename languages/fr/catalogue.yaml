@@ -34,6 +34,8 @@ conjunctions: [et, avec, entre]
 organizations: [association, commune, ville]
 municipalities: [commune, ville, mairie]
 jurisdictions: [département, arrondissement, canton, commune, ville, mairie]
+questions: [quand, comment, pourquoi, combien, où, quoi, lequel, laquelle, lesquels, lesquelles, dont, passé, décide,
+  décidé, décidée, décidés, décidées]
 derivations: [age]
 compoundParts: []
 inflections: [vail=vaux, bail=baux]

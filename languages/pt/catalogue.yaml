@@ -30,6 +30,8 @@ conjunctions: [e, com, entre]
 organizations: [associação, município, condomínio, freguesia]
 municipalities: [município, prefeitura]
 jurisdictions: [república, estado, município, prefeitura, câmara]
+questions: [onde, aonde, quais, quanto, quanta, quantos, quantas, porque, porquê, quê, é, sobre, algum, alguma,
+  aconteceu, decidiu, decidiram, decidido, decidida]
 derivations: [agem]
 compoundParts: []
 inflections: [cao=coes, sao=soes, iao=ioes, al=ais, vel=veis, m=ns]

@@ -30,6 +30,8 @@ councils: [kommunfullmäktige, regionfullmäktige, fullmäktige]
 joint: [gemensamt, gemensam, samrådsmöte]
 conjunctions: [och, samt, med, mellan]
 organizations: [förening, bostadsrättsförening, samfällighetsförening, kommun, region]
+questions: [vems, varifrån, huruvida, många, ska, skall, finns, fanns, någonsin, hände, hänt, beslutade, beslutades,
+  beslutat, beslutats, bestämde, bestämdes]
 derivations: [ering, era, ning, ande]
 compoundParts: [väg, stig, bro, hall, hus, bad, torg, park, plan, skola, plats, gata]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

@@ -124,6 +124,15 @@ it.each([
   });
 });
 
+it('lists the nearest results apart, and says nothing of hidden words', async () => {
+  const reply = async (query: string) => JSON.parse((await open.call('search', { query })).text);
+  expect(await reply('Hvornår kom cykelstien til kanariefuglen?')).toMatchObject({
+    results: [{ type: 'count', total: 0 }],
+    partial: [{ title: 'Ny cykelsti', missing: ['kom', 'kanariefuglen'], page: expect.any(Number) }],
+  });
+  expect(await reply('cykelstien')).not.toHaveProperty('partial');
+});
+
 it('quotes the whole of a vote that stands in a heading', async () => {
   const [{ votes }] = await open.results('item', { id: `${council.id}.i2` });
   expect(votes).toMatchObject([{ quote: carried }]);

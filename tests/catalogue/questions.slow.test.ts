@@ -138,6 +138,7 @@ it.each([
   ['case --open --body Byrådet', /^2023-09-25.*\n +Busrute til stranden\n[\s\S]*1 meeting of the body since\n$/],
   ['search cykelsti --sort oldest --limit 1', /2023-03-06[\s\S]*godkendt\. → /],
   ['search Rådhuset --sort newest --limit 1', /2024-03-18 +outside the items/],
+  ['search cykelsti zeppelin', /^No item has all the words\.\n\nNearest results[\s\S]*\n {2}Lacks: zeppelin\n/],
   ['search tusindfyrd', /Did you mean: tusindfryd/],
   ['search tusindfyrd --public', /^Nothing found\. Try/],
 ])('minutebook %s', async (command, printed) => {

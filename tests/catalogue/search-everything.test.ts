@@ -1,6 +1,7 @@
 // Search beyond titles and sections: text outside the items, operative text, suggestions, date order and compounds.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { searchResults } from '../../apps/mcp/results.ts';
 import { itemRows } from '../../catalogue/browse/item-table.ts';
 import { matchingItems } from '../../catalogue/browse/matching-items.ts';
 import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
@@ -62,6 +63,12 @@ describe('text outside the items', () => {
     });
   });
 
+  it('has pages in MCP, also where the exact one is unknown', async () => {
+    const { full } = await imported(['Kære naboer, vi har fået en ny container.'], ['Den er kun til haveaffald.']);
+    const [, result] = reading(full, (db) => [...searchResults(db, 'haveaffald', {})]);
+    expect(result).toMatchObject({ type: 'passages', page: 1, page_end: 2, match: { page: 1, page_end: 2 } });
+  });
+
   it('is all of a document without items, and goes with the document', async () => {
     const { store, record, full } = await imported([
       'Kære naboer, vi har fået en ny container til haveaffald, og den står ved søen.',
@@ -102,6 +109,8 @@ describe('text outside the items', () => {
     expect([found(full, 'restance').total, found(full, 'restanse').suggestion]).toEqual([1, 'restance']);
     for (const query of ['restance', 'restanse', 'tusindfrid'])
       expect(found(open, query)).toEqual({ hits: [], total: 0 });
+    const nearest = (word: string) => JSON.stringify(found(open, `gynge ${word}`)).replaceAll(word, '');
+    expect(nearest('restance')).toBe(nearest('zeppelin'));
     expect(dumped(open).join()).not.toMatch(/tusindfryd|restance/i);
   });
 

@@ -2,17 +2,31 @@
 import pc from 'picocolors';
 import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
-import type { Found, Hit } from '../../../catalogue/search/search.ts';
+import type { Found, Hit, PartialHit } from '../../../catalogue/search/search.ts';
 import type { Marked } from '../../../catalogue/search/snippet.ts';
 import { type ResultLine, resultLines } from '../../../exports/result-lines.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
 
+/** The hits, followed by the partial matches. */
+export function foundText(found: Found): string {
+  const { hits, suggestion, partial = [] } = found;
+  if (partial.length === 0) return hitsText(found);
+  const correction = suggestion === undefined ? '' : ` ${didYouMean(suggestion)}`;
+  return [
+    hits.length === 0 ? `No item has all the words.${correction}` : hitsText(found),
+    pc.bold('Nearest results, with some of the words:'),
+    ...partial.map(hitText),
+  ].join('\n\n');
+}
+
+const didYouMean = (suggestion: string): string =>
+  `Did you mean: ${pc.bold(oneLine(suggestion, searchLimits.queryCharacters))}`;
+
 /** All hits, and how many there are besides. */
-export function foundText({ hits, total, suggestion }: Found): string {
-  if (suggestion !== undefined)
-    return `Nothing found. Did you mean: ${pc.bold(oneLine(suggestion, searchLimits.queryCharacters))}`;
+function hitsText({ hits, total, suggestion }: Found): string {
+  if (suggestion !== undefined) return `Nothing found. ${didYouMean(suggestion)}`;
   if (hits.length === 0) return 'Nothing found. Try fewer words, a prefix (kloak*) or fewer filters.';
   const more = total - hits.length;
   const many = total >= searchLimits.ranked ? 'More than ' : '';
@@ -20,7 +34,7 @@ export function foundText({ hits, total, suggestion }: Found): string {
   return `${hits.map(hitText).join('\n\n')}${rest}`;
 }
 
-function hitText(hit: Hit): string {
+function hitText(hit: Hit | PartialHit): string {
   const { document, item, snippet } = hit;
   const body = [hit.body, hit.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [body.join(', '), hit.date ?? 'no date', hit.number === null ? null : `item ${oneLine(hit.number)}`];
@@ -40,8 +54,13 @@ function hitText(hit: Hit): string {
       ? []
       : [wrapped(`${pc.dim(`${oneLine(snippet.label ?? snippet.kind)}:`)} ${markedText(snippet)}`, 2)]),
     ...resultLines(hit, 'en', snippet?.text).flatMap(factLines),
+    ...('missing' in hit ? [wrapped(missingText(hit), 2)] : []),
     `  ${pc.dim(evidence)}`,
   ].join('\n');
+}
+
+function missingText({ missing }: PartialHit): string {
+  return missing.length === 0 ? pc.dim('Lacks only minor words') : `${pc.dim('Lacks:')} ${plain(missing.join(', '))}`;
 }
 
 function factLines({ about, facts }: ResultLine): string[] {

@@ -19,8 +19,11 @@ import { EmptyState, QueryState } from '../ui/states.tsx';
 import { TermBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
-export function ResultRow({ result }: { readonly result: SearchResult }): ReactNode {
-  const { item, title, snippet, caseId } = result;
+/** A partial match also has the words that it lacks. */
+export type ListedResult = SearchResult & { readonly missing?: readonly string[] };
+
+export function ResultRow({ result }: { readonly result: ListedResult }): ReactNode {
+  const { item, title, snippet, caseId, missing } = result;
   const t = useMessages(messages);
   const format = useFormat();
   const { language } = useLanguage();
@@ -72,6 +75,11 @@ export function ResultRow({ result }: { readonly result: SearchResult }): ReactN
           ))}
         </p>
       ))}
+      {missing && (
+        <p className="search-missing muted">
+          {missing.length === 0 ? t.lacksMinor : `${t.lacks}: ${missing.join(', ')}`}
+        </p>
+      )}
       <small className="row muted">
         <span>{[...source].filter(Boolean).join(' · ')}</span>
         {caseId && (

@@ -18,17 +18,19 @@ import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { ActiveFacets, Facets, facetNames } from './facets.tsx';
 import { messages } from './messages.ts';
-import { ResultRow } from './result-row.tsx';
+import { type ListedResult, ResultRow } from './result-row.tsx';
 
 /** People and cases shown above the results. */
 const maxSuggestions = 3;
+
+const rowsOf = ({ results, partial = [] }: ResultPage): ListedResult[] => [...results, ...partial];
 
 export function SearchPage(): ReactNode {
   const t = useMessages(messages);
   const filters = useFilters(['q', 'sort', ...facetNames]);
   const { q, sort } = filters.values;
   const download = withQuery('/v1/search.csv', { ...filters.values, ...useSpreadsheetLocale() });
-  const results = useCataloguePages('/v1/search', filters.values, (page: ResultPage) => page.results);
+  const results = useCataloguePages('/v1/search', filters.values, rowsOf);
   const { data: facets } = useCatalogue<SearchFacets>('/v1/search/facets', { ...filters.values, sort: '' });
   useTitle(q || t.title);
   useListKeys();
@@ -70,13 +72,7 @@ export function SearchPage(): ReactNode {
         {q && <MatchingPeople query={q} />}
         <div className="card search-results">
           <PagedList query={results} empty={<NothingFound parameters={filters.values} />}>
-            {(rows) => (
-              <ol className="plain-list">
-                {rows.map((result) => (
-                  <ResultRow key={result.item} result={result} />
-                ))}
-              </ol>
-            )}
+            {(rows) => <Results rows={rows} parameters={filters.values} />}
           </PagedList>
         </div>
         {results.data?.length === searchLimits.ranked && <p className="notice">{t.capped}</p>}
@@ -85,24 +81,68 @@ export function SearchPage(): ReactNode {
   );
 }
 
+interface ResultsProps {
+  readonly rows: readonly ListedResult[];
+  readonly parameters: Parameters;
+}
+
+function Results({ rows, parameters }: ResultsProps): ReactNode {
+  const t = useMessages(messages);
+  const [complete, partial] = [rows.filter(({ missing }) => !missing), rows.filter(({ missing }) => missing)];
+  const list = (results: readonly ListedResult[]): ReactNode => (
+    <ol className="plain-list">
+      {results.map((result) => (
+        <ResultRow key={result.item} result={result} />
+      ))}
+    </ol>
+  );
+  return (
+    <>
+      {complete.length > 0 && list(complete)}
+      {partial.length > 0 && (
+        <section aria-label={t.nearest}>
+          <header className="search-nearest">
+            <h2>{t.nearest}</h2>
+            <p className="muted">
+              {complete.length === 0 && t.noneComplete} {t.nearestHelp}
+            </p>
+            {complete.length === 0 && <Suggestion parameters={parameters} />}
+          </header>
+          {list(partial)}
+        </section>
+      )}
+    </>
+  );
+}
+
 function NothingFound({ parameters }: { readonly parameters: Parameters }): ReactNode {
+  const t = useMessages(messages);
+  return (
+    <EmptyState title={t.nothing}>
+      <Suggestion parameters={parameters} otherwise={t.nothingHelp} />
+    </EmptyState>
+  );
+}
+
+function Suggestion({
+  parameters,
+  otherwise,
+}: {
+  readonly parameters: Parameters;
+  readonly otherwise?: string;
+}): ReactNode {
   const t = useMessages(messages);
   const { data, isPlaceholderData } = useCatalogue<ResultPage>('/v1/search', parameters);
   const suggestion = isPlaceholderData ? undefined : data?.suggestion;
+  if (suggestion === undefined) return otherwise;
   return (
-    <EmptyState title={t.nothing}>
-      {suggestion === undefined ? (
-        t.nothingHelp
-      ) : (
-        <p>
-          {t.didYouMean}{' '}
-          <Link href={withQuery('/search', { ...parameters, q: suggestion })} data-row>
-            {suggestion}
-          </Link>
-          ?
-        </p>
-      )}
-    </EmptyState>
+    <p>
+      {t.didYouMean}{' '}
+      <Link href={withQuery('/search', { ...parameters, q: suggestion })} data-row>
+        {suggestion}
+      </Link>
+      ?
+    </p>
   );
 }
 

@@ -2,7 +2,7 @@
 
 /** Splits a query into groups of alternatives and excluded terms. What is not valid syntax is read as words. */
 export function parseQuery(typed, { pieces, ignored, joined, typedToken, limits }) {
-  const [wanted, excluded] = [[], []];
+  const [wanted, groups, excluded] = [[], [], []];
   const query = typed.replaceAll(new RegExp(ignored, 'gu'), '').normalize('NFC').slice(0, limits.queryCharacters);
   let isAlternative = false;
   for (const [, minus, quoted, bare] of [...query.matchAll(new RegExp(pieces, 'g'))].slice(0, 2 * limits.terms)) {
@@ -14,10 +14,14 @@ export function parseQuery(typed, { pieces, ignored, joined, typedToken, limits 
     if (terms[0].words.length === 0) continue;
     const isOperator = !minus && wanted.length > 0 && ['AND', 'OR'].includes(bare);
     if (minus) excluded.push(...terms);
-    else if (!isOperator) wanted.push([...(isAlternative ? wanted.pop() : []), ...terms]);
+    else if (!isOperator) {
+      const piece = bare ?? `"${quoted}"`;
+      wanted.push([...(isAlternative ? wanted.pop() : []), ...terms]);
+      groups.push(isAlternative ? `${groups.pop()} OR ${piece}` : piece);
+    }
     isAlternative = isOperator && bare === 'OR';
   }
-  return { wanted, excluded };
+  return { wanted, typed: groups, excluded };
 }
 
 const ungrouped = (token) => token.replaceAll(/[^\p{L}\p{N}\p{M}]/gu, '');
@@ -90,8 +94,8 @@ function irregularForms(word, { language, stemOf }, { endings, limits }) {
     .filter((form) => form.length >= limits.inflectedLetters);
 }
 
-/** The hits of a query. An excluded word excludes its inflected forms, but no longer words. */
-export async function hitsOf({ wanted, excluded }, source, filters, rules) {
+/** Returns a function that gives the hits of any of some terms, if `isWide` also those in compounds. */
+export function termFinder(source, filters, rules) {
   const { index, stemOf } = source;
   const { marks, limits } = rules;
   const { exact, prefix } = lookups(index, filters);
@@ -116,11 +120,39 @@ export async function hitsOf({ wanted, excluded }, source, filters, rules) {
     ].map(async (hits) => scored((await hits) || [], (_, { score }) => score * compoundWeight));
     return union(await Promise.all([...forms, ...compounds]));
   };
-  const any = async (terms, isWide) =>
+  return async (terms, isWide) =>
     union(await Promise.all(terms.flatMap((term) => spellingsOf(term, rules).map((one) => find(one, term, isWide)))));
+}
+
+/** The hits of a query. An excluded word excludes its inflected forms, but no longer words. */
+export async function hitsOf({ wanted, excluded }, any) {
   if (wanted.length === 0) return [];
   const [unwanted, ...groups] = await Promise.all([any(excluded, false), ...wanted.map((terms) => any(terms, true))]);
   return [...where(groups.reduce(both), (id) => !unwanted.has(id)).values()];
+}
+
+/** The hits that have some of the words, each with those that it lacks. `shared` has the catalogue's rules for them. */
+export async function partialHitsOf(query, any, { source, filters, rules, shared }) {
+  const sought = shared.soughtWords(query.typed, source.language, shared.minorWords, source.stemOf);
+  if (sought.length === 0 || (query.typed.length === 1 && !sought[0].isShortened)) return [];
+  const words = await Promise.all(
+    sought.map(async (word) => {
+      const terms = word.isShortened ? parseQuery(word.text, rules).wanted.flat() : query.wanted[word.group];
+      const hits = await any(terms, true);
+      return { ...word, terms, hits, entries: new Set(hits.keys()) };
+    }),
+  );
+  const [unwanted, all] = await Promise.all([any(query.excluded, false), source.index.search(null, { filters })]);
+  const ranked = words.filter(({ role }) => role !== 'common');
+  const marked = { wanted: ranked.map(({ terms }) => terms) };
+  return [...shared.partialMatches(words, all.results.length)]
+    .filter(([id]) => !unwanted.has(id))
+    .map(([id, factor]) => {
+      const own = ranked.flatMap(({ hits }) => hits.get(id) ?? []);
+      const score = factor * own.reduce((sum, hit) => sum + hit.score, 0);
+      const missing = words.filter(({ hits }) => !hits.has(id)).map(({ text }) => text);
+      return { hit: { ...own[0], score }, source, marked, missing };
+    });
 }
 
 /** The tokens of a text with their offsets, and whether the query matches each. */

@@ -2,6 +2,7 @@
 const [form, statusLine, list, more, fallback] = ['search', 'status', 'results', 'more', 'fallback'].map((id) =>
   document.getElementById(id),
 );
+const [nearest, partialList] = ['nearest', 'partial'].map((id) => document.getElementById(id));
 const text = JSON.parse(form.dataset.text);
 const rules = JSON.parse(form.dataset.rules);
 const dates = new Intl.DateTimeFormat(text.dateLocale, { dateStyle: 'long', timeZone: 'UTC' });
@@ -10,8 +11,8 @@ const typingPause = 300;
 
 let indexes;
 let hits = [];
-/** The query of these hits, and the module that reads it. */
-let query, engine;
+/** The module that runs a query, and the one with the rules for partial matches. */
+let engine, shared;
 /** Counts searches, so that a slow one cannot replace the results of a later one. */
 let latest = 0;
 /** Rejects once a file of the index has failed to load. */
@@ -42,7 +43,7 @@ const load = (path) => import(urlOf(`${path}?${failures}`));
 
 async function loadIndexes() {
   const shards = await (await fetch('search/shards.json', { cache: 'no-cache' })).json();
-  engine = await load('assets/query.js');
+  [engine, shared] = await Promise.all([load('assets/query.js'), load('assets/partial.js')]);
   const loaded = [];
   for (const [language, [first, ...others]] of Object.entries(shards)) {
     const [{ createInstance }, { stemmer }] = await Promise.all([
@@ -67,8 +68,8 @@ function element(name, properties, ...children) {
 const labelOf = (filter, value) => [...form.elements[filter].options].find((option) => option.value === value)?.text;
 
 /** The words around the first match, with the matches in mark elements. */
-function excerptOf(content, source) {
-  const tokens = engine.markedTokens(content, query, source, rules);
+function excerptOf(content, marked, source) {
+  const tokens = engine.markedTokens(content, marked, source, rules);
   const { snippetBefore, snippetWords } = rules.limits;
   const first = Math.max(0, tokens.findIndex(({ isMatch }) => isMatch) - snippetBefore);
   const rest = tokens[first + snippetWords];
@@ -86,7 +87,15 @@ function factsOf({ about, facts }) {
   return element('p', { className: 'result-facts' }, about && element('small', {}, about), ...parts);
 }
 
-function resultOf({ raw_url, meta, content, filters }, source) {
+const missingOf = (words) =>
+  element(
+    'p',
+    { className: 'result-missing' },
+    words.length > 0 ? `${text.lacks}: ${words.join(', ')}` : text.lacksMinor,
+  );
+
+/** `marked` has the words to highlight, and `missing` those that a partial match lacks. */
+function resultOf({ raw_url, meta, content, filters }, { source, marked, missing }) {
   const [, meeting, anchor] = /([0-9a-f]{16})(.*)\.html$/.exec(raw_url);
   const lang = source.language === 'und' ? '' : source.language;
   const day = new Date(meta.date ?? NaN);
@@ -108,17 +117,30 @@ function resultOf({ raw_url, meta, content, filters }, source) {
       `${filters.body.flatMap((key) => labelOf('body', key) ?? []).join(', ')} · ${date} `,
       ...badges,
     ),
-    element('p', { lang }, ...excerptOf(content, source)),
+    element('p', { lang }, ...excerptOf(content, marked, source)),
     ...lines.map(factsOf),
+    ...(missing ? [missingOf(missing)] : []),
   );
+}
+
+const resultsOf = (found) => Promise.all(found.map(async (each) => resultOf(await each.hit.data(), each)));
+const byScore = (one, other) => other.hit.score - one.hit.score;
+
+/** The best partial matches, which fill the first page. */
+async function nearestResults(query, finders, filters, complete) {
+  if (complete.length >= rules.limits.fewHits) return [];
+  const found = await Promise.all(
+    finders.map(({ source, any }) => engine.partialHitsOf(query, any, { source, filters, rules, shared })),
+  );
+  const listed = new Set(complete.map(({ hit }) => hit.id));
+  const further = found.flat().filter(({ hit }) => !listed.has(hit.id));
+  return resultsOf(further.sort(byScore).slice(0, pageLength - complete.length));
 }
 
 async function showMore() {
   const search = latest;
-  const next = hits.splice(0, pageLength);
-  const data = await Promise.all(next.map(({ hit }) => hit.data()));
+  const results = await resultsOf(hits.splice(0, pageLength));
   if (search !== latest) return;
-  const results = data.map((entry, at) => resultOf(entry, next[at].source));
   list.append(...results);
   more.hidden = hits.length === 0;
   return results[0];
@@ -130,8 +152,9 @@ async function search() {
   history.replaceState(null, '', given.length > 0 ? `?${new URLSearchParams(given)}` : location.pathname);
   const { q = null, ...filters } = Object.fromEntries(given);
   statusLine.textContent = given.length > 0 ? text.searching : '';
-  more.hidden = fallback.hidden = true;
+  more.hidden = fallback.hidden = nearest.hidden = true;
   list.replaceChildren();
+  partialList.replaceChildren();
   if (given.length === 0) return;
   if (indexes === undefined) {
     failure = Promise.withResolvers();
@@ -139,22 +162,27 @@ async function search() {
   }
   const checked = (promise) => Promise.race([failure.promise, promise]);
   const sources = await checked(indexes);
-  const parsed = engine.parseQuery(q ?? '', rules);
-  const find = async (source) =>
-    q === null
-      ? (await source.index.search(null, { filters: { ...filters, listed: '1' } })).results
-      : engine.hitsOf(parsed, source, filters, rules);
-  const found = await checked(
-    Promise.all(sources.map(async (source) => (await find(source)).map((hit) => ({ hit, source })))),
-  );
+  const query = engine.parseQuery(q ?? '', rules);
+  const finders = sources.map((source) => ({ source, any: engine.termFinder(source, filters, rules) }));
+  const find = async ({ source, any }) => {
+    const own =
+      q === null
+        ? (await source.index.search(null, { filters: { ...filters, listed: '1' } })).results
+        : await engine.hitsOf(query, any);
+    return own.map((hit) => ({ hit, source, marked: query }));
+  };
+  const found = (await checked(Promise.all(finders.map(find)))).flat().sort(byScore);
+  const partial = await checked(nearestResults(query, finders, filters, found));
   if (current !== latest) return;
-  query = parsed;
-  hits = found.flat().sort((one, other) => other.hit.score - one.hit.score);
-  const count = hits.length;
+  const count = found.length;
+  hits = found;
   await showMore();
   if (current !== latest) return;
+  partialList.append(...partial);
+  nearest.hidden = partial.length === 0;
   statusLine.textContent =
-    [text.noResults, text.oneResult][count] ?? text.results.replace('{}', count.toLocaleString(text.dateLocale));
+    [nearest.hidden ? text.noResults : text.noneComplete, text.oneResult][count] ??
+    text.results.replace('{}', count.toLocaleString(text.dateLocale));
 }
 
 function showFailure() {

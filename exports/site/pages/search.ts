@@ -23,6 +23,9 @@ ${options.map(([value, label]) => html`<option value="${value}">${label}</option
     reviewed,
     undated,
     searchFailed,
+    noneComplete: text.noneComplete,
+    lacks: text.lacks,
+    lacksMinor: text.lacksMinor,
   };
   const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" data-rules="${JSON.stringify(searchRules)}" hidden>
 <div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>
@@ -43,6 +46,7 @@ ${options.map(([value, label]) => html`<option value="${value}">${label}</option
 <p id="status" role="status"></p>
 <ol id="results" class="rows results"></ol>
 <button id="more" class="button" hidden>${text.moreResults}</button>
+<section id="nearest" hidden><h2>${text.nearest}</h2><ol id="partial" class="rows results"></ol></section>
 <div id="fallback"><p class="lead">${text.searchFallback}</p>${bodyList(site)}</div>`;
   const head = html`\n<script src="${paths.script}" defer></script>`;
   return page(site, { path: paths.search, title: text.search, head }, content);

@@ -56,6 +56,8 @@ export const catalogueWords = z.strictObject({
   derivations: words,
   /** Nouns that often form part of a compound, although they are short: "Rad|weg". */
   compoundParts: words,
+  /** The words of a question that the stop words lack, which name no subject: "when", "[what was] decided". */
+  questions: words.default([]),
   /** Letters in an old and in today's spelling, joined by `=`. Leave out pairs that tell modern words apart. */
   spellings: words.default([]),
   /** Endings of two forms of a word, or of their stems, that the stemmer does not connect: "cy|kel=kl". */

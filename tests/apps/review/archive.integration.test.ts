@@ -90,7 +90,15 @@ it('takes a new user from a missing store and a busy port to a search result', a
   await page.locator('canvas').first().waitFor();
   expect(new URL(page.url()).searchParams.get('fact')).toBe('/items/1/decisions/0');
 
+  await page.goto(`/search?q=${encodeURIComponent('When did the gazebo get a weathervane?')}`);
+  await expectAccessible(page, 'No item has all the words.');
+  const nearest = page.getByRole('region', { name: 'Nearest results' });
+  expect(await nearest.locator('.search-missing').allTextContents()).toEqual(['Lacks: get, weathervane']);
+  expect(await page.getByText('Download CSV').count()).toBe(0);
+
   await page.getByRole('button', { name: 'Dansk' }).click();
+  await nearest.waitFor({ state: 'detached' });
+  await page.getByText('Mangler: get, weathervane').waitFor();
   await page.goto('/search?q=05.04.00-P20-3-23');
   await page.getByRole('link', { name: /^Sag .{1,40}cykelsti/i }).click();
   await expectAccessible(page, '3 dagsordenspunkter');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { search } from '../../../catalogue/search/search.ts';
-import { launchBrowser, openTab, type Tab } from '../../apps/review/browser.ts';
+import { axeFindings, launchBrowser, openTab, type Tab } from '../../apps/review/browser.ts';
 import { reading, updated } from '../../catalogue/archive.ts';
 import { decision, item, person, section, storeOf } from '../../catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
@@ -107,6 +107,30 @@ it('shows the text as printed, with the matches marked', async () => {
   expect(await tab.page.locator('#results mark').allTextContents()).toEqual(['1.250.000', 'Århus']);
   await found(tab.page, 'email');
   expect(await tab.page.locator('#results mark').allTextContents()).toEqual(['e', 'mail']);
+});
+
+it('follows few results with the nearest, as the catalogue does', async () => {
+  const nearest = tab.page.locator('#partial li');
+  for (const [query, expected] of [
+    [
+      'Hvornår kom der kloak på Strandvejen ved Århus?',
+      ['Case 2 Lacks: kom, Århus', 'Case 0 Lacks: kom, kloak, Strandvejen'],
+    ],
+    ['kloak Strandvejen Århus -gives', ['Case 2 Lacks: Århus']],
+    ['"til Århus" kloak', ['Case 0 Lacks: kloak']],
+    ['Où est l’école d’Orvain ?', ['Case 12 Lacks only minor words']],
+  ] as const) {
+    expect(await found(tab.page, query)).toEqual([]);
+    const titles = await nearest.locator('a').allTextContents();
+    const lacks = await nearest.locator('.result-missing').allTextContents();
+    expect(titles.map((title, at) => `${title} ${lacks[at]}`)).toEqual(expected);
+    const { partial } = reading(catalogue, (db) => search(db, query, {}, 10));
+    expect(partial?.map(({ title }) => title.text)).toEqual(titles);
+  }
+  expect(await tab.page.locator('#status').textContent()).toBe('No result has all the words.');
+  expect(await axeFindings(tab.page, 'site-nearest')).toEqual([]);
+  expect(await found(tab.page, 'kloak Strandvejen')).toEqual(['Case 2']);
+  expect(await tab.page.locator('#nearest').isVisible()).toBe(false);
 });
 
 it.each(['"', '€', '-kloak', 'OR', '*'])('has no results for %s', async (query) => {

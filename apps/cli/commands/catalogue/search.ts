@@ -22,12 +22,14 @@ export function addSearch(program: Command): void {
     .command('search')
     .summary('search the text of the minutes')
     .description(
-      'Searches the titles, decisions and text of items, and the text outside them. All words must match, in any inflection or ' +
+      'Searches the titles, decisions and text of items, and the text outside them. Words match in any inflection or ' +
         'spelling: `vej` finds `vejene` and `soenderbaek` finds `Sønderbæk`. Derived words and compounds rank last ' +
         '(`kloak` finds `separatkloakering`), and 250000 finds 250.000. ' +
         'Use "quotes" for an exact phrase, lokalplan* for a ' +
         'prefix, -word or NOT to exclude a word, and OR between alternatives. ' +
-        'If nothing is found, a correction of typing errors is suggested.',
+        'If few items have all the words, the nearest results follow, each with the words that it lacks, ' +
+        'so you can also type a whole question. With --json, they are in `partial`. ' +
+        'If no item has all the words, a correction of typing errors is suggested.',
     )
     .argument('<words...>', 'search terms; protect phrase quotes from the shell: "\\"ny cykelsti\\""')
     .option('--body <name>', 'only this body, or bodies whose name has these words')

@@ -1,0 +1,106 @@
+// The nearest results: items that have only some of the words of a search.
+import { describe, expect, it } from 'vitest';
+import { matchingItems } from '../../catalogue/browse/matching-items.ts';
+import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
+import { searchLimits } from '../../catalogue/search/limits.ts';
+import { type SearchOptions, search, strictSearch } from '../../catalogue/search/search.ts';
+import { catalogueOf, reading } from './archive.ts';
+import { inventedRecord, item, section } from './invented.ts';
+
+const record = (language: string, titles: readonly string[], date = '2024-03-04') =>
+  inventedRecord({ name: language + date, language, date, items: titles.map((title, at) => item(at + 1, title)) });
+
+/** The title of each partial match, followed by the words that it lacks. */
+const nearest = (file: string, query: string, options: SearchOptions = {}, limit = 10) =>
+  reading(file, (db) => search(db, query, options, limit)).partial?.map(({ title, missing }) => [
+    title.text,
+    ...missing,
+  ]);
+
+const village = () =>
+  catalogueOf(
+    record('en', ['Pond fence', 'Pond dredging', 'Fence repairs', 'Fence paint', 'School fence', 'The council']),
+    record('en', ['War memorial', 'Memorial bench', 'Clerk salary'], '2020-05-04'),
+  );
+
+describe('a question', () => {
+  it.each([
+    ['en', "Why didn't they mend the clerk's roof?", 'Clerk: roof', 'Why they did it', ['mend']],
+    ['da', 'Hvornår blev der besluttet noget om skolens tag?', 'Tag på skolen', 'Hvornår der blev noget', []],
+    ['de', 'Wann wurde über das Dach der Schule entschieden?', 'Schule: Dach', 'Wann das wurde', []],
+    ['fr', "Qu'a-t-on décidé pour l’école, et combien coûte le toit ?", 'École : toit', 'Combien et pour', ['coûte']],
+    ['es', '¿Cuándo se decidió el tejado de la escuela?', 'Escuela: tejado', 'Cuándo se decidió', []],
+    ['pt', 'Quanto custou o telhado da escola, e porquê?', 'Escola: telhado', 'Quanto e o da', ['custou']],
+    ['nl', 'Wanneer is er besloten over het dak van de school?', 'School: dak', 'Wanneer is het', []],
+    ['sv', 'När beslutades det om skolans tak, och varför?', 'Skolans tak', 'När och varför', []],
+    ['no', 'Hva ble vedtatt om taket på skolen?', 'Skolen: taket', 'Hva ble det', []],
+    ['fi', 'Milloin päätettiin koulun katosta?', 'Koulun katosta', 'Milloin se on', []],
+  ])('in %s finds its subject: %s', async (language, question, subject, other, missing) => {
+    const file = await catalogueOf(record(language, [other, subject]));
+    expect(nearest(file, question)).toEqual([[subject, ...missing]]);
+  });
+
+  it('loses the stop words of its own language, but not those of others', async () => {
+    const file = await village();
+    expect(nearest(file, 'Hvad skete der med pond dredging?')?.[0]).toEqual(['Pond dredging']);
+    expect(nearest(file, 'war graves')).toEqual([['War memorial', 'graves']]);
+  });
+
+  it.each(['What was it?', 'zeppelin hangar', 'zeppelin', 'What about the council zeppelin?', "l'OR d'AND"])(
+    'has no nearest results without a subject that an item has: %s',
+    async (query) => expect(nearest(await village(), query)).toBeUndefined(),
+  );
+});
+
+describe('the nearest results', () => {
+  it('follow the hits, with rare words first, and change nothing else', async () => {
+    const file = await village();
+    expect(nearest(file, 'pond fence', {}, 3)).toEqual([
+      ['Pond dredging', 'fence'],
+      [expect.stringMatching(/fence/i), 'pond'],
+    ]);
+    reading(file, (db) => {
+      const { partial, ...found } = search(db, 'pond fence', {}, 10);
+      expect(found).toEqual(strictSearch(db, 'pond fence', {}, 10));
+      expect([found.total, partial?.length, matchingItems(db, { q: 'pond fence' }, -1).length]).toEqual([1, 4, 1]);
+      expect(Object.keys(partial?.[0] ?? {})).toEqual([...Object.keys(found.hits[0] ?? {}), 'missing']);
+      expect(search(db, 'pond dredgign', {}, 10)).toMatchObject({ suggestion: 'pond dredging', partial: [{}, {}] });
+    });
+  });
+
+  it('keep phrases, exclusions and filters', async () => {
+    const file = await village();
+    expect(nearest(file, '"fence paint" pond')).toEqual([['Fence paint', 'pond']]);
+    expect(nearest(file, '"paint fence" pond')).toBeUndefined();
+    expect(nearest(file, 'pond zeppelin -fences')).toEqual([['Pond dredging', 'zeppelin']]);
+    expect(nearest(file, 'pond bench', { to: '2020' })).toEqual([['Memorial bench', 'pond']]);
+    expect(nearest(file, 'pond bench', { language: 'da' })).toBeUndefined();
+  });
+
+  it('name alternatives, prefixes and numbers as typed, and each word once', async () => {
+    expect(nearest(await village(), 'bench, lake OR river zepp* £4,500 (Oak) oak')).toEqual([
+      ['Memorial bench', 'lake OR river', 'zepp*', '4,500', 'Oak'],
+    ]);
+  });
+
+  it('are left out when enough items have all the words', async () => {
+    const file = await catalogueOf(record('en', ['Pond', ...Array(searchLimits.fewHits).fill('Pond fence')]));
+    expect(nearest(file, 'pond fence', {}, 50)).toBeUndefined();
+  });
+
+  it('prefer titles among very many equal matches', async () => {
+    const texts = Array.from({ length: searchLimits.partialRanked + 1 }, (_, at) =>
+      item(at + 1, 'Grounds', { sections: [section('The pond is low.')] }),
+    );
+    const file = await catalogueOf(inventedRecord({ name: 'a', language: 'en', items: [...texts, item(999, 'Pond')] }));
+    expect(nearest(file, 'pond zeppelin', {}, 1)).toEqual([['Pond', 'zeppelin']]);
+  });
+
+  it('fill the last page of the HTTP API', async () => {
+    const file = await catalogueOf(record('en', ['Pond', 'Fence', ...Array(3).fill('Pond fence')]));
+    const page = (cursor: number) =>
+      reading(file, (db) => resultsOf(db, resultsQuery.parse({ q: 'pond fence', limit: 2, cursor })));
+    expect([page(0).partial, page(0).next, page(4).partial]).toEqual([undefined, '2', undefined]);
+    expect(page(2)).toMatchObject({ results: [{}], next: null, partial: [{ missing: [expect.any(String)] }] });
+  });
+});
