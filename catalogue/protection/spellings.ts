@@ -86,7 +86,7 @@ function paperSearch(db: DatabaseSync): (quote: string, known: readonly Mention[
 
 /** The ids of the meetings that have this phrase. */
 export function meetingsWith(db: DatabaseSync, words: ReturnType<typeof typedWords>): string[] {
-  const { narrow } = expandQuery(db, { wanted: [[{ kind: 'phrase', words }]], excluded: [] }, null);
+  const { narrow } = expandQuery(db, { wanted: [[{ kind: 'phrase', words }]], typed: [], excluded: [] }, null);
   const search = db.prepare(
     'SELECT DISTINCT meeting AS id FROM search_index f CROSS JOIN search_items s ON s.key = f.rowid WHERE search_index MATCH ?',
   );

@@ -30,13 +30,14 @@ export function soughtWords(
   lists: Readonly<Record<string, MinorWords>>,
   stemOf: (word: string) => string,
 ): SoughtWord[] {
-  const stopWordsOfAnotherLanguage = 2;
+  // Related languages share many stop words, so another one must lead by this many.
+  const clearLead = 2;
   const lower = (text: string): string => text.toLowerCase().replaceAll('’', "'");
   const wordsIn = (text: string): string[] => lower(text).match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
   const all = [...new Set(typed.flatMap(wordsIn))].filter((word) => word.length > 1);
   const countIn = (code: string): number => all.filter((word) => lists[code]?.ignored.includes(word)).length;
   const asked = Object.keys(lists).reduce((best, code) => (countIn(code) > countIn(best) ? code : best), language);
-  const own = [language, ...(countIn(asked) >= stopWordsOfAnotherLanguage ? [asked] : [])];
+  const own = [language, ...(countIn(asked) >= countIn(language) + clearLead ? [asked] : [])];
   const ignored = new Set(own.flatMap((code) => lists[code]?.ignored ?? []));
   const common = new Set(own.flatMap((code) => lists[code]?.common ?? []).map((word) => stemOf(word)));
   const isIgnored = (text: string): boolean =>
