@@ -9,6 +9,8 @@ import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
+import { readPassages } from './passages/read.ts';
+import { passageWriter } from './passages/writer.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
@@ -50,7 +52,10 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     using catalogue = exportCatalogue({ ...order, publicStore, onlyCleared: selection.onlyCleared === true });
     const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
     const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
-    const writer = await format.open(folder, settings, store, signal);
+    const target = selection.passages ? await format.openPassages?.(folder) : undefined;
+    const writer = target
+      ? passageWriter(target, (shown) => readPassages(store, publicStore, shown))
+      : await format.open(folder, settings, store, signal);
     const withKind = kindSettler(catalogue.update, publicStore);
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
@@ -90,7 +95,12 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
 }
 
 /** Throws `bad_args` if the format refuses the selection. */
-export function checkSelection({ refuses }: ExportFormat, { onlyPublic, since }: Selection): void {
+export function checkSelection(
+  { refuses, openPassages }: ExportFormat,
+  { onlyPublic, since, passages }: Selection,
+): void {
+  if (passages && !openPassages)
+    throw new MinutebookError('bad_args', 'Passages need the format ndjson, opensearch, meilisearch or typesense.');
   if (onlyPublic && refuses?.public) throw new MinutebookError('bad_args', refuses.public);
   if (since !== null && refuses?.since) throw new MinutebookError('bad_args', refuses.since);
 }

@@ -4,6 +4,8 @@ import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import type { MinutesRecord } from '../schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
+import type { PassageDocument } from './passages/passage-document.ts';
+import type { Replacement } from './passages/replacements.ts';
 import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
@@ -34,6 +36,13 @@ export interface ExportWriter {
   finish(catalogue: () => Promise<string>): Promise<void>;
   /** Called last, by a format that adds to the summary or needs its checksum. Returns what `export.json` will hold. */
   seal?(summary: ExportSummary): Promise<ExportSummary>;
+}
+
+/** How a format takes passages. */
+export interface PassageTarget {
+  index(passage: PassageDocument): Promise<void>;
+  /** `replaced` is empty for a whole export. */
+  finish(replaced: readonly Replacement[]): Promise<void>;
 }
 
 export type OfficeLanguage = 'en' | 'da';
@@ -68,4 +77,6 @@ export interface ExportFormat {
   /** Error messages for the selections that the format does not support. */
   readonly refuses?: { readonly public?: string; readonly since?: string };
   open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
+  /** Set if the format can hold passages instead of items. */
+  readonly openPassages?: (folder: OutFolder) => Promise<PassageTarget>;
 }

@@ -12,6 +12,8 @@ export interface ExportSummary {
   readonly cursor: string;
   readonly documents: number;
   readonly items: number;
+  /** Only in an export of passages. */
+  readonly passages?: number;
   /** Documents of which something was taken out of the feed. */
   readonly removed: number;
   /** Documents that the filter left out. */

@@ -32,7 +32,7 @@ export function marginPassages({ id, file, extraction }: MinutesRecord, text: st
 }
 
 /** From the heading to the end of the last section. A decision of one line may be that section's heading, which has no evidence. */
-function spanOf({ evidence: [heading, ...more], sections, decisions }: Item, text: string): Span[] {
+export function spanOf({ evidence: [heading, ...more], sections, decisions }: Item, text: string): Span[] {
   if (heading === undefined) return [];
   const rest = [...more, ...sections.flatMap(({ evidence }) => evidence)];
   const end = rest.reduce((last, each) => Math.max(last, each.end), heading.end);
@@ -72,7 +72,7 @@ export function passageRows(record: MinutesRecord, text: string, lines: readonly
 const lettersOf = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
 
 /** The canonical text has no page breaks, so a line is placed between the facts before and after it. */
-function pageFinder(
+export function pageFinder(
   { file, meeting, attendance, items }: MinutesRecord,
   text: string,
 ): (line: Span) => Omit<Passage, keyof Span> {

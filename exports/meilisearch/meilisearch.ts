@@ -1,8 +1,9 @@
-// Writes items as Meilisearch documents, with index settings.
+// Writes items or passages as Meilisearch documents, with index settings.
 import { settingsByCode } from '../../languages/compiled/settings.ts';
-import type { ExportFormat } from '../format.ts';
+import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
+import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
 
 /** The body of `PATCH /indexes/items/settings`. Searchable fields are in order of weight. */
@@ -45,6 +46,27 @@ export const settings = {
   sortableAttributes: ['date', 'order'],
 };
 
+export const passageSettings = {
+  searchableAttributes: ['headings', 'text', 'caseNumber', 'shelfMark', 'body', 'organization'],
+  filterableAttributes: [
+    ...[
+      'document',
+      'revision',
+      'item',
+      'position',
+      'language',
+      'kind',
+      'paper',
+      'organization',
+      'body',
+      'date',
+      'year',
+    ],
+    ...['roles', 'classification', 'public', 'caseNumber', 'shelfMark', 'outcomes', 'results'],
+  ],
+  sortableAttributes: ['date', 'position'],
+};
+
 /** Restricts language detection to the supported languages. Before 1.10, Meilisearch rejects settings that include this. */
 export const localizedAttributes = [
   { attributePatterns: ['*'], locales: settingsByCode.flatMap(({ search }) => search.meilisearchLocale ?? []) },
@@ -55,11 +77,35 @@ export const meilisearch: ExportFormat = {
   summary: 'Meilisearch documents, one per item, with index settings',
   publicByDefault: true,
   async open(folder) {
-    await folder.put('settings.json', `${JSON.stringify(settings, null, 2)}\n`);
-    await folder.put('localized-attributes.json', `${JSON.stringify(localizedAttributes, null, 2)}\n`);
+    await putSettings(folder, settings);
     return feedWriter(meilisearchTarget(folder));
   },
+  openPassages,
 };
+
+async function putSettings(folder: OutFolder, chosen: object): Promise<void> {
+  await folder.put('settings.json', `${JSON.stringify(chosen, null, 2)}\n`);
+  await folder.put('localized-attributes.json', `${JSON.stringify(localizedAttributes, null, 2)}\n`);
+}
+
+async function openPassages(folder: OutFolder): Promise<PassageTarget> {
+  await putSettings(folder, passageSettings);
+  const documents = openParts(folder, 'documents', 'ndjson');
+  return {
+    index: (passage) => documents.write(`${JSON.stringify(passage)}\n`),
+    async finish(replaced) {
+      await documents.finish();
+      const filters = replacedGroups(replaced).map((group) => `${JSON.stringify(replacedFilter(group))}\n`);
+      if (filters.length > 0) await folder.put('delete-queries.ndjson', filters.join(''));
+    },
+  };
+}
+
+/** The body of `POST /indexes/<index>/documents/delete`. */
+export function replacedFilter({ documents, revisions }: ReplacedGroup): { filter: string } {
+  const others = revisions.length > 0 ? ` AND revision NOT IN ${JSON.stringify(revisions)}` : '';
+  return { filter: `document IN ${JSON.stringify(documents)}${others}` };
+}
 
 /** Documents for `POST /indexes/items/documents?primaryKey=id`, ids for `POST /indexes/items/documents/delete-batch`. */
 function meilisearchTarget(folder: OutFolder): FeedTarget {

@@ -1,5 +1,5 @@
 // Records into lines of JSON: one line a record, and one line an item.
-import type { ExportFormat, ExportWriter, Shown } from '../format.ts';
+import type { ExportFormat, ExportWriter, PassageTarget, Shown } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';
 import { itemLine } from './item-line.ts';
@@ -9,6 +9,7 @@ export const ndjson: ExportFormat = {
   summary: 'records.ndjson and items.ndjson, one record or item per line',
   publicByDefault: false,
   open: openNdjson,
+  openPassages,
 };
 
 async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
@@ -28,6 +29,18 @@ async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
       await records.close();
       await items.close();
       await removals.finish();
+    },
+  };
+}
+
+async function openPassages(folder: OutFolder): Promise<PassageTarget> {
+  const passages = await folder.file('passages.ndjson');
+  const lineOf = (value: object): string => `${JSON.stringify(value)}\n`;
+  return {
+    index: (passage) => passages.write(lineOf(passage)),
+    async finish(replaced) {
+      await passages.close();
+      if (replaced.length > 0) await folder.put('replaced.ndjson', replaced.map(lineOf).join(''));
     },
   };
 }

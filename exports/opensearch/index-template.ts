@@ -8,6 +8,7 @@ export const languageAnalyzers: Readonly<Record<string, string>> = Object.fromEn
 
 /** Names of the index and its template. */
 export const indexName = 'minutebook-items';
+export const passageIndexName = 'minutebook-passages';
 
 const keyword = { type: 'keyword', ignore_above: 1024 } as const;
 const words = { type: 'text', analyzer: 'folded' } as const;
@@ -61,6 +62,22 @@ const fields = {
   ...addedFields,
 } as const;
 
+const sharedWithPassages: ReadonlySet<string> = new Set<keyof typeof fields>([
+  ...(['id', 'document', 'item', 'language', 'kind', 'approval', 'organization', 'body', 'date', 'year'] as const),
+  ...(['number', 'title', 'classification', 'public', 'caseNumber', 'outcomes', 'results', 'text'] as const),
+  ...(['pageStart', 'pageEnd', 'file', 'path', 'shelfMark', 'sourceUrl', 'transcribedBy'] as const),
+]);
+
+const passageFields = {
+  ...Object.fromEntries(Object.entries(fields).filter(([field]) => sharedWithPassages.has(field))),
+  position: number,
+  revision: keyword,
+  paper: { type: 'boolean' },
+  headings: words,
+  roles: keyword,
+  box: { type: 'float', index: false },
+} as const;
+
 /** `stemmed.da` holds title, text and decisions of Danish items once more, with Danish endings taken off. */
 function stemmedFields(): object {
   const byLanguage = Object.entries(languageAnalyzers).map(([code, analyzer]) => [code, { type: 'text', analyzer }]);
@@ -71,17 +88,22 @@ function stemmedFields(): object {
  * The body of `PUT /_index_template/minutebook-items`, for Elasticsearch from 7.9 and OpenSearch. Fields beside those
  * described are refused (`strict`), so that no text is ever taken for a number or a date.
  */
-export function indexTemplate(): object {
-  return { index_patterns: [`${indexName}*`], template: indexDefinition() };
+export function indexTemplate(passages = false): object {
+  return { index_patterns: [`${passages ? passageIndexName : indexName}*`], template: indexDefinition(passages) };
 }
 
-export function indexDefinition(): { settings: object; mappings: object } {
+export interface IndexDefinition {
+  readonly settings: { readonly analysis: { readonly analyzer: object } };
+  readonly mappings: { readonly dynamic: 'strict'; readonly properties: object };
+}
+
+export function indexDefinition(passages = false): IndexDefinition {
   return {
     settings: {
       analysis: {
         analyzer: { folded: { type: 'custom', tokenizer: 'standard', filter: ['lowercase', 'asciifolding'] } },
       },
     },
-    mappings: { dynamic: 'strict', properties: { ...fields, stemmed: stemmedFields() } },
+    mappings: { dynamic: 'strict', properties: { ...(passages ? passageFields : fields), stemmed: stemmedFields() } },
   };
 }

@@ -1,11 +1,11 @@
-// Writes items as bulk requests for OpenSearch and Elasticsearch, with an index template.
+// Writes items or passages as bulk requests for OpenSearch and Elasticsearch, with an index template.
 
-import type { ExportFormat } from '../format.ts';
+import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
-import { type FeedTarget, feedWriter } from '../search/feed.ts';
-import type { SearchDocument } from '../search/item-document.ts';
-import { indexName, indexTemplate, languageAnalyzers } from './index-template.ts';
+import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
+import { type FeedDocument, type FeedTarget, feedWriter } from '../search/feed.ts';
+import { indexName, indexTemplate, languageAnalyzers, passageIndexName } from './index-template.ts';
 import { newFields } from './older-index.ts';
 
 export const opensearch: ExportFormat = {
@@ -16,7 +16,28 @@ export const opensearch: ExportFormat = {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);
     return feedWriter(bulkTarget(folder, olderIndex));
   },
+  openPassages,
 };
+
+async function openPassages(folder: OutFolder): Promise<PassageTarget> {
+  await folder.put('index-template.json', `${JSON.stringify(indexTemplate(true), null, 2)}\n`);
+  const parts = openParts(folder, 'bulk', 'ndjson');
+  return {
+    index: (passage) => parts.write(indexAction(passage, passageIndexName)),
+    async finish(replaced) {
+      await parts.finish();
+      const queries = replacedGroups(replaced).map((group) => `${JSON.stringify(replacedQuery(group))}\n`);
+      if (queries.length > 0) await folder.put('delete-queries.ndjson', queries.join(''));
+    },
+  };
+}
+
+/** The body of `POST /<index>/_delete_by_query`. */
+export function replacedQuery({ documents, revisions }: ReplacedGroup): object {
+  return {
+    query: { bool: { filter: { terms: { document: documents } }, must_not: { terms: { revision: revisions } } } },
+  };
+}
 
 /** Each action is a line, followed by its document: https://docs.opensearch.org/latest/api-reference/document-apis/bulk/ */
 function bulkTarget(folder: OutFolder, olderIndex: boolean): FeedTarget {
@@ -28,7 +49,7 @@ function bulkTarget(folder: OutFolder, olderIndex: boolean): FeedTarget {
   };
 }
 
-export function indexAction(document: SearchDocument, index: string, olderIndex = false): string {
+export function indexAction(document: FeedDocument, index: string, olderIndex = false): string {
   const omitNew = (name: string, value: unknown): unknown => (newFields.has(name) ? undefined : value);
   const source = JSON.stringify(stemmed(document), olderIndex ? omitNew : undefined);
   return `${JSON.stringify({ index: { _index: index, _id: document.id } })}\n${source}\n`;
@@ -38,9 +59,10 @@ export function deleteAction(id: string, index: string): string {
   return `${JSON.stringify({ delete: { _index: index, _id: id } })}\n`;
 }
 
-function stemmed(document: SearchDocument): object {
-  const { language, title, text, decisions } = document;
+function stemmed(document: FeedDocument): object {
+  const { language, text } = document;
+  const texts = 'headings' in document ? [...document.headings, text] : [document.title, text, ...document.decisions];
   const code = language.slice(0, 2);
   const field = Object.hasOwn(languageAnalyzers, code) ? code : 'other';
-  return { ...document, stemmed: { [field]: [title, text, ...decisions].join('\n') } };
+  return { ...document, stemmed: { [field]: texts.join('\n') } };
 }

@@ -1,10 +1,13 @@
 // Groups updates into requests of bounded size.
+import type { Replacement } from '../passages/replacements.ts';
 import type { Batch, SearchIndex } from './search-index.ts';
 import type { Update } from './updates.ts';
 
 export interface CursorBatch extends Batch {
   /** The last change that this batch completes. A large document spans several batches. */
   readonly cursor: string | null;
+  /** The documents whose last passage is in this batch. */
+  readonly replaced: readonly Replacement[];
 }
 
 /** Bytes of a bulk delete action with a typical index name. */
@@ -17,11 +20,12 @@ export async function* batchesOf(
 ): AsyncIterable<CursorBatch> {
   const upserts: string[] = [];
   const deletions: string[] = [];
+  const replaced: Replacement[] = [];
   let cursor: string | null = null;
   let bytes = 0;
   const take = (): CursorBatch => {
     bytes = 0;
-    return { upserts: upserts.splice(0), deletions: deletions.splice(0), cursor };
+    return { upserts: upserts.splice(0), deletions: deletions.splice(0), replaced: replaced.splice(0), cursor };
   };
   for await (const update of updates) {
     for (const id of update.deletions) {
@@ -34,6 +38,7 @@ export async function* batchesOf(
       upserts.push(line);
       bytes += Buffer.byteLength(line);
     }
+    if (update.replaced) replaced.push(update.replaced);
     cursor = update.cursor;
   }
   yield take();

@@ -1,6 +1,7 @@
 // Sends batches in order while the next one is built, and saves each cursor once everything before it is confirmed.
 
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { replacedGroups } from '../passages/replacements.ts';
 import type { CursorBatch } from './batches.ts';
 import { pushLimits } from './limits.ts';
 import { RequestTooLarge } from './retry.ts';
@@ -9,7 +10,7 @@ import type { PushState } from './state.ts';
 
 export interface Delivered {
   readonly upserted: number;
-  /** Includes withheld items that were never in the index. */
+  /** Includes withheld items that were never in the index, but no such passages. */
   readonly deleted: number;
 }
 
@@ -21,11 +22,14 @@ export async function deliver(
 ): Promise<Delivered> {
   const counts = { upserted: 0, deleted: 0 };
   const checkpoints = openCheckpoints(index, state);
+  const onDeleted = (count: number): void => {
+    counts.deleted += count;
+  };
   let sending: Promise<Confirm> | null = null;
   try {
     for await (const batch of batches) {
       await sending;
-      sending = awaitedLater(sendSplitting(index, batch));
+      sending = awaitedLater(sendAndPrune(index, batch, onDeleted));
       await checkpoints.add(sending, batch.cursor);
       counts.upserted += batch.upserts.length;
       counts.deleted += batch.deletions.length;
@@ -34,6 +38,18 @@ export async function deliver(
     await checkpoints.finish();
   }
   return counts;
+}
+
+/** Deleting comes second, so that a document stays searchable, and an engine can keep the vectors of unchanged text. */
+async function sendAndPrune(
+  index: SearchIndex,
+  batch: CursorBatch,
+  onDeleted: (count: number) => void,
+): Promise<Confirm> {
+  const confirms = [await sendSplitting(index, batch)];
+  if (index.passages)
+    for (const group of replacedGroups(batch.replaced)) confirms.push(await index.passages.prune(group, onDeleted));
+  return async () => (await Array.fromAsync(confirms, (confirm) => confirm())).flat();
 }
 
 /** Halves a batch until its requests are small enough. A single item that is too large counts as rejected. */

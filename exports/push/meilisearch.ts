@@ -5,10 +5,10 @@ import { type EnqueuedTask, Meilisearch, MeilisearchApiError, MeilisearchRequest
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { describeNetworkError } from '../../pipeline/network-errors.ts';
-import { localizedAttributes, settings } from '../meilisearch/meilisearch.ts';
+import { localizedAttributes, passageSettings, replacedFilter, settings } from '../meilisearch/meilisearch.ts';
 import { pushLimits } from './limits.ts';
 import type { Attempt, RequestFailure } from './retry.ts';
-import type { IndexAddress, SearchIndex } from './search-index.ts';
+import type { IndexAddress, PassageIndex, SearchIndex } from './search-index.ts';
 
 const primaryKey = 'id';
 const stateId = 'state';
@@ -22,7 +22,7 @@ type SavedState = z.infer<typeof savedState>;
 /** The id under which the state of an index is kept after another index has taken its name. */
 const formerStateId = (identity = ''): string => hash('sha256', identity);
 
-export function openIndex({ url, index: name, environment }: IndexAddress, attempt: Attempt): SearchIndex {
+export function openIndex({ url, index: name, environment, passages }: IndexAddress, attempt: Attempt): SearchIndex {
   const apiKey = environment.MINUTEBOOK_MEILISEARCH_KEY;
   const client = new Meilisearch({
     host: url.href,
@@ -35,9 +35,10 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
   const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
     attempt(request, (error) => explain(unwrapped(error), url));
   /** Writes are only queued. Each check is its own attempt, so that the wait survives a restart and can be aborted. */
-  const errorsOf = async ({ taskUid }: EnqueuedTask): Promise<string[]> => {
+  const errorsOf = async ({ taskUid }: EnqueuedTask, onDeleted?: (count: number) => void): Promise<string[]> => {
     for (let wait: number = pushLimits.taskPoll.first; ; wait *= 2) {
-      const { status, error } = await call(() => client.tasks.getTask(taskUid));
+      const { status, error, details } = await call(() => client.tasks.getTask(taskUid));
+      if (status === 'succeeded') onDeleted?.(details?.deletedDocuments ?? 0);
       if (status === 'succeeded' || error?.code === 'index_already_exists') return [];
       if (status !== 'enqueued' && status !== 'processing') return [`task ${taskUid}: ${error?.message ?? status}`];
       await sleep(Math.min(wait, pushLimits.taskPoll.max));
@@ -65,9 +66,16 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
   };
   const write = (id: string, saved: object): Promise<void> =>
     complete(() => states.addDocuments([{ id, ...saved }], { primaryKey }));
+  const prune: PassageIndex['prune'] = async (group, onDeleted) => {
+    const task = await call(() => index.deleteDocuments(replacedFilter(group)));
+    return () => errorsOf(task, onDeleted);
+  };
+  const hasEmbedders = async (): Promise<boolean> =>
+    Object.keys((await call(() => index.getEmbedders().catch(nullIfRefused))) ?? {}).length > 0;
   let opened: string | undefined;
   return {
     name,
+    ...(passages && { passages: { prune } }),
     missingStateAdvice: 'After a swap, push must be able to read the -state index of its earlier name.',
     async open() {
       if (!(await exists())) await complete(() => client.createIndex(name, { primaryKey }));
@@ -82,12 +90,21 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
     },
     isEmpty: async () => (await call(() => index.getDocuments({ limit: 0 }))).total === 0,
     async configure() {
-      await complete(() => index.updateSettings(settings));
+      await complete(() => index.updateSettings(passages ? passageSettings : settings));
       // This route is missing before Meilisearch 1.10.
       await complete(() => index.updateLocalizedAttributes(localizedAttributes).catch(nullIfMissing));
     },
     async drop() {
-      if (await exists()) await complete(() => index.delete());
+      const info = await call(() => index.getRawInfo().catch(nullIfMissing));
+      if (info === null) return;
+      const keepsSettings = (info.primaryKey ?? primaryKey) === primaryKey && (passages || (await hasEmbedders()));
+      if (!keepsSettings) return complete(() => index.delete());
+      // An embedder cannot be copied to a new index, because Meilisearch does not give out its API key.
+      const identity = await identify();
+      const own = await readState(states.uid, stateId);
+      if (own && own.state.identity !== identity) await write(formerStateId(own.state.identity), own);
+      await write(stateId, { state: { identity }, savedAt: Date.now() });
+      await complete(() => index.deleteAllDocuments());
     },
     encode: (document) => `${JSON.stringify(document)}\n`,
     async send({ upserts, deletions }) {
@@ -100,7 +117,7 @@ export function openIndex({ url, index: name, environment }: IndexAddress, attem
           ),
         );
       // No closure here may capture `upserts`, which would keep every unconfirmed batch in memory.
-      return async () => (await Promise.all(tasks.map(errorsOf))).flat();
+      return async () => (await Promise.all(tasks.map((task) => errorsOf(task)))).flat();
     },
     async saveState(state) {
       if (opened !== undefined && (await identify()) !== opened)
@@ -131,6 +148,13 @@ function nullIfMissing(error: unknown): null {
   const cause = unwrapped(error);
   if (cause instanceof MeilisearchApiError && cause.response.status === 404) return null;
   throw error;
+}
+
+/** An older Meilisearch lacks embedders or has them switched off, and a key may not be allowed to read settings. */
+function nullIfRefused(error: unknown): null {
+  const cause = unwrapped(error);
+  if (cause instanceof MeilisearchApiError && [400, 403].includes(cause.response.status)) return null;
+  return nullIfMissing(error);
 }
 
 function explain(error: unknown, { host }: URL): RequestFailure {

@@ -2,37 +2,12 @@
 import { Client, errors } from '@opensearch-project/opensearch';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
-import { addedFields, indexDefinition } from '../opensearch/index-template.ts';
-import { deleteAction, indexAction } from '../opensearch/opensearch.ts';
+import { addedFields, type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
+import { deleteAction, indexAction, replacedQuery } from '../opensearch/opensearch.ts';
 import { pushLimits } from './limits.ts';
+import { type Description, description, newIndexBody } from './opensearch-definition.ts';
 import { type Attempt, isTransientStatus, type RequestFailure } from './retry.ts';
-import type { IndexAddress, IndexInfo, SearchIndex } from './search-index.ts';
-
-const description = z.object({
-  aliases: z.record(z.string(), z.looseObject({})).default({}),
-  settings: z.object({
-    index: z.looseObject({
-      uuid: z.string(),
-      analysis: z.object({ analyzer: z.record(z.string(), z.unknown()).optional() }).optional(),
-    }),
-  }),
-  mappings: z.object({
-    _meta: z.object({ minutebook: z.unknown().optional() }).optional(),
-    properties: z.unknown().optional(),
-  }),
-});
-type Description = z.infer<typeof description>;
-
-/** What an administrator may have chosen for the index, and `--reset` keeps. */
-const keptSettings: ReadonlySet<string> = new Set([
-  ...['number_of_shards', 'number_of_routing_shards', 'number_of_replicas', 'auto_expand_replicas'],
-  ...['refresh_interval', 'codec', 'max_result_window', 'replication'],
-]);
-const keptRouting = z.object({
-  allocation: z
-    .object({ include: z.unknown(), exclude: z.unknown(), require: z.unknown(), total_shards_per_node: z.unknown() })
-    .partial(),
-});
+import type { IndexAddress, IndexInfo, PassageIndex, SearchIndex } from './search-index.ts';
 
 const itemResult = z.object({
   _index: z.string(),
@@ -41,8 +16,9 @@ const itemResult = z.object({
   error: z.object({ type: z.string(), reason: z.string().nullish() }).optional(),
 });
 const bulkResponse = z.object({ items: z.array(z.record(z.string(), itemResult)) });
+const deletionResponse = z.object({ deleted: z.number(), timed_out: z.boolean(), failures: z.array(z.unknown()) });
 
-export function openIndex({ url, index, environment }: IndexAddress, attempt: Attempt): SearchIndex {
+export function openIndex({ url, index, environment, passages }: IndexAddress, attempt: Attempt): SearchIndex {
   const { MINUTEBOOK_OPENSEARCH_USER: username, MINUTEBOOK_OPENSEARCH_PASSWORD: password = '' } = environment;
   const client = new Client({
     node: url.href,
@@ -52,14 +28,21 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
   });
   const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
     attempt(request, (error) => explain(error, url));
+  const definition = indexDefinition(passages);
+  const prune: PassageIndex['prune'] = async (group, onDeleted) => {
+    const { deleted, failures } = await call(() => deleteByQuery(client, index, replacedQuery(group)));
+    onDeleted(deleted);
+    return async () => failures.map((failure) => JSON.stringify(failure));
+  };
   return {
     name: index,
-    open: () => call(() => describeOrCreate(client, index)),
+    ...(passages && { passages: { prune } }),
+    open: () => call(() => describeOrCreate(client, index, definition)),
     async isEmpty() {
       await call(() => client.indices.refresh({ index }));
       return (await call(() => client.count({ index }))).body.count === 0;
     },
-    configure: () => call(() => applyDefinition(client, index)),
+    configure: () => call(() => applyDefinition(client, index, definition)),
     async drop() {
       const targets = Object.entries(await call(() => describe(client, index)));
       if (targets.length > 1 || targets.some(([, { aliases }]) => aliases[index]?.filter))
@@ -69,7 +52,7 @@ export function openIndex({ url, index, environment }: IndexAddress, attempt: At
         );
       for (const [name, earlier] of targets) {
         await call(() => client.indices.delete({ index: name, ignore_unavailable: true }));
-        await call(() => createIfMissing(client, name, earlier));
+        await call(() => createIfMissing(client, name, definition, earlier));
       }
     },
     encode: (document) => indexAction(document, index),
@@ -102,21 +85,19 @@ async function targetsOf(client: Client, index: string): Promise<string[]> {
 }
 
 /** `earlier` describes the index that it replaces. */
-async function createIfMissing(client: Client, index: string, earlier?: Description): Promise<void> {
+async function createIfMissing(
+  client: Client,
+  index: string,
+  definition: IndexDefinition,
+  earlier?: Description,
+): Promise<void> {
   if ((await client.indices.exists({ index })).body) return;
-  const { settings, mappings } = indexDefinition();
-  const kept = Object.entries(earlier?.settings.index ?? {}).filter(([name]) => keptSettings.has(name));
-  const routing = keptRouting.safeParse(earlier?.settings.index.routing).data;
-  const body: object = {
-    settings: { ...settings, ...Object.fromEntries(kept), routing },
-    mappings,
-    aliases: earlier?.aliases ?? {},
-  };
+  const body = newIndexBody(definition, earlier);
   await client.indices.create({ index, body });
 }
 
-async function describeOrCreate(client: Client, index: string): Promise<IndexInfo> {
-  await createIfMissing(client, index);
+async function describeOrCreate(client: Client, index: string, definition: IndexDefinition): Promise<IndexInfo> {
+  await createIfMissing(client, index, definition);
   const targets = Object.entries(await describe(client, index));
   // Of the indexes behind an alias, the state names the one that was filled first.
   const owner = targets.find(
@@ -124,16 +105,16 @@ async function describeOrCreate(client: Client, index: string): Promise<IndexInf
   );
   // A rollover without an index template makes an index without a mapping.
   for (const [name, { mappings }] of owner ? targets : [])
-    if (!mappings.properties) await applyDefinition(client, name);
+    if (!mappings.properties) await applyDefinition(client, name, definition);
     else if (!Object(mappings.properties).transcribedBy)
       await client.indices.putMapping({ index: name, body: { properties: addedFields } });
   const { settings, mappings } = description.parse((owner ?? targets[0])?.[1]);
   return { identity: settings.index.uuid, state: mappings._meta?.minutebook };
 }
 
-async function applyDefinition(client: Client, index: string): Promise<void> {
+async function applyDefinition(client: Client, index: string, { mappings }: IndexDefinition): Promise<void> {
   await addAnalyzer(client, index);
-  await client.indices.putMapping({ index, body: indexDefinition().mappings });
+  await client.indices.putMapping({ index, body: mappings as object });
 }
 
 /** For an index that an administrator created. Analysers can only be added while it is closed. */
@@ -142,9 +123,18 @@ async function addAnalyzer(client: Client, alias: string): Promise<void> {
     if (settings.index.analysis?.analyzer?.folded) continue;
     await client.indices.close({ index });
     await client.indices
-      .putSettings({ index, body: indexDefinition().settings })
+      .putSettings({ index, body: indexDefinition().settings as object })
       .finally(() => client.indices.open({ index }));
   }
+}
+
+/** A query finds only what has been refreshed. After a version conflict, repeating it deletes the rest. */
+async function deleteByQuery(client: Client, index: string, body: object): Promise<z.infer<typeof deletionResponse>> {
+  await client.indices.refresh({ index });
+  const response = await client.deleteByQuery({ index, body }, { ignore: [409] });
+  const result = deletionResponse.parse(response.body);
+  if (result.timed_out || response.statusCode === 409) throw new Error('outdated passages were not all deleted');
+  return result;
 }
 
 interface Bulk {

@@ -8,7 +8,7 @@ import { type Delivered, deliver } from './delivery.ts';
 import { pushLimits } from './limits.ts';
 import type { SearchIndex } from './search-index.ts';
 import { resumeState } from './state.ts';
-import { pendingChanges, type Update, updatesOf } from './updates.ts';
+import { passageUpdatesOf, pendingChanges, type Update, updatesOf } from './updates.ts';
 
 interface Progress {
   add(): void;
@@ -22,7 +22,7 @@ export interface PushOrder {
   readonly onlyPublic: boolean;
   /** Only documents that are cleared for publication. */
   readonly onlyCleared?: boolean;
-  /** Deletes the index first. */
+  /** Empties the index first. */
   readonly reset?: boolean;
   /** Called before each push of the public view. */
   readonly protect: Protect;
@@ -35,6 +35,8 @@ export interface PushSummary extends Delivered {
   readonly index: string;
   readonly public: boolean;
   readonly onlyCleared: boolean;
+  /** `upserted` and `deleted` count passages. Omitted for items. */
+  readonly passages?: true;
   /** Those of `documents` that have a public view but are not cleared. With `onlyCleared` they are left out. */
   readonly uncleared: number;
   /** Documents that are withheld until they are extracted again. Omitted if there are none. */
@@ -61,7 +63,8 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const signal = order.signal ?? new AbortController().signal;
   using catalogue = exportCatalogue({ store, publicStore, onlyCleared, signal });
   const audience = { publicStore, onlyCleared, withKind: kindSettler(catalogue.update, publicStore) };
-  const updates = observed(updatesOf(store, changes, audience), order.signal, (update) => {
+  const convert = index.passages ? passageUpdatesOf : updatesOf;
+  const updates = observed(convert(store, changes, audience), order.signal, (update) => {
     if (update.uncleared) uncleared += 1;
     if (update.outdated) outdated += 1;
     if (update.damaged) damaged += 1;
@@ -74,6 +77,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     index: index.name,
     public: onlyPublic,
     onlyCleared,
+    ...(index.passages && { passages: true }),
     uncleared,
     ...(outdated > 0 && { outdated }),
     ...(damaged > 0 && { damaged }),

@@ -1,10 +1,13 @@
 // What `push` needs from a search engine.
-import type { SearchDocument } from '../search/item-document.ts';
+import type { ReplacedGroup } from '../passages/replacements.ts';
+import type { FeedDocument } from '../search/feed.ts';
 import type { Attempt } from './retry.ts';
 
 export interface IndexAddress {
   readonly url: URL;
   readonly index: string;
+  /** The index holds passages instead of items. */
+  readonly passages?: boolean | undefined;
   /** Source of the credentials. */
   readonly environment: NodeJS.ProcessEnv;
 }
@@ -26,8 +29,15 @@ export interface Batch {
 /** Waits until a batch is applied, and returns a message for each rejection. */
 export type Confirm = () => Promise<readonly string[]>;
 
+export interface PassageIndex {
+  /** Deletes outdated passages, after all that was sent before. Calls `onDeleted` with their number before it confirms. */
+  prune(group: ReplacedGroup, onDeleted: (count: number) => void): Promise<Confirm>;
+}
+
 export interface SearchIndex {
   readonly name: string;
+  /** Set if the index is to hold passages instead of items. */
+  readonly passages?: PassageIndex;
   /** Added to the error for an index that has documents but no state. */
   readonly missingStateAdvice?: string;
   /** Creates the index if it is missing. */
@@ -35,8 +45,9 @@ export interface SearchIndex {
   isEmpty(): Promise<boolean>;
   /** Applies the mapping or settings of this version. */
   configure(): Promise<void>;
+  /** Leaves no document and no state, but keeps what a search team has added for vectors. */
   drop(): Promise<void>;
-  encode(document: SearchDocument): string;
+  encode(document: FeedDocument): string;
   /** Resolves when the engine has received the batch. */
   send(batch: Batch): Promise<Confirm>;
   saveState(state: object): Promise<void>;

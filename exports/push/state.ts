@@ -5,10 +5,11 @@ import packageFile from '../../package.json' with { type: 'json' };
 import { MinutebookError } from '../../pipeline/errors.ts';
 import type { SearchIndex } from './search-index.ts';
 
-const format = 1;
+/** A release without passages refuses their format. It would leave masked words in such an index. */
+const formats = { items: 1, passages: 2 } as const;
 
 const pushState = z.object({
-  format: z.literal(format),
+  format: z.literal([formats.items, formats.passages]),
   /** See `IndexInfo.identity`. */
   identity: z.string(),
   /** Of the rules that produced the search documents. */
@@ -26,7 +27,7 @@ interface Audience {
   readonly onlyCleared: boolean;
 }
 
-const newerState = z.object({ format: z.number().gt(format) });
+const newerState = z.object({ format: z.number().gt(formats.passages) });
 
 const partsOf = (cursor: string): { feed: string; number: number } => {
   const [feed = '', number = ''] = cursor.split('-');
@@ -41,7 +42,8 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
     throw new MinutebookError('upgrade_required', `A newer minutebook wrote the index ${index.name}.`);
   const { data } = pushState.safeParse(state);
   const saved = data?.identity === identity ? data : null;
-  const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, audience);
+  const format = index.passages ? formats.passages : formats.items;
+  const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, audience, format);
   const advice = saved === null && index.missingStateAdvice ? ` ${index.missingStateAdvice}` : '';
   if (conflict !== null && (saved !== null || !(await index.isEmpty())))
     throw new MinutebookError(
@@ -64,7 +66,14 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
   return start;
 }
 
-function conflictOf(saved: PushState, head: string, { onlyPublic, onlyCleared }: Audience): string | null {
+function conflictOf(
+  saved: PushState,
+  head: string,
+  { onlyPublic, onlyCleared }: Audience,
+  format: number,
+): string | null {
+  if (saved.format !== format)
+    return format === formats.items ? 'holds passages, but --passages is missing' : 'holds items, not passages';
   const [index, store] = [partsOf(saved.cursor), partsOf(head)];
   if (index.feed !== store.feed) return 'follows another store';
   if (index.number > store.number) return 'is ahead of this store, which may be an older copy';

@@ -7,7 +7,10 @@ import { documentState, readRecord, readVersion } from '../../pipeline/store/rec
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
-import { type SearchDocument, searchDocument, searchId } from '../search/item-document.ts';
+import { readPassages } from '../passages/read.ts';
+import { type Replacement, replacementOf } from '../passages/replacements.ts';
+import type { FeedDocument } from '../search/feed.ts';
+import { searchDocument, searchId } from '../search/item-document.ts';
 import { pushLimits } from './limits.ts';
 
 /** Without item hashes, which would take most of the memory. */
@@ -23,8 +26,10 @@ interface Audience {
 
 export interface Update {
   readonly cursor: string;
-  readonly upserts: readonly SearchDocument[];
+  readonly upserts: readonly FeedDocument[];
   readonly deletions: readonly string[];
+  /** Takes the place of `deletions` for passages. */
+  readonly replaced?: Replacement;
   /** The document has a public view, but is not cleared for publication. */
   readonly uncleared?: boolean;
   readonly outdated?: boolean;
@@ -60,26 +65,49 @@ export function updatesOf(store: Store, changes: readonly PendingChange[], audie
   return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
 }
 
-async function visible(
+/** The last change of a document replaces all of its passages, so the earlier ones need to send nothing. */
+export function passageUpdatesOf(
   store: Store,
-  change: PendingChange,
-  { publicStore, onlyCleared }: Audience,
-): Promise<{ record: MinutesRecord | null; uncleared?: boolean; outdated?: true; damaged?: true }> {
-  if (!publicStore) return { record: await recordOf(store, change) };
+  changes: readonly PendingChange[],
+  audience: Audience,
+): AsyncIterable<Update> {
+  const { publicStore, withKind } = audience;
+  const lastChanges = new Map(changes.map((change) => [change.document, change]));
+  const updateOf = async (change: PendingChange): Promise<Update> => {
+    const { cursor, document } = change;
+    if (change !== lastChanges.get(document)) return { cursor, upserts: [], deletions: [] };
+    const { record, version, ...flags } = await visible(store, change, audience);
+    const upserts =
+      record && version ? await readPassages(store, publicStore, { record: await withKind(record), version }) : [];
+    return { cursor, ...flags, upserts, deletions: [], replaced: replacementOf(document, upserts) };
+  };
+  return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
+}
+
+interface Visible extends Pick<Update, 'uncleared' | 'outdated' | 'damaged'> {
+  readonly record: MinutesRecord | null;
+  /** Of the stored record. */
+  readonly version?: string | null | undefined;
+}
+
+async function visible(store: Store, change: PendingChange, { publicStore, onlyCleared }: Audience): Promise<Visible> {
+  if (!publicStore) return recordOf(store, change);
   const clearance = onlyCleared ? 'required' : undefined;
   const view = change.version === null ? null : await readCurrentView(publicStore, change.document, { clearance });
   if (view === null) return { record: null };
   const { record, outdated, uncleared, withheld } = view;
   if (withheld[0]?.damaged) return { record, damaged: true };
-  return outdated ? { record, outdated } : { record, uncleared };
+  return outdated
+    ? { record, outdated }
+    : { record, uncleared, version: publicStore.checked[change.document]?.version };
 }
 
-async function recordOf(store: Store, { document, version, sha256 }: PendingChange): Promise<MinutesRecord | null> {
-  if (version === null) return null;
+async function recordOf(store: Store, { document, version, sha256 }: PendingChange): Promise<Visible> {
+  if (version === null) return { record: null };
   const named = await readVersion(store, document, version);
-  if (named !== null) return named.record;
+  if (named !== null) return { record: named.record, version };
   // The feed does not report a new version with the same content, and the old one may have been deleted since.
   const { record: current } = await documentState(store, document);
   const loaded = await readRecord(store, current);
-  return loaded?.contentHash() === sha256 ? loaded.record : null;
+  return { record: loaded?.contentHash() === sha256 ? loaded.record : null, version: current?.version };
 }

@@ -1,6 +1,9 @@
 // Records into the documents of a search feed, item by item.
 import type { ExportWriter } from '../format.ts';
+import type { PassageDocument } from '../passages/passage-document.ts';
 import { type SearchDocument, searchDocument, searchId } from './item-document.ts';
+
+export type FeedDocument = SearchDocument | PassageDocument;
 
 /** How an engine takes its documents. */
 export interface FeedTarget {

@@ -62,23 +62,15 @@ export function searchId(document: string, item: string): string {
 }
 
 export function searchDocument(record: MinutesRecord, item: Item): SearchDocument {
-  const { organization, body, date } = record.meeting;
   const counted = item.votes.find(({ counts }) => counts.yes !== null || counts.no !== null)?.counts;
   // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
   const mentions = mentionsOf(item, record.language);
-  const models = transcribedBy(record);
   return {
     id: searchId(record.id, item.id),
     document: record.id,
     item: item.id,
-    language: record.language,
-    kind: record.documentKind,
-    approval: record.approvalStatus,
-    organization,
-    body,
-    date,
-    year: date === null ? null : Number(date.slice(0, 4)),
+    ...meetingFields(record),
     number: item.number,
     order: item.order,
     title: item.title,
@@ -88,8 +80,7 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
     decisions: item.decisions.map(decisionText),
-    outcomes: distinct(standingDecisions(item.decisions, record.language).map(({ outcome }) => outcome)),
-    results: distinct(item.votes.map(({ result }) => result)),
+    ...outcomeFields(item, record.language),
     yes: counted?.yes ?? null,
     no: counted?.no ?? null,
     abstain: counted?.abstain ?? null,
@@ -104,6 +95,40 @@ export function searchDocument(record: MinutesRecord, item: Item): SearchDocumen
     mentionedPlaces: mentions.places,
     pageStart: item.pageStart,
     pageEnd: item.pageEnd,
+    ...fileFields(record),
+  };
+}
+
+export type MeetingFields = Pick<
+  SearchDocument,
+  'language' | 'kind' | 'approval' | 'organization' | 'body' | 'date' | 'year'
+>;
+
+export function meetingFields(record: MinutesRecord): MeetingFields {
+  const { organization, body, date } = record.meeting;
+  return {
+    language: record.language,
+    kind: record.documentKind,
+    approval: record.approvalStatus,
+    organization,
+    body,
+    date,
+    year: date === null ? null : Number(date.slice(0, 4)),
+  };
+}
+
+export function outcomeFields(item: Item, language: string): Pick<SearchDocument, 'outcomes' | 'results'> {
+  return {
+    outcomes: distinct(standingDecisions(item.decisions, language).map(({ outcome }) => outcome)),
+    results: distinct(item.votes.map(({ result }) => result)),
+  };
+}
+
+export type FileFields = Pick<SearchDocument, 'file' | 'path' | 'shelfMark' | 'sourceUrl' | 'transcribedBy'>;
+
+export function fileFields(record: MinutesRecord): FileFields {
+  const models = transcribedBy(record);
+  return {
     file: record.file.name,
     path: record.file.path ?? record.file.name,
     shelfMark: record.supplied?.shelfMark ?? null,

@@ -19,6 +19,8 @@ export interface Selection {
   readonly onlyCleared?: boolean;
   /** Cursor of the change feed; null for all documents. */
   readonly since: string | null;
+  /** Passages instead of items. */
+  readonly passages?: boolean | undefined;
 }
 
 interface CheckedSelection extends Omit<Selection, 'onlyPublic'> {

@@ -1,12 +1,16 @@
-// Writes items as Typesense documents, with the collection schema.
-import type { ExportFormat } from '../format.ts';
+// Writes items or passages as Typesense documents, with the collection schema.
+import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
-import { type FeedTarget, feedWriter } from '../search/feed.ts';
+import type { PassageDocument } from '../passages/passage-document.ts';
+import type { Replacement } from '../passages/replacements.ts';
+import { type FeedDocument, type FeedTarget, feedWriter } from '../search/feed.ts';
 import type { SearchDocument } from '../search/item-document.ts';
 
-const value = (name: keyof SearchDocument, type = 'string') => ({ name, type, facet: true, optional: true }) as const;
-const words = (name: keyof SearchDocument, type = 'string') => ({ name, type, optional: true }) as const;
+type Field = keyof SearchDocument | keyof PassageDocument;
+
+const value = (name: Field, type = 'string') => ({ name, type, facet: true, optional: true }) as const;
+const words = (name: Field, type = 'string') => ({ name, type, optional: true }) as const;
 
 /** The body of `POST /collections`. The id is Typesense's own field, so it is not listed. */
 export const collectionSchema = {
@@ -54,6 +58,23 @@ export const collectionSchema = {
   default_sorting_field: 'order',
 } as const;
 
+const passageSchema = {
+  name: 'passages',
+  fields: [
+    words('headings', 'string[]'),
+    ...(['title', 'text', 'file'] as const).map((name) => words(name)),
+    ...(['document', 'revision', 'item', 'language', 'kind', 'approval'] as const).map((name) => value(name)),
+    ...(['organization', 'body', 'date', 'number', 'classification'] as const).map((name) => value(name)),
+    ...(['caseNumber', 'shelfMark', 'path', 'sourceUrl'] as const).map((name) => value(name)),
+    ...(['roles', 'outcomes', 'results'] as const).map((name) => value(name, 'string[]')),
+    value('year', 'int32'),
+    value('paper', 'bool'),
+    value('public', 'bool'),
+    ...['position', 'pageStart', 'pageEnd'].map((name) => ({ name, type: 'int32' })),
+  ],
+  default_sorting_field: 'position',
+} as const;
+
 export const typesense: ExportFormat = {
   name: 'typesense',
   summary: 'Typesense documents, one per item, with the collection schema',
@@ -62,7 +83,23 @@ export const typesense: ExportFormat = {
     await folder.put('schema.json', `${JSON.stringify(collectionSchema, null, 2)}\n`);
     return feedWriter(typesenseTarget(folder));
   },
+  openPassages,
 };
+
+async function openPassages(folder: OutFolder): Promise<PassageTarget> {
+  await folder.put('schema.json', `${JSON.stringify(passageSchema, null, 2)}\n`);
+  const documents = openParts(folder, 'documents', 'jsonl');
+  return {
+    index: (passage) => documents.write(`${JSON.stringify(withoutNulls(passage))}\n`),
+    async finish(replaced) {
+      await documents.finish();
+      if (replaced.length > 0) await folder.put('delete-filters.txt', replaced.map(replacedFilter).join(''));
+    },
+  };
+}
+
+const replacedFilter = ({ document, revision }: Replacement): string =>
+  `document:=${document}${revision === null ? '' : ` && revision:!=${revision}`}\n`;
 
 /** Documents for `POST /collections/items/documents/import?action=upsert`. */
 function typesenseTarget(folder: OutFolder): FeedTarget {
@@ -90,6 +127,6 @@ function deleteFilters(ids: readonly string[]): string[] {
 }
 
 /** An optional field is left out, never null. */
-function withoutNulls(document: SearchDocument): object {
+function withoutNulls(document: FeedDocument): object {
   return Object.fromEntries(Object.entries(document).filter(([, content]) => content !== null));
 }

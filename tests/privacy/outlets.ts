@@ -49,7 +49,11 @@ export async function openOutlets(ids: readonly string[]): Promise<Outlets> {
   };
   return {
     ...{ folder, ids, library, model, cli, mcp: mcp.results },
-    readers: { feed: { cursor: '0', documents: new Map() }, export: { cursor: '0', documents: new Map() } },
+    readers: {
+      feed: { cursor: '0', documents: new Map() },
+      export: { cursor: '0', documents: new Map() },
+      passages: { cursor: '0', documents: new Map() },
+    },
     async http(scope, route, body) {
       const response = await fetch(`http://127.0.0.1:${port}/v1/${route}`, {
         headers: { authorization: `Bearer ${keys[scope].key}`, 'content-type': 'application/json' },

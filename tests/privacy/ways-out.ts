@@ -13,7 +13,7 @@ export interface Outlets {
   /** The text of a request with images is a list. */
   readonly model: { readonly url: string; readonly received: { readonly text: unknown }[] };
   /** What the readers of the feed have collected, and their cursors. */
-  readonly readers: Record<'feed' | 'export', { cursor: string; readonly documents: Map<string, string> }>;
+  readonly readers: Record<'feed' | 'export' | 'passages', { cursor: string; readonly documents: Map<string, string> }>;
   cli(...args: string[]): Promise<string>;
   /** Empty for a document that is not found. With a body, it is a POST. */
   http(scope: 'public' | 'review', route: string, body?: object): Promise<string>;
@@ -84,6 +84,20 @@ export const waysOut: readonly WayOut[] = [
         /\{"(index|delete)":.*"_id":"(\w+)".*\n(?=(.*))/g,
       ))
         reader.documents.set(id, op === 'index' ? rest : '');
+      return [...reader.documents.values()].join();
+    },
+  },
+  {
+    name: 'passages',
+    files: ['exports/passages/read.ts'],
+    async ask({ cli, folder, readers: { passages: reader } }) {
+      const out = path.join(folder, 'passages');
+      const options = ['--passages', '--public', '--since', reader.cursor, '--out', out, '--json'];
+      reader.cursor = JSON.parse(await cli('export', '--to', 'ndjson', ...options)).cursor;
+      const lines = textBelow(out).match(/^\{".*/gm) ?? [];
+      const linesOf = (document: string): string[] => lines.filter((line) => line.includes(document));
+      for (const [, id = ''] of lines.join('\n').matchAll(/^\{"document":"(\w+)","revision"/gm))
+        reader.documents.set(id, linesOf(id).join());
       return [...reader.documents.values()].join();
     },
   },

@@ -27,24 +27,34 @@ export async function indexContent(engine: Engine, url: string, index: string) {
   return byId(hits.hits.map((hit: { _source: object }) => hit._source));
 }
 
-/** Loads an export into `minutebook-items` as docs/exports.md describes, and waits until it is searchable. */
-export async function postExport(engine: Engine, url: string, folder: string): Promise<void> {
-  const read = (name: string): string => fs.readFileSync(path.join(folder, name), 'utf8');
-  const parts = fs.readdirSync(folder).filter((name) => /^(bulk|documents)-/.test(name));
+/** Loads an export into the index `name` as docs/exports.md describes, and waits until it is searchable. */
+export async function postExport(
+  engine: Engine,
+  url: string,
+  folder: string,
+  name = 'minutebook-items',
+): Promise<void> {
+  const read = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
+  const parts = fs.readdirSync(folder).filter((file) => /^(bulk|documents)-/.test(file));
+  const queries = fs.existsSync(path.join(folder, 'delete-queries.ndjson'))
+    ? read('delete-queries.ndjson').trim().split('\n')
+    : [];
   if (engine === 'opensearch') {
-    await callEngine('PUT', `${url}/_index_template/minutebook-items`, read('index-template.json'));
+    await callEngine('PUT', `${url}/_index_template/${name}`, read('index-template.json'));
     for (const part of parts)
       if ((await callEngine('POST', `${url}/_bulk`, read(part), 'application/x-ndjson')).errors)
         throw new Error(`${part} was rejected.`);
-    await callEngine('POST', `${url}/minutebook-items/_refresh`);
+    await callEngine('POST', `${url}/${name}/_refresh`);
+    for (const query of queries) await callEngine('POST', `${url}/${name}/_delete_by_query?refresh`, query);
     return;
   }
-  const index = `${url}/indexes/minutebook-items`;
+  const index = `${url}/indexes/${name}`;
   await callEngine('PATCH', `${index}/settings`, read('settings.json'));
   for (const part of parts)
     await callEngine('POST', `${index}/documents?primaryKey=id`, read(part), 'application/x-ndjson');
+  for (const query of queries) await callEngine('POST', `${index}/documents/delete`, query);
   const tasks = async (statuses: string): Promise<number> =>
-    (await callEngine('GET', `${url}/tasks?indexUids=minutebook-items&limit=1&statuses=${statuses}`)).results.length;
+    (await callEngine('GET', `${url}/tasks?indexUids=${name}&limit=1&statuses=${statuses}`)).results.length;
   while ((await tasks('enqueued,processing')) > 0) await sleep(100);
   if ((await tasks('failed')) > 0) throw new Error('A task failed.');
 }

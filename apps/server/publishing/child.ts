@@ -55,12 +55,12 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
 
 async function buildExport(
   { store, signal, startStep }: Run,
-  { format: name, all, office }: Extract<BuildRequest, { kind: 'export' }>,
+  { format: name, all, office, passages }: Extract<BuildRequest, { kind: 'export' }>,
   { out, catalogue }: Order,
 ): Promise<Report> {
   const format = office && name === 'csv' ? workbook : exportFormats.find((each) => each.name === name);
   if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
-  const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null };
+  const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null, passages };
   const problems: string[] = [];
   const settings = { baseUrl: unknownAddress, office, onProblem: (message: string) => void problems.push(message) };
   const onDocument = startStep('read', await countDocuments(store, selection));

@@ -7,6 +7,7 @@ const exportRequest = z.strictObject({
   kind: z.literal('export'),
   format: z.enum(exportFormats.map(({ name }) => name)),
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
+  passages: z.boolean().optional().describe('passages instead of items; for the search feeds and `ndjson`'),
   office: z
     .enum(['en', 'da'])
     .optional()
@@ -17,7 +18,11 @@ const exportRequest = z.strictObject({
 
 export const buildRequest = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('site'), settings: siteSettings }),
-  exportRequest,
+  exportRequest.refine(
+    ({ format, passages }) =>
+      !passages || exportFormats.some(({ name, openPassages }) => name === format && openPassages),
+    { path: ['passages'], error: 'needs the format ndjson, opensearch, meilisearch or typesense' },
+  ),
 ]);
 export type BuildRequest = z.infer<typeof buildRequest>;
 

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { unzipSync } from 'fflate';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, vi } from 'vitest';
 import { temporaryKey } from '../../../apps/server/access-keys.ts';
@@ -75,6 +76,7 @@ it.each([
   { ...siteBuild, out: path.join(folder, 'elsewhere') },
   { kind: 'export', format: 'csv', out: path.join(folder, 'elsewhere') },
   { kind: 'export', format: '../csv' },
+  { kind: 'export', format: 'csv', passages: true },
   { kind: 'site', settings: { logo: path.join(folder, 'logo.png') } },
   { kind: 'site', settings: { logo: btoa('not an image') } },
   { kind: 'site', settings: { unreviewed: true } },
@@ -99,6 +101,14 @@ it('serves the amounts in a workbook and in the CSV file of a search', async () 
   const spending = async (query: string) => (await fetch(`${address}/v1/spending.csv${query}`, { headers })).text();
   expect(await spending('')).toContain(';900;GBP;');
   expect(await spending('?locale=en')).toContain(',900,GBP,');
+});
+
+it('exports passages', async () => {
+  const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'ndjson', passages: true, all: true });
+  await built();
+  const files = unzipSync(new Uint8Array(await (await ask(`/v1/builds/${build.id}/download`)).arrayBuffer()));
+  const passages = Object.entries(files).find(([name]) => name.endsWith('passages.ndjson'))?.[1] ?? [];
+  expect(Buffer.from(passages).toString()).toContain('jetty');
 });
 
 it('stops a build', async () => {

@@ -17,6 +17,7 @@ import { type MockRequest, startMock } from '../../servers/mock.ts';
 import { byId, callEngine, indexContent, postExport, searchEnvironment, startEngine } from '../../servers/search.ts';
 import { emptyFolder, exported, removeFolders } from '../exporting.ts';
 import { inventedRecord, item, keep, storeOf } from '../invented.ts';
+import { passageTests } from './passages.ts';
 
 afterAll(removeFolders);
 
@@ -74,6 +75,8 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     });
     return { status: response.status, body: await response.text(), headers: { 'content-type': 'application/json' } };
   }
+
+  passageTests(engine, () => url);
 
   it('accepts the exported files, and push replaces them only with --reset', async () => {
     const store = await storeOf([

@@ -181,7 +181,7 @@ describe('push', () => {
     engine.state = { ...engine.state, version: 'older' };
     expect((await pushChanges(order)).upserted).toBe(1);
     await expect(pushChanges({ ...(await setUp()).order, index: order.index })).rejects.toThrow(/another store/);
-    engine.state = { format: 2 };
+    engine.state = { format: 3 };
     await expect(pushChanges(order)).rejects.toMatchObject({ code: 'upgrade_required' });
   });
 

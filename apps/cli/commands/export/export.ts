@@ -40,6 +40,7 @@ const exportOptions = z.object({
   timeZone: z.string().optional(),
   locale: z.enum(['en', 'da']).optional(),
   bagInfo: z.array(z.string()).optional(),
+  passages: z.boolean().default(false),
   newFields: z.boolean().default(false),
   public: z.boolean().default(false),
   cleared: z.boolean().default(false),
@@ -65,6 +66,7 @@ export function addExport(program: Command): void {
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
+    .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option(
       '--new-fields',
       'with --since: also export the newer fields, because the OpenSearch index now has them (see docs/upgrading.md)',
@@ -88,6 +90,7 @@ export function addExport(program: Command): void {
     ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
     ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
+    ['export --to ndjson --out feed/ --passages --public', 'writes passages for an embedding model'],
     ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01 --public', 'writes XML for an archive'],
     ['export --to bagit --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
   ]);
@@ -119,7 +122,7 @@ async function exportRecords(_: unknown, command: Command): Promise<void> {
   const store = await openStore(options.store, { create: false });
   if (['oparl', 'popolo'].includes(format.name) && !options.timeZone && !settings.quiet && !settings.json)
     notice('Printed times are exported as UTC. Give their zone with --time-zone, such as Europe/Copenhagen.');
-  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null;
+  const isIndexUpdate = format.name === 'opensearch' && selection.since !== null && !options.passages;
   const olderIndex = isIndexUpdate && !options.newFields && (await mayHaveOlderIndex(store));
   if (olderIndex && !settings.quiet && !settings.json)
     notice('Facets and metadata are left out for an older index. Update its mapping, then add --new-fields.');
@@ -171,14 +174,16 @@ function selectionFrom(options: ExportOptions, publicByDefault: boolean): Select
     onlyPublic: options.public || options.cleared || (publicByDefault && !options.all),
     onlyCleared: options.cleared,
     since: options.since ?? null,
+    passages: options.passages,
   };
 }
 
 function summaryText(summary: ExportSummary, out: string, isIncremental: boolean, isFile: boolean): string {
   const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles, unchanged, skipped } = summary;
   const { included, omitted } = summary.filesWithoutRecord ?? {};
+  const content = summary.passages === undefined ? counted(items, 'item') : counted(summary.passages, 'passage');
   return [
-    `${counted(documents, 'document')} with ${counted(items, 'item')} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
+    `${counted(documents, 'document')} with ${content} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
     files === undefined ? '' : `The bag has ${counted(files, 'original file')}.`,
     included ? `${counted(included, 'file')} failed or not yet processed, included without a record.` : '',
     omitted ? `${counted(omitted, 'file')} failed or not yet processed, left out because of the filter.` : '',

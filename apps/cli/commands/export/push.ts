@@ -2,7 +2,7 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { openChangeFeed } from '../../../../exports/changes/feed.ts';
-import { indexName } from '../../../../exports/opensearch/index-template.ts';
+import { indexName, passageIndexName } from '../../../../exports/opensearch/index-template.ts';
 import { type Engine, engines } from '../../../../exports/push/engines.ts';
 import { followChanges } from '../../../../exports/push/follow.ts';
 import { pushLimits } from '../../../../exports/push/limits.ts';
@@ -26,6 +26,7 @@ interface PushOptions {
   readonly url: string;
   readonly index: string;
   readonly interval: number;
+  readonly passages?: true;
   readonly follow?: true;
   readonly all?: true;
   readonly cleared?: true;
@@ -48,6 +49,10 @@ export function addPush(program: Command): void {
     .addOption(new Option('--to <engine>', 'search engine').choices(Object.keys(engines)).makeOptionMandatory())
     .requiredOption('--url <url>', 'address of the search engine')
     .option('--index <name>', 'name of the index', parseIndex, indexName)
+    .option(
+      '--passages',
+      `short passages of all the text instead of items; the default index is then ${passageIndexName}`,
+    )
     .option('--follow', 'keep running and send new changes')
     .option('--interval <seconds>', 'time between checks with --follow', parseInterval, 10)
     .addOption(new Option('--cleared', 'only documents that are approved for publication').conflicts('all'))
@@ -57,6 +62,7 @@ export function addPush(program: Command): void {
   addExamples(command, [
     ['push --to opensearch --url http://localhost:9200', 'updates the index from ./minutes-store'],
     ['push --to meilisearch --url http://localhost:7700 --follow', 'keeps it up to date until Ctrl-C'],
+    ['push --to opensearch --url http://localhost:9200 --passages', 'fills an index for semantic search'],
   ]);
 }
 
@@ -82,7 +88,9 @@ function parseUrl(text: string): URL {
 
 async function push(options: PushOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const address = { url: parseUrl(options.url), index: options.index, environment: process.env };
+  const { passages } = options;
+  const index = passages && command.getOptionValueSource('index') === 'default' ? passageIndexName : options.index;
+  const address = { url: parseUrl(options.url), index, environment: process.env, passages };
   const store = await openStore(options.store, { create: false });
   const openIndex = await engines[options.to]();
   keepHeapSmall();
@@ -114,7 +122,7 @@ async function push(options: PushOptions, command: Command): Promise<void> {
 
 function report(summary: PushSummary, { json, quiet }: Settings): void {
   const { index, documents, upserted, deleted } = summary;
-  const changes = `${counted(documents, 'document')} changed, ${counted(upserted, 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
+  const changes = `${counted(documents, 'document')} changed, ${counted(upserted, summary.passages ? 'passage' : 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
   if (json) print(JSON.stringify(summary));
   else if (!quiet)
     print(

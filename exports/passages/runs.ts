@@ -1,0 +1,114 @@
+// Arranges the text of a document into runs, which no passage crosses: an item, the text between items, or notes.
+import { linesOutsideItems, spanOf } from '../../catalogue/rows/passage-rows.ts';
+import type { FurnitureKind, Layout, Line } from '../../extractors/layout/model.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import type { Item, MinutesRecord, Section } from '../../schemas/record.ts';
+
+export interface Source {
+  /** The record as it is exported, which may be a public view. */
+  readonly shown: MinutesRecord;
+  readonly stored: MinutesRecord;
+  /** The canonical text, with all that is hidden. Empty if it is damaged. */
+  readonly text: string;
+  /** Null unless the pages still give that text. */
+  readonly layout: Layout | null;
+  /** The canonical text as it may be exported, or null if `lines` must be withheld. */
+  release(lines: readonly Span[]): string | null;
+}
+
+export interface Part {
+  readonly text: string;
+  /** Its offset in the canonical text, if that is known. */
+  readonly start?: number | undefined;
+  readonly section?: Section | undefined;
+}
+
+export interface Run {
+  readonly item: Item | null;
+  /** They include the white space between them. */
+  readonly parts: readonly Part[];
+}
+
+/** The furniture that says something of its own. The rest is repeated on each page, struck out, or no part of the minutes. */
+const noteKinds: readonly FurnitureKind[] = ['footnote', 'margin', 'translation'];
+
+const lineSpan = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
+const partAt = (text: string, span: Span): Part => ({ text: text.slice(span.start, span.end), start: span.start });
+
+/** In printed order, with the notes last. */
+export function runsOf({ shown, stored, text, layout, release }: Source): Run[] {
+  const outside = linesOutsideItems(stored, text);
+  const gaps = new Map(stored.items.map((item) => [item.id, gapsOf(item, text)]));
+  const furniture = layout?.furniture.filter(({ kind }) => kind !== 'index').map(({ line }) => lineSpan(line)) ?? [];
+  const whole = text === '' ? null : release([...outside, ...[...gaps.values()].flat(), ...furniture]);
+  const between = whole ?? (outside.length > 0 ? release(outside) : null);
+  const items = shown.items.map((item) => {
+    const own = gaps.get(item.id) ?? [];
+    const isWhole = whole !== null && own.length === item.sections.length + 1;
+    const parts = isWhole ? printedParts(item, own, whole) : recordedParts(item);
+    return { item, parts, start: item.evidence[0]?.start ?? text.length };
+  });
+  const others =
+    between === null
+      ? []
+      : adjacent(outside, text).map((span) => ({ item: null, parts: [partAt(between, span)], start: span.start }));
+  const notes = whole === null || layout === null ? [] : noteKinds.map((kind) => noteRun(layout, kind, whole));
+  return [...[...items, ...others].sort((one, other) => one.start - other.start), ...notes];
+}
+
+/** What is printed before each section of an item, and after the last: headings, labels and case numbers. */
+function gapsOf(item: Item, text: string): Span[] {
+  const [span] = spanOf(item, text);
+  if (span === undefined) return [];
+  let from = span.start;
+  const gaps = item.sections.map(({ evidence }) => {
+    const gap = { start: from, end: Math.max(from, evidence[0]?.start ?? from) };
+    from = Math.max(from, evidence.at(-1)?.end ?? from);
+    return gap;
+  });
+  return [...gaps, { start: from, end: span.end }];
+}
+
+const bodyOf = (section: Section): Part => ({ text: section.text, start: section.evidence[0]?.start, section });
+
+function printedParts({ sections }: Item, gaps: readonly Span[], text: string): Part[] {
+  return gaps.flatMap((gap, index) => {
+    const section = sections[index];
+    return section
+      ? [{ ...partAt(text, gap), section }, bodyOf(section)]
+      : { ...partAt(text, gap), section: sections.at(-1) };
+  });
+}
+
+/** Uses nothing but the exported record. */
+function recordedParts({ number, title, sections, evidence }: Item): Part[] {
+  const heading = number === null ? title : `${number} ${title}`;
+  return [
+    { text: heading, start: evidence[0]?.start },
+    ...sections.flatMap((section) => [
+      { text: section.heading === null ? '\n' : `\n${section.heading}\n`, section },
+      bodyOf(section),
+    ]),
+  ];
+}
+
+/** Joins the lines that have no words between them. */
+function adjacent(lines: readonly Span[], text: string): Span[] {
+  const spans: Span[] = [];
+  for (const line of lines) {
+    const last = spans.at(-1);
+    if (last === undefined || /[\p{L}\p{N}]/u.test(text.slice(last.end, line.start))) spans.push(line);
+    else spans[spans.length - 1] = { start: last.start, end: line.end };
+  }
+  return spans;
+}
+
+/** Furniture has printed lines and no paragraphs, so each page counts as one. */
+function noteRun({ furniture }: Layout, kind: FurnitureKind, text: string): Run {
+  const lines = furniture.filter((each) => each.kind === kind).map(({ line }) => line);
+  const parts = lines.flatMap((line, index) => [
+    { text: lines[index - 1]?.page === line.page ? ' ' : '\n' },
+    partAt(text, lineSpan(line)),
+  ]);
+  return { item: null, parts };
+}

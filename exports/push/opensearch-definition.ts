@@ -1,0 +1,58 @@
+// Defines a new OpenSearch index, with what its administrator added to the one that it replaces.
+import * as z from 'zod';
+import { type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
+
+export const description = z.object({
+  aliases: z.record(z.string(), z.looseObject({})).default({}),
+  settings: z.object({
+    index: z.looseObject({
+      uuid: z.string(),
+      analysis: z.looseObject({ analyzer: z.record(z.string(), z.unknown()).optional() }).optional(),
+    }),
+  }),
+  mappings: z.object({
+    _meta: z.object({ minutebook: z.unknown().optional() }).optional(),
+    _source: z.unknown().optional(),
+    properties: z.record(z.string(), z.unknown()).optional(),
+  }),
+});
+export type Description = z.infer<typeof description>;
+
+/** What an administrator may have chosen for the index, and `--reset` keeps. */
+const keptSettings: ReadonlySet<string> = new Set([
+  ...['number_of_shards', 'number_of_routing_shards', 'number_of_replicas', 'auto_expand_replicas'],
+  ...['refresh_interval', 'codec', 'max_result_window', 'replication'],
+  ...['default_pipeline', 'final_pipeline', 'search'],
+]);
+const keptRouting = z.object({
+  allocation: z
+    .object({ include: z.unknown(), exclude: z.unknown(), require: z.unknown(), total_shards_per_node: z.unknown() })
+    .partial(),
+});
+
+/** The settings for vectors are `knn` and others such as `knn.algo_param`. */
+const isKept = (setting: string): boolean => keptSettings.has(setting) || setting.split('.')[0] === 'knn';
+
+/** The body of `PUT /<index>`. `earlier` describes the index that it replaces. */
+export function newIndexBody({ settings, mappings }: IndexDefinition, earlier?: Description): object {
+  const { index } = earlier?.settings ?? {};
+  const kept = Object.entries(index ?? {}).filter(([name]) => isKept(name));
+  const analysis = { ...index?.analysis, analyzer: { ...index?.analysis?.analyzer, ...settings.analysis.analyzer } };
+  return {
+    settings: { analysis, ...Object.fromEntries(kept), routing: keptRouting.safeParse(index?.routing).data },
+    mappings: {
+      ...mappings,
+      _source: earlier?.mappings._source,
+      properties: { ...mappings.properties, ...addedFieldsOf(earlier) },
+    },
+    aliases: earlier?.aliases ?? {},
+  };
+}
+
+/** A mapping that OpenSearch derived from the documents of another program is not kept, except for its vectors. */
+function addedFieldsOf(earlier?: Description): object {
+  const { properties = {}, _meta } = earlier?.mappings ?? {};
+  const own = { ...indexDefinition().mappings.properties, ...indexDefinition(true).mappings.properties };
+  const added = Object.entries(properties).filter(([name]) => !Object.hasOwn(own, name));
+  return Object.fromEntries(added.filter(([, field]) => _meta?.minutebook || Object(field).type === 'knn_vector'));
+}
