@@ -101,6 +101,12 @@ describe('closed business', () => {
     expect(await withheld(minutesAt('m.pdf', march, items), ...papers)).toEqual(['Item 1 - rent arrears.pdf']);
   });
 
+  it('withholds a file with the number of a closed item and a word of an open one', async () => {
+    const items = [listing(1, 'Caretaker’s lodge', []), listing(2, 'Staffing', [], { public: false })];
+    const papers = [paperAt('Item 2 - caretaker appraisal.pdf'), paperAt('Item 1 - lodge.pdf')];
+    expect(await withheld(minutesAt('m.pdf', march, items), ...papers)).toEqual(['Item 2 - caretaker appraisal.pdf']);
+  });
+
   it('withholds the Word original of a withheld file', async () => {
     const papers = [paperAt('x.pdf', 'Statement of rent arrears'), paperAt('x.docx')];
     expect(await withheld(minutes, ...papers)).toEqual(['x.pdf', 'x.docx']);

@@ -147,13 +147,15 @@ export function readCandidates(db: DatabaseSync, sources: ReadonlySet<string>): 
 /** A meeting receives the accounts of last year and the budget for the next. */
 const nearYears = 1;
 
+const readingsOf = memoised((language) => memoised((name) => readFileName(name, language).readings));
+
 /** Its name or its own folders give a year, and none that is near that of the meeting. */
 export function isOfOtherYear({ document }: Candidate, meeting: Document | undefined): boolean {
   if (!meeting?.date) return false;
   const year = Number(meeting.date.slice(0, 4));
   const years = [fileNameOf(document), ...foldersApart(document, meeting)].flatMap((name) => [
     // Digits that could be a date with a short year may as well be a case number.
-    ...readFileName(name, document.language).readings.flatMap((each) =>
+    ...readingsOf(document.language)(name).flatMap((each) =>
       Math.abs(each.year - year) <= nearYears ? each.year : [],
     ),
     ...(name.match(/(?<!\d)(?:19|20)\d\d(?=\D|$|[01]\d[0-3]\d(?!\d))/gu) ?? []).map(Number),

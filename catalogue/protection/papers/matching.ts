@@ -88,11 +88,13 @@ export function filesOfItem(
     if (each.item === null || each.isMinutes || each.document.file === source?.file || open.isLinked(each))
       return false;
     const place = candidates.placeOf(each, source);
+    if (place === 'elsewhere') return false;
+    // A closed item often has a vague title, so the words of an open one do not outweigh its number.
+    if (place === 'here' && numbers.includes(each.item)) return true;
     const own = specificStems(each.name, each.document.language);
     const shared = own.intersection(subject).size;
-    if (place === 'elsewhere' || open.sharedWords(source, own) > shared) return false;
-    if (place === 'here') return shared > 0 || numbers.includes(each.item);
-    return shared >= Math.max(1, minShare * own.size) && !isOfOtherYear(each, source);
+    if (shared === 0 || open.sharedWords(source, own) > shared) return false;
+    return place === 'here' || (shared >= minShare * own.size && !isOfOtherYear(each, source));
   };
   const keys = [...subject, ...numbers.map((number) => `§${number}`)];
   return [...new Set(keys.flatMap(candidates.withKey))].filter(isMeant).map(({ document }) => document);

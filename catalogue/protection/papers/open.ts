@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../../check-up/rows.ts';
 import { numberReason } from '../../links/papers/attachments.ts';
-import { type Document, paperKinds, readListings } from '../../links/papers/documents.ts';
+import { type Document, fileNameOf, paperKinds, readListings } from '../../links/papers/documents.ts';
 import { isDistinctive, numberKey, readName } from '../../links/papers/names.ts';
 import { memoised } from '../../memoised.ts';
 import { type Candidate, type Candidates, specificStems } from './candidates.ts';
@@ -46,6 +46,16 @@ export function readOpenBusiness(db: DatabaseSync, candidates: Candidates): Open
       id,
     ).filter((item) => !closed.has(item.id)),
   );
+  // Each closed listing with the file's number asks again.
+  const isOfItem = memoised((id) => {
+    const document = candidates.byId.get(id);
+    if (document === undefined) return false;
+    const [name, { language }] = [readName(fileNameOf(document)), document];
+    const own = specificStems(name, language);
+    if (name.number === null || own.size === 0) return false;
+    const numbered = listings('').byNumber.get(name.number) ?? [];
+    return numbered.some(({ itemTitle }) => own.isSubsetOf(specificStems(readName(itemTitle ?? ''), language)));
+  });
   return {
     isLinked: ({ document }) => linked.has(document.id),
     isListed({ document, name }) {
@@ -53,12 +63,7 @@ export function readOpenBusiness(db: DatabaseSync, candidates: Candidates): Open
       const isOnly = candidates.withKey(name.subject).every((other) => copies.includes(other.document));
       return isOnly && isDistinctive(name) && listings('').names.has(name.subject);
     },
-    isOfItem({ name, document: { language } }) {
-      const own = specificStems(name, language);
-      if (name.number === null || own.size === 0) return false;
-      const numbered = listings('').byNumber.get(name.number) ?? [];
-      return numbered.some(({ itemTitle }) => own.isSubsetOf(specificStems(readName(itemTitle ?? ''), language)));
-    },
+    isOfItem: ({ document }) => isOfItem(document.id),
     hasItem: (meeting, number) => itemsOf(meeting?.id ?? '').some((item) => numberKey(item.number ?? '') === number),
     sharedWords: (meeting, stems) =>
       Math.max(
