@@ -83,15 +83,21 @@ describe('visibility', () => {
     [paragraph(link(blue), fill('000000')), ''],
     [paragraph(fieldStart + fieldMark('separate') + run('x', blue + fill('000000')) + fieldMark('end')), ''],
     [text(set('rStyle', 'Link') + blackened), ''],
+    [text('', '<w:framePr w:x="30000" w:y="100" w:hAnchor="page"/>'), ''],
+    [text('', '<w:framePr w:w="2000" w:x="-3000" w:hAnchor="page"/>'), ''],
+    [text('', '<w:framePr w:w="1000" w:x="-1200" w:y="-400" w:hAnchor="margin"/>'), 'x'],
     [paragraph(link(blue)), 'x'],
     [paragraph(link(white + blackened)), 'x'],
     [text(set('color', 'FF0000') + blackened), 'x'],
-  ])('leaves out a blackened link, except from the pages that decide the id (%#)', async (body, expected) => {
-    const style = `<w:style w:styleId="Link">${set('name', 'Hyperlink')}<w:rPr>${blue}</w:rPr></w:style>`;
-    const file = docx(body, { 'styles.xml': style });
-    const { blocks } = (await parseFormatted(Buffer.from(file), 'docx', {})).text;
-    expect([paragraphsIn(blocks).map(plainText).join(), await shown(file)]).toEqual([expected, 'x']);
-  });
+  ])(
+    'leaves out a blackened link or a frame off the page, except from the pages that decide the id (%#)',
+    async (body, expected) => {
+      const style = `<w:style w:styleId="Link">${set('name', 'Hyperlink')}<w:rPr>${blue}</w:rPr></w:style>`;
+      const file = docx(body, { 'styles.xml': style });
+      const { blocks } = (await parseFormatted(Buffer.from(file), 'docx', {})).text;
+      expect([paragraphsIn(blocks).map(plainText).join(), await shown(file)]).toEqual([expected, 'x']);
+    },
+  );
 
   it.each([
     ['a yellow highlighter', text(set('highlight', 'yellow'))],

@@ -144,6 +144,7 @@ export const shadedRtf = rtf(
   rtfBox('Secretbox', 1) + rtfBox('Shownbox') + rtfBox('Secretrectangle', 1, 1),
   String.raw`Shownanchor {\v\noproof ${rtfBox('Secretanchored')}}{\v\v0 ${rtfBox('Shownagain')}}`,
   String.raw`\v Secretnote {\b ${rtfBox('Secretwhole')}}`,
+  String.raw`\pvpg\phpg\posx30000\posy100\absw2000 Secretframe`,
   'Shownlast',
 );
 

@@ -18,6 +18,7 @@ export interface Shape extends Pick<Appearance, 'colour' | 'background' | 'hidde
 }
 
 const emuPerPoint = 12_700;
+const twipsPerPoint = 20;
 /** In points. A smaller shape is a rule or a tick box. */
 const minCover = { width: 15, height: 6 };
 /** In points. A lower picture has the shape of a line of text. */
@@ -96,6 +97,13 @@ function legacyShape(element: Element, frame: Element): Shape {
     background: at(element, 'imagedata') ? null : isFilled ? (plainColour(fillcolor) ?? null) : undefined,
     hidden: style.get('visibility') === 'hidden' ? 'invisible' : isOutside && 'off-page',
   };
+}
+
+/** `frame` is the `framePr` that positions a paragraph. An alignment overrides its offset. */
+export function isFrameOffPage(frame: Element | undefined): boolean {
+  const { x, y, w, h, xAlign, yAlign, hAnchor, vAnchor } = frame?.attributes ?? {};
+  const length = (twips: string | undefined): number => points(twips, twipsPerPoint);
+  return (!xAlign && isOffPage(length(x), length(w), hAnchor)) || (!yAlign && isOffPage(length(y), length(h), vAnchor));
 }
 
 function isOffPage(offset: number, size: number, origin: string | undefined): boolean {

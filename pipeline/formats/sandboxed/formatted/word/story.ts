@@ -11,7 +11,7 @@ import { controlBox, Fields, fieldLink, isPageField, symbolOf, withMarks } from 
 import { numberer } from './lists.ts';
 import { pageNumberMark } from './margins.ts';
 import type { WordPackage } from './package.ts';
-import { isBackdrop, isBlackGround, mayBeLogo, mayCoverText, shapesIn } from './shapes.ts';
+import { isBackdrop, isBlackGround, isFrameOffPage, mayBeLogo, mayCoverText, shapesIn } from './shapes.ts';
 import {
   appearanceOf,
   asLink,
@@ -244,12 +244,13 @@ export class StoryReader {
     const spacing = chain.map((each) => at(each, 'pPr', 'spacing')?.attributes).find((each) => each?.line);
     const shapes = findAll(element, isDrawing).flatMap((drawing) => shapesIn(drawing, this.#theme));
     const ground = shapes.some((shape) => shape.layer === 'behind' && isBackdrop(shape)) ? null : outer.background;
+    const isOffPage = this.#isRevision && isFrameOffPage(setting(chain, 'pPr', 'framePr'));
     return {
       ...outer,
       paragraph,
       isOnBlack: shapes.some(isBlackGround),
       background: shadingOf(setting(chain, 'pPr', 'shd'), this.#theme) ?? ground,
-      hidden: outer.hidden || (isCollapsed(spacing?.lineRule, spacing?.line) && 'tiny'),
+      hidden: outer.hidden || (isOffPage && 'off-page') || (isCollapsed(spacing?.lineRule, spacing?.line) && 'tiny'),
     };
   }
 
