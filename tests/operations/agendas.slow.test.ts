@@ -19,6 +19,17 @@ describe('the agenda of minutes that close an item', () => {
     ['another title', [...allotments, ...shelter, ...conduct(3)]],
     ['another title and number', [...allotments, ...conduct(2), '!3. Bus shelter', 'To consider the estimates.']],
     ['mostly other titles', [...allotments, '!2. Street lamps', 'To note.', '!3. Grit', 'To note.', ...conduct(4)]],
+    [
+      'the entry before it',
+      [
+        ...allotments,
+        '!2. Grit',
+        'To note.',
+        '!3. Bus shelter',
+        'To consider the estimates.',
+        'Also the caretaker, Mr Yarrow.',
+      ],
+    ],
     ['the same title', [...allotments, ...shelter, '!3. Caretaker', 'To consider a complaint about Mr Yarrow.']],
   ])('does not show it under %s, in either order of import', async (_, lines) => {
     const agenda = agendaOf(lines);
@@ -45,6 +56,13 @@ describe('the agenda of minutes that close an item', () => {
     const { corrections } = (await readCorrections(archive.store, id)).state;
     await archive.correct(id, { op: 'undo', number: corrections[0]?.number });
     expect(await archive.published(id)).toContain('Yarrow');
+  });
+
+  it('is not withheld for a word that only contains the closed title', async () => {
+    const archive = await openArchive();
+    await archive.add(minutes.map((line) => line.replace('Caretaker', 'Lot')));
+    const id = await archive.addFile(agendaOf([...allotments, ...shelter]));
+    expect(await archive.published(id)).toContain('estimates for painting');
   });
 
   it('is withheld if its entries were not found', async () => {

@@ -66,6 +66,7 @@ export function closedEntries(agenda: Meeting, minutes: readonly Meeting[]): Pro
   });
   const entries = businessOf(agenda);
   const open = business.filter(({ reason }) => reason === undefined);
+  const closedSubjects = closed.map(({ item }) => specificStems(readName(item.title), agenda.record.language));
   const shown = new Set<string | null>();
   for (const entry of entries) {
     const { id, parent, title } = entry.item;
@@ -80,17 +81,21 @@ export function closedEntries(agenda: Meeting, minutes: readonly Meeting[]): Pro
     const isAnnounced = closed.some(
       (other) => entry.title.size > 0 && entry.title.isSubsetOf(other.title) && other.item.number === entry.item.number,
     );
-    if (!isAnnounced && open.some((other) => overlap(other) > needed)) shown.add(id);
+    // The entry of a closed item may have been read as more text of the one before it.
+    const mentioned = closedSubjects.filter((stems) => stems.isSubsetOf(entry.words));
+    const matches = (other: Business): boolean =>
+      overlap(other) > needed && mentioned.every((stems) => stems.isSubsetOf(other.words));
+    if (!isAnnounced && open.some(matches)) shown.add(id);
   }
   const opened = since === '' ? (agenda.record.review?.openedItems ?? []) : [];
   const doubtful = entries.filter(({ item }) => !shown.has(item.id));
   if (doubtful.length === 0 && entries.every(({ reason }) => reason === undefined)) {
     // The entry may not have been read as one.
-    const text = keyWords(agenda.text).join(' ');
+    const text = ` ${keyWords(agenda.text).join(' ')} `;
     const printed = closed.find(
       ({ item }) =>
         entries.length === 0 ||
-        (readName(item.title).subject !== '' && text.includes(readName(item.title).words.join(' '))),
+        (readName(item.title).subject !== '' && text.includes(` ${readName(item.title).words.join(' ')} `)),
     );
     return printed ? [{ inherited: inherited(), quote: printed.item.title, isUnplaced: true }] : [];
   }
