@@ -35,7 +35,9 @@ export function inheritedMasks(source: Meeting, target: Meeting, versions: reado
       if (archive) return [];
       const key = keyOf(id, number, quote);
       const inherited = { document: id, key: `${key}@${since}` };
-      const { places, isComplete } = unplaced ? { places: [], isComplete: false } : placesOf(quote, source, target);
+      // A PDF may lack any small word of its Word file.
+      const mayBeCommon = isRedactionMask(entry) && !/[\p{Lu}\d]/u.test(quote);
+      const { places = [], isComplete = false } = unplaced ? {} : placesOf(quote, source, target, mayBeCommon);
       const open = places.filter((span) => !isMasked(target, span));
       const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced: true };
       return [
@@ -47,8 +49,16 @@ export function inheritedMasks(source: Meeting, target: Meeting, versions: reado
   });
 }
 
-/** A place stays public only if its context is more like that of a public place than that of a masked one. */
-function placesOf(quote: string, source: Meeting, target: Meeting): { places: Span[]; isComplete: boolean } {
+/**
+ * A place stays public only if its context is more like that of a public place than that of a masked one. With
+ * `mayBeCommon`, it is enough that it is as much like one.
+ */
+function placesOf(
+  quote: string,
+  source: Meeting,
+  target: Meeting,
+  mayBeCommon: boolean,
+): { places: Span[]; isComplete: boolean } {
   const { masked = [], open = [] } = Object.groupBy(occurrences(source, quote), (span) =>
     isMasked(source, span) ? 'masked' : 'open',
   );
@@ -56,7 +66,9 @@ function placesOf(quote: string, source: Meeting, target: Meeting): { places: Sp
     const context = contextOf(target, span);
     const similarity = (others: readonly Span[]): number =>
       Math.max(0, ...others.map((other) => contextOf(source, other).intersection(context).size));
-    return similarity(masked) >= similarity(open);
+    return mayBeCommon && open.length > 0
+      ? similarity(masked) > similarity(open)
+      : similarity(masked) >= similarity(open);
   });
   return { places, isComplete: places.length >= Math.max(1, masked.length) };
 }

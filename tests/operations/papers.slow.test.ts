@@ -139,6 +139,29 @@ describe('the original of a redacted PDF', () => {
     expect(await archive.inherit()).toEqual([]);
   });
 
+  it.each(Object.keys(ways))(
+    'has exactly the masks for %s and a deleted sentence if it is a Word file',
+    async (way) => {
+      const archive = await openArchive();
+      const id = await archive.addFile(fileOf('minutes.docx', [longer]));
+      const copy = await archive.addFile(redacted(draft, ({ text }) => secret.test(text), way));
+      expect(await published(archive, id)).toMatch(/^(?!.*(?:Hester|Quill|owes rent|Easter)).*three estimates/);
+      expect((await readCorrections(archive.store, id)).state.corrections).toMatchObject(
+        ['Hester Quill', 'owes rent', extra.slice(0, -1)].map((quote) => ({ redactedIn: copy, changes: [{ quote }] })),
+      );
+      expect(await published(archive, copy)).toContain('hedge');
+      expect(await archive.inherit()).toEqual([]);
+    },
+  );
+
+  it.each(Object.keys(ways))('has masks where the PDF of its draft has %s, and nowhere else', async (way) => {
+    const archive = await openArchive();
+    const id = await archive.addFile(fileOf('minutes.docx', [longer]));
+    const copy = redacted(draft, ({ text }) => secret.test(text), way);
+    await archive.addFile({ ...copy, original: { ...copy.original, name: 'minutes draft.pdf' } });
+    expect(await published(archive, id)).toMatch(/^(?!.*(?:Hester|Quill|owes rent)).*after Easter/);
+  });
+
   it('has masks if its name has no extension', async () => {
     const archive = await openArchive();
     await archive.addFile({ ...original, original: { ...original.original, name: 'JANUARY' } });
@@ -173,10 +196,27 @@ describe('the original of a redacted PDF', () => {
   it.each<Record<string, string[]>>([
     { 'minutes.docx': draft, 'minutes.pdf': draft.map((line) => line.replace('Caretaker', 'Care taker')) },
     { 'minutes.docx': longer, 'minutes.pdf': longer, 'minutes 1.pdf': draft },
+    { 'minutes.docx': draft, 'minutes.pdf': draft, 'minutes draft.pdf': reworded('Hester Quail') },
     { 'minutes final.pdf': longer, 'minutes.pdf': draft },
     { 'minutes.pdf': longer, 'minutes draft.pdf': reworded('TBC') },
   ])('has no masks beside an ordinary PDF or an earlier version (%#)', async (files) => {
     for (const text of await publicTexts(files)) expect(text).toMatch(/^(?!.*█).*about the hedge/);
+  });
+
+  it('passes on a name to the papers of its meeting, but no small word that its PDF lacks', async () => {
+    const [word, , report] = await publicTexts({
+      'minutes.docx': draft.map((line) => line.replace('from local', 'from the local')),
+      'minutes.pdf': reworded('a resident'),
+      'report.pdf': [
+        'Thornwick Parish Council',
+        '!Report to the meeting on 9 January 2024',
+        'Hester Quill has written twice.',
+        'Nobody has seen her since last autumn, when storms brought down both elms.',
+        'Several tenants now want the gate locked every night during winter months.',
+      ],
+    });
+    expect(word).toMatch(/from █+ local/);
+    expect(report).toMatch(/^(?!.*Quill).*want the gate/);
   });
 
   it('has no masks for a footer that it repeats on more pages', () => {

@@ -12,7 +12,7 @@ const minLength = 0.5;
 /**
  * - `print`: the PDF of a Word file. Whatever it lacks was taken out, with or without a trace.
  * - `earlier-print`: that of an earlier version of a Word file. Most of what it lacks was written later.
- * - `draft`: a draft or agenda of another kind of file. Capitals such as "TBC" stand for what was not yet known.
+ * - `draft`: a draft or agenda of another kind of file, or one with a final PDF. Capitals such as "TBC" stand for what was not yet known.
  */
 export type Likeness = 'print' | 'earlier-print' | 'draft' | 'other';
 
@@ -23,7 +23,10 @@ export function likenessOf(copy: Meeting, original: Meeting, copies: readonly Me
   const lacking = (each: Meeting): number => keys.difference(vocabularyOf(each)).size;
   const isFuller = (other: Meeting): boolean =>
     other !== copy && lacking(other) < lacking(copy) && isPrintOf(other, original) && isOpen(other.record);
-  return isEarlier(copy.record, original.record) || copies.some(isFuller) ? 'earlier-print' : 'print';
+  const hasFuller = copies.some(isFuller);
+  // The masks of the Word file would reach its final PDF, and hide there each name that was corrected.
+  if (isEarlier(copy.record, original.record)) return hasFuller ? 'draft' : 'earlier-print';
+  return hasFuller ? 'earlier-print' : 'print';
 }
 
 const isOpen = ({ closures = [], supplied }: MinutesRecord): boolean => closures.length === 0 && !supplied?.restricted;
