@@ -4,12 +4,13 @@
 //   Oak    Reduce crown   Approved.
 //   Ash    Fell           Exempt.     ← from consent, not from publication
 
-import { accessPhrases, triggerPhrases } from '../../languages/closures/phrases.ts';
+import { accessPhrases, lexiconFor, triggerPhrases } from '../../languages/closures/phrases.ts';
 import type { Block, Layout } from '../../layout/model.ts';
-import { rowsOf, tablesOf } from '../../layout/tables/table-view.ts';
+import { rowsOf, tableAt, tablesOf } from '../../layout/tables/table-view.ts';
 import { fold } from '../../text/folding.ts';
 import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
+import { handlingMatchers } from '../items/matchers.ts';
 
 export interface TableValue extends Span {
   /** False if the table may also say what is public. */
@@ -20,7 +21,8 @@ export interface TableValue extends Span {
 const minRows = 3;
 
 /** `body` is the text of one item. A form such as `Status | Exempt` has no such values. */
-export function tableValuesIn({ blocks, text }: Layout, body: Span, language: string): TableValue[] {
+export function tableValuesIn(layout: Layout, body: Span, language: string): TableValue[] {
+  const { blocks, text } = layout;
   const textOf = (block: Block): string => fold(sliceOf(text, block));
   if (!hasPhrase(accessPhrases('everyday'), fold(sliceOf(text, body)))) return [];
   return tablesOf(blocks.filter(({ start, end }) => start >= body.start && end <= body.end)).flatMap((table) => {
@@ -30,7 +32,11 @@ export function tableValuesIn({ blocks, text }: Layout, body: Span, language: st
         const [own, before] = [textOf(block), row[at - 1]];
         const isSentence = own.endsWith('.');
         if (!before || !isEveryday(own, language) || isLabel(textOf(before))) return [];
-        if (rows.length < (isSentence ? minRows - 1 : minRows)) return [];
+        if (rows.length < (isSentence ? minRows - 1 : minRows)) {
+          const [header = []] = rowsOf(tableAt(layout, block));
+          const isTask = !header.includes(block) && headsTasks(header.map(textOf), language);
+          return isTask ? { start: block.start, end: block.end, isCertain: false } : [];
+        }
         const column = table.filter(({ cell }) => cell?.column === block.cell?.column).map(textOf);
         const isCertain =
           (isSentence || (row.length > 2 && !mayStateAccess(column, language))) &&
@@ -44,6 +50,16 @@ export function tableValuesIn({ blocks, text }: Layout, body: Span, language: st
       }),
     );
   });
+}
+
+/** `Action | Owner | Status` heads no form, even above a single row. `Item | Lead | Status` may. */
+function headsTasks(header: readonly string[], language: string): boolean {
+  const { actions } = handlingMatchers(lexiconFor(language));
+  const namesTask = (head: string): boolean =>
+    findPhrases(actions, head).some(
+      (match) => match.meaning === 'text' && wholeIn(accessPhrases('itemWords'), sliceOf(head, match)) === null,
+    );
+  return header.some(namesTask) && header.some((head) => wholeIn(actions, head)?.meaning === 'responsible');
 }
 
 /** Its only wording about access is such a word, and not in brackets or before a section of a law. */

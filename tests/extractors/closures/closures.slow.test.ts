@@ -200,6 +200,7 @@ describe('a marker in a table', () => {
     ['Road,Surface,Upkeep|Mill Lane,Gravel,Private|High Street,Asphalt,Adopted', 'ooo'],
     ['Report,Author,Status|Budget,Clerk,Final|Lease,Solicitor,Exempt', 'o?o'],
     ['Topic,Author,Status|Budget,Clerk,Public|Lease,Solicitor,Exempt', 'o?o'],
+    ['Action,Responsible,Status|Order paint,Clerk,Closed', 'o?o'],
     ['Ward,All|Status,Exempt|Author,Clerk', 'oco'],
     ['Tree,Work,Decision|Ash,Fell,Confidential|Oak,Reduce crown,Approved', 'oco'],
   ])('of %s gives %s', async (table, expected) => {
