@@ -10,7 +10,8 @@ import { publicView } from '../../pipeline/public/view.ts';
 import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { correctionVersion } from '../../schemas/edits/correction.ts';
+import { correctionVersion, type Edit } from '../../schemas/edits/correction.ts';
+import type { DocumentInput } from '../../schemas/edits/input.ts';
 import { minutesRecord } from '../../schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { type Exported, exported, removeFolders } from './exporting.ts';
@@ -51,16 +52,16 @@ async function randomMinutes(seed: number) {
   const pages = [...Map.groupBy(lines, (_, index) => Math.floor(index / linesPerPage)).values()];
   const document = documentOf(...pages);
   const layout = layOut(document);
-  const extract = async (inputs = []) =>
+  const extract = async (inputs: DocumentInput[] = []) =>
     minutesRecord.parse((await extractPages(document, undefined, undefined, undefined, inputs)).record);
   const original = await extract();
   const closed = seed % 3 === 2 ? chance.int(1, 3) : null;
   const fact = original.items.find(({ number }) => closed !== null && number === `${closed + 1}`)?.id;
-  const edits = [
+  const edits: Edit[] = [
     { op: 'mask', selection: { quote: 'Dexter Oakes' }, everywhere: true },
-    ...(closed ? [{ op: 'close', fact }] : []),
+    ...(closed ? [{ op: 'close', fact: fact ?? '' } as const] : []),
   ];
-  const inputs = edits.map((edit, index) => {
+  const inputs = edits.map((edit, index): DocumentInput => {
     const changes = anchorEdits({ record: original, layout }, [edit], null);
     const data = { formatVersion: correctionVersion, author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
     return { number: index + 1, kind: 'correction', at: null, data };
@@ -83,7 +84,7 @@ it.each([1, 2, 3, 4, 5, 6])('holds every public word and no hidden one, with see
   expect(open.length).toBeGreaterThan(100);
   // The store has no original, so only these passages are placed by the layout.
   const placed = passageDocuments({
-    ...{ shown: view.record, stored: record, text: layout.text, layout },
+    ...{ shown: minutesRecord.parse(view.record), stored: record, text: layout.text, layout },
     release: (lines) => publicTextOutsideItems(record, view, layout.text, lines),
   });
   const stored = linesOf(await exported(store, 'ndjson', { passages: true, onlyPublic: true }));
@@ -105,8 +106,8 @@ it.each([1, 2, 3, 4, 5, 6])('holds every public word and no hidden one, with see
       words.flatMap((word) => (own.has(word.text) ? { number, box: word.box } : [])),
     );
     expect(printed.filter(({ number }) => number < pageStart || number > pageEnd)).toEqual([]);
-    const [, top, , height] = box;
-    const isOutside = ([, y]: readonly number[]) => y < top || y > top + height;
+    const [, top, , height] = box ?? [0, 0, 0, 0];
+    const isOutside = ([, y = 0]: readonly number[]) => y < top || y > top + height;
     expect(printed.filter((word) => word.number === pageStart && isOutside(word.box))).toEqual([]);
   }
   const all = linesOf(await exported(store, 'ndjson', { passages: true }));
