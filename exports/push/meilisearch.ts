@@ -35,10 +35,9 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
   const call = <Result>(request: () => Promise<Result>): Promise<Result> =>
     attempt(request, (error) => explain(unwrapped(error), url));
   /** Writes are only queued. Each check is its own attempt, so that the wait survives a restart and can be aborted. */
-  const errorsOf = async ({ taskUid }: EnqueuedTask, onDeleted?: (count: number) => void): Promise<string[]> => {
+  const errorsOf = async ({ taskUid }: EnqueuedTask): Promise<string[]> => {
     for (let wait: number = pushLimits.taskPoll.first; ; wait *= 2) {
-      const { status, error, details } = await call(() => client.tasks.getTask(taskUid));
-      if (status === 'succeeded') onDeleted?.(details?.deletedDocuments ?? 0);
+      const { status, error } = await call(() => client.tasks.getTask(taskUid));
       if (status === 'succeeded' || error?.code === 'index_already_exists') return [];
       if (status !== 'enqueued' && status !== 'processing') return [`task ${taskUid}: ${error?.message ?? status}`];
       await sleep(Math.min(wait, pushLimits.taskPoll.max));
@@ -66,9 +65,13 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
   };
   const write = (id: string, saved: object): Promise<void> =>
     complete(() => states.addDocuments([{ id, ...saved }], { primaryKey }));
+  let lastSent: EnqueuedTask | undefined;
+  /** The passages are counted first, because the task's own count can include copies that were only replaced. */
   const prune: PassageIndex['prune'] = async (group, onDeleted) => {
+    if (lastSent) await errorsOf(lastSent);
+    onDeleted((await call(() => index.getDocuments({ ...replacedFilter(group), limit: 0 }))).total);
     const task = await call(() => index.deleteDocuments(replacedFilter(group)));
-    return () => errorsOf(task, onDeleted);
+    return () => errorsOf(task);
   };
   const hasEmbedders = async (): Promise<boolean> =>
     Object.keys((await call(() => index.getEmbedders().catch(nullIfRefused))) ?? {}).length > 0;
@@ -116,8 +119,9 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
             index.addDocumentsFromString.bind(index, upserts.join(''), 'application/x-ndjson', { primaryKey }),
           ),
         );
+      lastSent = tasks.at(-1) ?? lastSent;
       // No closure here may capture `upserts`, which would keep every unconfirmed batch in memory.
-      return async () => (await Promise.all(tasks.map((task) => errorsOf(task)))).flat();
+      return async () => (await Promise.all(tasks.map(errorsOf))).flat();
     },
     async saveState(state) {
       if (opened !== undefined && (await identify()) !== opened)

@@ -78,7 +78,7 @@ export function passageTests(engine: Engine, address: () => string): void {
     expect([await found('Wrenfield'), await found('Tabitha'), await found('tricycle')]).toEqual([0, 0, 1]);
 
     await correct('close', 'i2');
-    expect.soft(await push()).toMatchObject({ deleted: 3, ids: ['_i1_p1'] });
+    expect(await push()).toMatchObject({ deleted: 3, ids: ['_i1_p1'] });
     expect([await found('lengthsman'), await found('stile')]).toEqual([0, 1]);
 
     await run('remove', id, '--yes');
