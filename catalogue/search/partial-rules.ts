@@ -34,6 +34,8 @@ export function soughtWords(
   const clearLead = 2;
   const lower = (text: string): string => text.toLowerCase().replaceAll('’', "'");
   const wordsIn = (text: string): string[] => lower(text).match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+  const withoutPunctuation = (text: string): string =>
+    /[\p{L}\p{N}](?:.{0,999}[\p{L}\p{N}\p{M}*])?/su.exec(text)?.[0] ?? '';
   const all = [...new Set(typed.flatMap(wordsIn))].filter((word) => word.length > 1);
   const countIn = (code: string): number => all.filter((word) => lists[code]?.ignored.includes(word)).length;
   const asked = Object.keys(lists).reduce((best, code) => (countIn(code) > countIn(best) ? code : best), language);
@@ -46,14 +48,15 @@ export function soughtWords(
 
   const sought = typed.flatMap((piece, group): SoughtWord[] => {
     if (piece.includes('"')) return [{ group, text: piece, isShortened: false, role: 'required' }];
-    const whole = /[\p{L}\p{N}](?:.{0,999}[\p{L}\p{N}\p{M}*])?/su.exec(piece)?.[0] ?? '';
+    const whole = withoutPunctuation(piece);
     if (isIgnored(whole)) return [];
     // "l'école" and "clerk's", but not the alternatives of an OR.
     const parts = /\s/.test(whole) ? [whole] : whole.split(/['’]/);
     const isKept = (part: string): boolean => !isIgnored(part);
     const kept = parts.slice(parts.findIndex(isKept), parts.findLastIndex(isKept) + 1);
     const isShortened = kept.length < parts.length;
-    const text = isShortened ? kept.join("'") : whole;
+    // What is left is parsed again, where a leading hyphen would exclude it.
+    const text = isShortened ? withoutPunctuation(kept.join("'")) : whole;
     return [{ group, text, isShortened, role: common.has(stemOf(lower(text))) ? 'common' : 'main' }];
   });
   const distinct = sought.filter(({ text }, at) => sought.findIndex((one) => lower(one.text) === lower(text)) === at);

@@ -46,6 +46,10 @@ describe('a question', () => {
     expect(nearest(file, 'war graves')).toEqual([['War memorial', 'graves']]);
   });
 
+  it('does not take a hyphen after an apostrophe for an exclusion', async () => {
+    expect(nearest(await village(), "bench will-o'-the-wisp")).toEqual([['Memorial bench', 'the-wisp']]);
+  });
+
   it.each(['What was it?', 'zeppelin hangar', 'zeppelin', 'What about the council zeppelin?', "l'OR d'AND"])(
     'has no nearest results without a subject that an item has: %s',
     async (query) => expect(nearest(await village(), query)).toBeUndefined(),
