@@ -23,6 +23,8 @@ const keptSettings: ReadonlySet<string> = new Set([
   ...['number_of_shards', 'number_of_routing_shards', 'number_of_replicas', 'auto_expand_replicas'],
   ...['refresh_interval', 'codec', 'max_result_window', 'replication'],
   ...['default_pipeline', 'final_pipeline', 'search'],
+  // Without these, OpenSearch may refuse the analysers and fields that are kept, when the index is already deleted.
+  ...['max_ngram_diff', 'max_shingle_diff', 'similarity', 'mapping'],
 ]);
 const keptRouting = z.object({
   allocation: z
@@ -49,10 +51,15 @@ export function newIndexBody({ settings, mappings }: IndexDefinition, earlier?: 
   };
 }
 
-/** A mapping that OpenSearch derived from the documents of another program is not kept, except for its vectors. */
+/**
+ * Of an index that `push` did not fill, only the vectors are kept, unless it has a pipeline: the strict mapping would
+ * refuse every document to which that adds a field.
+ */
 function addedFieldsOf(earlier?: Description): object {
   const { properties = {}, _meta } = earlier?.mappings ?? {};
+  const keepsAll =
+    _meta?.minutebook || earlier?.settings.index.default_pipeline || earlier?.settings.index.final_pipeline;
   const own = { ...indexDefinition().mappings.properties, ...indexDefinition(true).mappings.properties };
   const added = Object.entries(properties).filter(([name]) => !Object.hasOwn(own, name));
-  return Object.fromEntries(added.filter(([, field]) => _meta?.minutebook || Object(field).type === 'knn_vector'));
+  return Object.fromEntries(added.filter(([, field]) => keepsAll || Object(field).type === 'knn_vector'));
 }

@@ -8,7 +8,7 @@ import { startMock } from '../../servers/mock.ts';
 
 it('copies the vector field and its settings to a new OpenSearch index', () => {
   const embedding = { type: 'knn_vector', dimension: 384 };
-  const kept = { knn: 'true', 'knn.algo_param': { ef_search: '100' }, default_pipeline: 'embed' };
+  const kept = { knn: 'true', 'knn.algo_param': { ef_search: '100' } };
   const earlier = description.parse({
     settings: { index: { uuid: 'one', creation_date: '1', ...kept } },
     mappings: { properties: { embedding, foreign: { type: 'text' } } },
@@ -19,6 +19,13 @@ it('copies the vector field and its settings to a new OpenSearch index', () => {
     mappings: { ...mappings, properties: { ...mappings.properties, embedding } },
     aliases: {},
   });
+});
+
+it('copies the fields that a pipeline may fill, and the settings that kept fields and analysers need', () => {
+  const added = { loaded: { type: 'date' }, summary: { type: 'text', similarity: 'short' } };
+  const kept = { default_pipeline: 'embed', max_ngram_diff: '7', similarity: { short: { type: 'BM25', b: '0' } } };
+  const earlier = description.parse({ settings: { index: { uuid: 'one', ...kept } }, mappings: { properties: added } });
+  expect(newIndexBody(indexDefinition(), earlier)).toMatchObject({ settings: kept, mappings: { properties: added } });
 });
 
 it.each([
