@@ -45,10 +45,15 @@ export function soughtWords(
   const isIgnored = (text: string): boolean =>
     !text.endsWith('*') &&
     (ignored.has(lower(text)) || wordsIn(text).every((word) => ignored.has(word) || /^\p{L}$/u.test(word)));
+  // "IT budget" and "Plan B", but not "A roof" or "did I".
+  const hasLowercase = typed.some((piece) => /\p{Ll}/u.test(piece));
+  const isLabel = (text: string, group: number): boolean =>
+    hasLowercase && /^\p{Lu}{1,3}$/u.test(text) && (text.length > 1 || (group > 0 && text !== 'I'));
 
   const sought = typed.flatMap((piece, group): SoughtWord[] => {
     if (piece.includes('"')) return [{ group, text: piece, isShortened: false, role: 'required' }];
     const whole = withoutPunctuation(piece);
+    if (isLabel(whole, group)) return [{ group, text: whole, isShortened: false, role: 'main' }];
     if (isIgnored(whole)) return [];
     // "l'école" and "clerk's", but not the alternatives of an OR.
     const parts = /\s/.test(whole) ? [whole] : whole.split(/['’]/);

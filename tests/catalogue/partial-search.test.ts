@@ -46,6 +46,15 @@ describe('a question', () => {
     expect(nearest(file, 'war graves')).toEqual([['War memorial', 'graves']]);
   });
 
+  it.each([
+    ['bench plan B', ['plan', 'B']],
+    ['IT bench', ['IT']],
+    ['A bench that I saw', ['saw']],
+    ['WHERE IS A BENCH', []],
+  ])('keeps the abbreviations and labels in capitals of "%s"', async (query, missing) => {
+    expect(nearest(await village(), query)).toEqual([['Memorial bench', ...missing]]);
+  });
+
   it('does not take a hyphen after an apostrophe for an exclusion', async () => {
     expect(nearest(await village(), "bench will-o'-the-wisp")).toEqual([['Memorial bench', 'the-wisp']]);
   });
