@@ -1,7 +1,8 @@
 // Arranges the text of a document into runs, which no passage crosses: an item, the text between items, or notes.
 import { linesOutsideItems, spanOf } from '../../catalogue/rows/passage-rows.ts';
-import type { FurnitureKind, Layout, Line } from '../../extractors/layout/model.ts';
+import type { FurnitureKind, Layout } from '../../extractors/layout/model.ts';
 import type { Span } from '../../extractors/text/span.ts';
+import { lineSpan } from '../../pipeline/public/pdf/open-lines.ts';
 import type { Item, MinutesRecord, Section } from '../../schemas/record.ts';
 
 export interface Source {
@@ -32,7 +33,6 @@ export interface Run {
 /** The furniture that says something of its own. The rest is repeated on each page, struck out, or no part of the minutes. */
 const noteKinds: readonly FurnitureKind[] = ['footnote', 'margin', 'translation'];
 
-const lineSpan = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
 const partAt = (text: string, span: Span): Part => ({ text: text.slice(span.start, span.end), start: span.start });
 
 /** In printed order, with the notes last. */

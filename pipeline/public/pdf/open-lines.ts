@@ -27,7 +27,7 @@ const pageNotes: ReadonlySet<FurnitureKind> = new Set(['footnote', 'margin', 'st
 /** Words of a label such as "Members present:". */
 const maxLabelWords = 3;
 
-const spanOf = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
+export const lineSpan = ({ words }: Line): Span => ({ start: words[0]?.start ?? 0, end: words.at(-1)?.end ?? 0 });
 const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
 
 export function openLinesOf(
@@ -42,7 +42,7 @@ export function openLinesOf(
   const items = new Map(open.items.flatMap((item) => itemLines(layout, item).map((line) => [line, item] as const)));
   const outside = [
     ...layout.blocks.filter(({ lines }) => lines.some((line) => !items.has(line))),
-    ...layout.furniture.filter(({ line }) => !excluded.has(line)).map(({ line }) => spanOf(line)),
+    ...layout.furniture.filter(({ line }) => !excluded.has(line)).map(({ line }) => lineSpan(line)),
   ];
   if (publicTextOutsideItems(record, view, layout.text, outside) !== null)
     return { hasClosed: false, lines: new Set(candidates), items };
@@ -79,7 +79,7 @@ function closedLines(
   const dropped = partsOf(record).filter((part) => !kept.has(keyOf(part)));
   const appended = dropped.flatMap((part) => ('appended' in part && part.appended) || []);
   const lines = layout.lines.filter((line) => {
-    const [span, page] = [spanOf(line), pdfPageOf(layout, line.page)];
+    const [span, page] = [lineSpan(line), pdfPageOf(layout, line.page)];
     if (appended.some(({ pageStart, pageEnd }) => pageStart <= page && page <= pageEnd)) return true;
     if (span.start >= layout.bodyEnd) return record.review?.closedText.some((text) => overlap(text, span) > 0);
     return line.words.some(({ start, end }) => isClosed({ start, end, page }));
