@@ -10,8 +10,16 @@ import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { mentions } from '../../meetings/cues.ts';
+import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  phraseMatcher,
+  startsWithPhrase,
+  wholeIn,
+} from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { clockTime } from './announcements.ts';
 import { approvals } from './session-end.ts';
@@ -86,7 +94,8 @@ function namesPrivateMeeting(folded: string, language: string): boolean {
 
 /**
  * "Minutes of the Private Council Meeting" heads no closed part if a numbered item about minutes goes on to approve
- * them. After the item's decision, it may begin the next minutes. `index` is its place in `sentences`, -1 for the title.
+ * them. After the item's own text, it may begin the next minutes, unless a plain result such as "Noted." follows.
+ * `index` is its place in `sentences`, -1 for the title.
  */
 export function namesEarlierMinutes(
   phrase: string,
@@ -100,6 +109,10 @@ export function namesEarlierMinutes(
   const approves = (text: string): boolean => hasPhrase(approvals(lexicon), fold(text));
   if (!/\d/u.test(number ?? '') || !namesMinutes(title) || !namesMinutes(phrase.split(' ', 1)[0] ?? '')) return false;
   const next = sentences[index + 1] ?? '';
+  const isSentence = (text: string): boolean => text.trimEnd().endsWith('.');
+  const [, result = ''] = /^((?:\p{L}{1,20} ){0,2}\p{L}{1,20})\.$/u.exec(fold(next.trim())) ?? [];
+  const [, lastWord = ''] = / (\p{L}{1,20})\.$/u.exec(phrase) ?? [];
+  if (wholeIn(decisionMatchers(lexicon).outcomes, result) !== null || approves(lastWord)) return true;
   const isTakenUp = approves(next) || namesMinutes(next) || hasPhrase(detailWords(lexicon).moving, fold(next));
-  return isTakenUp && !sentences.slice(0, Math.max(0, index)).some(approves);
+  return isTakenUp && !sentences.slice(0, Math.max(0, index)).some((text) => approves(text) || isSentence(text));
 }

@@ -150,8 +150,13 @@ function resultIn(
       namesMotion || (openingOf(approvals(lexicon), text) && !approvesOther(statement, earlier, text, lexicon));
     // "Noes: C, D, E. Approved the offer" is one sentence, as "E." may be an initial.
     const [votes, result] = [text.slice(0, success ?? 0), text.slice(success ?? 0)];
-    if (!namesMotion && hasDissent(votes, lexicon) && approvesOther(statement, [...earlier, votes], result, lexicon))
-      return 'doubtful';
+    if (!namesMotion && hasDissent(votes, lexicon)) {
+      const all = [...earlier, votes];
+      const [subject] = /(?<=\. )\p{L}[^.:]{0,80}$/u.exec(votes) ?? [];
+      const hasOwnSubject = subject !== undefined && !openingOf(approvals(lexicon), subject + result);
+      if (hasOwnSubject ? lacksMajority(statement, all, lexicon) : approvesOther(statement, all, result, lexicon))
+        return 'doubtful';
+    }
     if (success !== null && (isOwnResult || !(isInterrupted || isOutvoted))) return 'pass';
     isInterrupted ||= !isFormal;
   }

@@ -105,6 +105,8 @@ it.each<[Language, string]>([
   ['sv', 'Lind föreslog att återuppta det öppna mötet. Ja: Lind. Nej: Lund, Berg. Godkände anbudet.'],
   ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux. Contre : Blanc, Petit. Approuve la vente.'],
   ['en', 'Quill moved to return to open session. Ayes: A, B. Noes: C, D, E. Approved the offer.'],
+  ['en', 'Quill moved to return to open session. Ayes: A, B. Noes: C, D, E. The offer was approved.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. For: A. Imod: V, C, O. Salget blev godkendt.'],
 ])('keeps the session closed in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
 });
