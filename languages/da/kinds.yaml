@@ -7,6 +7,7 @@ papers: ['*beretning', '*regnskab', '*rapport', '*budget', budget*, nyhedsbrev, 
   høringssvar, pressemeddelelse, brev, tilbud, fuldmagt, '*politik', vejledning, ansøgning, mødeplan, mødekalender]
 business: [godkendelse, godkende, underskrivelse, underskrift af, opfølgning, sidste, forrige, seneste, valg af,
   lovlig*]
+tasks: []
 summons: ['indkaldes [hermed|herved] til', (hermed|herved) indkalde*, 'indkalder [hermed|herved] til', inviteres,
   inviterer, der afholdes, 'afholdes [den|d.|mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag] #', vel mødt,
   afbud (bedes|meddeles|sendes), alle er velkomne]

@@ -9,6 +9,7 @@ papers: [jahresbericht, kassenbericht, rechenschaftsbericht, tätigkeitsbericht,
   sitzungskalender, sitzungstermine, terminplan]
 business: [genehmigung, bestätigung, feststellung, verlesung, abnahme, annahme, kontrolle, letzte*, vorige*,
   vorherige*, ordnungsgemäß*]
+tasks: []
 summons: [(lade|laden) … ein, (lade|laden) (ich|wir), '(wird|werden|sind) [hiermit|herzlich] eingeladen',
   hiermit … (eingeladen|einberufen), lädt … ein, einzuladen, findet … statt]
 letters: [sehr geehrte*, liebe (mitglieder|eltern|nachbarn|freunde), mit freundlichen (grüßen|grüssen),

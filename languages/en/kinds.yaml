@@ -8,11 +8,12 @@ papers: [report, reports, newsletter, news, bulletin, budget, accounts, financia
   press release, proposal, appendix, attachment, annex, enclosure, exhibit, presentation, guidance, guidelines,
   briefing, letter, draft resolution, proposed resolution, risk assessment, application form,
   (schedule|calendar) of meetings, meeting (dates|calendar)]
-business: [approv* (of|the), to (approve|confirm|receive|agree|sign),
+business: [(approve|approving|approval|approvals) (of|the), to (approve|confirm|receive|agree|sign),
   (confirmation|adoption|acceptance|reading|review|consideration|signing) of,
   '(confirm|adopt|accept|review) [the] minutes', previous, last meeting, prior meeting, matters arising,
   for approval, '\(# minutes', '(for|about|within|takes) # minutes',
-  to (consider|discuss|note|decide), non-agenda, consent agenda, regular agenda items, (are|is) (published|available)]
+  non-agenda, consent agenda, regular agenda items, (are|is) (published|available)]
+tasks: [to (consider|discuss|note|decide)]
 summons: ['(are|is) [hereby] (summoned|invited|requested to attend|required to attend)', hereby summon*,
   'notice is [hereby] given', give notice, meeting … will (be held|take place), meeting … to be held,
   will (meet|hold), you to attend, 'all [are] welcome']

@@ -6,6 +6,7 @@ papers: [informe, memoria, presupuesto*, cuentas anuales, balance, boletín, cir
   ordenanza, propuesta, moción, anexo, nota de prensa, comunicado, bando, solicitud, presentación, plan]
 business: [aprobación, aprobar, lectura, ratificación, anterior, anteriores, última,
   '(fecha|tipo) [de] [la] convocatoria']
+tasks: []
 summons: [se (convoca|le convoca|les convoca|cita), (le|les|os) (convoco|convocamos|invitamos), queda* convocad*,
   se celebrará, tendrá lugar, ruega su asistencia]
 letters: [estimad*, querid*, atentamente, 'un [cordial] saludo', saludos cordiales, 'asunto:', 'enviado:']

@@ -5,6 +5,7 @@ notices: [kutsu, '*kutsu']
 papers: ['*kertomus', '*raportti', talousarvio*, tilinpäätös, '*suunnitelma', '*tiedote', '*kirje', säännöt,
   '*sääntö', '*ehdotus', aloite, liite, lausunto, selvitys, tarjous, valtakirja, hakemus, '*ohje']
 business: [hyväksyminen, tarkastaminen, tarkastus, tarkastaj*, edellisen, edellinen, viime, valinta, laillisuus]
+tasks: []
 summons: [kutsutaan, kutsuu, kutsumme, tervetuloa, kokous pidetään, '*kokous järjestetään', kokoontuu]
 letters: [hyvä (jäsen|osakas|asukas), hyvät, arvoisa*, ystävällisin terveisin, terveisin, 'aihe:', 'lähetetty:']
 drafts: [päätösehdotus, päätösesitys, 'ehdotus:', 'esitys:', hallitus (esittää|ehdottaa)]

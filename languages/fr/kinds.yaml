@@ -7,6 +7,7 @@ papers: [rapport, bilan, budget, comptes annuels, compte de résultat, bulletin,
   présentation, courrier, (compte rendu|compte-rendu) (d'activité*|financier|moral), calendrier des réunions]
 business: [approbation, adoption, approuver, validation, lecture, précédent*, dernier, dernière,
   'date de [la] convocation']
+tasks: []
 summons: [(êtes|sont) (convoqué*|invité*|prié*|convié*),
   vous (convoquer|inviter|convier|convie|invite|invitons|prie d'assister), se (tiendra|réunira), aura lieu]
 letters: ['madame, monsieur', (cher|chère|chers|chères), veuillez agréer, (prie|prions) d'agréer, cordialement,

@@ -7,6 +7,7 @@ papers: [jaarverslag, financieel verslag, '*rapport', '*rapportage', jaarrekenin
   volmacht, '*plan', motie, presentatie,
   'verslag [van] [de] (kascommissie|kascontrolecommissie|penningmeester)', vergaderschema]
 business: [goedkeuring, goedkeuren, vaststelling, vaststellen, vorige, voorgaande, laatste, naar aanleiding van]
+tasks: []
 summons: [(nodigt|nodigen|nodig) … uit, (wordt|worden|bent) … uitgenodigd, uit te nodigen,
   (zal|zullen) … (plaatsvinden|worden gehouden|gehouden worden), vindt plaats op]
 letters: [geachte, beste (leden|bewoners|ouders), met vriendelijke groet*, hoogachtend, 'betreft:', 'verzonden:']

@@ -7,6 +7,7 @@ papers: ['*beretning', '*melding', '*regnskap', '*rekneskap', '*rapport', '*buds
   saksframlegg, saksfremlegg, brev, tilbud, fullmakt, retningslinjer, søknad]
 business: [godkjenning, godkjennelse, godkjenne, signering, signere, underskrive, undertegne, forrige, førre, siste,
   valg av, val av]
+tasks: []
 summons: ['innkalles [herved|det] til', (herved|hermed) innkall*, '(innkaller|kallar inn|kaller inn) [herved] til',
   '(vert|blir) [med dette] kalla inn', inviteres, inviterer, det avholdes, vil bli (avholdt|holdt|gjennomført),
   vel møtt, forfall (meldes|må meldes|bes meldt)]

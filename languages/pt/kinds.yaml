@@ -6,6 +6,7 @@ papers: [relatório, orçamento, balanço, balancete, prestação de contas, bol
   ofício, estatuto*, regulamento, regimento, proposta, moção, parecer, anexo, comunicado, requerimento, apresentação,
   plano, projeto de (lei|resolução)]
 business: [aprovação, aprovar, leitura, apreciação, votação, anterior, anteriores, última]
+tasks: []
 summons: [convoco, convoca, convocam-se, convoca-se, (ficam|são) convocad*, convidamos,
   (realizar-se-á|terá lugar|será realizada), a realizar, a realizar-se]
 letters: [prezad*, (caro|caros|caras), exmo*, com os melhores cumprimentos, atenciosamente, 'assunto:', 'enviado:']

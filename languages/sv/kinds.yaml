@@ -6,6 +6,7 @@ papers: ['*berättelse', '*redovisning', '*rapport', '*budget', budget*, bokslut
   '*information', informationsblad, stadgar*, ordningsregler, förslag, motion, proposition, bilaga, tjänsteskrivelse,
   tjänsteutlåtande, pm, brev, offert, fullmakt, '*policy', riktlinjer, ansökan, sammanträdesplan, sammanträdestider]
 business: [godkännande, godkänna, justering, justera, föregående, förra, val av, behörig*, genomgång]
+tasks: []
 summons: ['kallas [härmed] till', härmed kalla*, 'kallar [härmed] till', inbjuds, bjuder in,
   kommer att (hållas|äga rum), välkomna till, förhinder (anmäls|meddelas)]
 letters: [kära, bästa medlem*, hej, med vänlig* hälsning*, vänliga hälsningar, mvh, 'ämne:', 'skickat:']

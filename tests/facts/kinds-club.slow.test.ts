@@ -131,6 +131,43 @@ it.each([
   |Ada thanked all helpers.|!Accounts|The accounts were approved.|!Elections|Boris Plum was elected treasurer.`,
   `Elm Park Council|Ward 1: Ada Finch|Ward 2: Boris Plum|!Minutes, 12 March 2024|!Roof|No news.`,
   `!Notes|Garden group, 12 March 2024|Dirk cuts the hedge in May.|Eva buys bulbs.`,
+  `From: Cora Reed|Subject: Board meeting 12 March 2024|Dear all,
+  |We met last night. It was agreed to repair the roof. It was decided to hold the party on 17 August.
+  |The accounts were approved unanimously.|Best regards, Cora`,
+  `!Bestyrelsesmøde den 12. marts 2024|Kære alle|!1. Hækken|Det blev besluttet at klippe den i maj.|!2. Regnskab
+  |Regnskabet blev godkendt.|!3. Fest|Det blev vedtaget at holde fest.|Med venlig hilsen|Karen Holm`,
+  `!Vorstandssitzung am 12. März 2024|Liebe Mitglieder,|!1. Dach|Es wurde beschlossen, das Dach zu reparieren.
+  |!2. Fest|Das Fest wurde auf August vertagt.|Mit freundlichen Grüßen|Anke Brandt`,
+  `!Styrelsemöte 2024-03-12|Hej alla!|!1. Tak|Styrelsen beslutade att laga taket.|!2. Städdag
+  |Styrelsen beslutade att ha städdag den 4 maj.|Mvh Eva`,
+  `!Elm Park Parish Council|12 March 2024|!Budget 2024/25|It was resolved to set the precept at £20,000.|!Roof
+  |It was resolved to repair the roof.|!Party|It was agreed to hold a party.|The meeting closed at 9 pm.`,
+  `!Ordinær generalforsamling|Afholdt den 12. marts 2024 i fælleshuset.|!Beretning for 2023
+  |Beretningen blev godkendt.|!Regnskab for 2023|Regnskabet blev enstemmigt godkendt.|!Valg|Jens Krog blev genvalgt.`,
+  `!Mitgliederversammlung 2024|Turnverein Eichenau|am 14. März 2024 im Vereinsheim|!Jahresbericht 2023
+  |Der Bericht wurde einstimmig genehmigt.|!Wahlen|Uwe Kranz wurde einstimmig gewählt.|!Beitrag
+  |Es wurde beschlossen, den Beitrag zu erhöhen.`,
+  `!Conseil municipal du 12 mars 2024|!Budget 2024
+  |Le conseil, après en avoir délibéré, adopte le budget à l'unanimité.|!Toiture
+  |Le conseil décide à l'unanimité de refaire la toiture.`,
+  `Commune de Valbrune|!Délibération du conseil municipal|!Budget primitif 2024
+  |Le 12 mars 2024, le conseil municipal s'est réuni à la mairie.
+  |Étaient présents : Anne Roux, Paul Blanc, Marie Petit
+  |Le conseil, après en avoir délibéré, adopte le budget à l'unanimité.`,
+  `!Pleno del 12 de marzo de 2024|!Presupuesto 2024|Se acuerda por unanimidad aprobar el presupuesto.|!Tejado
+  |Se acuerda reparar el tejado.`,
+  `!Årsmöte 2024|!Verksamhetsberättelse 2023|Berättelsen godkändes.|!Val|Eva Lund valdes till ordförande.|!Avgift
+  |Mötet beslutade att höja avgiften.|Vid protokollet: Per Ek`,
+  `!Board meeting, 12 March 2024|!1. Roof|Approved the quote from the builder.|!2. Accounts
+  |Approved the accounts for 2023.|!3. Party|Boris books the tent.`,
+  `!Bilag 2|Godkendt af bestyrelsen.|!Referat af bestyrelsesmøde|12. marts 2024|!1. Hækken
+  |Det blev besluttet at klippe den.|!2. Fest|Det blev besluttet at holde fest.`,
+  `!Beboerinformation|Her er nyt fra bestyrelsen.|!Referat af bestyrelsesmøde|Tirsdag den 12. marts 2024|!1. Hækken
+  |Det blev besluttet at klippe den.|!2. Fest|Det blev besluttet at holde fest.`,
+  `!Elm Park Parish Council|!Minutes of the extraordinary meeting to consider the precept|12 March 2024|Precept
+  |It stays at £20,000 after a long talk.`,
+  `!Minutes of a meeting held on 12 March 2024 to discuss the roof|Ada will get three quotes.
+  |Boris will ask the insurer.`,
 ])('is minutes: %.70s', async (text) => {
   expect(await kindOf(text)).toBe('minutes');
 });

@@ -47,7 +47,7 @@ function linesIn(body: string): { readonly text: string; readonly index: number 
 
 /** `body` is the start of the canonical text. */
 export function lineSigns(body: string, items: readonly Item[], lexicon: Lexicon): LineSigns {
-  const { business, letters, titles } = kindMatchers(lexicon);
+  const { tasks: taskWords, letters, titles } = kindMatchers(lexicon);
   const headings = items.flatMap(({ level, evidence: [first] }) => (level === 1 && first ? first.start : []));
   const lines = linesIn(body).map(({ text, index }) => ({
     text: fold(text.slice(0, openingLength)),
@@ -56,7 +56,7 @@ export function lineSigns(body: string, items: readonly Item[], lexicon: Lexicon
       index > (headings[0] ?? Infinity) && !headings.some((start) => index <= start && start < index + text.length),
   }));
   const below = lines.filter(({ text, isBelowHeading }) => isBelowHeading && saysSomething(text));
-  const tasks = below.filter(({ text }) => startsWithPhrase(business, text)).length;
+  const tasks = below.filter(({ text }) => startsWithPhrase(taskWords, text)).length;
   const labelled = below.filter(({ text }) => {
     const label = startsWithPhrase(titles, text);
     return label && isOfMinutes(label.meaning) && /^\S{1,30}: \D{1,200}$/u.test(text);

@@ -28,6 +28,7 @@ export const kindMatchers = perLexicon(({ language: { items, kinds, meeting } })
   sittings: listMatcher(withCompounds(meeting.meetings)),
   notes: listMatcher(kinds.notes),
   business: listMatcher(kinds.business),
+  tasks: listMatcher([...kinds.business, ...kinds.tasks]),
   summons: listMatcher(kinds.summons),
   letters: listMatcher(kinds.letters),
   drafts: listMatcher(kinds.drafts),

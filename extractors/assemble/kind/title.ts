@@ -16,6 +16,8 @@ const headLines = 25;
 const paperTitleLines = 8;
 /** Characters of a line that is no paragraph. */
 const titleLength = 140;
+/** Characters of a meeting's heading. A longer line that names a meeting and a date is text. */
+const headingLength = 110;
 /** Characters before the word that makes a line the title of a paper. Further in, the line only mentions one. */
 const titleLead = 50;
 /** Lines at the top on which a number may be the meeting's: "12. Sitzung". */
@@ -36,9 +38,11 @@ export interface Titled {
   readonly hasFigures: boolean;
   /** Whether one of those lines is a heading such as "Board meeting", with a date on it or on the next. */
   readonly hasMeetingHeading: boolean;
+  /** Whether they have neither a date nor a word for a meeting. */
+  readonly mayBeLetterhead: boolean;
   /** Whether the title of a paper names a year. */
   readonly isYearly: boolean;
-  /** Whether a line at the top opens with words such as "Board members present:". */
+  /** Whether a line or a sentence at the top opens with words such as "Board members present:". */
   readonly hasPresenceLabel: boolean;
 }
 
@@ -55,23 +59,25 @@ const isSentence = (text: string): boolean =>
 
 /** `margins` holds the running headers. */
 export function titleOf(body: string, margins: string, lexicon: Lexicon): Titled {
-  const { meetings, notes, presence } = kindMatchers(lexicon);
+  const { meetings, sittings, notes, presence } = kindMatchers(lexicon);
   const top = linesOf(body);
   const lines = headOf(top, lexicon);
   const found = lines.flatMap((line, at) => titlesIn(line, lexicon).map((title): Found => ({ title, at })));
   const paper = paperTitle(found, lines, lexicon);
   const running = paper?.title === 'notice' ? [] : linesOf(margins).flatMap((line) => titlesIn(line, lexicon));
   const isNotes = !paper && wholeIn(notes, lines[0] ?? '') !== null && hasDate(lines[1]?.slice(0, titleLead), lexicon);
-  const minutes = minutesTitle(found, paper, lines) ?? running.find(isOfMinutes) ?? (isNotes ? 'minutes' : undefined);
+  const minutes =
+    minutesTitle(found, paper, top, lexicon) ?? running.find(isOfMinutes) ?? (isNotes ? 'minutes' : undefined);
   const above = lines.slice(0, paper && !minutes ? paper.at : paperTitleLines);
   return {
     title: minutes ?? paper?.title ?? null,
     namesMeeting: above.some((line) => hasPhrase(meetings, line.slice(0, titleLength))),
     hasFigures: above.some((line) => /\d\d/u.test(line)),
     hasMeetingHeading: headsMeeting(above, lexicon),
+    mayBeLetterhead: !above.some((line) => hasPhrase(sittings, line.slice(0, titleLength)) || hasDate(line, lexicon)),
     isYearly: paper?.title === 'other' && onlyYear.test(lines[paper.at] ?? ''),
     hasPresenceLabel: top.some(
-      (line) => startsWithPhrase(presence, line) || hasPhrase(presence, /^[^:]{1,50}:/u.exec(line)?.[0] ?? ''),
+      (line) => startsWithPhrase(presence, line) || hasPhrase(presence, /(?:^|\. )[^:]{1,50}:/u.exec(line)?.[0] ?? ''),
     ),
   };
 }
@@ -83,6 +89,7 @@ const hasDate = (line: string | undefined, { calendar }: Lexicon): boolean =>
 function headsMeeting(lines: readonly string[], lexicon: Lexicon): boolean {
   return lines.some(
     (line, at) =>
+      line.length <= headingLength &&
       !isSentence(line) &&
       hasPhrase(kindMatchers(lexicon).sittings, line) &&
       (hasDate(line, lexicon) || hasDate(lines[at + 1], lexicon)),
@@ -115,14 +122,22 @@ function paperTitle(found: readonly Found[], lines: readonly string[], lexicon: 
 
 /**
  * Below "Agenda", a line such as "Minutes" is an item without a number. In the text of a newsletter or of standing
- * orders it heads a section, unless it has a date.
+ * orders it heads a section, unless it has a date on it or below it.
  */
-function minutesTitle(found: readonly Found[], paper: Found | undefined, lines: readonly string[]): Title | undefined {
+function minutesTitle(
+  found: readonly Found[],
+  paper: Found | undefined,
+  lines: readonly string[],
+  lexicon: Lexicon,
+): Title | undefined {
   const notice = paper?.title === 'notice' ? paper.at : undefined;
   const agenda = found.find(({ title, at }) => title === 'agenda' && at !== notice)?.at ?? headLines;
   const last = Math.min(agenda, (notice ?? headLines) + leftoverLines);
   const isSection = (at: number): boolean =>
-    paper?.title === 'other' && lines.slice(paper.at, at + 1).some(isSentence) && !/\d\d/u.test(lines[at] ?? '');
+    paper?.title === 'other' &&
+    lines.slice(paper.at, at + 1).some(isSentence) &&
+    !/\d\d/u.test(lines[at] ?? '') &&
+    !hasDate(lines[at + 1], lexicon);
   const titles = found
     .filter(({ title, at }) => isOfMinutes(title) && at <= last && !isSection(at))
     .map(({ title }) => title);

@@ -123,7 +123,9 @@ export function weighKind(document: Weighed): Weighing {
 function withImpliedTitle(titled: Titled, hasMinutesLabels: boolean, isLetter: boolean): Titled {
   if (hasMinutesLabels && !isOfMinutes(titled.title) && titled.title !== 'other')
     return { ...titled, title: 'minutes' };
-  return isLetter && titled.title === null ? { ...titled, title: 'other', namesMeeting: false } : titled;
+  // Under the heading of their meeting, minutes may greet their readers too.
+  const isPaper = isLetter && titled.title === null && !titled.hasMeetingHeading;
+  return isPaper ? { ...titled, title: 'other', namesMeeting: false } : titled;
 }
 
 /**
@@ -139,7 +141,7 @@ function mayHeadMinutes(titled: Titled, content: Shown, isPart: boolean): boolea
   const isProposed = content.drafts || content.summons;
   const isTold = content.decisions && (content.reported || (isWorded && !isProposed));
   const isAttended = content.attendance && titled.hasPresenceLabel;
-  const isBelowMeeting = titled.isYearly ? titled.hasMeetingHeading : titled.namesMeeting && titled.hasFigures;
+  const isBelowMeeting = titled.namesMeeting && titled.hasFigures && !(titled.isYearly && titled.mayBeLetterhead);
   const byTitle: Partial<Record<Title, boolean | undefined>> = {
     agenda: content.muchReported || content.votes || isTold || (isAttended && content.notes && !isProposed),
     notice: isAttended && content.reported && !isProposed,

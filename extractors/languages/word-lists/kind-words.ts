@@ -13,6 +13,8 @@ export const kindWords = z.strictObject({
   papers: phrases,
   /** Words that make a title on their line an item of business: "Approval of the minutes". */
   business: phrases,
+  /** More words that open a task in an agenda. In a title, they say what the meeting was for: "to discuss the roof". */
+  tasks: phrases,
   /** Calls to a meeting that is still to come. */
   summons: phrases,
   /** Greetings and header fields of letters. */
