@@ -8,7 +8,7 @@ markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hem
 closedParts: [
   (lukket|lukkede|fortrolig|fortroligt|fortrolige) (del|*møde|*dagsorden|*referat|*protokol|*punkter|*sager|afdeling),
   '(den|det|mødets) lukkede (del|møde|dagsorden) [af mødet]', sager (på|til) lukket (møde|dagsorden|behandling),
-  (ikke-offentlig|ikke offentlig) del, '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del)']
+  (ikke-offentlig|ikke offentlig) del, '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del) [den|d.]']
 openParts: [(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)]
 mentions: ['(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
   (punktet|sagen|beslutningen) (offentliggøres|publiceres) ikke, (udeladt|udelades) (af|i|fra) (det|den) offentlige,

@@ -24,6 +24,8 @@ it.each<[Language, string]>([
   ],
   ['da', '!2. Godkendelse af referat|Ingen bemærkninger.|!Referat af lukket møde|Dagsordenen blev godkendt.'],
   ['da', '!2. Nyt tag|~|Referat af lukket møde|~'],
+  ['da', '!2. Nyt tag|~|Referat af lukket møde den 4. maj 2020|~'],
+  ['da', '!2. Nyt tag|~|Referat af lukket møde d. 4. maj 2020|~'],
   ['da', '!2. Godkendelse af referat|Godkendt.|Referat fra det lukkede bestyrelsesmøde|~'],
   ['sv', '!2. Justering av protokoll|~|Sekretessprotokoll|~'],
   ['sv', '!2. Sekretessprotokoll'],
