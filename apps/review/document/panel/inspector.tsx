@@ -182,7 +182,7 @@ function Choices({ kind }: { readonly kind: FactKind }): ReactNode {
     const values = choicesOf[kind]?.[i];
     const [field] = fieldsOf(values ?? {});
     if (!values || !field || !commands[name]) return null;
-    const label = field === 'level' ? levels[i] : textOf(field, values[field]);
+    const label = field === 'level' ? (levels[i] ?? String(values.level)) : textOf(field, values[field]);
     return <CommandButton key={name} name={name} label={label} small variant="quiet" />;
   });
   return <div className="command-row choices">{buttons}</div>;
