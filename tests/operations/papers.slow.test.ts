@@ -222,7 +222,7 @@ describe('the original of a redacted PDF', () => {
   it('has no masks for a footer that it repeats on more pages', () => {
     const text = (pages: number) => `${draft.join('\n')}\n\f\n${'As corrected in May\n'.repeat(pages)}`;
     const blackouts = [{ offset: text(2).length - 1, isCertain: false }];
-    const copy = { id: 'pdf', text: text(2), blackouts, isScan: false, likeness: 'print' } as const;
+    const copy = { id: 'pdf', text: text(2), blackouts, isScan: false, relation: 'print' } as const;
     const masked = (own: string) =>
       inheritedRedactions(copy, { ...searchable(own), record: {} } as Meeting).map(({ quote }) => quote);
     expect([masked(text(4)), masked(`${text(2)}Yarrow`)]).toEqual([[], ['Yarrow']]);

@@ -9,8 +9,8 @@ import { align } from '../../../pipeline/formats/sandboxed/revision/alignment.ts
 import { readMeeting } from '../../../pipeline/meeting-pages.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { isMasked, keyOf, type Meeting, type Protection } from '../meeting.ts';
-import { type Likeness, likenessOf } from './likeness.ts';
 import { type Blackout, blackoutsIn } from './places.ts';
+import { type Relation, relationOf } from './relation.ts';
 
 export interface RedactedCopy {
   readonly id: string;
@@ -18,7 +18,7 @@ export interface RedactedCopy {
   readonly blackouts: readonly Blackout[];
   /** Its black marks are only pixels, so any word that it lacks may be under one. */
   readonly isScan: boolean;
-  readonly likeness: Likeness;
+  readonly relation: Relation;
 }
 
 /** Words of the original that the copy lacks, with the place in the copy's text where they would stand. */
@@ -68,8 +68,8 @@ export async function readRedacted(
   try {
     const layout = layOut((await readMeeting(store, id)).pages);
     const isScan = layout.lines.some(({ scanned }) => scanned);
-    const likeness = likenessOf(copy, original, copies);
-    return [{ id, text: layout.text, blackouts: blackoutsIn(layout), isScan, likeness }];
+    const relation = relationOf(copy, original, copies);
+    return [{ id, text: layout.text, blackouts: blackoutsIn(layout), isScan, relation }];
   } catch (error) {
     if (error instanceof MinutebookError && error.row.retry !== 'backoff') return null;
     throw error;
@@ -95,13 +95,13 @@ export function inheritedRedactions(copy: RedactedCopy, original: Meeting): Prot
     omission.words.every(({ key, start }) => start >= (body.at(-1)?.end ?? 0) && inMargins.has(key));
   const isMissing = ({ words: own, replacements }: Omission): boolean => {
     if (!own.some(isTakenOut) || joined(own) === joined(replacements)) return false;
-    if (copy.likeness === 'print' && !copy.isScan) return true;
-    if (copy.likeness === 'draft' || replacements.length === 0) return false;
+    if (copy.relation === 'print' && !copy.isScan) return true;
+    if (copy.relation === 'draft' || replacements.length === 0) return false;
     // A label, such as "REDACTED" or "NN" in any language, has taken the place of ordinary words.
     const isLabel = replacements.every((word) => /^\p{Lu}{1,80}$/u.test(word.printed) && !printed.has(word.key));
     if (isLabel && own.some((word) => /\p{Ll}|\d{3}/u.test(word.printed))) return true;
     const hasName = own.some(({ key, isCapitalised }) => isCapitalised && !shown.has(key));
-    return copy.likeness === 'earlier-print' && !copy.isScan && hasName;
+    return copy.relation === 'earlier-print' && !copy.isScan && hasName;
   };
   const isRedacted = (omission: Omission): boolean => {
     if (isRepeatedMargin(omission) && !copy.blackouts.some((each) => each.isCertain && isAt(omission, each)))

@@ -14,10 +14,10 @@ const minLength = 0.5;
  * - `earlier-print`: that of an earlier version of a Word file. Most of what it lacks was written later.
  * - `draft`: a draft or agenda of another kind of file, or one with a final PDF. Capitals such as "TBC" stand for what was not yet known.
  */
-export type Likeness = 'print' | 'earlier-print' | 'draft' | 'other';
+export type Relation = 'print' | 'earlier-print' | 'draft' | 'other';
 
 /** `copies` are all that the original may have. */
-export function likenessOf(copy: Meeting, original: Meeting, copies: readonly Meeting[]): Likeness {
+export function relationOf(copy: Meeting, original: Meeting, copies: readonly Meeting[]): Relation {
   if (!isPrintOf(copy, original)) return isEarlier(copy.record, original.record) ? 'draft' : 'other';
   const keys = vocabularyOf(original);
   const lacking = (each: Meeting): number => keys.difference(vocabularyOf(each)).size;
