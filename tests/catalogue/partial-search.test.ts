@@ -25,7 +25,7 @@ const village = () =>
 
 describe('a question', () => {
   it.each([
-    ['en', "Why didn't they mend the clerk's roof?", 'Clerk: roof', 'Why they did it', ['mend']],
+    ['en', "Why didn't they repair the clerk's roof?", 'Clerk: roof', 'Why they did it', ['repair']],
     ['da', 'Hvornår blev der besluttet noget om skolens tag?', 'Tag på skolen', 'Hvornår der blev noget', []],
     ['de', 'Wann wurde über das Dach der Schule entschieden?', 'Schule: Dach', 'Wann das wurde', []],
     ['fr', "Qu'a-t-on décidé pour l’école, et combien coûte le toit ?", 'École : toit', 'Combien et pour', ['coûte']],
