@@ -8,10 +8,12 @@ export const exportLimits = {
   /** Bytes of one part of a search feed: Elasticsearch and Meilisearch refuse requests over 100 MB, and advise 5 to 15. */
   feedPartBytes: 10 * mebibyte,
   /**
-   * Characters of a passage. With its headings, the longest usually fits the 512 tokens of common embedding models. A cut
+   * Characters of a passage. With headings of ordinary length, the longest usually fits the 512 tokens of common embedding models. A cut
    * leaves less than `min` only if no paragraph or sentence ends elsewhere.
    */
   passageCharacters: { min: 300, max: 1_200 },
+  /** Headings of a passage, and the characters of each and of its title. Some minutes have a paragraph for a title. */
+  passageHeadings: { count: 4, characters: 200 },
   /** Memory of SQLite for the selected rows of the catalogue, which are written once and read once, in order. */
   selectionKibibytes: 16 * 1024,
   /** Rows of a row group of Parquet: its columns are in memory at the same time, long texts among them. */

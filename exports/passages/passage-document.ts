@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { overlaps, type Span } from '../../extractors/text/span.ts';
 import { isPaperKind } from '../../schemas/papers.ts';
 import type { Item, MinutesRecord, Section, SectionRole } from '../../schemas/record.ts';
+import { exportLimits } from '../limits.ts';
 import {
   type FileFields,
   fileFields,
@@ -12,8 +13,9 @@ import {
   searchId,
 } from '../search/item-document.ts';
 import { passageSpans } from './cuts.ts';
+import type { Run } from './parts.ts';
 import { type Place, placeFinder } from './places.ts';
-import { type Run, runsOf, type Source } from './runs.ts';
+import { runsOf, type Source } from './runs.ts';
 
 /** The fields of an item are null or empty for text outside the items. */
 export interface PassageDocument extends MeetingFields, FileFields, Place {
@@ -59,8 +61,11 @@ export function passageDocuments(source: Source): PassageDocument[] {
         ...meetingFields(record),
         paper: isPaperKind(record.documentKind),
         number: item?.number ?? null,
-        title: item?.title ?? null,
-        headings: [...titlesOf(record, item), heading ?? ''].filter((each) => each !== ''),
+        title: item ? shortened(item.title) : null,
+        headings: [...titlesOf(record, item), heading ?? '']
+          .filter((each) => each !== '')
+          .slice(-exportLimits.passageHeadings.count)
+          .map(shortened),
         roles: [...new Set(sections.map(({ role }) => role))],
         classification: item?.classification ?? null,
         public: item?.public ?? null,
@@ -76,6 +81,13 @@ export function passageDocuments(source: Source): PassageDocument[] {
   const readable = passages.filter(({ text }) => /[\p{L}\p{N}]/u.test(text));
   const revision = hash('sha256', JSON.stringify(readable)).slice(0, revisionDigits);
   return readable.map((passage, index) => ({ ...passage, position: index + 1, revision }));
+}
+
+/** Cuts between words if it can. The whole heading is in the text of the passages. */
+function shortened(heading: string): string {
+  const { characters } = exportLimits.passageHeadings;
+  if (heading.length <= characters) return heading;
+  return `${heading.slice(0, characters).replace(/\s\S{0,40}$|[\uD800-\uDBFF]?[\s\S]$/, '')}…`;
 }
 
 function titlesOf(record: MinutesRecord, item: Item | null | undefined): string[] {

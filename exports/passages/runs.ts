@@ -1,9 +1,12 @@
 // Arranges the text of a document into runs, which no passage crosses: an item, the text between items, or notes.
 import { linesOutsideItems, spanOf } from '../../catalogue/rows/passage-rows.ts';
-import type { FurnitureKind, Layout } from '../../extractors/layout/model.ts';
+import type { Layout } from '../../extractors/layout/model.ts';
 import type { Span } from '../../extractors/text/span.ts';
 import { lineSpan } from '../../pipeline/public/pdf/open-lines.ts';
 import type { Item, MinutesRecord, Section } from '../../schemas/record.ts';
+import { noteRuns } from './notes.ts';
+import type { Part, Run } from './parts.ts';
+import { offsetOf, withoutRepeats } from './repeats.ts';
 
 export interface Source {
   /** The record as it is exported, which may be a public view. */
@@ -17,22 +20,6 @@ export interface Source {
   release(lines: readonly Span[]): string | null;
 }
 
-export interface Part {
-  readonly text: string;
-  /** Its offset in the canonical text, if that is known. */
-  readonly start?: number | undefined;
-  readonly section?: Section | undefined;
-}
-
-export interface Run {
-  readonly item: Item | null;
-  /** They include the white space between them. */
-  readonly parts: readonly Part[];
-}
-
-/** The furniture that says something of its own. The rest is repeated on each page, struck out, or no part of the minutes. */
-const noteKinds: readonly FurnitureKind[] = ['footnote', 'margin', 'translation'];
-
 const partAt = (text: string, span: Span): Part => ({ text: text.slice(span.start, span.end), start: span.start });
 
 /** In printed order, with the notes last. */
@@ -45,15 +32,15 @@ export function runsOf({ shown, stored, text, layout, release }: Source): Run[] 
   const items = shown.items.map((item) => {
     const own = gaps.get(item.id) ?? [];
     const isWhole = whole !== null && own.length === item.sections.length + 1;
-    const parts = isWhole ? printedParts(item, own, whole) : recordedParts(item);
+    const parts = isWhole ? printedParts(item, own, whole) : recordedParts(item, text);
     return { item, parts, start: item.evidence[0]?.start ?? text.length };
   });
   const others =
     between === null
       ? []
       : adjacent(outside, text).map((span) => ({ item: null, parts: [partAt(between, span)], start: span.start }));
-  const notes = whole === null || layout === null ? [] : noteKinds.map((kind) => noteRun(layout, kind, whole));
-  return [...[...items, ...others].sort((one, other) => one.start - other.start), ...notes];
+  const notes = whole === null || layout === null ? [] : noteRuns(layout, whole);
+  return withoutRepeats([...[...items, ...others].sort((one, other) => one.start - other.start), ...notes], text);
 }
 
 /** What is printed before each section of an item, and after the last: headings, labels and case numbers. */
@@ -80,11 +67,19 @@ function printedParts({ sections }: Item, gaps: readonly Span[], text: string): 
   });
 }
 
-/** Uses nothing but the exported record. */
-function recordedParts({ number, title, sections, evidence }: Item): Part[] {
-  const heading = number === null ? title : `${number} ${title}`;
+/** Takes its words from the exported record alone. `text` only gives their offsets. */
+function recordedParts({ number, title, sections, evidence }: Item, text: string): Part[] {
+  const start = evidence[0]?.start;
+  const located = (words: string, skip: number): Part => ({
+    text: words,
+    start:
+      start === undefined
+        ? start
+        : (offsetOf(words, text, { start: start + skip, end: evidence.at(-1)?.end ?? 0 }) ?? start),
+  });
   return [
-    { text: heading, start: evidence[0]?.start },
+    ...(number === null ? [] : [located(number, 0), { text: ' ' }]),
+    located(title, number !== null && text.startsWith(number, start) ? number.length : 0),
     ...sections.flatMap((section) => [
       { text: section.heading === null ? '\n' : `\n${section.heading}\n`, section },
       bodyOf(section),
@@ -101,14 +96,4 @@ function adjacent(lines: readonly Span[], text: string): Span[] {
     else spans[spans.length - 1] = { start: last.start, end: line.end };
   }
   return spans;
-}
-
-/** Furniture has printed lines and no paragraphs, so each page counts as one. */
-function noteRun({ furniture }: Layout, kind: FurnitureKind, text: string): Run {
-  const lines = furniture.filter((each) => each.kind === kind).map(({ line }) => line);
-  const parts = lines.flatMap((line, index) => [
-    { text: lines[index - 1]?.page === line.page ? ' ' : '\n' },
-    partAt(text, lineSpan(line)),
-  ]);
-  return { item: null, parts };
 }
