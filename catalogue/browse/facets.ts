@@ -2,7 +2,9 @@
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { hasDissent } from '../search/filters.ts';
-import { type ItemsQuery, matchingItems } from './matching-items.ts';
+import { searchLimits } from '../search/limits.ts';
+import { nearestItems } from '../search/search.ts';
+import { filtersOf, type ItemsQuery, matchingItems } from './matching-items.ts';
 import { optionalText } from './parameters.ts';
 
 /** Counting blocks the server, so it stops at this many matches. */
@@ -18,20 +20,32 @@ const facetValue = z.object({
 export type FacetValue = z.infer<typeof facetValue>;
 const facet = z.array(facetValue);
 
+const facetLists = z.object({ body: facet, year: facet, outcome: facet, dissent: facet, keyword: facet });
+type FacetLists = z.infer<typeof facetLists>;
+
 export const searchFacets = z.object({
   total: z.int(),
   truncated: z.boolean().describe(`true if only the newest ${maxCounted} matches were counted`),
-  body: facet,
-  year: facet,
-  outcome: facet,
-  dissent: facet,
-  keyword: facet,
+  ...facetLists.shape,
+  partial: facetLists
+    .optional()
+    .describe(`if no item has all the words: the same lists for the best ${searchLimits.partialHits} that have some`),
 });
 export type SearchFacets = z.infer<typeof searchFacets>;
 
 export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
   const items = matchingItems(db, { ...query, sort: 'newest' }, maxCounted + 1);
-  const counted = JSON.stringify(items.slice(0, maxCounted));
+  const nearest = items.length === 0 && query.q ? nearestItems(db, query.q, filtersOf(query)) : [];
+  return {
+    total: Math.min(items.length, maxCounted),
+    truncated: items.length > maxCounted,
+    ...listsOf(db, items.slice(0, maxCounted)),
+    ...(nearest.length > 0 && { partial: listsOf(db, nearest) }),
+  };
+}
+
+function listsOf(db: DatabaseSync, items: readonly string[]): FacetLists {
+  const counted = JSON.stringify(items);
   const count = (columns: string, tables: string, order = 'count DESC, 1'): FacetValue[] => {
     const sql = `SELECT ${columns}, count(DISTINCT hit.key) AS count FROM json_each(?) hit CROSS JOIN ${tables}
       GROUP BY 1 ORDER BY ${order} LIMIT ${maxValues}`;
@@ -39,8 +53,6 @@ export function facetsOf(db: DatabaseSync, query: ItemsQuery): SearchFacets {
   };
   const indexed = 'search_items s ON s.item = hit.value';
   return {
-    total: Math.min(items.length, maxCounted),
-    truncated: items.length > maxCounted,
     body: count(
       'b.id AS value, b.name, b.organization',
       `${indexed} CROSS JOIN meeting_bodies m ON m.meeting = s.meeting CROSS JOIN bodies b ON b.id = m.body_id`,

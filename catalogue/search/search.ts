@@ -84,6 +84,12 @@ export function strictSearch(db: DatabaseSync, typed: string, options: SearchOpt
   return completeMatches(db, prepare(db, typed, options), limit);
 }
 
+/** The ids of the nearest results of a search that has no complete match. */
+export function nearestItems(db: DatabaseSync, typed: string, options: SearchOptions): string[] {
+  const { items } = partialItems(db, { ...prepare(db, typed, options), complete: [] }, searchLimits.partialHits);
+  return items.map(({ item }) => item);
+}
+
 interface Prepared {
   readonly typed: string;
   readonly query: ExpandedQuery;

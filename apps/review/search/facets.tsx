@@ -18,6 +18,9 @@ interface FacetsProps {
 
 const initialValues = 5;
 
+const valuesOf = (facets: SearchFacets | undefined, name: FacetName): FacetValue[] =>
+  (facets?.partial ?? facets)?.[name] ?? [];
+
 export function Facets({ facets, filters }: FacetsProps): ReactNode {
   const t = useMessages(messages);
   return (
@@ -45,7 +48,9 @@ function useLabel(facets: SearchFacets | undefined): (name: FacetName, value: st
   const t = useMessages(messages);
   return (name, value) => {
     if (name === 'outcome') return term('outcome', value);
-    return name === 'dissent' ? t.dissent : (facets?.[name].find((entry) => entry.value === value)?.name ?? value);
+    return name === 'dissent'
+      ? t.dissent
+      : (valuesOf(facets, name).find((entry) => entry.value === value)?.name ?? value);
   };
 }
 
@@ -54,7 +59,7 @@ function Facet({ name, facets, filters }: FacetsProps & { readonly name: FacetNa
   const format = useFormat();
   const labelOf = useLabel(facets);
   const [isExpanded, setExpanded] = useState(false);
-  const entries = facets?.[name] ?? [];
+  const entries = valuesOf(facets, name);
   const selected = filters.values[name];
   const isAmbiguous = (entry: FacetValue): boolean =>
     entries.some((other) => other !== entry && other.name === entry.name);
@@ -86,7 +91,8 @@ function Facet({ name, facets, filters }: FacetsProps & { readonly name: FacetNa
           <span className="truncate">
             {labelOf(name, entry.value)} <small className="muted">{isAmbiguous(entry) && entry.organization}</small>
           </span>
-          <small className="muted">{format.number(entry.count)}</small>
+          {/* A filter brings further nearest results, so their count would not hold. */}
+          {!facets?.partial && <small className="muted">{format.number(entry.count)}</small>}
         </button>
       ))}
     </div>

@@ -95,6 +95,9 @@ it('takes a new user from a missing store and a busy port to a search result', a
   const nearest = page.getByRole('region', { name: 'Nearest results' });
   expect(await nearest.locator('.search-missing').allTextContents()).toEqual(['Lacks: get, weathervane']);
   expect(await page.getByText('Download CSV').count()).toBe(0);
+  const year = page.locator('.facet-value', { hasText: /^\d{4}\s?$/ });
+  await year.click();
+  await year.and(page.locator('[aria-pressed=true]')).waitFor();
 
   await page.getByRole('button', { name: 'Dansk' }).click();
   await nearest.waitFor({ state: 'detached' });
