@@ -13,9 +13,13 @@ export function minorWords(): Readonly<Record<string, MinorWords>> {
 }
 
 function minorWordsOf(language: string): MinorWords {
-  const ignored = [...stopWordsOf(language), ...wordList('questions', language)];
+  const bothSpellings = (words: readonly string[]): string[] => [
+    ...new Set([...words, ...words.map((word) => withoutDiacritics(word))]),
+  ];
+  const questions = wordList('questions', language);
   return {
-    ignored: [...new Set([...ignored, ...ignored.map((word) => withoutDiacritics(word))])],
+    ignored: bothSpellings([...stopWordsOf(language), ...questions]),
+    questions: bothSpellings(questions),
     common: wordList('common', language),
   };
 }

@@ -5,6 +5,8 @@
 export interface MinorWords {
   /** Stop words and question words, also without their accents. */
   readonly ignored: readonly string[];
+  /** Those of them that are never a name: "when". */
+  readonly questions: readonly string[];
   /** Words that all minutes use: "motion", "council". */
   readonly common: readonly string[];
 }
@@ -29,6 +31,7 @@ export function soughtWords(
   language: string,
   lists: Readonly<Record<string, MinorWords>>,
   stemOf: (word: string) => string,
+  findMarked: typeof markedByCapitals,
 ): SoughtWord[] {
   // Related languages share many stop words, so another one must lead by this many.
   const clearLead = 2;
@@ -44,29 +47,76 @@ export function soughtWords(
   const common = new Set(own.flatMap((code) => lists[code]?.common ?? []).map((word) => stemOf(word)));
   const isIgnored = (text: string): boolean =>
     !text.endsWith('*') &&
+    !/^\p{Lu}(?:[./&-]\p{Lu}){1,9}$/u.test(text) &&
     (ignored.has(lower(text)) || wordsIn(text).every((word) => ignored.has(word) || /^\p{L}$/u.test(word)));
-  // "IT budget" and "Plan B", but not "A roof" or "did I".
-  const hasLowercase = typed.some((piece) => /\p{Ll}/u.test(piece));
-  const isLabel = (text: string, group: number): boolean =>
-    hasLowercase && /^\p{Lu}{1,3}$/u.test(text) && (text.length > 1 || (group > 0 && text !== 'I'));
+  const withoutGenitive = (text: string): string => text.replace(/['’]s$/iu, '');
+  const questions = new Set(own.flatMap((code) => lists[code]?.questions ?? []));
+  const kindOf = (text: string): TypedWord['kind'] => {
+    if (!isIgnored(text)) return 'subject';
+    if (questions.has(lower(text))) return 'question';
+    return text.length === 1 && !ignored.has(lower(text)) ? 'letter' : 'stop';
+  };
+  const marked = findMarked(
+    typed.map((piece) => {
+      const text = withoutGenitive(withoutPunctuation(piece));
+      return { piece, text, kind: piece.includes('"') ? 'subject' : kindOf(text) };
+    }),
+  );
 
   const sought = typed.flatMap((piece, group): SoughtWord[] => {
     if (piece.includes('"')) return [{ group, text: piece, isShortened: false, role: 'required' }];
     const whole = withoutPunctuation(piece);
-    if (isLabel(whole, group)) return [{ group, text: whole, isShortened: false, role: 'main' }];
+    const name = withoutGenitive(whole);
+    // The index has no capitals, so most of what matches "May" is "may", and is no result by itself.
+    if (marked[group]) return [{ group, text: name, isShortened: name !== whole, role: 'common' }];
     if (isIgnored(whole)) return [];
     // "l'école" and "clerk's", but not the alternatives of an OR.
     const parts = /\s/.test(whole) ? [whole] : whole.split(/['’]/);
     const isKept = (part: string): boolean => !isIgnored(part);
     const kept = parts.slice(parts.findIndex(isKept), parts.findLastIndex(isKept) + 1);
-    const isShortened = kept.length < parts.length;
-    // What is left is parsed again, where a leading hyphen would exclude it.
-    const text = isShortened ? withoutPunctuation(kept.join("'")) : whole;
+    // What is left is parsed again, where a leading hyphen would exclude it and a star alone is an error.
+    const rest = withoutPunctuation(kept.join("'"));
+    const isShortened = kept.length < parts.length && rest !== '';
+    const text = isShortened ? rest : whole;
     return [{ group, text, isShortened, role: common.has(stemOf(lower(text))) ? 'common' : 'main' }];
   });
   const distinct = sought.filter(({ text }, at) => sought.findIndex((one) => lower(one.text) === lower(text)) === at);
-  const hasSubject = distinct.some(({ role }) => role !== 'common');
-  return hasSubject ? distinct : distinct.map((word) => ({ ...word, role: 'main' }));
+  if (distinct.some(({ role }) => role !== 'common')) return distinct;
+  const areAllMarked = distinct.every(({ group }) => marked[group]);
+  return distinct.map((word) => (areAllMarked || !marked[word.group] ? { ...word, role: 'main' } : word));
+}
+
+interface TypedWord {
+  /** With its punctuation. */
+  readonly piece: string;
+  readonly text: string;
+  /** A `letter` stands alone and is no stop word. */
+  readonly kind: 'subject' | 'stop' | 'question' | 'letter';
+}
+
+/**
+ * Says of each word whether it would be ignored, but has capitals that make it a name, an abbreviation or a label:
+ * "May fair", "IT budget", "plan B". The capitals of a sentence's start, of Title Case and of ALL CAPS say less.
+ */
+export function markedByCapitals(words: readonly TypedWord[]): boolean[] {
+  const count = (pattern: RegExp): number => words.filter(({ text }) => pattern.test(text)).length;
+  const startsSmall = (word: TypedWord | undefined): boolean => /^\p{Ll}/u.test(word?.text ?? '');
+  const isAllCaps = count(/^\p{Lu}{2,99}$/u) > count(/\p{Ll}/u);
+  const isSentenceCase = words.some((word) => word.kind === 'subject' && startsSmall(word));
+  const isKeywords = words.filter(({ kind }) => kind !== 'subject').length === 1;
+  const isQuestion = words.some(({ piece }) => piece.includes('?'));
+  return words.map(({ text, kind }, at) => {
+    if (kind === 'subject' || !/^\p{Lu}\p{L}{0,99}$/u.test(text)) return false;
+    if (!isAllCaps && /^\p{Lu}{2,99}$/u.test(text)) return true;
+    if (kind === 'question') return false;
+    const [before, isLast] = [words[at - 1], at === words.length - 1];
+    if (text.length === 1 && (isLast || (kind === 'letter' && text !== 'A' && text !== 'I'))) return true;
+    const startsSentence = before === undefined || /[?!:]$|^\p{Ll}.{0,99}\.$/u.test(before.piece);
+    if (startsSentence) return text.length > 1 && isKeywords && !isQuestion;
+    // The English and Danish pronoun is always a capital.
+    if (text === 'I') return isKeywords && isSentenceCase;
+    return isSentenceCase || startsSmall(before) || (isKeywords && isLast);
+  });
 }
 
 /**

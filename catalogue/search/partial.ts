@@ -6,7 +6,7 @@ import type { Condition } from './filters.ts';
 import { foldWord } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import { minorWords } from './minor-words.ts';
-import { partialMatches, type SoughtWord, soughtWords } from './partial-rules.ts';
+import { markedByCapitals, partialMatches, type SoughtWord, soughtWords } from './partial-rules.ts';
 import { parseQuery } from './query-syntax.ts';
 import { rank } from './relevance.ts';
 import { stemOf } from './stems.ts';
@@ -65,7 +65,7 @@ export function partialItems(db: DatabaseSync, search: PartialSearch, limit: num
 /** None if a partial match would have to be a complete one. */
 function wordsOf(db: DatabaseSync, { query, language: only }: PartialSearch): Word[] {
   const language = only ?? likeliestLanguage(db, query);
-  const sought = soughtWords(query.typed, language, minorWords(), (word) => stemOf(word, language));
+  const sought = soughtWords(query.typed, language, minorWords(), (word) => stemOf(word, language), markedByCapitals);
   if (query.typed.length === 1 && !sought[0]?.isShortened) return [];
   return sought.map((word) => {
     // In lowercase, a word cannot be an operator.

@@ -5,7 +5,7 @@ import { partFinder } from '../../catalogue/search/compounds.ts';
 import { foldingRules } from '../../catalogue/search/folding.ts';
 import { searchLimits } from '../../catalogue/search/limits.ts';
 import { minorWords } from '../../catalogue/search/minor-words.ts';
-import { partialMatches, soughtWords } from '../../catalogue/search/partial-rules.ts';
+import { markedByCapitals, partialMatches, soughtWords } from '../../catalogue/search/partial-rules.ts';
 import { ignoredPattern, piecePattern } from '../../catalogue/search/query-syntax.ts';
 import { endingsOf } from '../../catalogue/search/spellings.ts';
 import { stemmedLanguages, stemOf } from '../../catalogue/search/stems.ts';
@@ -30,6 +30,7 @@ export function partialScript(): string {
   return `// The stop words are from @orama/stopwords (Apache-2.0).
 export const minorWords = ${JSON.stringify(minorWords())};
 export const soughtWords = ${soughtWords};
+export const markedByCapitals = ${markedByCapitals};
 export const partialMatches = ${partialMatches};
 `;
 }

@@ -39,7 +39,7 @@ joint: [fællesmøde, fælles, dialogmøde]
 conjunctions: [og, samt, med, mellem]
 organizations: [forening, grundejerforening, ejerforening, andelsboligforening, kommune, selskab]
 questions: [hvem, hvornår, hvordan, hvorfor, hvilken, hvilket, hvilke, hvorledes, hvormed, hvortil, hvorfra, hvorvidt,
-  kan, må, nogen, nogensinde, ved, ske, sker, skete, sket, beslutte, beslutter, besluttede, besluttet]
+  kan, må, nogen, nogensinde, ved, ske, sker, skete, sket, beslutte, beslutter, besluttede, besluttet, hvad, hvor]
 derivations: [ering, ere, ning, ing, else]
 compoundParts: [vej, sti, bro, hal, hus, bad, torv, park, plan, have, skole, plads, byg]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

@@ -36,7 +36,7 @@ conjunctions: [und, sowie, mit]
 organizations: [verein, gemeinde, stadt, landkreis, verbandsgemeinde, samtgemeinde, zweckverband, schulverband]
 questions: [wer, wen, wem, wessen, wann, warum, weshalb, wieso, wieviel, viele, wofür, woher, wohin, womit, worüber,
   worum, wozu, wurde, wurden, worden, gab, gibt, dass, beim, jemals, passiert, geschah, geschehen, beschloss,
-  beschlossen, entschied, entschieden]
+  beschlossen, entschied, entschieden, was, wie, wo, welche, welcher, welches, sie, ihnen, ihr, ihre]
 derivations: [isierung, isation, ierung, ieren, ung]
 compoundParts: [weg, bad, hof, bau, haus, dach, zaun, park, plan, halle, platz, schule, straße, brücke]
 inflections: [bus=buss, eum=e, rium=ri, mium=mi, eln=el, rin=rinn, tin=tinn]

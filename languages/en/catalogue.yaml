@@ -43,7 +43,7 @@ organizations: [association, homeowners, hoa, society, club, city, town, townshi
 areas: [historic district, historical district, heritage district]
 jurisdictions: [commonwealth, state, province, county, city, town, township, borough, village]
 questions: [whose, whether, many, much, ever, anyone, anybody, anything, happen, happens, happened, decide, decides,
-  decided]
+  decided, who, whom, what, which, when, where, why, how, did, does]
 derivations: [age]
 compoundParts: []
 inflections: [us=uses, us=usses, gas=gases, ias=iases, lens=lenses, ysis=yses, isis=ises, lf=lves, eaf=eaves, ife=ives, man=men,

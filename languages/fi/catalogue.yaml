@@ -30,7 +30,7 @@ joint: [yhteiskokous, yhteinen]
 conjunctions: [ja, sekä]
 organizations: [yhdistys, kunta, kaupunki, seurakunta]
 questions: [milloin, miten, kuinka, kumpi, millainen, millaisia, paljonko, montako, monta, paljon, onko, oliko, ovatko,
-  olivatko, eikö, tapahtui, päätti, päättivät, päätettiin, päätettiinkö, päätetty]
+  olivatko, eikö, tapahtui, päätti, päättivät, päätettiin, päätettiinkö, päätetty, mikä, mitä, kuka, missä, miksi]
 derivations: [ointi, öinti, minen]
 compoundParts: [tie, katu, talo, silta, halli, koulu, kaava, puisto]
 resumed: [jatkokäsittely, uudelleenkäsittely, uudelleen, jatkoa, pöydälle, pöydältä, siirretty, palautettu, jatkuu,

@@ -35,7 +35,7 @@ organizations: [association, commune, ville]
 municipalities: [commune, ville, mairie]
 jurisdictions: [département, arrondissement, canton, commune, ville, mairie]
 questions: [quand, comment, pourquoi, combien, où, quoi, lequel, laquelle, lesquels, lesquelles, dont, passé, décide,
-  décidé, décidée, décidés, décidées]
+  décidé, décidée, décidés, décidées, que, qui, quel, quelle, quels, quelles]
 derivations: [age]
 compoundParts: []
 inflections: [vail=vaux, bail=baux]

@@ -30,7 +30,7 @@ joint: [gezamenlijke, gecombineerde, verenigde, gemeenschappelijke]
 conjunctions: [en, met, tussen]
 organizations: [vereniging, stichting, gemeente, provincie, waterschap]
 questions: [wanneer, waar, waarom, waarover, waarvoor, waarmee, welk, welke, hoeveel, hoelang, werden, ooit, gebeurde,
-  gebeurd, besloot, besloten, beslist]
+  gebeurd, besloot, besloten, beslist, wat, wie, hoe, u]
 derivations: [ering, eren, ing]
 compoundParts: [weg, pad, hal, bad, brug, huis, bouw, park, plan, plein, school, straat]
 inflections: [us=uss, as=ass, es=ess, is=iz, ef=ev, jf=jv, ens=enz, os=o, mas=ma, das=da, eum=ea]

@@ -33,7 +33,7 @@ joint: [fellesmøte, felles, dialogmøte]
 conjunctions: [og, samt, med, mellom]
 organizations: [forening, sameie, borettslag, kommune, fylkeskommune]
 questions: [hvilket, hvorfra, hvorvidt, må, finnes, noensinne, skjedde, skjedd, vedtok, vedtatt, bestemte, bestemt,
-  besluttet]
+  besluttet, hva, hvem, hvor, hvordan, hvorfor, hvilken, hvilke, når]
 derivations: [ering, ere, ning, ing, else]
 compoundParts: [vei, veg, sti, bro, bru, hall, hus, bad, torg, park, plan, skole, plass, bygg]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

@@ -31,7 +31,7 @@ organizations: [associação, município, condomínio, freguesia]
 municipalities: [município, prefeitura]
 jurisdictions: [república, estado, município, prefeitura, câmara]
 questions: [onde, aonde, quais, quanto, quanta, quantos, quantas, porque, porquê, quê, é, sobre, algum, alguma,
-  aconteceu, decidiu, decidiram, decidido, decidida]
+  aconteceu, decidiu, decidiram, decidido, decidida, que, quem, qual, quando, como]
 derivations: [agem]
 compoundParts: []
 inflections: [cao=coes, sao=soes, iao=ioes, al=ais, vel=veis, m=ns]

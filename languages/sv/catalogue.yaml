@@ -31,7 +31,7 @@ joint: [gemensamt, gemensam, samrådsmöte]
 conjunctions: [och, samt, med, mellan]
 organizations: [förening, bostadsrättsförening, samfällighetsförening, kommun, region]
 questions: [vems, varifrån, huruvida, många, ska, skall, finns, fanns, någonsin, hände, hänt, beslutade, beslutades,
-  beslutat, beslutats, bestämde, bestämdes]
+  beslutat, beslutats, bestämde, bestämdes, vad, vem, när, var, hur, varför, vilken, vilket, vilka]
 derivations: [ering, era, ning, ande]
 compoundParts: [väg, stig, bro, hall, hus, bad, torg, park, plan, skola, plats, gata]
 inflections: [bel=bl, del=dl, fel=fl, gel=gl, kel=kl, pel=pl, sel=sl, tel=tl, vel=vl, kkel=kl, ffel=fl, ppel=pl, ssel=sl,

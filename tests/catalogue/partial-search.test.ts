@@ -1,8 +1,11 @@
 // The nearest results: items that have only some of the words of a search.
 import { describe, expect, it } from 'vitest';
+import { facetsOf } from '../../catalogue/browse/facets.ts';
 import { matchingItems } from '../../catalogue/browse/matching-items.ts';
 import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
 import { searchLimits } from '../../catalogue/search/limits.ts';
+import { markedByCapitals, soughtWords } from '../../catalogue/search/partial-rules.ts';
+import { parseQuery } from '../../catalogue/search/query-syntax.ts';
 import { type SearchOptions, search, strictSearch } from '../../catalogue/search/search.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { inventedRecord, item, section } from './invented.ts';
@@ -51,8 +54,75 @@ describe('a question', () => {
     ['IT bench', ['IT']],
     ['A bench that I saw', ['saw']],
     ['WHERE IS A BENCH', []],
-  ])('keeps the abbreviations and labels in capitals of "%s"', async (query, missing) => {
+    ['May bench', ['May']],
+    ['May Bench', ['May']],
+    ['MAY BENCH', ['MAY']],
+    ["Will's bench", ['Will']],
+    ['Where is the May Bench?', ['May']],
+    ['Did Will carve the bench?', ['Will', 'carve']],
+    ['Will the bench be oiled', ['oiled']],
+    ['May benches be oiled?', ['oiled']],
+    ['Who oiled benches', ['oiled']],
+    ['Is There A Bench That I Can Oil?', ['Oil']],
+    ['When Was the Bench of the Hall Oiled?', ['Hall', 'Oiled']],
+    ['Bench And Table', ['Table']],
+    ['WHERE IS THE 2nd BENCH', ['2nd']],
+    ['I oiled the bench. A leg broke. Can I see it?', ['oiled', 'leg', 'broke', 'see']],
+    ['BENCH PLAN B', ['PLAN', 'B']],
+    ['B bench', ['B']],
+    ['bench phase I', ['phase', 'I']],
+    ['bench from A&E or the U.S.', ['A&E', 'U.S']],
+  ])('keeps the names, abbreviations and labels in capitals of "%s"', async (query, missing) => {
     expect(nearest(await village(), query)).toEqual([['Memorial bench', ...missing]]);
+  });
+
+  it.each([
+    ['de', 'Wann wurde der Weg am Teich saniert?', 'Teich', ['Weg', 'saniert']],
+    ['de', 'Was haben Sie am Teich saniert?', 'Teich', ['saniert']],
+    ['de', 'WAS IST MIT DER STRAßE AM TEICH', 'Teich', ['STRAßE']],
+    ['da', 'Hvad byggede I ved skolen?', 'Skolen', ['byggede']],
+    ['da', 'I skolen', 'Skolen', []],
+    ['da', 'Kloak I Skolen', 'Skolen', ['Kloak']],
+    ['da', 'Hans skole', 'Skolen', ['Hans']],
+    ['es', 'Plaza Mayor', 'Plaza', ['Mayor']],
+    ['fi', 'Milloin koulu rakennettiin', 'Koulu', ['rakennettiin']],
+  ])('reads the capitals in %s: %s', async (language, query, title, missing) => {
+    expect(nearest(await catalogueOf(record(language, [title])), query)).toEqual([[title, ...missing]]);
+  });
+
+  it('ranks by a stop word in capitals, which is no result by itself', async () => {
+    const file = await catalogueOf(record('en', ['Autumn fair', 'May fair', 'It may rain', 'The council']));
+    expect(nearest(file, 'May fair parking')).toEqual([
+      ['May fair', 'parking'],
+      ['Autumn fair', 'May', 'parking'],
+    ]);
+    expect(nearest(file, 'IT zeppelin')).toBeUndefined();
+    expect(nearest(file, 'The motion')).toBeUndefined();
+    expect(nearest(file, 'What about May?')?.flat().sort()).toEqual(['It may rain', 'May fair']);
+  });
+
+  it('is shortened only to what can be parsed again', () => {
+    const typedIn = (query: string) => {
+      try {
+        return parseQuery(query).typed;
+      } catch {
+        return [];
+      }
+    };
+    const pieces = ['', ...'l OR Will s pond ab 1 ½ - * . \u0301'.split(' '), "'"];
+    const pairs = pieces.flatMap((one) => pieces.map((other) => one + other));
+    const lists = { en: { ignored: ['will', 'or'], questions: [], common: [] } };
+    const shortened = pairs
+      .flatMap((one) => pairs.map((other) => typedIn(`${one}'${other}`)))
+      .flatMap((typed) => soughtWords(typed, 'en', lists, String, markedByCapitals))
+      .filter(({ isShortened }) => isShortened);
+    const texts = [...new Set(shortened.map(({ text }) => text.toLowerCase()))];
+    expect(texts.length).toBeGreaterThan(50);
+    expect(texts.filter((text) => typedIn(text).length === 0)).toEqual([]);
+  });
+
+  it('may end in an apostrophe and a star', async () => {
+    expect(nearest(await village(), "bench Will'*")).toEqual([['Memorial bench', "Will'*"]]);
   });
 
   it('does not take a hyphen after an apostrophe for an exclusion', async () => {
@@ -107,6 +177,16 @@ describe('the nearest results', () => {
     );
     const file = await catalogueOf(inventedRecord({ name: 'a', language: 'en', items: [...texts, item(999, 'Pond')] }));
     expect(nearest(file, 'pond zeppelin', {}, 1)).toEqual([['Pond', 'zeppelin']]);
+  });
+
+  it('give the values of the filters if no item has all the words, apart from the counts', async () => {
+    reading(await village(), (db) => {
+      const years = (query: object) =>
+        facetsOf(db, { q: 'pond bench', ...query }).partial?.year.map(({ value }) => value);
+      expect(facetsOf(db, { q: 'pond bench' })).toMatchObject({ total: 0, body: [], year: [] });
+      expect([years({}), years({ year: '2020' })]).toEqual([['2024', '2020'], ['2020']]);
+      expect([years({ q: 'pond fence' }), years({ q: 'zeppelin hangar' })]).toEqual([undefined, undefined]);
+    });
   });
 
   it('fill the last page of the HTTP API', async () => {

@@ -133,7 +133,13 @@ export async function hitsOf({ wanted, excluded }, any) {
 
 /** The hits that have some of the words, each with those that it lacks. `shared` has the catalogue's rules for them. */
 export async function partialHitsOf(query, any, { source, filters, rules, shared }) {
-  const sought = shared.soughtWords(query.typed, source.language, shared.minorWords, source.stemOf);
+  const sought = shared.soughtWords(
+    query.typed,
+    source.language,
+    shared.minorWords,
+    source.stemOf,
+    shared.markedByCapitals,
+  );
   if (sought.length === 0 || (query.typed.length === 1 && !sought[0].isShortened)) return [];
   const words = await Promise.all(
     sought.map(async (word) => {

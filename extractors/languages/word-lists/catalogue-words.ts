@@ -56,7 +56,7 @@ export const catalogueWords = z.strictObject({
   derivations: words,
   /** Nouns that often form part of a compound, although they are short: "Rad|weg". */
   compoundParts: words,
-  /** The words of a question that the stop words lack, which name no subject: "when", "[what was] decided". */
+  /** The words of a question that name no subject, even with a capital: "When", "[what was] decided", German "Sie". */
   questions: words.default([]),
   /** Letters in an old and in today's spelling, joined by `=`. Leave out pairs that tell modern words apart. */
   spellings: words.default([]),

@@ -117,6 +117,7 @@ it('follows few results with the nearest, as the catalogue does', async () => {
       ['Case 2 Lacks: kom, Århus', 'Case 0 Lacks: kom, kloak, Strandvejen'],
     ],
     ['kloak Strandvejen Århus -gives', ['Case 2 Lacks: Århus']],
+    ['Hans kloak', ['Case 2 Lacks: Hans']],
     ['"til Århus" kloak', ['Case 0 Lacks: kloak']],
     ['Où est l’école d’Orvain ?', ['Case 12 Lacks only minor words']],
   ] as const) {
