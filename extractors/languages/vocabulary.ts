@@ -34,6 +34,7 @@ const closureContext: readonly string[] = [
   'beforehand',
   'ownMeeting',
   'minutesApproved',
+  'minutesImplied',
 ];
 
 /** Every word of every list of phrases of a language, and its months, folded. */

@@ -2,13 +2,16 @@
 parts:
   copy: '(*udgave*|*version*|*eksemplar*|(referatet|protokollen) (på|til|der|som)|offentlige referat*|hjemmesiden*)'
   matter: '(punktet|sagen|drøftelsen|afsnit*|beslutningen|forhandlingen|samtalen|behandlingen)'
+  weekday: (mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag)
 ambiguous: ['hemmelig[t]', tavshedspligt, lukket, lukkede, closed]
 itemMarkers: [(lukket|fortroligt) *punkt, (lukket|fortrolig) *sag]
 markers: ['ikke offentlig[t]', 'ikke-offentlig[t]', 'strengt fortrolig[t]', 'hemmelig[t]', tavshedspligt]
 closedParts: [
   (lukket|lukkede|fortrolig|fortroligt|fortrolige) (del|*møde|*dagsorden|*referat|*protokol|*punkter|*sager|afdeling),
   '(den|det|mødets) lukkede (del|møde|dagsorden) [af mødet]', sager (på|til) lukket (møde|dagsorden|behandling),
-  (ikke-offentlig|ikke offentlig) del, '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del) [den|d.]']
+  (ikke-offentlig|ikke offentlig) del,
+  '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del) [i *] [afholdt] [<weekday>] [den|d.]',
+  'lukket *møde [afholdt] [<weekday>] (den|d.)']
 openParts: [(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)]
 mentions: ['(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
   (punktet|sagen|beslutningen) (offentliggøres|publiceres) ikke, (udeladt|udelades) (af|i|fra) (det|den) offentlige,
@@ -101,6 +104,9 @@ minutesApproved: [
   '(referat*|protokol*) (af|fra) [det|den|sidste|seneste] (lukkede|lukket) (*møde|del) … [#.] … (blev godkendt|godkendtes|godkendes|blev underskrevet)',
   (lukkede|fortrolige) (referat|protokol) … (blev godkendt|godkendtes|godkendes),
   '(godkendelse af|godkendte) [det] ((referat*|protokol*) (af|fra) [det] (lukkede|lukket) *møde|(lukket|lukkede) referat)']
+minutesImplied: [at (det|dette) (godkendes|underskrives), 'at (godkende|underskrive) [det|dette](.|,)',
+  at (godkende|underskrive) (referatet|protokollen), at (referatet|protokollen) (godkendes|underskrives),
+  ingen (bemærkninger|kommentarer).]
 itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]

@@ -85,6 +85,7 @@ ownMeeting: [(diese|dieser|dies) (nichtöffentliche*|ist|war), niederschrift, fo
 minutesApproved: [
   '(niederschrift|*protokoll) (der|über die|des) [letzten|letzte] (nichtöffentliche*|nicht öffentliche*) (sitzung|teils) … [#.] … (wird|wurde) … (genehmigt|angenommen|gebilligt)',
   '(genehmigung|genehmigt) (der|des|die|das) (niederschrift|protokoll*) (der|über die) [letzten|letzte] (nichtöffentliche*|nicht öffentliche*) sitzung']
+minutesImplied: []
 itemWords: [top, tops, tagesordnungspunkt*, punkt*]
 rangeWords: [bis]
 idLabels: [steuer-id*, steuerid*, identifikationsn*, idnr, id-nr, sozialversicherungsn*, rentenversicherungsn*,

@@ -6,6 +6,7 @@ parts:
   way: (road|street|lane|laneway|avenue|alley|highway|footpath|path|trail|bridge)
   open: '(open|public|regular) [public|council|board] (session|meeting)'
   closed: '((closed|executive|private|confidential|non-public|nonpublic|in camera|in-camera) (session|meeting)|in camera|in-camera)'
+  private: (private|confidential|non-public|in camera|in-camera) (council|board|committee) meeting
 ambiguous: [in private, nonpublic, closed, exempt, restricted, private]
 itemMarkers: [(confidential|exempt|closed|restricted|private) (item|matter|minute)]
 markers: [strictly confidential, (private|privileged) (and|&) confidential, non-public, nonpublic, not public,
@@ -15,7 +16,8 @@ closedParts: [(items|business|matters) not for publication,
   (closed|private|confidential|exempt|restricted|reserved|non-public|in camera|in-camera|public excluded) (items|business|matters|minutes|agenda|reports|meeting),
   'part (ii|2|two|b) [-|:] (exempt|confidential|private|closed)', items … in private,
   '[the] following minutes are [strictly] (confidential|not for publication|private)',
-  '[minutes of] [the|a] (private|confidential|non-public|in camera|in-camera) (council|board|committee) meeting']
+  '[minutes of] [the|a] <private>', 'minutes of [the|a] <private> (held on|held|on)',
+  'minutes of [the|a] <private> (held on|held|on) *']
 numberedParts: ['part (ii|2|two|b) [items|business|minutes]']
 openParts: ['(open|public) (session|portion|part|business|items) [resumed]', unrestricted items,
   'part (i|1|one|a) [-|:] (public|open) [items|business]']
@@ -162,6 +164,9 @@ minutesApproved: [
   'minutes (of|from) [the] [*] <closed> [meeting] … … (be|were|was|are) (adopted|approved|confirmed|accepted|signed)',
   '(<closed>|confidential|exempt|closed|in camera|in-camera) [meeting] minutes … … (be|were|was|are) (adopted|approved|confirmed|accepted|signed)',
   '(adopt*|approv*|confirm*|accept*) [of] [the] (minutes (of|from) [the] <closed>|(<closed>|confidential|exempt|closed) [meeting] minutes)']
+minutesImplied: [(they|these|the same) be (adopted|approved|confirmed|accepted|signed|received|noted|taken as read),
+  'to be [a] (true|correct|accurate|signed)', no (comments|corrections).,
+  'to (approve|adopt|accept|confirm|receive) [them|these] [as *](.|,)']
 itemWords: [item, items]
 rangeWords: [to, through]
 idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),

@@ -64,6 +64,7 @@ beforehand: ['(antes de|previamente a|previo a|con anterioridad a) [la|iniciar l
 ownMeeting: [(esta|este) (sesión|reunión|es|documento), acta, siguiente*, celebrar]
 minutesApproved: [acta de la (sesión|reunión) (secreta|reservada|a puerta cerrada) … (es|fue|queda) aprobada,
   (aprobación del|aprueba el|aprobó el|aprobar el) acta de la (sesión|reunión) (secreta|reservada|a puerta cerrada)]
+minutesImplied: []
 itemWords: [punto, puntos]
 rangeWords: [a, al]
 idLabels: [dni, d.n.i, n.i.e, nie, nif, n.i.f, 'documento [nacional] de identidad', cédula, curp, pasaporte,

@@ -58,6 +58,7 @@ beforehand: ['ennen [varsinaista|julkista] *kokousta', kokousta (ennen|edelsi), 
 ownMeeting: [tämä (suljettu|on|oli|asiakirja), pöytäkirja*, seuraav*, alla, pitää]
 minutesApproved: ['suljetun (kokouksen|istunnon) pöytäkirja … [#.] … (hyväksyttiin|tarkastettiin)',
   (hyväksyttiin|tarkastettiin) … suljetun (kokouksen|istunnon) pöytäkirja]
+minutesImplied: []
 itemWords: [pykälä*, asia, asiat, kohta, kohdat]
 rangeWords: []
 idLabels: [henkilötunnu*, hetu, sotu, sosiaaliturvatunnu*, passin numero]

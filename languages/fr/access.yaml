@@ -66,6 +66,7 @@ ownMeeting: [(cette|ceci|ce) (séance|réunion|est|document), procès-verbal, co
 minutesApproved: [
   '(procès-verbal|compte rendu) (de la [dernière] (séance|réunion) à|du) (huis clos|huis-clos) … (est|a été|soit) (approuvé|adopté)',
   '(approbation du|adoption du|approuve le|adopte le) (procès-verbal|compte rendu) (de la [dernière] (séance|réunion) à|du) (huis clos|huis-clos)']
+minutesImplied: []
 itemWords: [point, points]
 rangeWords: [à]
 idLabels: [(numéro|n°|no) de sécurité sociale, 'sécurité sociale :', sécurité sociale n°, nir, niss, n° ss,

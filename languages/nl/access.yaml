@@ -73,6 +73,7 @@ ownMeeting: [(deze|dit) (besloten|is|was|document), notulen, verslag, volgende, 
 minutesApproved: [
   '(notulen|verslag|besluitenlijst) van de [vorige] besloten (vergadering|zitting) … (worden|wordt|werden|werd) … (goedgekeurd|vastgesteld)',
   '(goedkeuring|vaststelling|vaststellen) [van] [de|het] (notulen|verslag) [van] [de] besloten (vergadering|zitting)']
+minutesImplied: []
 itemWords: [punt, punten, agendapunt*]
 rangeWords: [tot, t/m]
 idLabels: [bsn*, burgerservicen*, sofinummer, sofi-nummer, rijksregistern*, insz, paspoortn*]

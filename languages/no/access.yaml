@@ -84,6 +84,7 @@ ownMeeting: [dette (lukkede|er|var|dokumentet), '*protokoll*', møtebok*, følge
 minutesApproved: [
   '(*protokoll*|referat*) (fra|frå) [det|forrige] (lukket|lukka|lukkede) (møte*|del*) … [#.] … ((ble|vart|blei) godkjent|godkjennes)',
   '(godkjenning av|godkjente) (*protokoll*|referat*) (fra|frå) [det] (lukket|lukka|lukkede) møte*']
+minutesImplied: [å godkjenne (protokollen|referatet)]
 itemWords: [sak, sakene, saker, ps]
 rangeWords: [til]
 idLabels: [fødselsn*, fødsels-nr, fnr, f.nr, d-nummer, pers.nr, passnummer]

@@ -64,6 +64,7 @@ beforehand: [(antes da|antes do início da|previamente à) (sessão|reunião), p
 ownMeeting: [(esta|este) (sessão|reunião|é|documento), ata, acta, seguinte*, realizar]
 minutesApproved: [(ata|acta) da (sessão|reunião) (secreta|reservada|privada|à porta fechada) … (foi|é) aprovada,
   (aprovação da|aprovou a|aprovada a|aprovar a) (ata|acta) da (sessão|reunião) (secreta|reservada|privada|à porta fechada)]
+minutesImplied: []
 itemWords: [ponto, pontos]
 rangeWords: [a, ao]
 idLabels: [cpf, c.p.f, nif, rg, contribuinte, cartão (de|do) cidadão, bilhete de identidade,

@@ -77,6 +77,7 @@ ownMeeting: [detta (slutna|stängda|är|var|dokument), följande, nedan, hålla]
 minutesApproved: [
   'protokoll* från [det|föregående] (slutna|slutet|stängda|stängt) (sammanträde*|möte*) … (godkändes|godkänns|justerades)',
   '(godkännande av|justering av|godkände) protokoll* från [det] (slutna|slutet|stängda|stängt) (sammanträde*|möte*)']
+minutesImplied: [att (godkänna|justera) protokollet]
 itemWords: [ärende, ärendena, punkt*]
 rangeWords: [till]
 idLabels: [personnum*, personnr, pnr, p-nr, samordningsnum*, personbeteckning*]

@@ -84,6 +84,8 @@ export const accessWords = z.strictObject({
   ownMeeting: phrases,
   /** Statements that the minutes of an earlier closed session are approved, which is open business. */
   minutesApproved: phrases,
+  /** Words that take up the minutes just named: "that they be adopted", "No comments." */
+  minutesImplied: phrases,
   /** Words before the numbers of items. */
   itemWords: phrases,
   /** Words between the ends of a range of numbers. */

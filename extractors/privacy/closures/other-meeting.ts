@@ -4,26 +4,15 @@
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
 
-import { detailWords } from '../../assemble/details/words.ts';
 import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
-import { mentions } from '../../meetings/cues.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { fold } from '../../text/folding.ts';
-import {
-  findPhrases,
-  hasPhrase,
-  listMatcher,
-  phraseMatcher,
-  startsWithPhrase,
-  wholeIn,
-} from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
 import { type Span, sliceOf } from '../../text/span.ts';
 import { clockTime } from './announcements.ts';
-import { approvals } from './session-end.ts';
-import type { ItemText, Source } from './source.ts';
+import type { Source } from './source.ts';
 
 /** Lines from a meeting's title to its attendance. */
 const maxHeaderLines = 6;
@@ -90,29 +79,4 @@ function namesPrivateMeeting(folded: string, language: string): boolean {
   return findPhrases(accessPhrases('closedWords'), folded).some((word) =>
     meetings.some(({ start, end }) => start <= word.end + 1 && word.start - 1 <= end),
   );
-}
-
-/**
- * "Minutes of the Private Council Meeting" heads no closed part if a numbered item about minutes goes on to approve
- * them. After the item's own text, it may begin the next minutes, unless a plain result such as "Noted." follows.
- * `index` is its place in `sentences`, -1 for the title.
- */
-export function namesEarlierMinutes(
-  phrase: string,
-  { number, title }: ItemText['item'],
-  sentences: readonly string[],
-  index: number,
-  language: string,
-): boolean {
-  const lexicon = lexiconFor(language);
-  const namesMinutes = (text: string): boolean => mentions('minutes', fold(text), lexicon);
-  const approves = (text: string): boolean => hasPhrase(approvals(lexicon), fold(text));
-  if (!/\d/u.test(number ?? '') || !namesMinutes(title) || !namesMinutes(phrase.split(' ', 1)[0] ?? '')) return false;
-  const next = sentences[index + 1] ?? '';
-  const isSentence = (text: string): boolean => text.trimEnd().endsWith('.');
-  const [, result = ''] = /^((?:\p{L}{1,20} ){0,2}\p{L}{1,20})\.$/u.exec(fold(next.trim())) ?? [];
-  const [, lastWord = ''] = / (\p{L}{1,20})\.$/u.exec(phrase) ?? [];
-  if (wholeIn(decisionMatchers(lexicon).outcomes, result) !== null || approves(lastWord)) return true;
-  const isTakenUp = approves(next) || namesMinutes(next) || hasPhrase(detailWords(lexicon).moving, fold(next));
-  return isTakenUp && !sentences.slice(0, Math.max(0, index)).some((text) => approves(text) || isSentence(text));
 }

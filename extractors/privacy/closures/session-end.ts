@@ -4,6 +4,7 @@
 //   The board moved out of closed session at 8:40 pm.
 
 import { detailWords } from '../../assemble/details/words.ts';
+import { blanked } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from '../../parse/votes/counts.ts';
@@ -60,8 +61,8 @@ const dissent = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(v
 
 const castingVotes = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.majorities, 'casting-vote')));
 
-const majorities = perLexicon(({ language: { votes } }) =>
-  listMatcher(phrasesFor(votes.majorities, 'majority', 'qualified')),
+const manners = perLexicon(({ language: { votes } }) =>
+  listMatcher([...phrasesFor(votes.majorities, 'majority', 'qualified'), ...votes.methods.flatMap(([, list]) => list)]),
 );
 
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
@@ -182,8 +183,17 @@ function approvesOther(statement: string, earlier: readonly string[], result: st
   const hasCastingVote = hasPhrase(castingVotes(lexicon), result);
   if (yes !== null && no !== null) return yes < no || (yes === no && !hasCastingVote);
   const isOnlyResult = wholeIn(approvals(lexicon), rest.replace(/\.$/u, '')) !== null;
-  const isWon = hasCastingVote || isOnlyResult || Boolean(openingOf(majorities(lexicon), rest));
+  const isWon = hasCastingVote || isOnlyResult || isOnlyManner(rest, lexicon);
   return yes === 0 || (!isWon && lacksMajority(statement, earlier, lexicon));
+}
+
+/** "by majority vote" and "on a voice vote", unlike "by majority the offer". */
+function isOnlyManner(folded: string, lexicon: Lexicon): boolean {
+  const { general, votes } = lexicon.language;
+  const found = findPhrases(manners(lexicon), folded);
+  const others = blanked(folded, found).match(/[\p{L}\p{N}]+/gu) ?? [];
+  const isFiller = (word: string): boolean => general.functionWords.includes(word) || votes.counters.includes(word);
+  return found.length > 0 && others.every(isFiller);
 }
 
 const firstCounts = (sentences: readonly string[], lexicon: Lexicon): VoteCounts =>

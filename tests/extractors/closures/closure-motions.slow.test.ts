@@ -107,6 +107,9 @@ it.each<[Language, string]>([
   ['en', 'Quill moved to return to open session. Ayes: A, B. Noes: C, D, E. Approved the offer.'],
   ['en', 'Quill moved to return to open session. Ayes: A, B. Noes: C, D, E. The offer was approved.'],
   ['da', 'Holm foreslog at genoptage det åbne møde. For: A. Imod: V, C, O. Salget blev godkendt.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Approved by majority the offer.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Approved the bid by ballot.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux. Contre : Blanc, Petit. Approuve à la majorité la vente.'],
 ])('keeps the session closed in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
 });
@@ -178,6 +181,10 @@ it.each<[Language, string]>([
     'de',
     'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Ja: Roth, Berg. Nein: Lund. Mehrheitlich angenommen.',
   ],
+  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried by majority vote.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried on a voice vote.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried by a show of hands.'],
+  ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux, Petit. Contre : Blanc. Adopté à la majorité des voix.'],
 ])('ends the session in %s with "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|Zebra.|${text}|3|4`)).toBe('134');
 });
