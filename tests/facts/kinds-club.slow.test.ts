@@ -76,6 +76,21 @@ it.each([
   |Styret vedtok å male huset. Det ble besluttet å bytte dørene.`,
   `!Elm Park Trust|!Board meeting, 9 April 2024|!1. Reports|Report of the treasurer, Boris Plum
   |Report of the secretary, Cora Reed|!2. New business|Dates for the summer and the autumn`,
+  `Elm Park Parish Council|12 March 2024|Dear Mrs Holt,|Re: Planning Committee meeting of 5 March 2024
+  |Your application was discussed and it was resolved that permission be refused. You may appeal within six weeks.
+  |Yours sincerely,|Cora Reed, Clerk`,
+  `From: Cora Reed|Subject: Board meeting 9 April 2024|Dear all,
+  |Please send me your items by Friday. Last time it was agreed to start at seven.|Best regards, Cora`,
+  `!Annual Parish Meeting 2024|!Chairman's Report 2023/24|!Playground
+  |The council agreed in May to buy a swing for £2,000.|!Roof|It was decided to repair the roof.|!Thanks
+  |I thank all councillors for their work.`,
+  `!Grundejerforeningen Lyngtoften|Generalforsamling 2024|!Bestyrelsens beretning 2023|!Veje
+  |Det blev besluttet at lappe hullerne for 20.000 kr.|!Sommerfest|Festen afholdtes i august, og 80 beboere deltog.`,
+  `!Elm Park Parish Council|1 March 2024|!Newsletter Spring 2024|!Playground
+  |The council agreed in February to buy a new swing for £2,000.|!Precept|It was resolved to keep the precept.|!Litter
+  |Thanks to all who helped on Saturday.`,
+  `!Elm Park Parish Council|!Meeting on 9 April 2024|To note the minutes of the Planning Committee
+  |To consider the roof|To discuss the party`,
 ])('is a paper: %.70s', async (text) => {
   expect(await kindOf(text)).toSatisfy(isPaperKind);
 });
@@ -168,6 +183,8 @@ it.each([
   |It stays at £20,000 after a long talk.`,
   `!Minutes of a meeting held on 12 March 2024 to discuss the roof|Ada will get three quotes.
   |Boris will ask the insurer.`,
+  `!Bestyrelsesmøde den 12. marts 2024|Kære alle|Det blev besluttet at klippe hækken. Regnskabet blev godkendt.
+  |Mvh Karen`,
 ])('is minutes: %.70s', async (text) => {
   expect(await kindOf(text)).toBe('minutes');
 });

@@ -38,10 +38,14 @@ export interface Titled {
   readonly hasFigures: boolean;
   /** Whether one of those lines is a heading such as "Board meeting", with a date on it or on the next. */
   readonly hasMeetingHeading: boolean;
-  /** Whether they have neither a date nor a word for a meeting. */
+  /** Whether that heading is the first line, with no letterhead or sender above it. */
+  readonly opensWithMeeting: boolean;
+  /** Whether those lines have neither a date nor a word for a meeting. */
   readonly mayBeLetterhead: boolean;
   /** Whether the title of a paper names a year. */
   readonly isYearly: boolean;
+  /** Whether another heading follows the title of a paper at once, where an item of minutes would have its text. */
+  readonly hasSections: boolean;
   /** Whether a line or a sentence at the top opens with words such as "Board members present:". */
   readonly hasPresenceLabel: boolean;
 }
@@ -56,6 +60,9 @@ export const isOfMinutes = (title: Title | null): boolean => title === 'minutes'
 
 const isSentence = (text: string): boolean =>
   text.length > titleLength || /\p{L}{3}[.!?]$|(?:\s\S{1,30}){7}:$/u.test(text);
+
+/** Up to four words, after any number. */
+const isHeading = (text: string): boolean => /^(?:\d{1,2}[.)]?\s)?\p{L}{1,30}(?: \p{L}{1,30}){0,3}$/u.test(text);
 
 /** `margins` holds the running headers. */
 export function titleOf(body: string, margins: string, lexicon: Lexicon): Titled {
@@ -74,8 +81,10 @@ export function titleOf(body: string, margins: string, lexicon: Lexicon): Titled
     namesMeeting: above.some((line) => hasPhrase(meetings, line.slice(0, titleLength))),
     hasFigures: above.some((line) => /\d\d/u.test(line)),
     hasMeetingHeading: headsMeeting(above, lexicon),
+    opensWithMeeting: headsMeeting(above.slice(0, 1), lexicon),
     mayBeLetterhead: !above.some((line) => hasPhrase(sittings, line.slice(0, titleLength)) || hasDate(line, lexicon)),
     isYearly: paper?.title === 'other' && onlyYear.test(lines[paper.at] ?? ''),
+    hasSections: paper !== undefined && isHeading(top[paper.at + 1] ?? ''),
     hasPresenceLabel: top.some(
       (line) => startsWithPhrase(presence, line) || hasPhrase(presence, /(?:^|\. )[^:]{1,50}:/u.exec(line)?.[0] ?? ''),
     ),
@@ -167,7 +176,7 @@ function headOf(lines: readonly string[], lexicon: Lexicon): string[] {
 
 /** `line` is folded. In printed order. Each cell of a row is read by itself. */
 export function titlesIn(line: string, lexicon: Lexicon): Title[] {
-  const { titles, business, meetings } = kindMatchers(lexicon);
+  const { titles, business, tasks, meetings } = kindMatchers(lexicon);
   return line.split('\t').flatMap((cell) => {
     const text = cell.slice(0, titleLength);
     const isText = isSentence(cell);
@@ -185,7 +194,7 @@ export function titlesIn(line: string, lexicon: Lexicon): Title[] {
           overlaps(other, match) &&
           (other.start < match.start || (other.start === match.start && other.end > match.end)),
       );
-      if (isWithin || hasPhrase(business, text)) return false;
+      if (isWithin || hasPhrase(business, text) || startsWithPhrase(tasks, text)) return false;
       // "Notice sent: 5 March" is a field in the header of minutes.
       const isField = match.start > 0 && /^ ?: ?\d/u.test(rest);
       return isOfMinutes(match.meaning) || (match.start <= titleLead && !isField);

@@ -109,7 +109,10 @@ export function weighKind(document: Weighed): Weighing {
   };
   const printed = titleOf(body, margins.slice(0, marginLength), lexicon);
   const isLetter = lines.isLetter && !content.attendance && !content.labelledDecisions && !isPart;
-  const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons);
+  // Under the heading of their meeting, minutes may greet their readers too. A letter about a meeting has one matter.
+  const hasMatters = content.manyDecisions || items.length > 1;
+  const mayGreet = printed.opensWithMeeting || (printed.hasMeetingHeading && hasMatters);
+  const titled = withImpliedTitle(printed, lines.hasMinutesLabels, isLetter && !content.summons && !mayGreet);
   const shown: Shown = { ...content, ...titleSigns(titled, content, document) };
   const signs = (Object.keys(weights) as Sign[]).filter((sign) => shown[sign]);
   const weight = signs.reduce((sum, sign) => sum + weights[sign], 0);
@@ -123,9 +126,7 @@ export function weighKind(document: Weighed): Weighing {
 function withImpliedTitle(titled: Titled, hasMinutesLabels: boolean, isLetter: boolean): Titled {
   if (hasMinutesLabels && !isOfMinutes(titled.title) && titled.title !== 'other')
     return { ...titled, title: 'minutes' };
-  // Under the heading of their meeting, minutes may greet their readers too.
-  const isPaper = isLetter && titled.title === null && !titled.hasMeetingHeading;
-  return isPaper ? { ...titled, title: 'other', namesMeeting: false } : titled;
+  return isLetter && titled.title === null ? { ...titled, title: 'other', namesMeeting: false } : titled;
 }
 
 /**
@@ -141,7 +142,8 @@ function mayHeadMinutes(titled: Titled, content: Shown, isPart: boolean): boolea
   const isProposed = content.drafts || content.summons;
   const isTold = content.decisions && (content.reported || (isWorded && !isProposed));
   const isAttended = content.attendance && titled.hasPresenceLabel;
-  const isBelowMeeting = titled.namesMeeting && titled.hasFigures && !(titled.isYearly && titled.mayBeLetterhead);
+  const isYearlyPaper = titled.isYearly && !titled.hasMeetingHeading && (titled.mayBeLetterhead || titled.hasSections);
+  const isBelowMeeting = titled.namesMeeting && titled.hasFigures && !isYearlyPaper;
   const byTitle: Partial<Record<Title, boolean | undefined>> = {
     agenda: content.muchReported || content.votes || isTold || (isAttended && content.notes && !isProposed),
     notice: isAttended && content.reported && !isProposed,
