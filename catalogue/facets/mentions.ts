@@ -9,6 +9,7 @@ import type compromise from 'compromise';
 import type { Item } from '../../schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { textOf } from './keywords.ts';
+import { cueFinder } from './name-cues.ts';
 import { termsOf } from './terms.ts';
 
 type Kind = 'people' | 'organizations' | 'places';
@@ -50,6 +51,8 @@ const taggingSteps = ['index', 'id', 'freeze', 'lexicon', 'preTagger', 'contract
 
 type Mention = readonly [Kind, string];
 
+let hasCue: ((name: string) => boolean) | undefined;
+
 const classify = memoised((run) => classifyName(run.replace(titled, '').replaceAll(edges, '')));
 
 const classifyName = memoised((name): Mention[] => {
@@ -57,6 +60,8 @@ const classifyName = memoised((name): Mention[] => {
   if (organizationNoun.test(name)) return [['organizations', name]];
   // Loaded on first use: it is slow to load, and only English needs it.
   const nlp: typeof compromise = require('compromise');
+  hasCue ??= cueFinder(nlp);
+  if (!placeNoun.test(name) && !hasCue(name)) return [];
   const phrase = nlp.tokenize(name);
   phrase.compute(taggingSteps);
   // Reading the tags of the last word takes far less time than a search by compromise.

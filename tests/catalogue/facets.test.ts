@@ -52,6 +52,20 @@ describe('facets', () => {
     expect(mentionsOf(paving, 'da')).toEqual({ people: [], organizations: [], places: [] });
   });
 
+  it.each([
+    ['people', 'Senator Zabrisk'],
+    ['people', 'Quorra Zabrenko'],
+    ['people', 'Rose Zabrisk'],
+    ['people', 'Susan Q. Zabrisk'],
+    ['organizations', 'Zabrisk Holdings'],
+    ['organizations', 'Elmshire Building Team'],
+    ['places', 'Zabrisk Road'],
+    ['places', 'Los Angeles'],
+  ] as const)('have among the %s "%s", whose other words are unknown', (kind, name) => {
+    const mentions = mentionsOf(item(1, 'A letter', { sections: [section(`It was from ${name}, who wrote.`)] }), 'en');
+    expect(mentions).toEqual({ people: [], organizations: [], places: [], [kind]: [name] });
+  });
+
   it('do not offer the approved version as similar to its draft', async () => {
     const file = await catalogueOf(record, { ...record, id: 'b'.repeat(64), approvalStatus: 'approved' });
     expect(reading(file, (db) => similarItems(db, `${record.id}.i1`, 5))).toEqual([]);
