@@ -6,7 +6,7 @@ import { tables } from './tables/tables.ts';
 import { views } from './tables/views.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '26';
+const rules = '27';
 
 /** Raised whenever the same records may get another public view. */
 const publicRules = '14';

@@ -19,8 +19,8 @@ const versions = {
   segment: '22',
   extract: '27',
   tag: `27 ${checksums['network.onnx']}`,
-  annotate: '24',
-  assemble: '22',
+  annotate: '25',
+  assemble: '23',
   validate: '20',
   emit: '4',
 };
