@@ -9,6 +9,7 @@ import { catalogueFault } from '../../catalogue/faults.ts';
 import { statusOfFile } from '../../catalogue/file-status.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../catalogue/location.ts';
 import { type Update, type UpdateOptions, updateCatalogue } from '../../catalogue/update.ts';
+import { prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { openStore } from '../../pipeline/store/objects/address.ts';
 import { boundaryOf } from './masks/inheritance.ts';
@@ -90,6 +91,9 @@ export interface TimedUpdate extends Update {
   readonly seconds: number;
 }
 
+/** From this size, an update gains more from other options of V8 than it loses by compiling modules again. */
+const manyDocuments = 500;
+
 /** Brings the catalogue up to date, and says on standard error how long it took if there was anything to do. */
 export async function update(
   { store: address, catalogue, public: isPublic = false }: Omit<CatalogueOptions, 'update'>,
@@ -102,7 +106,15 @@ export async function update(
   const publicStore = isPublic ? await boundaryOf(store, settings, catalogue)() : undefined;
   const started = performance.now();
   const options = { store, file: isPublic ? publicCatalogueFile(file) : file, public: publicStore?.checked, ...scope };
-  const updated = await withCatalogueProgress(settings, (onProgress) => updateCatalogue({ ...options, onProgress }));
+  const updated = await withCatalogueProgress(settings, (showProgress) =>
+    updateCatalogue({
+      ...options,
+      onProgress(done, total) {
+        if (done === 1 && total >= manyDocuments) prepareForManyDocuments();
+        showProgress(done, total);
+      },
+    }),
+  );
   const seconds = (performance.now() - started) / 1000;
   if (!settings.quiet && updated.added + updated.changed + updated.removed > 0)
     notice(pc.dim(sentenceOf(updated, seconds)));

@@ -2,22 +2,29 @@
 import { setFlagsFromString } from 'node:v8';
 import { onPinnedRuntime } from './runtime.ts';
 
+const manyDocumentsFlags = onPinnedRuntime([
+  // Ten times the default: for most of the rules, the top tier costs more to compile than it saves.
+  '--invocation-count-for-turbofan=30000',
+  // Rules that one document does not need would be compiled again for the next.
+  '--no-flush-bytecode',
+  // Little survives a minor collection, so more threads only add CPU time.
+  '--no-parallel-scavenge',
+]);
+
 export const compilerFlags: readonly string[] = [
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
   // It would also optimise much of the tagger's WebAssembly, which costs memory. Only a few functions gain.
   '--wasm-tiering-budget=2000000000',
-  ...onPinnedRuntime([
-    // Most of that WebAssembly never runs, so each function is validated only at its first call.
-    '--wasm-lazy-validation',
-    // Ten times the default: for most of the rules, the top tier costs more to compile than it saves.
-    '--invocation-count-for-turbofan=30000',
-    // Rules that one document does not need would be compiled again for the next.
-    '--no-flush-bytecode',
-    // Little survives a minor collection, so more threads only add CPU time.
-    '--no-parallel-scavenge',
-  ]),
+  // Most of that WebAssembly never runs, so each function is validated only at its first call.
+  ...onPinnedRuntime(['--wasm-lazy-validation']),
+  ...manyDocumentsFlags,
 ];
+
+/** For a process that was started without the options. Modules that it loads later miss the compile cache. */
+export function prepareForManyDocuments(): void {
+  for (const flag of manyDocumentsFlags) setFlagsFromString(flag);
+}
 
 /**
  * The compile cache holds only the functions that were compiled while their module loaded. V8 rejects an entry that

@@ -54,7 +54,6 @@ describe('facets', () => {
 
   it.each([
     ['people', 'Senator Zabrisk'],
-    ['people', 'Quorra Zabrenko'],
     ['people', 'Rose Zabrisk'],
     ['people', 'Susan Q. Zabrisk'],
     ['organizations', 'Zabrisk Holdings'],
@@ -64,6 +63,11 @@ describe('facets', () => {
   ] as const)('have among the %s "%s", whose other words are unknown', (kind, name) => {
     const mentions = mentionsOf(item(1, 'A letter', { sections: [section(`It was from ${name}, who wrote.`)] }), 'en');
     expect(mentions).toEqual({ people: [], organizations: [], places: [], [kind]: [name] });
+  });
+
+  it('have a person whose surname is known only by its ending', () => {
+    const letter = item(1, 'A letter', { sections: [section('It was from Resident Quorra Zabrenko.')] });
+    expect(mentionsOf(letter, 'en').people).toEqual(['Quorra Zabrenko']);
   });
 
   it('do not offer the approved version as similar to its draft', async () => {
