@@ -70,16 +70,14 @@ function printedParts({ sections }: Item, gaps: readonly Span[], text: string): 
 /** Takes its words from the exported record alone. `text` only gives their offsets. */
 function recordedParts({ number, title, sections, evidence }: Item, text: string): Part[] {
   const start = evidence[0]?.start;
-  const located = (words: string, skip: number): Part => ({
-    text: words,
-    start:
-      start === undefined
-        ? start
-        : (offsetOf(words, text, { start: start + skip, end: evidence.at(-1)?.end ?? 0 }) ?? start),
-  });
+  const find = (words: string, skip: number, end = 0): number | undefined =>
+    start === undefined ? undefined : offsetOf(words, text, { start: start + skip, end });
+  const skip = number !== null && text.startsWith(number, start) ? number.length : 0;
+  const titleStart = find(title, skip, evidence.at(-1)?.end) ?? start;
   return [
-    ...(number === null ? [] : [located(number, 0), { text: ' ' }]),
-    located(title, number !== null && text.startsWith(number, start) ? number.length : 0),
+    // A corrected number is not printed, and must not take the digits of the title.
+    ...(number === null ? [] : [{ text: number, start: find(number, 0, titleStart) }, { text: ' ' }]),
+    { text: title, start: titleStart },
     ...sections.flatMap((section) => [
       { text: section.heading === null ? '\n' : `\n${section.heading}\n`, section },
       bodyOf(section),

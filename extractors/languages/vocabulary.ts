@@ -35,6 +35,7 @@ const closureContext: readonly string[] = [
   'ownMeeting',
   'minutesApproved',
   'minutesImplied',
+  'resultEndings',
 ];
 
 /** Every word of every list of phrases of a language, and its months, folded. */

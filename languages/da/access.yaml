@@ -10,8 +10,9 @@ closedParts: [
   (lukket|lukkede|fortrolig|fortroligt|fortrolige) (del|*møde|*dagsorden|*referat|*protokol|*punkter|*sager|afdeling),
   '(den|det|mødets) lukkede (del|møde|dagsorden) [af mødet]', sager (på|til) lukket (møde|dagsorden|behandling),
   (ikke-offentlig|ikke offentlig) del,
-  '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del) [i *] [afholdt] [<weekday>] [den|d.]',
-  'lukket *møde [afholdt] [<weekday>] (den|d.)']
+  '(referat|protokol) (af|fra) [det|den] (lukket|lukkede) (*møde|del) [i *] [afholdt] [<weekday>] [den|d.]']
+numberedParts: ['lukket *møde [afholdt] [<weekday>] (den|d.) #. * #',
+  'lukket *møde [afholdt] [<weekday>] (den|d.) #. * #[,] kl.']
 openParts: [(åben|åbent|åbne|offentlig|offentligt) (del|møde|dagsorden|referat|*punkter|*sager)]
 mentions: ['(kun til intern[t] brug|ikke til (udsendelse|videreformidling))',
   (punktet|sagen|beslutningen) (offentliggøres|publiceres) ikke, (udeladt|udelades) (af|i|fra) (det|den) offentlige,
@@ -107,6 +108,7 @@ minutesApproved: [
 minutesImplied: [at (det|dette) (godkendes|underskrives), 'at (godkende|underskrive) [det|dette](.|,)',
   at (godkende|underskrive) (referatet|protokollen), at (referatet|protokollen) (godkendes|underskrives),
   ingen (bemærkninger|kommentarer).]
+resultEndings: [uden (bemærkninger|kommentarer|ændringer), og underskrevet]
 itemWords: [punkt*, pkt., pkt, sag, sagerne, dagsordenspunkt*]
 rangeWords: [til]
 idLabels: [cpr*, c.p.r, personnummer*, personnumre*, personnr, person-nr, pasnummer, pasnr, kørekortnummer]

@@ -167,6 +167,8 @@ minutesApproved: [
 minutesImplied: [(they|these|the same) be (adopted|approved|confirmed|accepted|signed|received|noted|taken as read),
   'to be [a] (true|correct|accurate|signed)', no (comments|corrections).,
   'to (approve|adopt|accept|confirm|receive) [them|these] [as *](.|,)']
+resultEndings: ['as (a|an) (true|correct|accurate) [and correct|and accurate] record',
+  as (presented|circulated|amended), and signed]
 itemWords: [item, items]
 rangeWords: [to, through]
 idLabels: ['soc[.] sec', n.i, 'nat[.] ins', s.s, itin, ssn*, s.s.n, ss (no|number),

@@ -52,6 +52,14 @@ describe('every word is in one passage', () => {
   });
 });
 
+it.each([
+  ['S. Budget 2025', '5', 'Budget 2025'],
+  ['2025 budget', '2', '2025 budget'],
+])('keeps the title of "%s" whole with the corrected number %s', (text, number, title) => {
+  const items = [item(1, title, { number, evidence: on(1, 0, text.length), sections: [] })];
+  expect(passagesOf(items, text, null).map((each) => each.text)).toEqual([`${number} ${title}`]);
+});
+
 describe('notes', () => {
   it.each(['footnote', 'margin', 'translation'] as const)('of the kind %s are joined like other text', (kind) => {
     const main = layOut(documentOf(['The well-known pond was discussed.']));

@@ -86,6 +86,8 @@ export const accessWords = z.strictObject({
   minutesApproved: phrases,
   /** Words that take up the minutes just named: "that they be adopted", "No comments." */
   minutesImplied: phrases,
+  /** What may follow the approval of such minutes in its sentence: "as a true record". */
+  resultEndings: phrases.exactOptional(),
   /** Words before the numbers of items. */
   itemWords: phrases,
   /** Words between the ends of a range of numbers. */

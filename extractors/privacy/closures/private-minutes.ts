@@ -11,7 +11,7 @@ import { mentions } from '../../meetings/cues.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
 import { approvals } from './session-end.ts';
 import type { ItemText } from './source.ts';
 
@@ -40,8 +40,9 @@ export function namesEarlierMinutes(
 ): boolean {
   const lexicon = lexiconFor(language);
   if (!/\d/u.test(number ?? '') || !namesMinutes(phrase.split(' ', 1)[0] ?? '', lexicon)) return false;
-  if (reportsResult(phrase, lexicon)) return true;
-  if (!namesMinutes(title.replace(duration, ''), lexicon)) return false;
+  const isAboutMinutes = namesMinutes(title.replace(duration, ''), lexicon);
+  if (reportsResult(phrase, isAboutMinutes, lexicon)) return true;
+  if (!isAboutMinutes) return false;
   const [earlier, later] = [sentences.slice(0, Math.max(0, index)), sentences.slice(index + 1)];
   const hasResult = [afterName(phrase), later[0] ?? ''].some((text) => isPlainResult(text, lexicon));
   if (!earlier.some((text) => approves(text, lexicon) || isSentence(text)))
@@ -51,15 +52,23 @@ export function namesEarlierMinutes(
   return hasResult && sentences.slice(lead + 1).every((text) => isListEntry(text, lexicon));
 }
 
-/** "…, 6 April 1987, were approved.", unlike a heading that ends in "to be approved." or runs on into its text. */
-function reportsResult(phrase: string, lexicon: Lexicon): boolean {
+/**
+ * "…, 6 April 1987, were approved.", unlike a heading that ends in "to be approved." or "were approved as follows.", or
+ * runs on into its text. Below other business, a single word such as "approved" is the stamp of a heading.
+ */
+function reportsResult(phrase: string, isAboutMinutes: boolean, lexicon: Lexicon): boolean {
   const folded = fold(phrase);
   if (!isSentence(phrase) || hasPhrase(accessPhrases('hypothetical'), folded)) return false;
   const name = [...findPhrases(accessPhrases('closedParts'), folded), ...findDates(folded, lexicon.calendar)];
   const verb = /^[\s,.]*(?=\p{Ll})/u.exec(blanked(phrase, name))?.[0].length ?? -1;
   const isStillDue = (end: number): boolean => hasPhrase(detailWords(lexicon).substance, folded.slice(verb, end));
+  const isStamp = !isAboutMinutes && !folded.slice(verb).includes(' ');
+  const endsSentence = (end: number): boolean => {
+    const rest = folded.slice(end, -1).trim();
+    return rest === '' || wholeIn(accessPhrases('resultEndings'), rest) !== null;
+  };
   return findPhrases(decisionMatchers(lexicon).formal, folded).some(
-    ({ start, end }) => start <= verb && verb < end && !isStillDue(end),
+    ({ start, end }) => start <= verb && verb < end && !isStamp && !isStillDue(end) && endsSentence(end),
   );
 }
 
@@ -80,7 +89,8 @@ function isTakenUp(later: readonly string[], lexicon: Lexicon): boolean {
   const [next = '', second = ''] = later;
   if (namesMinutes(next, lexicon)) return true;
   if (mentions('agenda', fold(next), lexicon) || hasOtherMatter(next, lexicon)) return false;
-  if (impliesMinutes(next)) return true;
+  // "No comments.", unlike "The tenant had no comments."
+  if (openingOf(accessPhrases('minutesImplied'), `${fold(next).replace(/^\p{L}{1,20}: /u, '')}.`)) return true;
   // The wording of a motion may follow the names of its movers.
   return moves(next, lexicon) ? !hasOtherMatter(second, lexicon) : approves(next, lexicon);
 }

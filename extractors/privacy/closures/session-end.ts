@@ -61,8 +61,8 @@ const dissent = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(v
 
 const castingVotes = perLexicon(({ language: { votes } }) => listMatcher(phrasesFor(votes.majorities, 'casting-vote')));
 
-const manners = perLexicon(({ language: { votes } }) =>
-  listMatcher([...phrasesFor(votes.majorities, 'majority', 'qualified'), ...votes.methods.flatMap(([, list]) => list)]),
+const majorities = perLexicon(({ language: { votes } }) =>
+  listMatcher(phrasesFor(votes.majorities, 'majority', 'qualified')),
 );
 
 const movements = perLexicon(({ language }) => phraseMatcher(language.attendance.changes));
@@ -187,10 +187,10 @@ function approvesOther(statement: string, earlier: readonly string[], result: st
   return yes === 0 || (!isWon && lacksMajority(statement, earlier, lexicon));
 }
 
-/** "by majority vote" and "on a voice vote", unlike "by majority the offer". */
+/** "by majority vote", unlike "by majority the offer". A method, such as a ballot, may itself be what was agreed. */
 function isOnlyManner(folded: string, lexicon: Lexicon): boolean {
   const { general, votes } = lexicon.language;
-  const found = findPhrases(manners(lexicon), folded);
+  const found = findPhrases(majorities(lexicon), folded);
   const others = blanked(folded, found).match(/[\p{L}\p{N}]+/gu) ?? [];
   const isFiller = (word: string): boolean => general.functionWords.includes(word) || votes.counters.includes(word);
   return found.length > 0 && others.every(isFiller);

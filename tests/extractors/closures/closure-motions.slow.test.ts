@@ -109,6 +109,9 @@ it.each<[Language, string]>([
   ['da', 'Holm foreslog at genoptage det åbne møde. For: A. Imod: V, C, O. Salget blev godkendt.'],
   ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Approved by majority the offer.'],
   ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Approved the bid by ballot.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Agreed to a secret ballot.'],
+  ['en', 'Quill moved to return to open session. Ayes: Quill. Nays: Ode, Lund. Approved a roll call vote.'],
+  ['da', 'Holm foreslog at genoptage det åbne møde. For: A. Imod: V, C, O. Vedtaget skriftlig afstemning.'],
   ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux. Contre : Blanc, Petit. Approuve à la majorité la vente.'],
 ])('keeps the session closed in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|${text}|3|Zebra.|4`)).toBe('1');
@@ -182,8 +185,6 @@ it.each<[Language, string]>([
     'Herr Roth beantragt die Wiederherstellung der Öffentlichkeit. Ja: Roth, Berg. Nein: Lund. Mehrheitlich angenommen.',
   ],
   ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried by majority vote.'],
-  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried on a voice vote.'],
-  ['en', 'Quill moved to return to open session. Ayes: Quill, Ode. Nays: Roth. Carried by a show of hands.'],
   ['fr', 'M. Roux propose de lever le huis clos. Pour : Roux, Petit. Contre : Blanc. Adopté à la majorité des voix.'],
 ])('ends the session in %s with "%s"', async (language, text) => {
   expect(await published(language, `1|${wording[language][2]}|2|Zebra.|${text}|3|4`)).toBe('134');

@@ -59,6 +59,14 @@ it.each<[Language, string]>([
   ['da', '!2. Nyt tag|~|Referat af lukket møde Det blev besluttet at sælge grunden.'],
   ['da', '!2. Nyt tag|~|Referat af lukket møde den 4. maj 2020 Dagsordenen blev godkendt.'],
   ['da', '!2. Nyt tag|~|Referat af lukket møde den 4. maj 2020, godkendt den 8. juni 2020.'],
+  ['da', '!2. Nyt tag|~|Lukket byrådsmøde mandag den 4. maj 2020 kl. 19.00|~'],
+  ['en', `!2. Roof|~|${name}, approved.|Present: Ann Reed, Tom Hale`],
+  ['en', `!2. Roof|~|${name}, 6 April 1987, were approved as follows.`],
+  ['en', `${signed}|${name}, 6 April 1987, were approved and are set out below.`],
+  ['da', '!2. Nyt tag|~|Referat af lukket møde den 4. maj 2020 er godkendt og gengives nedenfor.'],
+  ['en', `!2. ${name}|The allegations against the caretaker were found to be true.`],
+  ['en', `!2. ${name}|The lease is to be signed next week.`],
+  ['da', '!2. Referat af lukket møde|Lejeren havde ingen bemærkninger.'],
 ])('withholds the later items in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${text}|3|Zebra.|4`)).toMatch(/^12?$/u);
 });
@@ -90,6 +98,10 @@ it.each<[Language, string]>([
   ['da', '!2. Godkendelse af referat|Referat fra åbent møde: Godkendt.|Referat fra lukket møde: Godkendt.'],
   ['da', '!2. Godkendelse af referat|Referat fra lukket møde den 4. maj 2020 blev godkendt uden bemærkninger.'],
   ['da', '!2. Siden sidst|Referat fra lukket møde den 4. maj 2020 blev taget til efterretning.'],
+  ['da', '!2. Kommende møder|Ordinært møde den 1. maj|Lukket møde den 3. maj|Temamøde den 9. juni'],
+  ['da', '!2. Mødeplan|Næste møde: lukket møde d. 3. maj 2021.'],
+  ['da', '!2. Siden sidst|Lukket møde den 3. maj er aflyst.'],
+  ['da', '!2. Nyt tag|Taget blev bevilget (lukket møde den 3. maj 2020).|~'],
 ])('publishes the later items in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${text}|3|4`)).toBe('134');
 });
