@@ -40,7 +40,7 @@ export function cueFinder(nlp: typeof compromise): (name: string) => boolean {
     const [term] = nlp
       .tokenize([[word]] as never)
       .compute(['lexicon', 'preTagger'])
-      .termList();
+      .termList() as { readonly tags?: ReadonlySet<string>; readonly switch?: string }[];
     return term?.tags?.has('Person') === true || term?.switch?.includes('Person') === true;
   });
   return (name) => {
