@@ -7,6 +7,7 @@ import { detailWords } from '../../assemble/details/words.ts';
 import { blanked } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { mentions } from '../../meetings/cues.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { findDates } from '../../text/dates.ts';
@@ -19,6 +20,8 @@ import type { ItemText } from './source.ts';
 const duration = /\(\d{1,3} \p{L}{1,20}\)/u;
 
 const namesMinutes = (text: string, lexicon: Lexicon): boolean => mentions('minutes', fold(text), lexicon);
+const beginsWithMinutes = (text: string, lexicon: Lexicon): boolean =>
+  namesMinutes(text.split(' ', 1)[0] ?? '', lexicon);
 const approves = (text: string, lexicon: Lexicon): boolean => hasPhrase(approvals(lexicon), fold(text));
 const moves = (text: string, lexicon: Lexicon): boolean => hasPhrase(detailWords(lexicon).moving, fold(text));
 const impliesMinutes = (text: string): boolean => hasPhrase(accessPhrases('minutesImplied'), `${fold(text)}.`);
@@ -39,7 +42,8 @@ export function namesEarlierMinutes(
   language: string,
 ): boolean {
   const lexicon = lexiconFor(language);
-  if (!/\d/u.test(number ?? '') || !namesMinutes(phrase.split(' ', 1)[0] ?? '', lexicon)) return false;
+  if (!/\d/u.test(number ?? '') || !beginsWithMinutes(phrase, lexicon)) return false;
+  if (!namesClosedMeeting(phrase)) return index < 0 && isOnlyResultOfMinutes(sentences, lexicon);
   const isAboutMinutes = namesMinutes(title.replace(duration, ''), lexicon);
   if (reportsResult(phrase, isAboutMinutes, lexicon)) return true;
   if (!isAboutMinutes) return false;
@@ -50,6 +54,19 @@ export function namesEarlierMinutes(
   // "That the following minutes be adopted:"
   const lead = earlier.findLastIndex((text) => text.trimEnd().endsWith(':') && approves(text, lexicon));
   return hasResult && sentences.slice(lead + 1).every((text) => isListEntry(text, lexicon));
+}
+
+/** "Referat af lukket møde", unlike "Sekretessprotokoll", which does not point to another meeting. */
+function namesClosedMeeting(phrase: string): boolean {
+  const [folded, parts] = [fold(phrase), accessPhrases('closedParts')];
+  const name = folded.slice(0, findPhrases(parts, folded)[0]?.end);
+  return hasPhrase(parts, name.replace(/^\S+/u, ''));
+}
+
+/** "Protokollet godkändes." and nothing else. */
+function isOnlyResultOfMinutes(sentences: readonly string[], lexicon: Lexicon): boolean {
+  const [subject = '', ...result] = fold(sentences.join(' ')).split(' ');
+  return hasPhrase(regionMatchers(lexicon).minutes, subject) && isPlainResult(result.join(' '), lexicon);
 }
 
 /**

@@ -67,6 +67,15 @@ it.each<[Language, string]>([
   ['en', `!2. ${name}|The allegations against the caretaker were found to be true.`],
   ['en', `!2. ${name}|The lease is to be signed next week.`],
   ['da', '!2. Referat af lukket møde|Lejeren havde ingen bemærkninger.'],
+  ['fr', '!2. Procès-verbal confidentiel|M. Roux propose de vendre le terrain.'],
+  ['fr', '!2. Procès-verbal confidentiel|Le procès-verbal de la séance précédente est adopté.'],
+  ['fr', "!2. Approbation du procès-verbal|Procès-verbal confidentiel|L'offre est approuvée."],
+  ['sv', '!2. Sekretessprotokoll 2020-05-04|Anbudet godkändes.'],
+  ['sv', '!2. Sekretessprotokoll|Föregående protokoll godkändes.'],
+  ['sv', '!2. Sekretessprotokoll|Protokollet godkändes.|Anbudet godkändes.'],
+  ['no', '!2. B-protokoll|Tilbudet ble godkjent.'],
+  ['es', '!2. Acta reservada|Se aprueba la oferta.'],
+  ['pt', '!2. Ata reservada|A proposta foi aprovada.'],
 ])('withholds the later items in %s after "%s"', async (language, text) => {
   expect(await published(language, `1|${text}|3|Zebra.|4`)).toMatch(/^12?$/u);
 });
