@@ -17,7 +17,7 @@ import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { marginNotesIn } from './margin-notes.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
-import { namesEarlierMinutes } from './private-minutes.ts';
+import { mayNameTextAbove, namesEarlierMinutes } from './private-minutes.ts';
 import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
@@ -249,11 +249,15 @@ function applyOpening(scan: Scan, sentence: Sentence, { kind }: Signal): void {
     findings.reopen();
 }
 
-function applyClosing(scan: Scan, sentence: Sentence, { kind }: Signal): void {
+function applyClosing(scan: Scan, sentence: Sentence, { kind, at }: Signal): void {
+  const { items, record } = scan.source;
   scan.findings.beginAnnounced();
   const closure = scan.findings.close(kind === 'closing' ? 'session' : 'part', sentence.span);
   const staysOpen = scan.isMotion ? isLast(scan, sentence) : isBetweenItems(scan, sentence);
-  if (!staysOpen) closure.suspectedItems.push(scan.entry.item.id);
+  const isCaption =
+    kind === 'closed-part' &&
+    mayNameTextAbove(sentence.text.trim().slice(at), items.at(-1) === scan.entry, record.language);
+  if (!staysOpen || isCaption) closure.suspectedItems.push(scan.entry.item.id);
 }
 
 /** "Bilag 2: Købsaftale (lukket)", or "Item 7 will be taken in private" under the approval of the agenda. */

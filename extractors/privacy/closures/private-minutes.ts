@@ -7,6 +7,7 @@ import { detailWords } from '../../assemble/details/words.ts';
 import { blanked } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
 import type { Lexicon } from '../../languages/lexicon.ts';
+import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { mentions } from '../../meetings/cues.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
@@ -54,6 +55,16 @@ export function namesEarlierMinutes(
   // "That the following minutes be adopted:"
   const lead = earlier.findLastIndex((text) => text.trimEnd().endsWith(':') && approves(text, lexicon));
   return hasResult && sentences.slice(lead + 1).every((text) => isListEntry(text, lexicon));
+}
+
+/**
+ * The title of closed minutes, unlike "Closed session", may also be the footer or the source of the text above it. The
+ * name of a body shows such a title only if no item follows.
+ */
+export function mayNameTextAbove(phrase: string, isLastItem: boolean, language: string): boolean {
+  const [folded, lexicon] = [fold(phrase), lexiconFor(language)];
+  if (beginsWithMinutes(phrase, lexicon) || findDates(folded, lexicon.calendar).length > 0) return true;
+  return isLastItem && hasPhrase(meetingMatchers(lexicon).names, folded);
 }
 
 /** "Referat af lukket møde", unlike "Sekretessprotokoll", which does not point to another meeting. */

@@ -81,6 +81,16 @@ it.each<[Language, string]>([
 });
 
 it.each<[Language, string]>([
+  ['en', name],
+  ['en', 'Confidential Board Meeting'],
+  ['da', 'Referat af lukket møde'],
+  ['da', '(Referat af lukket møde den 4. maj 2020)'],
+  ['da', 'Lukket møde d. 3. maj 2020 kl. 19.00'],
+])('withholds the item in %s that ends with "%s"', async (language, text) => {
+  expect(await published(language, `1|2|3|Zebra.|${text}`)).not.toContain('3');
+});
+
+it.each<[Language, string]>([
   ['en', `!2. ${name}|The minutes were approved.`],
   ['en', `!2. ${name}|Moved by Quill, seconded by Ode.|Carried.`],
   ['en', `!2. Adoption of minutes|${name}, 6 April 1987|Minutes of the Council Meeting, 6 April 1987|Approved.`],
