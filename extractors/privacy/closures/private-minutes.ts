@@ -6,21 +6,25 @@
 import { detailWords } from '../../assemble/details/words.ts';
 import { blanked } from '../../languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
 import { meetingMatchers } from '../../languages/matchers/meeting.ts';
 import { regionMatchers } from '../../languages/matchers/regions.ts';
 import { mentions } from '../../meetings/cues.ts';
 import { decisionMatchers } from '../../parse/decisions/matchers.ts';
 import { findDates } from '../../text/dates.ts';
 import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
 import { approvals } from './session-end.ts';
 import type { ItemText } from './source.ts';
 
 /** "Public forum (15 minutes)" is not about minutes. */
 const duration = /\(\d{1,3} \p{L}{1,20}\)/u;
 
+const agendaNames = perLexicon(({ language }) => listMatcher(language.items.agenda));
+
 const namesMinutes = (text: string, lexicon: Lexicon): boolean => mentions('minutes', fold(text), lexicon);
+const namesAgenda = (text: string, lexicon: Lexicon): boolean =>
+  mentions('agenda', fold(text), lexicon) || hasPhrase(agendaNames(lexicon), fold(text));
 const beginsWithMinutes = (text: string, lexicon: Lexicon): boolean =>
   namesMinutes(text.split(' ', 1)[0] ?? '', lexicon);
 const approves = (text: string, lexicon: Lexicon): boolean => hasPhrase(approvals(lexicon), fold(text));
@@ -116,7 +120,7 @@ function isListEntry(text: string, lexicon: Lexicon): boolean {
 function isTakenUp(later: readonly string[], lexicon: Lexicon): boolean {
   const [next = '', second = ''] = later;
   if (namesMinutes(next, lexicon)) return true;
-  if (mentions('agenda', fold(next), lexicon) || hasOtherMatter(next, lexicon)) return false;
+  if (namesAgenda(next, lexicon) || hasOtherMatter(next, lexicon)) return false;
   // "No comments.", unlike "The tenant had no comments."
   if (openingOf(accessPhrases('minutesImplied'), `${fold(next).replace(/^\p{L}{1,20}: /u, '')}.`)) return true;
   // The wording of a motion may follow the names of its movers.

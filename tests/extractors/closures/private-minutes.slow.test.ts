@@ -67,6 +67,7 @@ it.each<[Language, string]>([
   ['en', `!2. ${name}|The allegations against the caretaker were found to be true.`],
   ['en', `!2. ${name}|The lease is to be signed next week.`],
   ['da', '!2. Referat af lukket møde|Lejeren havde ingen bemærkninger.'],
+  ['da', '!2. Referat af lukket møde|Dagsordenen blev godkendt.'],
   ['fr', '!2. Procès-verbal confidentiel|M. Roux propose de vendre le terrain.'],
   ['fr', '!2. Procès-verbal confidentiel|Le procès-verbal de la séance précédente est adopté.'],
   ['fr', "!2. Approbation du procès-verbal|Procès-verbal confidentiel|L'offre est approuvée."],
