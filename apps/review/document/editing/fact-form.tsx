@@ -159,6 +159,7 @@ interface InputProps {
 function Input({ kind, field, value, isShared }: InputProps): ReactNode {
   const t = useMessages(factMessages);
   const { choices } = useValueNames();
+  const labels = { ...t.fields, value: t.kinds[kind], level: t.levelAsNumber };
   const shared = { id: `field-${field}`, name: field, defaultValue: value };
   const control = (): ReactNode => {
     if (choices[field])
@@ -176,7 +177,7 @@ function Input({ kind, field, value, isShared }: InputProps): ReactNode {
   };
   return (
     <div className={`field field-${field}`}>
-      <label htmlFor={shared.id}>{field === 'value' ? t.kinds[kind] : t.fields[field]}</label>
+      <label htmlFor={shared.id}>{labels[field]}</label>
       {control()}
     </div>
   );

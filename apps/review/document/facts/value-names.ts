@@ -34,7 +34,8 @@ export function useValueNames(): ValueNames {
     change: t.changes,
     timing: t.timings,
   };
-  const nameOf = (field: string, value: string): string => choices[field]?.[value] ?? value;
+  const nameOf = (field: string, value: string): string =>
+    (field === 'level' ? t.levels[Number(value) - 1] : choices[field]?.[value]) ?? value;
   const entryText = (entry: ListEntry): string => {
     if ('option' in entry) return noted(entry.name, nameOf('option', entry.option));
     if ('office' in entry) return noted(entry.name, entry.office);

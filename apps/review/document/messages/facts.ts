@@ -50,7 +50,7 @@ export const factMessages = defineMessages({
     fields: {
       title: 'Title',
       number: 'Number',
-      level: 'Level (1 = main item, 2 = sub-item)',
+      level: 'Level',
       caseNumber: 'Case number',
       text: 'Text',
       outcome: 'Outcome',
@@ -84,6 +84,7 @@ export const factMessages = defineMessages({
       kind: 'Kind',
     },
     levels: ['Main item', 'Sub-item', 'Part of a sub-item'],
+    levelAsNumber: 'Level (1 = main item, 2 = sub-item)',
     sources: {
       rules: 'Rules',
       tagger: 'Offline reader',
@@ -182,7 +183,7 @@ export const factMessages = defineMessages({
     fields: {
       title: 'Titel',
       number: 'Nummer',
-      level: 'Niveau (1 = hovedpunkt, 2 = underpunkt)',
+      level: 'Niveau',
       caseNumber: 'Sagsnummer',
       text: 'Tekst',
       outcome: 'Udfald',
@@ -216,6 +217,7 @@ export const factMessages = defineMessages({
       kind: 'Art',
     },
     levels: ['Hovedpunkt', 'Underpunkt', 'Del af et underpunkt'],
+    levelAsNumber: 'Niveau (1 = hovedpunkt, 2 = underpunkt)',
     sources: {
       rules: 'Regler',
       tagger: 'Offline-læser',

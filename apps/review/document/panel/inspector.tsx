@@ -177,13 +177,11 @@ function SelectedFact({ fact }: { readonly fact: Fact }): ReactNode {
 function Choices({ kind }: { readonly kind: FactKind }): ReactNode {
   const commands = use(CommandContext);
   const { textOf } = useValueNames();
-  const { levels } = useMessages(factMessages);
   const buttons = commandsIn('choices').map((name, i) => {
     const values = choicesOf[kind]?.[i];
     const [field] = fieldsOf(values ?? {});
     if (!values || !field || !commands[name]) return null;
-    const label = field === 'level' ? (levels[i] ?? String(values.level)) : textOf(field, values[field]);
-    return <CommandButton key={name} name={name} label={label} small variant="quiet" />;
+    return <CommandButton key={name} name={name} label={textOf(field, values[field])} small variant="quiet" />;
   });
   return <div className="command-row choices">{buttons}</div>;
 }

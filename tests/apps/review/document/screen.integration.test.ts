@@ -121,6 +121,18 @@ it('offers a few actions for selected text, and the others on request', async ()
   expect(attendance.at(-1)?.name).toBe('Dexter Oakes');
 });
 
+it("names a heading's level, and explains the numbers only where one is typed", async () => {
+  const id = await uploaded(clubMinutes(2009));
+  await openDocument(page, id);
+  await page.locator('.fact.kind-heading', { hasText: 'Repair of the jetty' }).click();
+  await page.locator('.fact-details', { hasText: 'Level: Main item' }).waitFor();
+  await saved(page.locator('.inspector .choices .button', { hasText: /^Sub-item/ }).click());
+  expect((await recordOf(server, id)).items[1]).toMatchObject({ title: 'Repair of the jetty', level: 2 });
+  await page.locator('.fact.kind-heading', { hasText: 'Repair of the jetty' }).click();
+  await button('Edit').click();
+  expect(await page.getByLabel('Level (1 = main item, 2 = sub-item)').inputValue()).toBe('2');
+});
+
 it('edits and deletes the title and an action, and stores only those corrections in the newer format', async () => {
   const id = await uploaded(clubMinutes(2017).with(17, 'Action: Bruno Marlow to write to the joiner by 1 July 2017.'));
   await openDocument(page, id);
