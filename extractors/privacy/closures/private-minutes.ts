@@ -23,8 +23,12 @@ const duration = /\(\d{1,3} \p{L}{1,20}\)/u;
 const agendaNames = perLexicon(({ language }) => listMatcher(language.items.agenda));
 
 const namesMinutes = (text: string, lexicon: Lexicon): boolean => mentions('minutes', fold(text), lexicon);
-const namesAgenda = (text: string, lexicon: Lexicon): boolean =>
-  mentions('agenda', fold(text), lexicon) || hasPhrase(agendaNames(lexicon), fold(text));
+const hasMinutesAsSubject = (text: string, lexicon: Lexicon): boolean =>
+  hasPhrase(regionMatchers(lexicon).minutes, fold(text).split(' ', 1)[0] ?? '');
+/** "Dagsordenen blev godkendt.", unlike "Referatet var udsendt med dagsordenen og blev godkendt." */
+const isAboutAgenda = (text: string, lexicon: Lexicon): boolean =>
+  mentions('agenda', fold(text), lexicon) ||
+  (hasPhrase(agendaNames(lexicon), fold(text)) && !hasMinutesAsSubject(text, lexicon));
 const beginsWithMinutes = (text: string, lexicon: Lexicon): boolean =>
   namesMinutes(text.split(' ', 1)[0] ?? '', lexicon);
 const approves = (text: string, lexicon: Lexicon): boolean => hasPhrase(approvals(lexicon), fold(text));
@@ -80,8 +84,8 @@ function namesClosedMeeting(phrase: string): boolean {
 
 /** "Protokollet godkändes." and nothing else. */
 function isOnlyResultOfMinutes(sentences: readonly string[], lexicon: Lexicon): boolean {
-  const [subject = '', ...result] = fold(sentences.join(' ')).split(' ');
-  return hasPhrase(regionMatchers(lexicon).minutes, subject) && isPlainResult(result.join(' '), lexicon);
+  const text = sentences.join(' ');
+  return hasMinutesAsSubject(text, lexicon) && isPlainResult(text.split(' ').slice(1).join(' '), lexicon);
 }
 
 /**
@@ -120,7 +124,7 @@ function isListEntry(text: string, lexicon: Lexicon): boolean {
 function isTakenUp(later: readonly string[], lexicon: Lexicon): boolean {
   const [next = '', second = ''] = later;
   if (namesMinutes(next, lexicon)) return true;
-  if (namesAgenda(next, lexicon) || hasOtherMatter(next, lexicon)) return false;
+  if (isAboutAgenda(next, lexicon) || hasOtherMatter(next, lexicon)) return false;
   // "No comments.", unlike "The tenant had no comments."
   if (openingOf(accessPhrases('minutesImplied'), `${fold(next).replace(/^\p{L}{1,20}: /u, '')}.`)) return true;
   // The wording of a motion may follow the names of its movers.

@@ -113,6 +113,7 @@ it.each<[Language, string]>([
   ['en', `!2. Adoption of minutes|Moved by Quill that these be adopted:|${name} held on 6 April 1987|Carried.`],
   ['en', `${signed}|${name} held on 6 April 1987 were confirmed as a true record.`],
   ['da', '!2. Referat fra lukket møde|Ingen bemærkninger.'],
+  ['da', '!2. Referat fra lukket møde|Referatet var udsendt med dagsordenen og blev godkendt.'],
   ['da', '!2. Referat fra lukket møde|Beslutning: Ingen bemærkninger'],
   ['da', '!2. Referat fra lukket møde|Det blev besluttet at godkende referatet.'],
   ['da', '!2. Godkendelse af referat|Referat fra åbent møde: Godkendt.|Referat fra lukket møde: Godkendt.'],
