@@ -5,7 +5,7 @@
 //   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
 
 import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, type Signal, signalOf } from '../../languages/closures/signals.ts';
+import { isOpening, type Signal } from '../../languages/closures/signals.ts';
 import { perLexicon } from '../../languages/lexicon.ts';
 import { statementsIn } from '../../parse/closures/statements.ts';
 import { tableValuesIn } from '../../parse/closures/table-values.ts';
@@ -15,15 +15,13 @@ import { overlaps, type Span, sliceOf } from '../../text/span.ts';
 import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
+import { itemSignal, withoutReopening } from './item-signals.ts';
 import { marginNotesIn } from './margin-notes.ts';
-import { isHeldBeforehand } from './other-meeting.ts';
-import { mayNameTextAbove, namesEarlierMinutes } from './private-minutes.ts';
+import { mayNameTextAbove } from './private-minutes.ts';
 import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
-/** Sentences below a heading in which a template may print a marker. */
-const metaSentences = 6;
 /** Maximum characters of a sentence that only reports a result: "Motion carried unanimously." */
 const resultLength = 32;
 /** Sentences after a motion in which its result is looked for. */
@@ -146,24 +144,6 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     else findings.sessionEnds.delete(entry.item.id);
     previous = signal;
   }
-}
-
-/** What a sentence still says if the session may not have ended with it. */
-function withoutReopening(signal: Signal | null, mayBeClosed: boolean): Signal | null {
-  if (signal?.kind !== 'reopening') return signal && !isOpening(signal) ? signal : null;
-  if (mayBeClosed && signal.bare) return null;
-  // The sentence closes the meeting itself, or shows that it was closed in words that were not understood.
-  return { ...signal, kind: 'closing', bare: false };
-}
-
-/** As `signalOf`, but a closed session at another time closes only the item that reports it. A title's `index` is -1. */
-function itemSignal(text: string, { item }: ItemText, body: string[], index: number, language: string): Signal | null {
-  const signal = signalOf(text, language, index < 0 ? 'title' : index < metaSentences ? 'meta' : 'text');
-  if (signal?.kind === 'mention' && approvesClosedMinutes(text)) return null;
-  const isOver =
-    (signal?.kind === 'closing' && isHeldBeforehand(text, signal, language)) ||
-    (signal?.kind === 'closed-part' && namesEarlierMinutes(text.trim().slice(signal.at), item, body, index, language));
-  return isOver ? { kind: 'mention', bare: false, at: signal.at } : signal;
 }
 
 /** The title is only a number, or the names of the attendees who move the motion. */

@@ -79,7 +79,7 @@ export function mayNameTextAbove(phrase: string, isLastItem: boolean, language: 
 function namesClosedMeeting(phrase: string): boolean {
   const [folded, parts] = [fold(phrase), accessPhrases('closedParts')];
   const name = folded.slice(0, findPhrases(parts, folded)[0]?.end);
-  return hasPhrase(parts, name.replace(/^\S+/u, ''));
+  return hasPhrase(parts, name.replace(/^\S{1,80}/u, ''));
 }
 
 /** "Protokollet godkändes." and nothing else. */
