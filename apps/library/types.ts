@@ -154,6 +154,11 @@ export interface SearchOptions {
   readonly from?: string;
   readonly to?: string;
   readonly outcome?: Outcome;
+  /** Only items with recorded dissent or a divided vote. */
+  readonly dissent?: boolean;
+  readonly keyword?: string;
+  /** Include superseded drafts and copies. */
+  readonly allVersions?: boolean;
   readonly language?: string;
   /** Search only the public view: no closed business or identity numbers. */
   readonly public?: boolean;
@@ -222,6 +227,8 @@ export interface QueryOptions extends Abortable {
   /** Values for the `?` placeholders. */
   readonly parameters?: readonly SqlValue[];
   readonly timeoutSeconds?: number;
+  /** Query only the public view. */
+  readonly public?: boolean;
 }
 
 export interface ChangesOptions {
@@ -261,7 +268,7 @@ export interface Archive {
   correct(id: string, edits: readonly Edit[], options?: CorrectOptions): Promise<CorrectionState>;
   /** Links a paper to a meeting, item or attachment, unlinks it, or undoes that. Both are named as in `minutebook papers`. */
   editPapers(edit: { action: 'link' | 'unlink'; paper: string; target: string } | { action: 'undo' }): Promise<void>;
-  /** Full-text search over items, best first. */
+  /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** Runs one read-only SQL statement on the catalogue. */
   query(sql: string, options?: QueryOptions): Promise<Record<string, SqlValue>[]>;

@@ -3,12 +3,14 @@ import { finished } from 'node:stream';
 import { type CallToolResult, McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import * as z from 'zod';
+import { type Archive, openArchive } from '../../operations/archive/archive.ts';
+import { wrongFolderAdvice } from '../../operations/tasks/citations/reading.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { errorTable } from '../../pipeline/errors.ts';
+import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf } from '../../pipeline/faults.ts';
 import { stopSignals } from '../../pipeline/stop-signals.ts';
+import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { notice, oneLine } from '../cli/terminal.ts';
-import { type Archive, type ArchiveOptions, openArchive } from './archive.ts';
 import { Page } from './page.ts';
 import { tools } from './tools.ts';
 
@@ -33,18 +35,35 @@ const cursor = z
 /** Characters. SQLite's messages can quote a whole value. */
 const maxMessage = 2_000;
 
-export async function serveMcp(options: ArchiveOptions): Promise<void> {
-  const archive = await openArchive(options);
-  const connection = serveStdio(() => serverFor(archive), { onerror: ({ message }) => notice(oneLine(message)) });
+/** Milliseconds that a call waits for a large update. Clients commonly give up after a minute. */
+const updateWait = 20_000;
+
+export interface McpOptions {
+  readonly store: string;
+  readonly catalogue?: string;
+  readonly all?: boolean;
+  /** Seconds. */
+  readonly timeout: number;
+}
+
+export async function serveMcp(options: McpOptions): Promise<void> {
+  const { store, catalogue } = options;
+  const archive = await openArchive({ store, catalogue, updateWait }).catch((error: unknown) => {
+    const isMissing = error instanceof MinutebookError && error.code === 'bad_args' && !isS3Address(store);
+    throw isMissing ? new MinutebookError('bad_args', error.message, { advice: wrongFolderAdvice }) : error;
+  });
+  const connection = serveStdio(() => serverFor(archive, options), {
+    onerror: ({ message }) => notice(oneLine(message)),
+  });
   // Closing the connection aborts its calls, which kills their queries.
-  const close = (): void => void connection.close().finally(archive.close);
+  const close = (): void => void connection.close().finally(() => archive.close());
   finished(process.stdin, { writable: false }, close);
   for (const signal of stopSignals) process.once(signal, close);
   if (process.stdin.isTTY) notice('Waiting for an MCP client. Enter this command in the settings of your assistant.');
 }
 
-function serverFor(archive: Archive): McpServer {
-  const instructions = `${guidance}\n${archive.isPublic ? publicNote : fullNote}`;
+function serverFor(archive: Archive, { all, timeout }: McpOptions): McpServer {
+  const instructions = `${guidance}\n${all ? fullNote : publicNote}`;
   const server = new McpServer({ name: 'minutebook', version: packageFile.version }, { instructions });
   const annotations = { readOnlyHint: true, openWorldHint: false };
   for (const [name, { description, input, run }] of Object.entries(tools)) {
@@ -52,7 +71,7 @@ function serverFor(archive: Archive): McpServer {
     server.registerTool(name, { description, inputSchema, annotations }, async (values, { mcpReq: { signal } }) => {
       try {
         const page = new Page(cursor.parse(values.cursor));
-        await run(values, { archive, page, signal });
+        await run(values, { archive, isPublic: !all, timeout, page, signal });
         return reply(page.text());
       } catch (error) {
         signal.throwIfAborted();

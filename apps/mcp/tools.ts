@@ -1,25 +1,17 @@
 // Defines the MCP tools. Their descriptions are all that an assistant knows of the archive.
 import * as z from 'zod';
 import { typedText } from '../../catalogue/browse/parameters.ts';
-import { hasSecondStatement } from '../../catalogue/query/query.ts';
-import { sortOrders } from '../../catalogue/search/search.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { outcome } from '../../schemas/record.ts';
+import { searchOptions } from '../../catalogue/search/options.ts';
+import type { Archive } from '../../operations/archive/archive.ts';
+import type { InputOf } from '../../operations/tasks/registry.ts';
 import { named } from '../cli/views/table-view.ts';
-import type { Archive } from './archive.ts';
 import type { Page } from './page.ts';
-import {
-  caseResults,
-  itemResults,
-  meetingResults,
-  partialResults,
-  personResults,
-  searchResults,
-  tableResults,
-} from './results.ts';
 
 interface Call {
   readonly archive: Archive;
+  readonly isPublic: boolean;
+  /** Of a SQL query, in seconds. */
+  readonly timeout: number;
   readonly page: Page;
   readonly signal: AbortSignal;
 }
@@ -45,6 +37,9 @@ function tool<Shape extends z.ZodRawShape>(
 
 const text = typedText.min(1);
 
+const cite = ({ archive, isPublic, page }: Call, input: InputOf<'cite'>): Promise<void> =>
+  archive.run('cite', { ...input, public: isPublic }, { take: (results) => page.add(results) });
+
 export const tools: Readonly<Record<string, Tool>> = {
   search: tool(
     `Start here to learn what was decided, who voted against and how much money. Finds agenda items in the minutes.
@@ -62,46 +57,37 @@ export const tools: Readonly<Record<string, Tool>> = {
           'A few keywords, or a question, in the language of the minutes. Words match in any inflection. ' +
             'Also "exact phrase", prefix*, a OR b, -excluded. Omit it to list items by date.',
         ),
-      body: text.optional().describe('name of a council or committee'),
-      organization: text.optional().describe('name of a municipality, company or association'),
-      from: text.optional().describe('earliest date: 2010, 2010-05 or 2010-05-31'),
-      to: text.optional().describe('latest date, inclusive'),
-      outcome: outcome.optional(),
-      dissent: z.boolean().optional().describe('true for only items with dissent or a divided vote'),
-      language: text.optional().describe('da, en, …'),
-      sort: z.enum(sortOrders).optional(),
+      ...searchOptions.shape,
     },
-    ({ query, ...options }, { archive, page }) =>
-      archive.read(
-        (db) => page.add(searchResults(db, query, options)) && page.add(partialResults(db, query, options), 'partial'),
-      ),
+    (input, { archive, isPublic, page }) =>
+      archive.run('citeSearch', { ...input, public: isPublic }, { take: (results, list) => page.add(results, list) }),
   ),
   meeting: tool(
     'One meeting: its header, attendance, every item with decisions, votes and amounts, and the text outside the items.',
     { id: text.describe("a file name, or the part of an item's id before the dot; 12 characters of it are enough") },
-    ({ id }, { archive, page }) => archive.read((db) => page.add(meetingResults(db, id))),
+    ({ id }, call) => cite(call, { subject: 'meeting', name: id }),
   ),
   item: tool(
     'One agenda item in full: decisions, amounts, every ballot, referrals, attachments, its whole text and its sub-items.',
     { id: text.describe('the item field of a result, or a short form such as 9f2c41d07be3.i3') },
-    ({ id }, { archive, page }) => archive.read((db) => page.add(itemResults(db, id))),
+    ({ id }, call) => cite(call, { subject: 'item', name: id }),
   ),
   case: tool(
     'One matter through all meetings and bodies, oldest first. Use it to see whether a decision was the final one.',
     { id: text.describe('the case field of an item, or a printed case number; a prefix gives the first 20 cases') },
-    ({ id }, { archive, page }) => archive.read((db) => page.add(caseResults(db, id))),
+    ({ id }, call) => cite(call, { subject: 'case', name: id }),
   ),
   person: tool(
     `The participants with a name, one for each body, with parties, offices and attendance by year. Then the evidence:
     dissent, votes (those against first; option is how the person voted), elections and attendance entries. With basis
     = party only the party's vote is printed. An ambiguous name may be several people. For other people use search.`,
     { name: text.describe('a full name, a surname, or the id of a person') },
-    ({ name }, { archive, page }) => archive.read((db) => page.add(personResults(db, name))),
+    ({ name }, call) => cite(call, { subject: 'person', name }),
   ),
   tables: tool(
     'Lists the tables and views for sql with their columns, or explains the columns and values of one table.',
     { name: text.optional().describe('a table; omit it to list all') },
-    ({ name }, { archive, page }) => archive.read((db) => page.add(tableResults(db, name))),
+    ({ name }, call) => cite(call, { subject: 'tables', name }),
   ),
   sql: tool(
     `Runs one read-only SQLite SELECT, with a time limit, for counts, totals and lists. See tables first. Prefer the
@@ -111,14 +97,10 @@ export const tools: Readonly<Record<string, Tool>> = {
     documents (id = meeting), or pass its item to the item tool. NULL means unknown, never zero. Before you
     say that a meeting or item does not exist, see withheld and withheld_items in documents.`,
     { sql: z.string().trim().min(1).max(20_000) },
-    async ({ sql }, { archive, page, signal }) => {
-      if (hasSecondStatement(sql))
-        throw new MinutebookError(
-          'bad_args',
-          'Only one SQL statement can be run at a time. Send each in its own call.',
-        );
+    async ({ sql }, { archive, isPublic, timeout, page, signal }) => {
+      const answer = await archive.run('citeSql', { sql, public: isPublic, timeoutSeconds: timeout }, { signal });
       let columns: readonly string[] = [];
-      for await (const part of archive.query(sql, signal))
+      for await (const part of answer)
         if ('columns' in part) columns = part.columns;
         else if (!page.add(part.rows.map((row) => named(columns, row)))) break;
     },

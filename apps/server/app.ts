@@ -11,6 +11,8 @@ import type {
 import type { ZodTypeProvider } from 'fastify-type-provider-zod';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import type { ChangeFeed } from '../../exports/changes/feed.ts';
+import type { Archive } from '../../operations/archive/archive.ts';
+import type { LiveCatalogue } from '../../operations/archive/live-catalogue.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import type { ImportBucket } from '../../pipeline/intake/import-bucket.ts';
 import type { Intake } from '../../pipeline/intake/intake.ts';
@@ -19,7 +21,6 @@ import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
-import type { LiveCatalogue } from './catalogue/live-catalogue.ts';
 import type { ServerLimits } from './limits.ts';
 import type { PendingOffer } from './models-offer.ts';
 
@@ -42,6 +43,7 @@ export type PlainApp = FastifyInstance<
 
 /** The dependencies of the routes. */
 export interface ServerContext {
+  readonly archive: Archive;
   readonly intake: Intake;
   readonly store: Store;
   readonly configuration: Configuration;

@@ -2,6 +2,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod';
 import * as z from 'zod';
+import { CatalogueNotReady } from '../../operations/archive/catalogue-status.ts';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf, isTransient } from '../../pipeline/faults.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
@@ -92,13 +93,17 @@ function fromFastify(error: unknown): { code: ErrorCode; message: string } | nul
   return { code: statusCode === 413 ? 'limit' : 'bad_args', message };
 }
 
+const notReady = ({ reason, message }: CatalogueNotReady): HttpError =>
+  reason === 'building' ? new HttpError('indexing', message, 5) : new HttpError('full', message, 1);
+
 /** Sends the error response, and logs internal errors. */
 export function sendError(
-  error: unknown,
+  thrown: unknown,
   request: FastifyRequest,
   reply: FastifyReply,
   limits: ServerLimits,
 ): FastifyReply {
+  const error = thrown instanceof CatalogueNotReady ? notReady(thrown) : thrown;
   const problem = problemOf(error);
   if (problem.status === 500) request.log.error({ err: error, code: problem.code }, 'failed');
   const seconds = retryAfter(error, limits);

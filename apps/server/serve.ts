@@ -3,6 +3,8 @@
 import path from 'node:path';
 import type { ModelSettings } from '../../assist/endpoint/settings.ts';
 import { openChangeFeed } from '../../exports/changes/feed.ts';
+import { Archive } from '../../operations/archive/archive.ts';
+import { openLiveResources } from '../../operations/archive/live.ts';
 import type { Configuration } from '../../pipeline/config/configuration.ts';
 import { demandS3 } from '../../pipeline/config/services.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
@@ -15,11 +17,9 @@ import { withoutUnusedPath } from '../../pipeline/store/objects/s3/endpoint.ts';
 import { errnoOf } from '../../pipeline/system-errors.ts';
 import { checkModelFiles } from '../../pipeline/tagger/model-files.ts';
 import { clearTemporaryFolders } from '../../pipeline/temporary-folders.ts';
-import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
 import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { App } from './app.ts';
-import { type LiveCatalogue, openLiveCatalogue } from './catalogue/live-catalogue.ts';
 import { type ServerLimits, serverLimits } from './limits.ts';
 import { openModelsOffer } from './models-offer.ts';
 import { buildServer } from './server.ts';
@@ -88,13 +88,19 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   const { version } = intake.build;
   const closing = new AbortController();
   const feed = openChangeFeed(store, (): void => app.log.warn('the store is read-only, so its change feed is stale'));
-  const workers = openRebuilder({ store, address: options.store, jobs: options.jobs });
-  const catalogue = openLiveCatalogue({ store, rebuilder: workers }, options.store, options.catalogue ?? null);
+  const resources = openLiveResources({
+    store,
+    address: options.store,
+    catalogue: options.catalogue,
+    jobs: options.jobs,
+  });
+  const { catalogue, rebuilder } = resources;
+  const archive = new Archive(resources);
   const unsubscribe = intake.subscribe((event) =>
     catalogue.changed(event.kind === 'failed' ? event.id : event.result.id, { background: true }),
   );
-  const rebuilder = reportingTo(catalogue, workers);
   const context = {
+    archive,
     intake,
     store,
     catalogue,
@@ -124,8 +130,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     closing.abort();
     await closeApp(app, limits.graceSeconds);
     unsubscribe();
-    await rebuilder.close();
-    await catalogue.close();
+    await archive.close();
     await intake.close();
   };
   try {
@@ -137,17 +142,6 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     await close();
     throw error;
   }
-}
-
-function reportingTo(catalogue: LiveCatalogue, rebuilder: Rebuilder): Rebuilder {
-  return {
-    ...rebuilder,
-    rebuild: (id, ...rest) => rebuilder.rebuild(id, ...rest).finally(() => catalogue.changed(id)),
-    warmUp(id) {
-      rebuilder.warmUp?.(id);
-      catalogue.warmUp(id);
-    },
-  };
 }
 
 async function importBucketOf(

@@ -12,6 +12,7 @@ import { isPassages, passagesSuffix } from './definitions.ts';
 import { type ExpandedQuery, expandQuery } from './expansion.ts';
 import { type Condition, conditionsOf, type Filters } from './filters.ts';
 import { searchLimits } from './limits.ts';
+import type { SortOrder } from './options.ts';
 import { partialItems } from './partial.ts';
 import { parseQuery } from './query-syntax.ts';
 import { rank } from './relevance.ts';
@@ -55,9 +56,6 @@ export interface Found {
   readonly partial?: readonly PartialHit[];
 }
 
-export const sortOrders = ['relevance', 'newest', 'oldest'] as const;
-export type SortOrder = (typeof sortOrders)[number];
-
 /** Undated meetings come last, and the items of a meeting in printed order. */
 export const dateOrder = (sort: SortOrder): string =>
   `s.date ${sort === 'oldest' ? 'NULLS LAST' : 'DESC'}, s.meeting, s.key`;
@@ -79,7 +77,26 @@ export function search(db: DatabaseSync, typed: string, options: SearchOptions, 
   return { ...found, partial: items.map(({ item, byCompound, missing }) => ({ ...view(item, byCompound), missing })) };
 }
 
-/** The same without `partial`. */
+/** The ids of the items that the filters select, by date. Text outside the items is matched only by words. */
+export function filteredItems(db: DatabaseSync, options: SearchOptions, limit = -1): string[] {
+  const conditions = [...conditionsOf(db, options), { sql: 's.item <> s.meeting || ?', values: [passagesSuffix] }];
+  return db
+    .prepare(
+      `SELECT s.item FROM search_items s CROSS JOIN search_items f ON s.key = f.rowid
+        WHERE ${conditions.map(({ sql }) => sql).join(' AND ')} ORDER BY ${dateOrder(options.sort ?? 'newest')} LIMIT ?`,
+    )
+    .all(...conditions.flatMap(({ values }) => values), limit)
+    .map(({ item }) => String(item));
+}
+
+/** A search without words. */
+export function listItems(db: DatabaseSync, options: SearchOptions, limit: number): Found {
+  const items = filteredItems(db, options, searchLimits.ranked);
+  const view = hitReader(db, { wanted: [] });
+  return { hits: items.slice(0, limit).map((item) => view(item, false)), total: items.length };
+}
+
+/** The same as `search` without `partial`. */
 export function strictSearch(db: DatabaseSync, typed: string, options: SearchOptions, limit: number): Found {
   return completeMatches(db, prepare(db, typed, options), limit);
 }

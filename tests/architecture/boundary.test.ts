@@ -21,7 +21,7 @@ it('lets only the boundary make its result', () => {
 it.each([
   ['inheritProtection', [boundary]],
   ['requireAppliedMasks', [boundary]],
-  ['openBoundary', ['apps/server/catalogue/live-catalogue.ts', 'catalogue/protection/local.ts']],
+  ['openBoundary', ['catalogue/protection/local.ts', 'operations/archive/live-catalogue.ts']],
   ['protectCopy', ['exports/site/documents/sources.ts']],
   // These two take any record. The feed only hashes the view, and look-alikes are shown to the archivist.
   ['publicView', ['exports/changes/content-hash.ts']],
@@ -86,6 +86,9 @@ it('has every user of the boundary in the list of ways out', () => {
     'apps/server/routes/removal.ts',
     'apps/server/routes/session.ts',
     'apps/server/serve.ts',
+    'operations/archive/context.ts',
+    'operations/archive/live.ts',
+    'operations/archive/local.ts',
     'operations/remove/hand-over.ts',
     'operations/remove/remove.ts',
   ];

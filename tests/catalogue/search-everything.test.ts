@@ -1,10 +1,10 @@
 // Search beyond titles and sections: text outside the items, operative text, suggestions, date order and compounds.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { searchResults } from '../../apps/mcp/results.ts';
 import { itemRows } from '../../catalogue/browse/item-table.ts';
 import { matchingItems } from '../../catalogue/browse/matching-items.ts';
 import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
+import { searchResults } from '../../catalogue/citations/results.ts';
 import { type SearchOptions, search } from '../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';

@@ -151,7 +151,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'MCP',
-    files: ['apps/mcp/archive.ts'],
+    files: ['operations/archive/local-catalogue.ts'],
     async ask({ mcp }) {
       const columns = [
         'text FROM sections',
@@ -175,8 +175,8 @@ export const waysOut: readonly WayOut[] = [
       'apps/server/catalogue/archive-routes.ts',
       'apps/server/catalogue/paper-routes.ts',
       'apps/server/catalogue/search-routes.ts',
-      'apps/server/catalogue/live-catalogue.ts',
-      'apps/server/catalogue/public-catalogue.ts',
+      'operations/archive/live-catalogue.ts',
+      'operations/archive/public-catalogue.ts',
     ],
     async ask({ http, ids }) {
       const organizations = ids.flatMap((id) => [`meeting-organization?id=${id}`, `papers?id=${id}`]);

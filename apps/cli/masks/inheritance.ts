@@ -22,7 +22,7 @@ export function boundaryOf(store: Store, settings: Settings, catalogue?: string)
     const { updateCatalogue } = await import('../../../catalogue/update.ts');
     const update = (file: string): Promise<unknown> =>
       withCatalogueProgress(settings, (onProgress) => updateCatalogue({ store, file, onProgress }));
-    protect ??= localBoundary(store, { catalogue, update, onInherited: tell });
+    protect ??= localBoundary(store, { catalogue, update, onInherited: tellInheritance });
     return protect(id);
   };
 }
@@ -52,7 +52,7 @@ async function mayProtectFiles(store: Store): Promise<boolean> {
 }
 
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */
-function tell({ id, name, added: all }: Inheritance): void {
+export function tellInheritance({ id, name, added: all }: Inheritance): void {
   const short = id.slice(0, shownDigits);
   const document = `${oneLine(name)} (${short})`;
   if (all.some(isAttachmentHold))

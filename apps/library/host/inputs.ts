@@ -6,7 +6,6 @@ import { MinutebookError } from '../../../pipeline/errors.ts';
 import { checkProfile, readProfile } from '../../../pipeline/profiles/file.ts';
 import { offerOf, type ProfileOffer } from '../../../pipeline/profiles/offer.ts';
 import { modelChoice } from '../../../schemas/assist/model-choice.ts';
-import { outcome } from '../../../schemas/record.ts';
 
 const text = z.string().optional();
 const archive = z.strictObject({ store: z.string(), create: z.boolean().default(true), catalogue: text });
@@ -64,29 +63,6 @@ export const inputs = {
     }),
   }),
   get: z.object({ archive, id: z.string() }),
-  search: z.object({
-    archive,
-    query: z.string(),
-    options: z.strictObject({
-      body: text,
-      organization: text,
-      from: text,
-      to: text,
-      outcome: outcome.optional(),
-      sort: z.enum(['relevance', 'newest', 'oldest']).optional(),
-      language: text,
-      public: z.boolean().optional(),
-      limit: z.int().min(1).max(1000).default(10),
-    }),
-  }),
-  query: z.object({
-    archive,
-    sql: z.string(),
-    options: z.strictObject({
-      parameters: z.array(z.union([z.string(), z.number(), z.null()])).default([]),
-      timeoutSeconds: z.number().positive().max(86_400).optional(),
-    }),
-  }),
   changes: z.object({
     archive,
     options: z.strictObject({ since: z.string().nullable().default(null), limit: z.int().positive().optional() }),

@@ -2,17 +2,19 @@
 
 import { serve } from '../../../pipeline/processes/child.ts';
 import { gracePeriod, type HostMethods } from '../methods.ts';
+import { archiveOf, closeArchive, forward } from './archive.ts';
 import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
 import { assist } from './model.ts';
 import { editPapers } from './papers.ts';
 import { publish } from './publish.ts';
-import { getRecord, listChanges, open, queryCatalogue, searchCatalogue } from './read.ts';
+import { queryCatalogue } from './query.ts';
+import { getRecord, listChanges } from './read.ts';
 
 const methods: HostMethods = {
   extract: extractFile,
-  open,
+  open: (input) => archiveOf(input, { mayCreate: true }).then(() => null),
   assist,
   import: importPaths,
   get: getRecord,
@@ -20,10 +22,10 @@ const methods: HostMethods = {
   maskSuggestions: getMaskSuggestions,
   correct,
   editPapers,
-  search: searchCatalogue,
+  search: forward('search'),
   query: queryCatalogue,
   changes: listChanges,
   publish,
 };
 
-serve(methods, { gracePeriod, onClose: closeWorkers });
+serve(methods, { gracePeriod, onClose: () => Promise.all([closeWorkers(), closeArchive()]) });

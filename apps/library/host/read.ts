@@ -6,12 +6,8 @@ import { openForReading } from '../../../catalogue/database.ts';
 import { catalogueFault } from '../../../catalogue/faults.ts';
 import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
 import { localBoundary } from '../../../catalogue/protection/local.ts';
-import { ask } from '../../../catalogue/query/query.ts';
-import { search } from '../../../catalogue/search/search.ts';
 import { updateCatalogue } from '../../../catalogue/update.ts';
 import { type ChangeFeed, openChangeFeed } from '../../../exports/changes/feed.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
 import { findDocument, readRecord } from '../../../pipeline/store/records/repository.ts';
@@ -29,18 +25,6 @@ export async function storeOf(archive: ArchiveInput): Promise<Store> {
   return opened;
 }
 
-/** An existing store is opened without writing, because it may be read-only. */
-export async function open(input: unknown): Promise<null> {
-  const { archive } = parseInput(inputs.open, input);
-  try {
-    await storeOf(archive);
-  } catch (error) {
-    if (!(archive.create && error instanceof MinutebookError && error.code === 'bad_args')) throw error;
-    await openStore(archive.store, { create: true });
-  }
-  return null;
-}
-
 export async function getRecord(input: unknown): Promise<Results['get']> {
   const { archive, id } = parseInput(inputs.get, input);
   const store = await storeOf(archive);
@@ -53,12 +37,6 @@ export async function listChanges(input: unknown): Promise<Results['changes']> {
   const store = await storeOf(archive);
   feed ??= openChangeFeed(store);
   return feed.since(options.since, options.limit);
-}
-
-export async function searchCatalogue(input: unknown): Promise<Results['search']> {
-  const { archive, query, options } = parseInput(inputs.search, input);
-  const { limit, public: publicOnly, ...filters } = options;
-  return readCatalogue(archive, publicOnly === true, (db) => search(db, query, { ...filters, publicOnly }, limit));
 }
 
 export function readCatalogue<Result>(
@@ -75,29 +53,6 @@ export function readCatalogue<Result>(
       throw catalogueFault(error, file);
     }
   });
-}
-
-export async function queryCatalogue(input: unknown, { signal }: CallContext): Promise<Results['query']> {
-  const { archive, sql, options } = parseInput(inputs.query, input);
-  const { parameters, timeoutSeconds: seconds } = options;
-  const file = await catalogueAccess.add(() => updatedCatalogue(archive));
-  signal.throwIfAborted();
-  const rows: Results['query'] = [];
-  let columns: readonly string[] = [];
-  for await (const part of ask({ file, sql, parameters, signal, ...(seconds && { seconds }) })) {
-    if ('columns' in part) columns = uniqueColumns(part.columns);
-    else rows.push(...part.rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at] ?? null]))));
-  }
-  return rows;
-}
-
-function uniqueColumns(columns: readonly string[]): readonly string[] {
-  const repeated = columns.find((name, at) => columns.indexOf(name) !== at);
-  if (repeated === undefined) return columns;
-  throw new MinutebookError(
-    'bad_args',
-    `The query has two columns named ${JSON.stringify(repeated)}. Rename one with AS.`,
-  );
 }
 
 async function updatedCatalogue(archive: ArchiveInput, isPublic = false): Promise<string> {

@@ -6,6 +6,7 @@ import { documentPage, documentsQuery, meetingDates, meetingDatesOf } from '../.
 import { failurePage, failuresQuery, listFailures } from '../../../catalogue/browse/failures.ts';
 import { overview, overviewOf } from '../../../catalogue/browse/overview.ts';
 import { portable } from '../../../catalogue/portable.ts';
+import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
 import { documentState } from '../../../pipeline/store/records/repository.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
@@ -13,7 +14,6 @@ import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
 import { listInSteps } from './document-list.ts';
-import { catalogueStatus } from './live-catalogue.ts';
 import { addQueryRoute } from './query-route.ts';
 
 const config = { scope: 'read', hasPublicView: true } as const;

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod';
 import { caseById, caseList, casesQuery, caseTimeline, findCases } from '../../../catalogue/browse/cases.ts';
-import { facetsOf, searchFacets } from '../../../catalogue/browse/facets.ts';
+import { searchFacets } from '../../../catalogue/browse/facets.ts';
 import { itemColumns, itemRows } from '../../../catalogue/browse/item-table.ts';
 import { largestQuery, largestSums, listLargest } from '../../../catalogue/browse/largest-sums.ts';
 import { itemsQuery, matchingItems } from '../../../catalogue/browse/matching-items.ts';
@@ -12,7 +12,7 @@ import { typedText } from '../../../catalogue/browse/parameters.ts';
 import { listPeople, peoplePage, peopleQuery } from '../../../catalogue/browse/people.ts';
 import { personById, personDetails } from '../../../catalogue/browse/person.ts';
 import { listRecurringSums, recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
-import { resultPage, resultsOf, resultsQuery } from '../../../catalogue/browse/results.ts';
+import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
 import { listSimilar, similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
 import {
   amountPage,
@@ -28,31 +28,31 @@ import { portable } from '../../../catalogue/portable.ts';
 import { summaryReader } from '../../../catalogue/search/decision-summaries.ts';
 import { byteOrderMark, type CsvLine, csvLineFor, isLocale } from '../../../exports/csv/csv.ts';
 import { resultCells, resultColumns } from '../../../exports/result-lines.ts';
+import type { LiveCatalogue } from '../../../operations/archive/live-catalogue.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
-import type { LiveCatalogue } from './live-catalogue.ts';
-import { addQueryRoute } from './query-route.ts';
+import { addQueryRoute, addTaskRoute } from './query-route.ts';
 
 /** These ids contain slashes, which many proxies reject or decode in a path. */
 const byId = z.strictObject({ id: typedText });
 
-export function addSearchRoutes(app: App, { catalogue }: ServerContext): void {
-  addQueryRoute(app, catalogue, {
+export function addSearchRoutes(app: App, { archive, catalogue }: ServerContext): void {
+  addTaskRoute(app, archive, {
     url: '/v1/search',
     summary: 'Search agenda items and the text outside them',
     query: resultsQuery,
     response: resultPage,
     hasPublicView: true,
-    run: resultsOf,
+    task: 'searchPage',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/search/facets',
     summary: 'Count the matches of a search by body, year, outcome, dissent and keyword',
     query: itemsQuery,
     response: searchFacets,
     hasPublicView: true,
-    run: facetsOf,
+    task: 'searchFacets',
   });
   addQueryRoute(app, catalogue, {
     url: '/v1/search/similar',

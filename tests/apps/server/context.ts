@@ -3,6 +3,7 @@ import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../app
 import type { ServerContext } from '../../../apps/server/app.ts';
 import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
 import { openChangeFeed } from '../../../exports/changes/feed.ts';
+import { Archive } from '../../../operations/archive/archive.ts';
 import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
 import { buildWith } from '../../../pipeline/config/current-build.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
@@ -18,7 +19,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
   const store = openMemoryStore();
   const queue = { depth: away, workers: away };
   const batches = { openBatch: away, closeBatch: away };
-  return {
+  const context: Omit<ServerContext, 'archive'> = {
     intake: { build, queue, ...batches, accept: away, status: away, subscribe: () => () => {}, close: async () => {} },
     ...withBoundary(store),
     configuration: defaultConfiguration,
@@ -26,6 +27,9 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     rebuilder: { rebuild: away, suggest: away, close: async () => undefined },
     catalogue: {
       read: away,
+      readAsShown: away,
+      currentFile: away,
+      allChanged: () => undefined,
       caughtUp: away,
       protect: away,
       protectAll: away,
@@ -41,6 +45,8 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
     limits: { ...serverLimits, ...limits },
     closing: new AbortController().signal,
   };
+  const resources = { ...context, address: store.place, protectAll: context.protect, jobs: 1, close: async () => {} };
+  return { ...context, archive: new Archive(resources) };
 }
 
 /** A key, and what a server knows of it. */

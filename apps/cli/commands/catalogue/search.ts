@@ -1,18 +1,17 @@
 // `minutebook search`: full-text search.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type SearchOptions as Filters, search, sortOrders } from '../../../../catalogue/search/search.ts';
+import { sortOrders } from '../../../../catalogue/search/options.ts';
+import type { InputOf } from '../../../../operations/tasks/registry.ts';
 import { outcome } from '../../../../schemas/record.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
 import { foundText } from '../../views/search-view.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
-interface SearchOptions extends CatalogueOptions, Filters {
-  readonly until?: string;
-  readonly limit: number;
-}
+type SearchOptions = CatalogueOptions & InputOf<'search'> & { readonly until?: string };
 
 const defaultLimit = 10;
 const maxHits = 1000;
@@ -31,7 +30,10 @@ export function addSearch(program: Command): void {
         'so you can also type a whole question. With --json, they are in `partial`. ' +
         'If no item has all the words, a correction of typing errors is suggested.',
     )
-    .argument('<words...>', 'search terms; protect phrase quotes from the shell: "\\"ny cykelsti\\""')
+    .argument(
+      '<words...>',
+      'search terms, or "" for all items; protect phrase quotes from the shell: "\\"ny cykelsti\\""',
+    )
     .option('--body <name>', 'only this body, or bodies whose name has these words')
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--from <date>', 'earliest year, month or day: 2010, 2010-05 or 2010-05-31')
@@ -43,6 +45,8 @@ export function addSearch(program: Command): void {
         'only items with a decision of this outcome; a failed motion to reconsider is ignored',
       ).choices(outcome.options),
     )
+    .option('--dissent', 'only items with recorded dissent or a divided vote')
+    .option('--keyword <word>', 'only items with this keyword')
     .option('--language <code>', 'only documents in this language: da, en, …')
     .option('--public', 'search only the public view: no closed business or identity numbers')
     .option('--all-versions', 'include superseded drafts and copies')
@@ -50,10 +54,8 @@ export function addSearch(program: Command): void {
     .option('--limit <n>', 'maximum number of results', limitFrom, defaultLimit);
   addCatalogueOptions(allowDashedArguments(command)).action(
     async (words: string[], options: SearchOptions, self: Command) => {
-      const { limit, public: publicOnly, until, to = until, ...filters } = options;
-      const found = await withCatalogue(options, self, (db) =>
-        search(db, words.join(' '), { ...filters, to, publicOnly }, limit),
-      );
+      const { store, catalogue, update, until, to = until, ...filters } = options;
+      const found = await runTask(self, 'search', { ...filters, to, query: words.join(' ') });
       if (settingsOf(self).json) printJson(found);
       else print(foundText(found));
     },

@@ -1,13 +1,12 @@
 // The results of each MCP tool. They are generated lazily, because a reply takes only one page.
 import type { DatabaseSync } from 'node:sqlite';
-import { caseThreads } from '../../catalogue/case-thread.ts';
-import { documentsNamed, findItem, onlyMatch } from '../../catalogue/lookup.ts';
-import { peopleNamed } from '../../catalogue/person-account.ts';
-import { isPassages } from '../../catalogue/search/definitions.ts';
-import { conditionsOf } from '../../catalogue/search/filters.ts';
-import { searchLimits } from '../../catalogue/search/limits.ts';
-import { dateOrder, type Hit, type SearchOptions, search, strictSearch } from '../../catalogue/search/search.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
+import { caseThreads } from '../case-thread.ts';
+import { documentsNamed, findItem, onlyMatch } from '../lookup.ts';
+import { peopleNamed } from '../person-account.ts';
+import { isPassages } from '../search/definitions.ts';
+import { searchLimits } from '../search/limits.ts';
+import { filteredItems, type Hit, type SearchOptions, search, strictSearch } from '../search/search.ts';
 import { documentOf, type FactTable, facts, itemSummary, select, sourceOf } from './facts.ts';
 import { hiddenMeetingsNote, withheldSummary } from './withheld.ts';
 
@@ -21,7 +20,7 @@ function* listed(db: DatabaseSync, tables: readonly FactTable[], condition: stri
 const searchSteps = [30, 200, searchLimits.ranked];
 
 export function* searchResults(db: DatabaseSync, words: string, options: SearchOptions): Results {
-  if (words === '') return yield* filteredItems(db, options);
+  if (words === '') return yield* listedItems(db, options);
   const seen = new Set<string>();
   for (const limit of searchSteps) {
     const { hits, total, suggestion } = strictSearch(db, words, options, limit);
@@ -66,13 +65,8 @@ function passagePages(db: DatabaseSync, document: string, offset = 0): object | 
   return select(db, sql, document, offset)[0];
 }
 
-function* filteredItems(db: DatabaseSync, options: SearchOptions): Results {
-  const conditions = conditionsOf(db, options);
-  const sql = `SELECT s.item FROM search_items s CROSS JOIN search_items f ON s.key = f.rowid
-    WHERE ${conditions.map((each) => each.sql).join(' AND ') || 'true'} ORDER BY ${dateOrder(options.sort ?? 'newest')}`;
-  const items = select(db, sql, ...conditions.flatMap(({ values }) => values))
-    .map(({ item }) => String(item))
-    .filter((item) => !isPassages(item));
+function* listedItems(db: DatabaseSync, options: SearchOptions): Results {
+  const items = filteredItems(db, options);
   yield { type: 'count', total: items.length, withheld: withheldSummary(db, options) };
   for (const item of items) yield itemSummary(db, item);
 }

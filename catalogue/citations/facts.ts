@@ -1,9 +1,9 @@
 // Reads facts from the catalogue, each with its quotation, page and review status.
 
 import type { DatabaseSync, SQLInputValue, SQLOutputValue } from 'node:sqlite';
-import { summaryReader } from '../../catalogue/search/decision-summaries.ts';
-import { shownBodyName } from '../../catalogue/tables/meeting-bodies.ts';
-import { givenOrganization } from '../../catalogue/tables/views.ts';
+import { summaryReader } from '../search/decision-summaries.ts';
+import { shownBodyName } from '../tables/meeting-bodies.ts';
+import { givenOrganization } from '../tables/views.ts';
 
 type Row = Record<string, SQLOutputValue>;
 

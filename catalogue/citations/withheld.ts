@@ -1,9 +1,9 @@
 // Tells an assistant how much the public view leaves out, so that it does not conclude that nothing happened.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { parseFilter } from '../../catalogue/filter.ts';
-import { bodiesNamed, type Filters, scopesNamed } from '../../catalogue/search/filters.ts';
-import { meetingsOfBodies } from '../../catalogue/tables/meeting-bodies.ts';
+import { parseFilter } from '../filter.ts';
+import { bodiesNamed, type Filters, scopesNamed } from '../search/filters.ts';
+import { meetingsOfBodies } from '../tables/meeting-bodies.ts';
 import { select } from './facts.ts';
 
 /** Meetings with withheld items that a search lists. */

@@ -1,47 +1,24 @@
-// Gives routes access to the full and the public catalogue. Each is kept up to date from its first use.
-
-import type { DatabaseSync } from 'node:sqlite';
-import * as z from 'zod';
-import { generationOf } from '../../../catalogue/database.ts';
-import { type Indexer, startIndexer } from '../../../catalogue/live/indexer.ts';
-import { openReaders } from '../../../catalogue/live/readers.ts';
-import { revisionOf } from '../../../catalogue/live/snapshot.ts';
-import { catalogueFileOrTemporary, publicCatalogueFile } from '../../../catalogue/location.ts';
-import { openBoundary } from '../../../catalogue/protection/boundary.ts';
-import type { Protect } from '../../../pipeline/public/protected-store.ts';
-import type { Archive } from '../../../pipeline/review/corrections/save.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
-import { HttpError } from '../http-errors.ts';
+import { generationOf } from '../../catalogue/database.ts';
+import { type Indexer, startIndexer } from '../../catalogue/live/indexer.ts';
+import { openReaders } from '../../catalogue/live/readers.ts';
+import { revisionOf } from '../../catalogue/live/snapshot.ts';
+import { catalogueFileOrTemporary, publicCatalogueFile } from '../../catalogue/location.ts';
+import { openBoundary } from '../../catalogue/protection/boundary.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Archive } from '../../pipeline/review/corrections/save.ts';
+import { orCorruption } from '../../pipeline/system-errors.ts';
+import { CatalogueNotReady } from './catalogue-status.ts';
+import type { Catalogue } from './context.ts';
 import { openPublicCatalogue } from './public-catalogue.ts';
 
-export const catalogueStatus = z.strictObject({
-  revision: z.string().nullable().describe('changes whenever the catalogue does; null until it is built'),
-  progress: z.strictObject({ done: z.int(), total: z.int() }).nullable().describe('of a large update, in documents'),
-  updating: z.boolean().describe('true while lists may lack a change that has been saved'),
-  error: z.string().nullable().describe('why the catalogue is not being updated'),
-});
-export type CatalogueStatus = z.infer<typeof catalogueStatus>;
-
-export interface LiveCatalogue {
-  /** Runs synchronous queries on one snapshot. Pass `isPublicRequest(request)`, and a slow query as `portable`. */
-  read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
+export interface LiveCatalogue extends Catalogue {
   /** Starts the processes of the full catalogue ahead of its first use. */
   start(): void;
   /** Prepares for an edit of this document, if the catalogue is in use. */
   warmUp(id: string): void;
-  /** Waits until the full catalogue has every reported change, also those in the background. */
-  caughtUp(): Promise<void>;
-  status(isPublic: boolean): Promise<CatalogueStatus>;
-  /**
-   * Reports that a document's file was added, rebuilt or removed, or with null that bodies or people were edited.
-   * Reads wait for it unless `background` is set.
-   */
-  changed(id: string | null, options?: { readonly background: boolean }): void;
   readonly protect: Protect;
   /** Lists the whole store first, to include what other processes have just imported. */
   readonly protectAll: Protect;
-  /** The path of the full catalogue. */
-  file(): string;
   close(): Promise<void>;
 }
 
@@ -73,7 +50,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     return isPublic ? publicCatalogueFile(location) : location;
   };
   const runningIndexer = (): Indexer => {
-    if (isClosed) throw new HttpError('full', 'The server is shutting down.', 1);
+    if (isClosed) throw new CatalogueNotReady('closing');
     if (indexer === undefined || (indexer.failure && performance.now() - indexer.failure.time > waits.restart)) {
       indexer = startIndexer({ address, file: fileOf(false) });
       changedAt = Date.now();
@@ -81,8 +58,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     } else indexer.poll();
     return indexer;
   };
-  const notReady = (): Error =>
-    indexer?.failure?.error ?? new HttpError('indexing', 'The catalogue is being built.', 5);
+  const notReady = (): Error => indexer?.failure?.error ?? new CatalogueNotReady('building');
   async function update(ids: readonly string[] | null, wait: number = waits.build): Promise<void> {
     // A new indexer starts with all documents.
     if (hasBackgroundChanges || ids?.length !== 0) indexer?.update(ids, true);
@@ -136,6 +112,12 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
       };
     },
     file: () => fileOf(false),
+    currentFile: (isPublic) => read(isPublic, () => fileOf(isPublic)),
+    readAsShown: (use) => read(false, use),
+    allChanged() {
+      changedAt = Date.now();
+      indexer?.update(null, true);
+    },
     changed(id, options) {
       if (options?.background) hasBackgroundChanges = true;
       else changedAt = Date.now();

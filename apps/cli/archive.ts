@@ -1,0 +1,52 @@
+// Opens the Archive for a command, and reports on standard error what it does by itself.
+import type { Command } from 'commander';
+import pc from 'picocolors';
+import type { Archive } from '../../operations/archive/archive.ts';
+import type { TimedUpdate } from '../../operations/archive/context.ts';
+import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
+import { tellInheritance } from './masks/inheritance.ts';
+import { withCatalogueProgress } from './progress/catalogue-progress.ts';
+import { settingsOf } from './settings.ts';
+import { counted, notice, printable } from './terminal.ts';
+
+interface StoreOptions {
+  readonly store: string;
+  readonly catalogue?: string | undefined;
+  /** False after `--no-update`. */
+  readonly update?: boolean | undefined;
+}
+
+/** Takes `--store`, `--catalogue`, `--no-update` and `--jobs` from the command. Use it with `await using`. */
+export async function archiveOf(command: Command, { create = false } = {}): Promise<Archive> {
+  const { openArchive } = await import('../../operations/archive/archive.ts');
+  const { store, catalogue, update } = command.optsWithGlobals<StoreOptions>();
+  const settings = settingsOf(command);
+  return openArchive({
+    store,
+    create,
+    catalogue,
+    update: update === false ? 'never' : 'once',
+    jobs: settings.jobs,
+    watchUpdate: (run) => withCatalogueProgress(settings, run),
+    onUpdated: (updated) => settings.quiet || tellUpdate(updated),
+    onInherited: tellInheritance,
+  });
+}
+
+/** For a command that needs one task. */
+export async function runTask<Name extends TaskName>(
+  command: Command,
+  name: Name,
+  input: InputOf<Name>,
+  hooks?: HooksOf<Name> & { readonly signal?: AbortSignal },
+): Promise<ResultOf<Name>> {
+  await using archive = await archiveOf(command);
+  return await archive.run(name, input, hooks);
+}
+
+export function tellUpdate({ file, built, added, changed, removed, seconds }: TimedUpdate): void {
+  const parts = Object.entries({ added, changed, removed }).filter(([, count]) => count > 0);
+  if (parts.length === 0) return;
+  const what = parts.map(([change, count]) => `${counted(count, 'document')} ${change}`).join(', ');
+  notice(pc.dim(`Catalogue ${printable(file)} ${built ? 'built' : 'updated'}: ${what} in ${seconds.toFixed(1)} s.`));
+}

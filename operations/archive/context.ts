@@ -1,0 +1,54 @@
+// What an Archive owns, and lends to its tasks. Entry points never get it.
+import type { DatabaseSync } from 'node:sqlite';
+import type { Update } from '../../catalogue/update.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import type { CatalogueStatus } from './catalogue-status.ts';
+
+export interface TimedUpdate extends Update {
+  readonly seconds: number;
+}
+
+/** The full and the public catalogue. Each is brought up to date before it is read. */
+export interface Catalogue {
+  /** Runs synchronous queries on one snapshot. Pass a slow query as `portable`. */
+  read<Result>(isPublic: boolean, use: (db: DatabaseSync) => Result): Promise<Result>;
+  /** Reads the full catalogue as the user last saw it. Undefined if there is none yet. */
+  readAsShown<Result>(use: (db: DatabaseSync) => Result): Promise<Result | undefined>;
+  /**
+   * Reports that a document's file was added, rebuilt or removed, or with null that bodies or people were edited.
+   * Reads wait for it unless `background` is set.
+   */
+  changed(id: string | null, options?: { readonly background: boolean }): void;
+  /** Reports that any document may have changed. */
+  allChanged(): void;
+  /** Waits until the full catalogue has every reported change, also those in the background. */
+  caughtUp(): Promise<void>;
+  /** The path of the full catalogue, which need not exist yet. */
+  file(): string;
+  /** The path of a catalogue that is ready to be read, for another process. */
+  currentFile(isPublic: boolean): Promise<string>;
+  status(isPublic: boolean): Promise<CatalogueStatus>;
+}
+
+export interface TaskContext {
+  readonly store: Store;
+  /** The store's address, for other processes. */
+  readonly address: string;
+  readonly catalogue: Catalogue;
+  /** Makes records again, in workers that start at its first use. It reports each change to the catalogue. */
+  readonly rebuilder: Omit<Rebuilder, 'close'>;
+  /** The privacy check: the only source of text for the public and for a model. */
+  readonly protect: Protect;
+  /** The same, but it includes what other processes have just imported. */
+  readonly protectAll: Protect;
+  /** Documents to process at the same time. */
+  readonly jobs: number;
+}
+
+export interface Resources extends TaskContext {
+  /** Called before each task. */
+  beforeTask?(): void;
+  close(): Promise<void>;
+}

@@ -1,0 +1,107 @@
+// The catalogue of a command, the library or MCP, which is updated when a task first reads it.
+import type { DatabaseSync } from 'node:sqlite';
+import { catalogueFileOf, catalogueFileOrTemporary, publicCatalogueFile } from '../../catalogue/location.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import type { Protect } from '../../pipeline/public/protected-store.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Catalogue } from './context.ts';
+import { openUpdater } from './local-updates.ts';
+import type { ArchiveOptions } from './options.ts';
+
+interface LocalCatalogue extends Catalogue {
+  readonly protect: Protect;
+  close(): Promise<void>;
+}
+
+/** Loads SQLite, which a command such as `status` does not need. */
+const snapshots = () => import('../../catalogue/live/snapshot.ts');
+
+export function openLocalCatalogue(store: Store, options: ArchiveOptions): LocalCatalogue {
+  const named = options.catalogue ?? null;
+  const updater = openUpdater(store, options);
+  /** The latest update of each catalogue. Undefined if the next one has to list the whole store. */
+  let full: Promise<string> | undefined;
+  let shown: Promise<string> | undefined;
+  /** The documents that have been reported since. An empty set stands for an edit of bodies or people. */
+  let reported: Set<string> | undefined;
+  let boundary: Protect | undefined;
+
+  const protect: Protect = async (id) => {
+    const { localBoundary } = await import('../../catalogue/protection/local.ts');
+    boundary ??= localBoundary(store, { ...options, update: (file) => updater.update({ file }) });
+    return boundary(id);
+  };
+  async function updatedFull(): Promise<string> {
+    const [before, only] = [full, reported && [...reported]];
+    reported = undefined;
+    if (before === undefined) full = updater.updateForRead({ file: catalogueFileOf(store, named) });
+    else full = only === undefined ? before : before.then((file) => updater.update({ file, only }).then(() => file));
+    return full;
+  }
+  async function updatedPublic(): Promise<string> {
+    const file = publicCatalogueFile(catalogueFileOf(store, named));
+    shown ??= protect().then(({ checked }) => updater.updateForRead({ file, public: checked }));
+    return shown;
+  }
+  async function currentFile(isPublic: boolean): Promise<string> {
+    const isAsItIs = options.update === 'never' && (isPublic || (full ?? reported) === undefined);
+    const file = isAsItIs ? await existingFile(store, named, isPublic) : null;
+    return file ?? (isPublic ? updatedPublic() : updatedFull());
+  }
+  const file = (): string => catalogueFileOrTemporary(store, named);
+  return {
+    protect,
+    file,
+    currentFile,
+    async read(isPublic, use) {
+      const current = await currentFile(isPublic);
+      if (options.update === 'never') return readAnyVersion(current, use);
+      const found = await (await snapshots()).readSnapshot(current, isPublic, use);
+      if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+      return found.result;
+    },
+    async readAsShown(use) {
+      const { statusOfFile } = await import('../../catalogue/file-status.ts');
+      if ((await statusOfFile(file())) !== 'catalogue') return undefined;
+      return (await (await snapshots()).readSnapshot(file(), false, use))?.result;
+    },
+    changed(id) {
+      reported ??= new Set();
+      if (id !== null) reported.add(id);
+      shown = undefined;
+    },
+    allChanged() {
+      [full, shown] = [undefined, undefined];
+    },
+    caughtUp: async () => void (await updatedFull()),
+    async status(isPublic) {
+      const revision = (await snapshots()).revisionOf(isPublic ? publicCatalogueFile(file()) : file());
+      return { revision, progress: null, updating: false, error: null };
+    },
+    close: updater.close,
+  };
+}
+
+/** Does not read the store. Null if the public catalogue is wanted and has yet to be built. */
+async function existingFile(store: Store, named: string | null, isPublic: boolean): Promise<string | null> {
+  const { statusOfFile } = await import('../../catalogue/file-status.ts');
+  const file = named ?? catalogueFileOf(store, null, { update: false });
+  const publicFile = publicCatalogueFile(file);
+  if (isPublic) return (await statusOfFile(publicFile)) === 'catalogue' ? publicFile : null;
+  if ((await statusOfFile(file)) === 'catalogue') return file;
+  throw new MinutebookError(
+    'bad_args',
+    `${file} is not a catalogue. \`minutebook catalogue\` builds one from a store.`,
+  );
+}
+
+async function readAnyVersion<Result>(file: string, use: (db: DatabaseSync) => Result): Promise<Result> {
+  const { openForReading } = await import('../../catalogue/database.ts');
+  const { catalogueFault } = await import('../../catalogue/faults.ts');
+  try {
+    using db = openForReading(file);
+    return use(db);
+  } catch (error) {
+    throw catalogueFault(error, file);
+  }
+}

@@ -1,0 +1,38 @@
+// The resources of an Archive in a process that has no live catalogue. Each is loaded at its first use.
+import os from 'node:os';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { openStore } from '../../pipeline/store/objects/address.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Resources } from './context.ts';
+import { deferredStore } from './deferred-store.ts';
+import { openLocalCatalogue } from './local-catalogue.ts';
+import type { ArchiveOptions } from './options.ts';
+import { openWorkers } from './workers.ts';
+
+export async function openLocalResources(options: ArchiveOptions): Promise<Resources> {
+  const { store: address, jobs = os.availableParallelism(), update = 'each-task' } = options;
+  const store = await storeOf(options);
+  const catalogue = openLocalCatalogue(store, options);
+  const rebuilder = openWorkers({ store, address, jobs }, catalogue);
+  return {
+    store,
+    address,
+    catalogue,
+    rebuilder,
+    protect: catalogue.protect,
+    protectAll: catalogue.protect,
+    jobs,
+    ...(update === 'each-task' && { beforeTask: catalogue.allChanged }),
+    close: () => rebuilder.close().finally(catalogue.close),
+  };
+}
+
+async function storeOf({ store: address, create, catalogue, update }: ArchiveOptions): Promise<Store> {
+  if (update === 'never' && catalogue !== undefined) return deferredStore(address);
+  try {
+    return await openStore(address, { create: false });
+  } catch (error) {
+    if (!(create && error instanceof MinutebookError && error.code === 'bad_args')) throw error;
+    return openStore(address, { create: true });
+  }
+}

@@ -1,0 +1,25 @@
+// Runs one read-only SQL statement on the catalogue, in a process of its own.
+import * as z from 'zod';
+import { limits } from '../../../catalogue/limits.ts';
+import type { Answer } from '../../../catalogue/query/child.ts';
+import { ask, hasSecondStatement } from '../../../catalogue/query/query.ts';
+import { MinutebookError } from '../../../pipeline/errors.ts';
+import { defineTask, publicFlag } from '../task.ts';
+
+export const sql = defineTask({
+  input: z.strictObject({
+    sql: z.string(),
+    parameters: z.array(z.union([z.string(), z.number(), z.null()])).default([]),
+    timeoutSeconds: z.number().positive().max(86_400).default(limits.querySeconds),
+    public: publicFlag,
+  }),
+  /** The columns come first, and then the rows in batches. The process ends when the caller stops reading. */
+  async run({ catalogue }, input, { signal }): Promise<AsyncIterable<Answer>> {
+    const { sql, parameters, timeoutSeconds: seconds, public: isPublic } = input;
+    if (hasSecondStatement(sql))
+      throw new MinutebookError('bad_args', 'Only one SQL statement can be run at a time. Run each by itself.');
+    const file = await catalogue.currentFile(isPublic);
+    signal.throwIfAborted();
+    return ask({ file, sql, parameters, seconds, signal, documentedOnly: isPublic });
+  },
+});
