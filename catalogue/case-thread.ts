@@ -39,6 +39,7 @@ export interface Step {
   readonly reason: string;
   readonly decisions: readonly {
     readonly outcome: string;
+    readonly uncertain: boolean;
     readonly text: string;
     readonly operative: string | null;
     readonly amounts: readonly StepAmount[];
@@ -95,7 +96,7 @@ export function stepReader(db: DatabaseSync): (id: string) => Step[] {
       WHERE i.case_id = ? ORDER BY m.date, i.meeting, i.position`,
   );
   const decisions = db.prepare(
-    'SELECT id, outcome, text, operative, page FROM decisions WHERE item = ? ORDER BY position',
+    'SELECT id, outcome, uncertain, text, operative, page FROM decisions WHERE item = ? ORDER BY position',
   );
   const amounts = db.prepare('SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY position');
   const ways = wayReader(db);
@@ -111,8 +112,9 @@ export function stepReader(db: DatabaseSync): (id: string) => Step[] {
       closed: row.closed === 1,
       page: Number(row.page_start),
       reason: String(row.case_reason),
-      decisions: decisions.all(String(row.id)).map(({ id: decision, outcome, text, operative, page }) => ({
+      decisions: decisions.all(String(row.id)).map(({ id: decision, outcome, uncertain, text, operative, page }) => ({
         outcome: String(outcome),
+        uncertain: uncertain === 1,
         text: String(text),
         operative: textOrNull(operative),
         amounts: amounts.all(String(decision)).map(({ value, currency, kind, counted }) => ({
@@ -121,7 +123,7 @@ export function stepReader(db: DatabaseSync): (id: string) => Step[] {
           kind: textOrNull(kind),
           counted: counted === 1,
         })),
-        page: page === null ? null : Number(page),
+        page: Number(page),
       })),
       next:
         row.next_item === null

@@ -50,6 +50,7 @@ export const personDissent = z.object({
   title: z.string(),
   text: z.string(),
   outcome: z.string(),
+  uncertain: z.coerce.boolean().describe('true if the outcome may be misread'),
   operative: optionalText,
   party: optionalText.describe("set if it is the dissent of the person's party, and the person was present"),
   page: z.int().nullable(),
@@ -60,7 +61,7 @@ export type PersonDissent = z.infer<typeof personDissent>;
 export function dissentReader(db: DatabaseSync): (person: string) => PersonDissent[] {
   const select = (party: string): string =>
     `SELECT b.id AS id, m.id AS document, i.id AS item, format('/items/%d/decisions/%d', i.position - 1, x.position - 1) AS fact,
-      m.date AS date, i.title, b.text, x.outcome, x.operative, ${party} AS party, b.page, i.position AS position
+      m.date AS date, i.title, b.text, x.outcome, x.uncertain, x.operative, ${party} AS party, b.page, i.position AS position
       FROM dissent b JOIN decisions x ON x.id = b.decision JOIN items i ON i.id = x.item
       JOIN meetings m ON m.id = i.meeting AND m.preferred`;
   const rows = db.prepare(

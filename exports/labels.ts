@@ -32,6 +32,13 @@ export const outcomeLabels: Labels<Exclude<Outcome, 'unknown'>> = {
   },
 };
 
+const uncertainLabels = { en: 'uncertain', da: 'usikkert' } as const;
+
+/** Adds the mark of an uncertain outcome to its name: `Rejected (uncertain)`. */
+export function markedOutcome(name: string, isUncertain: boolean, language: 'en' | 'da' = 'en'): string {
+  return isUncertain ? `${name} (${uncertainLabels[language]})` : name;
+}
+
 export const ballotLabels: Labels<BallotOption> = {
   en: {
     yes: 'For',

@@ -2,7 +2,7 @@
 
 import { adopted } from '../catalogue/outcomes.ts';
 import type { DecisionSummary, ItemSummary } from '../schemas/decision-summary.ts';
-import { amountLabels, outcomeLabels, resultLabels } from './labels.ts';
+import { amountLabels, markedOutcome, outcomeLabels, resultLabels } from './labels.ts';
 import { moneyText } from './money.ts';
 
 export interface ResultLine {
@@ -72,19 +72,22 @@ export function resultLines(summary: ItemSummary, language: Language, snippet = 
   return omitted.length > 0 ? [...lines, { about: `${words[language].further}: ${omitted.length}`, facts: [] }] : lines;
 }
 
-export const resultColumns = ['tally', 'opponents', 'amounts'] as const;
+const factColumns = ['tally', 'opponents', 'amounts'] as const;
+export const resultColumns = [...factColumns, 'uncertain_outcomes'] as const;
 
 /** The cells of `resultColumns`, with one line for each fact. No list is shortened. */
 export function resultCells(summary: ItemSummary): string[] {
   const whole = { names: Infinity, amounts: Infinity };
   const all = subjectsOf(summary, 'en').map((subject) => ({ about: subject.about, ...factsOf(subject, 'en', whole) }));
-  return resultColumns.map((column) =>
+  const uncertain = summary.decisions.flatMap((decision) => (decision.uncertain ? decision.outcome : []));
+  const cells = factColumns.map((column) =>
     all
       .flatMap(({ about, [column]: facts }) =>
         facts.filter(hasValue).map((fact) => fact.join(': ') + (about && ` [${about}]`)),
       )
       .join('\n'),
   );
+  return [...cells, uncertain.join('; ')];
 }
 
 const hasValue = ([, value]: readonly [string, string]): boolean => value !== '';
@@ -112,7 +115,9 @@ function subjectsOf({ decisions, otherVotes }: ItemSummary, language: Language, 
   const [texts, motions] = [decisions.map(({ text }) => text), otherVotes.map(({ motion }) => motion)];
   const decided = decisions.map(({ matched, ...rest }) => {
     const text = once(rest.text, texts);
-    const about = rest.outcome === 'unknown' ? text : `${outcomeLabels[language][rest.outcome]}: ${text}`;
+    const { outcome, uncertain } = rest;
+    const about =
+      outcome === 'unknown' ? text : `${markedOutcome(outcomeLabels[language][outcome], uncertain, language)}: ${text}`;
     return { ...rest, about: decisions.length > 1 ? about : '', rank: matched ? 2 : 1 };
   });
   const voted = otherVotes.map((vote): Subject => {
@@ -128,7 +133,7 @@ function factsOf(
   { outcome, vote, dissent, amounts }: Subject,
   language: Language,
   limits: Omit<typeof shown, 'decisions'>,
-): Record<(typeof resultColumns)[number], ResultLine['facts']> {
+): Record<(typeof factColumns)[number], ResultLine['facts']> {
   const t = words[language];
   const list = (values: readonly string[], limit: number): string =>
     values.slice(0, limit).join('; ') + (values.length > limit ? ` (+${values.length - limit} ${t.more})` : '');

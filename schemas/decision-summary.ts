@@ -20,6 +20,7 @@ export type OtherVote = z.infer<typeof otherVote>;
 export const decisionSummary = z.object({
   id: z.string().describe('document id, a full stop, and the id in the record'),
   outcome,
+  uncertain: z.boolean().describe('true if the outcome may be misread'),
   text: z.string().describe('the start of its operative text, or else of its own'),
   page: z.int().nullable(),
   matched: z.boolean().describe('true if it has a word of the query'),
@@ -40,6 +41,14 @@ export interface ItemSummary {
   /** In printed order, each with its tally, opponents and amounts. */
   readonly decisions: readonly DecisionSummary[];
   readonly otherVotes: readonly OtherVote[];
+}
+
+/** The outcomes of an item, each once. One is uncertain unless a decision states it with certainty. */
+export function markedOutcomes(
+  decisions: readonly Pick<DecisionSummary, 'outcome' | 'uncertain'>[],
+): Pick<DecisionSummary, 'outcome' | 'uncertain'>[] {
+  const groups = Map.groupBy(decisions, (decision) => decision.outcome);
+  return Array.from(groups, ([value, group]) => ({ outcome: value, uncertain: group.every((each) => each.uncertain) }));
 }
 
 /**

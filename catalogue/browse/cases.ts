@@ -16,6 +16,7 @@ const step = z.object({
   decisions: z.array(
     z.object({
       outcome: z.string(),
+      uncertain: z.boolean().describe('true if the outcome may be misread'),
       text: z.string(),
       operative: optionalText.describe('what the outcome applies to, one line for each point'),
       amounts: z.array(

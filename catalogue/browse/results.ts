@@ -79,7 +79,7 @@ export function resultsOf(db: DatabaseSync, query: z.infer<typeof resultsQuery>)
         .slice(cursor)
         .map((item) => readHit(item, false));
   const hasMore = hits.length > limit && end < searchLimits.ranked;
-  const [read, label] = [resultReader(db), paperLabeller(db)];
+  const [read, label] = [resultReader(db, query.outcome ?? null), paperLabeller(db)];
   const room = cursor > 0 && hits.length === 0 ? 0 : Math.max(0, limit - hits.length);
   const partial = (found?.partial ?? []).slice(0, room).map((hit) => ({ ...label(read(hit)), missing: hit.missing }));
   return {
@@ -98,13 +98,14 @@ function paperLabeller(db: DatabaseSync): (found: SearchResult) => SearchResult 
   };
 }
 
-function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
+function resultReader(db: DatabaseSync, outcome: string | null): (hit: Hit) => SearchResult {
   const items = db.prepare('SELECT position, case_id FROM items WHERE id = ?');
   // The place that the snippet names, otherwise the item's first.
   const passages = db.prepare(
-    `SELECT kind, position, text, p.value ->> 'page' AS page, p.value ->> 'start' AS start, p.value ->> 'end' AS "end"
-      FROM (SELECT 'decision' AS kind, position, ${fullDecision} AS text, places, 0 AS operative FROM decisions WHERE item = ?1
-        UNION ALL SELECT 'decision', position, operative, operative_places, 1 FROM decisions WHERE item = ?1 AND operative IS NOT NULL
+    `WITH quotable AS (SELECT * FROM decisions WHERE item = ?1 AND (?5 IS NULL OR outcome = ?5))
+      SELECT kind, position, text, p.value ->> 'page' AS page, p.value ->> 'start' AS start, p.value ->> 'end' AS "end"
+      FROM (SELECT 'decision' AS kind, position, ${fullDecision} AS text, places, 0 AS operative FROM quotable
+        UNION ALL SELECT 'decision', position, operative, operative_places, 1 FROM quotable WHERE operative IS NOT NULL
         UNION ALL SELECT 'section', position, text, places, 0 FROM sections WHERE item = ?1) LEFT JOIN json_each(places) p
       ORDER BY (kind IS ?2 AND page IS ?3 AND p.value -> 'box' IS ?4) DESC, kind, position, operative, p.key LIMIT 1`,
   );
@@ -117,7 +118,7 @@ function resultReader(db: DatabaseSync): (hit: Hit) => SearchResult {
       });
     const item = items.get(hit.item);
     const { kind = null, page = null, box = null, text, highlights = [] } = hit.snippet ?? {};
-    const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box));
+    const passage = passages.get(hit.item, kind, page, box && JSON.stringify(box), outcome);
     const snippet = passage && {
       ...passage,
       text: text ?? excerpt(String(passage.text), excerptLength),

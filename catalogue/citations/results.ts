@@ -130,7 +130,8 @@ export function* personResults(db: DatabaseSync, name: string): Results {
   const ballots = `SELECT person, "option", basis, item, title, vote FROM voting_record WHERE person = ?
     ORDER BY "option" <> 'no', date DESC, vote`;
   for (const { id: person, dissent } of people) {
-    for (const { id, item, title, outcome } of dissent) yield { ...cited('dissent', id), person, item, title, outcome };
+    for (const { id, item, title, outcome, uncertain } of dissent)
+      yield { ...cited('dissent', id), person, item, title, outcome, ...(uncertain && { uncertain: 1 }) };
     for (const { vote, ...ballot } of select(db, ballots, person)) yield { ...cited('votes', vote), ...ballot };
     const elections = "SELECT DISTINCT item FROM offices WHERE person = ? AND basis = 'election' ORDER BY item";
     for (const { item } of select(db, elections, person)) yield itemSummary(db, String(item));

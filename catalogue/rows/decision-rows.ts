@@ -13,10 +13,10 @@ import type {
 } from '../tables/decisions.ts';
 import { confirmedBy } from './confirmed-by.ts';
 import type { Ids } from './ids.ts';
-import { flag, placeOf, placesOf } from './places.ts';
+import { citedPage, flag, placeOf, placesOf } from './places.ts';
 import { isUnknownAmount } from './unknown-amounts.ts';
 
-export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
+export function decisionRows(item: Item, ids: Ids, uncertain: ReadonlySet<string>): DecisionRow[] {
   return item.decisions.map((decision, index) => ({
     id: ids.of(decision.id),
     item: ids.of(item.id),
@@ -38,12 +38,14 @@ export function decisionRows(item: Item, ids: Ids): DecisionRow[] {
     ),
     confidence: decision.confidence,
     ...placeOf(decision.evidence),
+    page: citedPage(decision, item),
     places: placesOf(decision.evidence),
     operative: decision.operative?.map(({ text }) => text).join('\n') || null,
     operative_places: decision.operative?.length
       ? placesOf(decision.operative.flatMap(({ evidence }) => evidence))
       : null,
     confirmed_by: confirmedBy(decision, 'decision'),
+    uncertain: flag(uncertain.has(decision.id)),
   }));
 }
 
@@ -108,7 +110,7 @@ export function electionRows(decision: Decision, ids: Ids): ElectionRow[] {
   }));
 }
 
-export function voteRows(item: Item, ids: Ids): VoteRow[] {
+export function voteRows(item: Item, ids: Ids, uncertain: ReadonlySet<string>): VoteRow[] {
   return item.votes.map((vote, index) => ({
     id: ids.of(vote.id),
     item: ids.of(item.id),
@@ -130,6 +132,7 @@ export function voteRows(item: Item, ids: Ids): VoteRow[] {
     ...placeOf(vote.evidence),
     places: placesOf(vote.evidence),
     confirmed_by: confirmedBy(vote, 'vote'),
+    uncertain: flag(uncertain.has(vote.id)),
   }));
 }
 

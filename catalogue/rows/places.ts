@@ -1,5 +1,6 @@
 // Converts evidence to the location columns.
 import type { Evidence } from '../../schemas/evidence.ts';
+import type { Item } from '../../schemas/record.ts';
 
 interface Place {
   readonly page: number | null;
@@ -12,6 +13,11 @@ interface Place {
 export function placeOf([first]: readonly Evidence[]): Place {
   if (first === undefined) return { page: null, box: null, text_start: null, text_end: null };
   return { page: first.page, box: JSON.stringify(first.box), text_start: first.start, text_end: first.end };
+}
+
+/** The page on which a fact of an item begins. One without evidence, which a person has typed, has the page of the item. */
+export function citedPage({ evidence }: Pick<Item, 'evidence'>, item: Item): number {
+  return evidence[0]?.page ?? item.pageStart;
 }
 
 /** All locations of a fact as JSON. */

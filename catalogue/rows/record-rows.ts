@@ -14,6 +14,7 @@ import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/do
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { AttachmentRow, ItemRow, PassageRow, SectionRow } from '../tables/items.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
+import { uncertainFacts } from '../uncertainty.ts';
 import {
   amountRows,
   ballotRows,
@@ -98,6 +99,7 @@ export function recordRows(
   const { items, language } = record;
   const decisions = items.flatMap((item) => item.decisions);
   const closed = closedItems(items);
+  const uncertain = uncertainFacts(record);
   const keywords = hasFacets ? keywordsOf(record) : [];
   return {
     documents: [documentRow(record, version, sha256, withheldItems)],
@@ -108,12 +110,12 @@ export function recordRows(
     items: items.map((item, index) => itemRow(item, record, ids, closed, keywords[index])),
     sections: items.flatMap((item) => sectionRows(item, ids)),
     passages: [],
-    decisions: items.flatMap((item) => decisionRows(item, ids)),
+    decisions: items.flatMap((item) => decisionRows(item, ids, uncertain)),
     amounts: items.flatMap((item) => item.decisions.flatMap((decision) => amountRows(decision, ids))),
     item_amounts: items.flatMap((item) => itemAmountRows(item, ids)),
     dissent: decisions.flatMap((decision) => dissentRows(decision, ids, language)),
     elections: decisions.flatMap((decision) => electionRows(decision, ids)),
-    votes: items.flatMap((item) => voteRows(item, ids)),
+    votes: items.flatMap((item) => voteRows(item, ids, uncertain)),
     ballots: items.flatMap(({ votes }) => votes.flatMap((vote) => ballotRows(vote, ids, language))),
     attachments: [
       ...attachmentRows(record.attachments, null, record, ids, closed),

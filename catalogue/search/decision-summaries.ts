@@ -42,6 +42,7 @@ export function summaryReader(db: DatabaseSync): (item: string, matches?: (text:
       const others = dissenters.all(id).filter(({ who }) => !against.some((voter) => voter.who === who));
       return decisionSummary.parse({
         ...row,
+        uncertain: row.uncertain === 1,
         text: excerpt(String(row.operative ?? row.text), textLength),
         matched: matches?.(String(row.whole)) ?? false,
         vote: own && { ...own, ...own.counts, against: against.map(nameOf) },

@@ -73,7 +73,7 @@ export function search(db: DatabaseSync, typed: string, options: SearchOptions, 
   const room = Math.min(limit - complete.length, searchLimits.partialHits);
   const { wanted, items } = partialItems(db, { ...prepared, complete }, room);
   if (items.length === 0) return found;
-  const view = hitReader(db, { wanted });
+  const view = hitReader(db, { wanted, outcome: options.outcome });
   return { ...found, partial: items.map(({ item, byCompound, missing }) => ({ ...view(item, byCompound), missing })) };
 }
 
@@ -109,7 +109,7 @@ export function nearestItems(db: DatabaseSync, typed: string, options: SearchOpt
 
 interface Prepared {
   readonly typed: string;
-  readonly query: ExpandedQuery;
+  readonly query: ExpandedQuery & Pick<Filters, 'outcome'>;
   readonly conditions: readonly Condition[];
   readonly language: string | null;
   readonly sort: SortOrder;
@@ -117,7 +117,7 @@ interface Prepared {
 
 function prepare(db: DatabaseSync, typed: string, options: SearchOptions): Prepared {
   const { language } = parseFilter(options);
-  const query = expandQuery(db, parseQuery(typed), language);
+  const query = { ...expandQuery(db, parseQuery(typed), language), outcome: options.outcome };
   return { typed, query, conditions: conditionsOf(db, options), language, sort: options.sort ?? 'relevance' };
 }
 
@@ -239,7 +239,7 @@ const documentHead = `SELECT m.id AS meeting, coalesce(m.title, d.name) AS title
 
 export function hitReader(
   db: DatabaseSync,
-  { wanted }: Pick<ExpandedQuery, 'wanted'>,
+  { wanted, outcome }: Pick<ExpandedQuery, 'wanted'> & Pick<Filters, 'outcome'>,
 ): (item: string, byCompound: boolean) => Hit {
   const head = db.prepare(
     `SELECT i.*, ${organizationName} AS organization, ${shownBodyName('m')} AS body,
@@ -253,6 +253,8 @@ export function hitReader(
       (isPassages(item) ? db.prepare(documentHead).get(item.slice(0, -passagesSuffix.length)) : head.get(item)) ?? {};
     const language = textOrNull(row.language) ?? 'und';
     const passages = passagesOf(item);
+    // A search for one outcome must not quote a decision that has another.
+    const quotable = passages.filter(({ kind, label }) => !outcome || kind !== 'decision' || label === outcome);
     return {
       item,
       document: String(row.meeting),
@@ -267,7 +269,7 @@ export function hitReader(
       ...summaryOf(item, (text) => marked(text, wanted, language).highlights.length > 0),
       page: Number(row.page_start),
       box: row.box === null ? null : boxSchema.parse(JSON.parse(String(row.box))),
-      snippet: snippetOf(passages, wanted, language),
+      snippet: snippetOf(quotable, wanted, language),
       byCompound,
     };
   };

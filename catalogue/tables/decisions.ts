@@ -1,4 +1,5 @@
 // The tables of decisions, votes and ballots.
+import { minStatedConfidence } from '../uncertainty.ts';
 import {
   column,
   confidence,
@@ -12,6 +13,12 @@ import {
   type Row,
   table,
 } from './column.ts';
+
+const uncertain = (what: string) =>
+  column(
+    'flag',
+    `1 if the ${what} may be misread: the confidence is below ${minStatedConfidence}, or a language model and the tagger disagree`,
+  );
 
 export const decisions = table({
   name: 'decisions',
@@ -32,6 +39,7 @@ export const decisions = table({
     amounts: column('json', '[{value, currency, verbatim, kind, confidence}]; one row each in `amounts`'),
     confidence,
     ...place,
+    page: column('integer', 'the PDF page to cite: where its text begins, or else the page of its item'),
     places,
     operative: optional(
       'text',
@@ -39,6 +47,7 @@ export const decisions = table({
     ),
     operative_places: optional('json', 'where that is printed, like `places`'),
     confirmed_by: confirmedBy,
+    uncertain: uncertain('outcome'),
   },
   indices: ['outcome'],
 });
@@ -162,6 +171,7 @@ export const votes = table({
     mover_person: link('people', 'the mover in `people`; null if the name fits no member or attendee'),
     seconder_person: link('people', 'the seconder in `people`; null if the name fits no member or attendee'),
     confirmed_by: confirmedBy,
+    uncertain: uncertain('result'),
   },
   indices: ['result'],
 });

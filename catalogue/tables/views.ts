@@ -117,21 +117,21 @@ export const views: readonly View[] = [
     name: 'decisions_with_meeting',
     note: 'Every decision with its item, body and date.',
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome, x.text, x.confidence, x.page,
-      x.operative, ${bodyColumns}
+      x.operative, ${bodyColumns}, x.uncertain
       FROM decisions x ${throughItem}`,
   },
   {
     name: 'rejected_proposals',
     note: 'The decisions that rejected something, and the votes that failed. A rejection with a vote has a row for each, and `repeated` is 1 in the row of the vote.',
     sql: `SELECT 'decision' AS kind, x.id AS id, ${meetingColumns}, ${itemColumns}, x.text, x.page,
-      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}
+      x.operative, v.yes, v.no, 0 AS repeated, ${bodyColumns}, x.uncertain
       FROM decisions x ${throughItem} LEFT JOIN votes v ON v.id = (SELECT max(f.id) FROM votes f
         WHERE f.item = x.item AND f.result IS NOT 'pass' AND instr(x.votes, json_quote(f.id)))
       WHERE x.outcome = 'rejected'
       UNION ALL
       SELECT 'vote', x.id, ${meetingColumns}, ${itemColumns}, x.motion, x.page, NULL, x.yes, x.no,
       x.id IN (SELECT max(f.id) FROM decisions r JOIN votes f ON f.item = r.item AND f.result IS NOT 'pass'
-        AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}
+        AND instr(r.votes, json_quote(f.id)) WHERE r.item = x.item AND r.outcome = 'rejected' GROUP BY r.id), ${bodyColumns}, x.uncertain
       FROM votes x ${throughItem} WHERE x.result = 'fail'`,
   },
   {
@@ -140,7 +140,7 @@ export const views: readonly View[] = [
     sql: `SELECT x.id AS decision, ${meetingColumns}, ${itemColumns}, x.outcome,
       iif(a.value = CAST(a.value AS INTEGER), CAST(a.value AS INTEGER), a.value) AS value, a.currency, a.verbatim,
       coalesce(a.page, x.page) AS page, a.kind, a.counted, a.count_reason, d.review = 'reviewed' AS reviewed, x.text, x.operative,
-      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt
+      ${bodyColumns}, a.unknown, a.id AS amount, a.confidence, a.confirmed_by, a.doubt, x.uncertain
       FROM decisions x ${throughItem} JOIN amounts a ON a.decision = x.id`,
   },
   {
@@ -206,7 +206,7 @@ export const views: readonly View[] = [
     name: 'dissent_with_meeting',
     note: 'Every recorded dissent with its person or party, decision, body and date.',
     sql: `SELECT b.id AS dissent, b.person, coalesce(p.name, b.name) AS name, ${party}, ${partyKey}, p.ambiguous, b.text,
-      ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.operative, b.page, ${bodyColumns}
+      ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.operative, b.page, ${bodyColumns}, x.uncertain
       FROM dissent b JOIN decisions x ON x.id = b.decision ${throughItem}
       LEFT JOIN people p ON p.id = b.person LEFT JOIN attendance a ON a.id = b.attendance`,
   },
@@ -242,7 +242,7 @@ export const views: readonly View[] = [
     note: 'The pending matters: postponed, referred and returned items of which [no later mention was found](questions.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then. `unconfirmed` is 1 if the outcome may be misread.',
     sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
       (SELECT count(DISTINCT l.meeting_key) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns},
-      x.confirmed_by IS NULL AND (x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o
+      x.confirmed_by IS NULL AND (x.uncertain OR x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o
         WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(decided)})) AS unconfirmed
       FROM decisions x ${throughItem}
       WHERE x.outcome IN ${sqlList(deferred)} AND i.next_item IS NULL AND i.next_reason IS NOT '${settledByUser}' AND NOT EXISTS

@@ -1,4 +1,6 @@
 // The sheets of the workbook: their names and columns in each language, and the rows that a record gives them.
+import { citedPage } from '../../catalogue/rows/places.ts';
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { decidingVote } from '../../schemas/decision-summary.ts';
 import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
@@ -53,10 +55,24 @@ function perItem<Fact extends Pick<Item, 'evidence'>>(
         item.title,
         ...cells(fact, language, item),
         item.caseNumber,
-        fact.evidence[0]?.page ?? item.pageStart,
+        citedPage(fact, item),
       ]),
     );
 }
+
+const decisionCells = perItem(
+  (item) => item.decisions,
+  (decision, language, item) => {
+    const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
+    return [
+      decisionText(decision),
+      decision.outcome === 'unknown' ? null : outcomeLabels[language][decision.outcome],
+      Math.round(decision.confidence * 100),
+      ...countsOf(decidingVote(decision.outcome, votes)),
+      decision.dissent.map(({ person, group, text }) => ({ name: person ?? group ?? text })),
+    ];
+  },
+);
 
 export const sheets: readonly Sheet[] = [
   {
@@ -70,20 +86,16 @@ export const sheets: readonly Sheet[] = [
       ...countColumns,
       column('Dissent', 'Mindretal', 24),
       ...placeColumns,
+      column('Uncertain outcome', 'Usikkert udfald', 20),
     ],
-    rows: perItem(
-      (item) => item.decisions,
-      (decision, language, item) => {
-        const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
-        return [
-          decisionText(decision),
-          decision.outcome === 'unknown' ? null : outcomeLabels[language][decision.outcome],
-          Math.round(decision.confidence * 100),
-          ...countsOf(decidingVote(decision.outcome, votes)),
-          decision.dissent.map(({ person, group, text }) => ({ name: person ?? group ?? text })),
-        ];
-      },
-    ),
+    rows(record, language) {
+      const uncertain = uncertainFacts(record);
+      const decisions = record.items.flatMap((item) => item.decisions);
+      return decisionCells(record, language).map((cells, index) => [
+        ...cells,
+        answers[language][uncertain.has(decisions[index]?.id ?? '') ? 1 : 0],
+      ]);
+    },
   },
   {
     en: 'Items',

@@ -1,10 +1,8 @@
 // What the site states of a record: no doubtful outcomes, and no paragraphs as titles. Its JSON files are not affected.
+import { uncertainFacts } from '../../catalogue/uncertainty.ts';
 import { withoutDissentFrom } from '../../pipeline/public/unreviewed-ballots.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
-
-/** Measured in docs/evaluation.md#published-outcomes. */
-const minConfidence = 0.5;
 
 /** Characters. A longer title is a paragraph, as in old minutes, which have no headings. */
 const maxTitle = 160;
@@ -14,19 +12,16 @@ const noCounts = { yes: null, no: null, abstain: null, absent: null };
 
 export function withoutGuesses(record: MinutesRecord): MinutesRecord {
   const disputed = new Set(undecidedDisputes(record).map(({ fact }) => fact));
+  const uncertain = uncertainFacts(record);
   const disputedVotes = record.items.flatMap(({ votes }) => votes.filter(({ id }) => disputed.has(id)));
   const items = record.items.map((item) => ({
     ...item,
     decisions: item.decisions
       .map((decision) => withoutDissentFrom(disputedVotes, decision))
-      .map((decision) =>
-        decision.confidence < minConfidence || disputed.has(decision.id)
-          ? { ...decision, outcome: 'unknown' as const }
-          : decision,
-      ),
+      .map((decision) => (uncertain.has(decision.id) ? { ...decision, outcome: 'unknown' as const } : decision)),
     votes: item.votes.map((vote) => {
       if (disputed.has(vote.id)) return { ...vote, result: null, majority: null, counts: noCounts, ballots: [] };
-      return vote.confidence < minConfidence ? { ...vote, result: null } : vote;
+      return uncertain.has(vote.id) ? { ...vote, result: null } : vote;
     }),
   }));
   const attendance = record.attendance.map((person) =>

@@ -165,7 +165,15 @@ it('gives a download every amount, and names the vote of each opponent', async (
     'Vote: 8 for, 1 against\nMotion failed: 2 for, 7 against [Vote under this item · Failed]',
     'Voted against: Ek (F)\nDissent: Venstre\nVoted against: Holm [Vote under this item · Failed]',
     'Expenditure: 5 DKK; 4 DKK; 3 DKK; 2 DKK; 1 DKK',
+    '',
   ]);
+});
+
+it('marks an outcome that the website withholds', async () => {
+  const doubtful = { ...granted, outcome: 'rejected' as const, confidence: 0.4, votes: [final.id] };
+  const { hits } = await found(meeting([doubtful], [final]));
+  expect(hits[0]?.decisions.map(({ uncertain }) => uncertain)).toEqual([true]);
+  expect(hits.flatMap(resultCells).at(-1)).toBe('rejected');
 });
 
 it("counts a grant once if the meeting's schedule lists its cheque", async () => {

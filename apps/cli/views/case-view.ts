@@ -3,6 +3,7 @@
 import pc from 'picocolors';
 import type { OpenMatter } from '../../../catalogue/browse/open-matters.ts';
 import type { CaseThread, Step, StepAmount, Way } from '../../../catalogue/case-thread.ts';
+import { markedOutcome } from '../../../exports/labels.ts';
 import { moneyText } from '../../../exports/money.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
@@ -48,10 +49,13 @@ function headLines(step: Step | OpenMatter): string[] {
   ];
 }
 
-function decisionLines({ outcome, text, operative }: Pick<OpenMatter, 'outcome' | 'text' | 'operative'>): string[] {
+function decisionLines(
+  { outcome, text, operative }: Pick<OpenMatter, 'outcome' | 'text' | 'operative'>,
+  isUncertain = false,
+): string[] {
   const points = operative?.split('\n') ?? [];
   return [
-    wrapped(`${pc.green(outcome)} ${cut(printable(text))}`, 4),
+    wrapped(`${pc.green(markedOutcome(outcome, isUncertain))} ${cut(printable(text))}`, 4),
     ...points.map((point) => wrapped(`→ ${cut(printable(point))}`, 6)),
   ];
 }
@@ -64,7 +68,10 @@ function amountText({ value, currency, kind, counted: isCounted }: StepAmount): 
 function stepText(step: Step): string {
   const lines = [
     ...headLines(step),
-    ...step.decisions.flatMap((decision) => [...decisionLines(decision), ...decision.amounts.map(amountText)]),
+    ...step.decisions.flatMap((decision) => [
+      ...decisionLines(decision, decision.uncertain),
+      ...decision.amounts.map(amountText),
+    ]),
     ...step.ways.map((way) => wrapped(wayText(way), 4)),
     ...(step.next ? [`    ${pc.dim('taken up again')} ${oneLine(step.next.body ?? '')} ${step.next.date}`] : []),
     ...(step.open ? [`    ${pc.yellow('no later mention found')}`] : []),

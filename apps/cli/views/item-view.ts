@@ -1,6 +1,8 @@
 // An item of a record into readable text: heading, decisions, votes, attachments, where it goes next.
 
 import pc from 'picocolors';
+import { uncertainFacts } from '../../../catalogue/uncertainty.ts';
+import { markedOutcome } from '../../../exports/labels.ts';
 import { moneyText } from '../../../exports/money.ts';
 import type {
   Action,
@@ -28,6 +30,7 @@ export function itemText(item: Item, record: MinutesRecord, withheld?: string): 
   const indent = (item.level - 1) * levelIndent;
   const fact = (text: string): string => wrapped(text, indent + factIndent);
   const below = (text: string): string => wrapped(text, indent + factIndent + levelIndent);
+  const uncertain = uncertainFacts(record);
   // A vote on several decisions follows the last of them.
   const votesOf = Map.groupBy(item.votes, ({ id }) => item.decisions.findLast(({ votes }) => votes.includes(id)));
   const voteLines = (decision?: Decision): string[] =>
@@ -41,7 +44,7 @@ export function itemText(item: Item, record: MinutesRecord, withheld?: string): 
     ...item.decisions.flatMap((decision) => {
       const [lead = '', ...parts] = decisionLines(decision);
       return [
-        fact(decisionText({ ...decision, text: lead })),
+        fact(decisionText({ ...decision, text: lead }, uncertain.has(decision.id))),
         ...parts.map((part) => below(cut(printable(part)))),
         ...detailLines(decision).map(below),
         ...voteLines(decision),
@@ -107,8 +110,8 @@ function decisionLines({ text, parts = [] }: Decision): string[] {
   return [...lines, text.slice(at)].map((line) => line.trim()).filter((line, i) => i === 0 || line !== '');
 }
 
-function decisionText({ outcome, text, number }: Decision): string {
-  const label = (outcomeColours[outcome] ?? pc.dim)(`decision: ${outcome}`);
+function decisionText({ outcome, text, number }: Decision, isUncertain: boolean): string {
+  const label = (outcomeColours[outcome] ?? pc.dim)(`decision: ${markedOutcome(outcome, isUncertain)}`);
   const printed = number === null ? '' : `${oneLine(number)} `;
   return `${label} ${printed}${cut(printable(text))}`.trimEnd();
 }

@@ -4,7 +4,9 @@ import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { searchLimits } from '../../../catalogue/search/limits.ts';
 import type { Found, Hit, PartialHit } from '../../../catalogue/search/search.ts';
 import type { Marked } from '../../../catalogue/search/snippet.ts';
+import { markedOutcome } from '../../../exports/labels.ts';
 import { type ResultLine, resultLines } from '../../../exports/result-lines.ts';
+import { markedOutcomes } from '../../../schemas/decision-summary.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';
@@ -38,8 +40,9 @@ function hitText(hit: Hit | PartialHit): string {
   const { document, item, snippet } = hit;
   const body = [hit.body, hit.organization].filter((part) => part !== null).map((part) => oneLine(part));
   const where = [body.join(', '), hit.date ?? 'no date', hit.number === null ? null : `item ${oneLine(hit.number)}`];
+  const outcomes = markedOutcomes(hit.decisions).map(({ outcome, uncertain }) => markedOutcome(outcome, uncertain));
   const marks = [
-    hit.outcomes.length === 0 ? null : [...new Set(hit.outcomes)].join(', '),
+    outcomes.join(', ') || null,
     isPassages(item) ? pc.dim('outside the items') : null,
     hit.closed ? pc.magenta('closed') : null,
     hit.caseNumber === null ? null : pc.dim(`case ${oneLine(hit.caseNumber)}`),

@@ -12,7 +12,7 @@ import { useTitle } from '../frame/title.ts';
 import { Badge } from '../ui/badge.tsx';
 import { useListKeys } from '../ui/list-keys.ts';
 import { QueryState } from '../ui/states.tsx';
-import { TermBadge } from '../ui/term.tsx';
+import { OutcomeBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 import { Operative } from './operative.tsx';
 
@@ -108,7 +108,7 @@ function Step({
   );
 }
 
-function Decision({ outcome, text, operative, amounts }: CaseStep['decisions'][number]): ReactNode {
+function Decision({ outcome, uncertain, text, operative, amounts }: CaseStep['decisions'][number]): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const kinds: Readonly<Record<string, string>> = t.kinds;
@@ -119,7 +119,7 @@ function Decision({ outcome, text, operative, amounts }: CaseStep['decisions'][n
   return (
     <div>
       <p>
-        <TermBadge kind="outcome" value={outcome} /> {text}
+        <OutcomeBadge outcome={outcome} uncertain={uncertain} /> {text}
       </p>
       <Operative text={operative} />
       {labels.length > 0 && (

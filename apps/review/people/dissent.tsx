@@ -6,7 +6,7 @@ import { Operative } from '../cases/operative.tsx';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
-import { TermBadge } from '../ui/term.tsx';
+import { OutcomeBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
 export function Dissent({ dissent }: PersonDetails): ReactNode {
@@ -17,22 +17,24 @@ export function Dissent({ dissent }: PersonDetails): ReactNode {
       <h2>{t.dissent}</h2>
       <table className="table">
         <tbody>
-          {dissent.toReversed().map(({ id, document, fact, date, title, text, outcome, operative, party }) => (
-            <tr key={id}>
-              <td className="nowrap">{format.date(date)}</td>
-              <td className="person-motion">
-                <Link href={links.document(document, fact)} data-row>
-                  {title}
-                </Link>{' '}
-                {party && <small className="muted">{t.asParty}</small>}
-                <Operative text={operative} />
-                <p className="muted">{text}</p>
-              </td>
-              <td>
-                <TermBadge kind="outcome" value={outcome} />
-              </td>
-            </tr>
-          ))}
+          {dissent
+            .toReversed()
+            .map(({ id, document, fact, date, title, text, outcome, uncertain, operative, party }) => (
+              <tr key={id}>
+                <td className="nowrap">{format.date(date)}</td>
+                <td className="person-motion">
+                  <Link href={links.document(document, fact)} data-row>
+                    {title}
+                  </Link>{' '}
+                  {party && <small className="muted">{t.asParty}</small>}
+                  <Operative text={operative} />
+                  <p className="muted">{text}</p>
+                </td>
+                <td>
+                  <OutcomeBadge outcome={outcome} uncertain={uncertain} />
+                </td>
+              </tr>
+            ))}
         </tbody>
       </table>
     </section>

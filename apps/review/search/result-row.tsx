@@ -5,6 +5,7 @@ import type { MarkedText, SearchResult } from '../../../catalogue/browse/results
 import type { SimilarList } from '../../../catalogue/browse/similar.ts';
 import { isPassages } from '../../../catalogue/search/definitions.ts';
 import { resultLines } from '../../../exports/result-lines.ts';
+import { markedOutcomes } from '../../../schemas/decision-summary.ts';
 import { LinkDialog } from '../cases/matter-edits.tsx';
 import { messages as caseMessages } from '../cases/messages.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
@@ -16,7 +17,7 @@ import { Badge } from '../ui/badge.tsx';
 import { bodyNames } from '../ui/body-names.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
-import { TermBadge } from '../ui/term.tsx';
+import { OutcomeBadge, TermBadge } from '../ui/term.tsx';
 import { messages } from './messages.ts';
 
 /** A partial match also has the words that it lacks. */
@@ -52,8 +53,8 @@ export function ResultRow({ result }: { readonly result: ListedResult }): ReactN
             <span className="muted">{result.number}</span> {title.text ? <Highlighted {...title} /> : '…'}
           </Link>
         </h2>
-        {[...new Set(result.outcomes)].map((outcome) => (
-          <TermBadge key={outcome} kind="outcome" value={outcome} />
+        {markedOutcomes(result.decisions).map((marked) => (
+          <OutcomeBadge key={marked.outcome} {...marked} />
         ))}
         {result.paper && <TermBadge kind="kind" value={result.paper} />}
         {isOutside && <Badge>{t.outside}</Badge>}

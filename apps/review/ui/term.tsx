@@ -1,6 +1,7 @@
 // Shows an enumerated value of a record in the interface language.
 import type { ReactNode } from 'react';
-import { useMessages } from '../frame/language.tsx';
+import { markedOutcome } from '../../../exports/labels.ts';
+import { useLanguage, useMessages } from '../frame/language.tsx';
 import { Badge, type Tone } from './badge.tsx';
 import { terms } from './terms.ts';
 
@@ -33,6 +34,20 @@ interface TermBadgeProps {
   readonly kind: Kind;
   readonly value: string;
   readonly isSuggested?: boolean;
+}
+
+/** An uncertain outcome has no colour, which would state it. */
+export function OutcomeBadge({
+  outcome,
+  uncertain,
+}: {
+  readonly outcome: string;
+  readonly uncertain: boolean;
+}): ReactNode {
+  const term = useTerm();
+  const { language } = useLanguage();
+  if (!uncertain) return <TermBadge kind="outcome" value={outcome} />;
+  return <Badge>{markedOutcome(term('outcome', outcome), true, language)}</Badge>;
 }
 
 export function TermBadge({ kind, value, isSuggested }: TermBadgeProps): ReactNode {

@@ -95,7 +95,7 @@ it('serves the amounts in a workbook and in the CSV file of a search', async () 
   const sheets = await readExcelFile(Buffer.from(await response.arrayBuffer()));
   expect(sheets.find(({ sheet }) => sheet === 'Amounts')?.data[1]).toContain(900);
   const csv = await (await ask('/v1/search.csv?q=jetty')).text();
-  expect(csv).toMatch(/,operative,tally,opponents,amounts\r\n.*,Expenditure: 900 GBP\r\n/);
+  expect(csv).toMatch(/,operative,tally,opponents,amounts,uncertain_outcomes\r\n.*,Expenditure: 900 GBP,""\r\n/);
   expect(await (await ask('/v1/search.csv?q=jetty&locale=da')).text()).toContain(';operative;tally;');
   const headers = { authorization: `Bearer ${keys.owner.key}`, 'accept-language': 'da-DK,en;q=0.8' };
   const spending = async (query: string) => (await fetch(`${address}/v1/spending.csv${query}`, { headers })).text();
