@@ -220,6 +220,7 @@ const typeset = z.strictObject({
   moves: z.array(move).optional().describe('where the words of the stored PDF are, if the pages are reflowed'),
   repeatedWords: z.array(z.string()).optional().describe('of the column heads that are repeated in each item'),
   unreadWords: z.int().optional().describe('distinct words of headers and footers that are not typeset'),
+  lostWords: z.int().optional().describe('words of the original that its conversion lacks, if they are many'),
   language: z.string().optional().describe('as the file declares it'),
 });
 export type Typeset = z.infer<typeof typeset>;

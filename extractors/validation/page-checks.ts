@@ -25,6 +25,7 @@ export function pageIssues(layout: Layout, info: DocumentInfo, isWebPage = false
     ...hiddenIssues(layout),
     ...omissionIssues(info, isWebPage),
     ...marginIssues(info),
+    ...conversionIssues(info),
     ...fileIssues(info),
   ];
 }
@@ -248,6 +249,12 @@ function marginIssues({ typeset }: DocumentInfo): Issue[] {
   if (!typeset?.unreadWords) return [];
   const message = `The headers and footers have ${typeset.unreadWords === 1 ? '1 word that is' : `${typeset.unreadWords} words that are`} not read. Only the first page's header and three lines of its footer are. To read all of them, save the file as PDF.`;
   return [issueOf('TEXT_EXCLUDED', 'info', '/file', message)];
+}
+
+function conversionIssues({ typeset }: DocumentInfo): Issue[] {
+  if (!typeset?.lostWords) return [];
+  const message = `About ${typeset.lostWords} words of the original were lost when LibreOffice converted it. Open it in Word, save it as DOCX or PDF, and import that file.`;
+  return [issueOf('TEXT_LOST', 'warning', '/file', message)];
 }
 
 function fileIssues(info: DocumentInfo): Issue[] {

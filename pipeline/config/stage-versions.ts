@@ -11,7 +11,7 @@ import { engineVersion, ocrStages } from './ocr-version.ts';
  */
 const versions = {
   intake: '1',
-  read: `12 pdfjs ${pdfjs.version}`,
+  read: `13 pdfjs ${pdfjs.version}`,
   judge: '5',
   recognise: `${ocrStages.current} ${engineVersion}`,
   'lay out': '25',

@@ -61,7 +61,8 @@ async function convertIn(folder: string, program: string, job: OfficeJob): Promi
   const command = [
     ...confinement(job.sandbox ?? (await describeSandbox()), limits),
     program,
-    `-env:UserInstallation=${pathToFileURL(profile).href}`,
+    // LibreOffice would expand `$NAME` in the address, and make a profile with its default settings there.
+    `-env:UserInstallation=${pathToFileURL(profile).href.replaceAll('$', '%24')}`,
     ...['--headless', '--norestore', '--nolockcheck', `--infilter=${importFilters[job.filter]}`],
     ...['--convert-to', 'docx:MS Word 2007 XML', '--outdir', folder, input],
   ];

@@ -63,7 +63,7 @@ export interface RevisionOptions {
   readonly hasLostAnchors?: boolean;
 }
 
-export const hiddenBoxDoubt = 'one of its text boxes may be hidden in Word, and the conversion does not say which';
+export const conversionDoubt = 'its conversion may show text that is hidden, deleted or moved in the original';
 
 /** Only `blocks` and `footer` decide the document's id. */
 export interface FormattedText {

@@ -12,7 +12,6 @@ import { writeTextPdf } from '../text-pdf.ts';
 import { changingResults } from './fields.ts';
 import {
   attributeOf,
-  descendantsOf,
   elementsIn,
   pack,
   parseXml,
@@ -21,7 +20,7 @@ import {
   type XmlElement,
   type XmlNode,
 } from './package.ts';
-import { hiddenShapeName, preparedRtf } from './rich-text.ts';
+import { hiddenShapeName } from './rich-text.ts';
 
 /** The parts that hold text. */
 const story = /^word\/(?:document|header\d{0,9}|footer\d{0,9}|footnotes|endnotes|comments)\.xml$/;
@@ -65,13 +64,4 @@ function withoutResults(parent: XmlElement, results: ReadonlySet<XmlElement>): X
 function runProperties(properties: XmlElement): XmlNode[] {
   const all = elementsIn(properties);
   return all.some(({ name }) => name === 'rStyle') ? all.filter((one) => attributeOf(one, 'fill') !== 'auto') : all;
-}
-
-/** True if an RTF file has more hidden shapes than are marked in the DOCX that was made of it. */
-export function hasUnmarkedShapes(rtf: Buffer, docx: Buffer): boolean {
-  const { hiddenShapes } = preparedRtf(rtf);
-  if (hiddenShapes === 0) return false;
-  const stories = [...unpack(docx, (name) => story.test(name)).values()].filter(({ length }) => length > 0);
-  const marked = stories.flatMap((bytes) => descendantsOf(parseXml(bytes))).filter(isMarked);
-  return new Set(marked.map((each) => attributeOf(each, 'name'))).size < hiddenShapes;
 }

@@ -34,7 +34,7 @@ export function uncover(pdf: Buffer, output: string): ImportFilter | null {
   const { format, bytes } = file;
   const filter = format === 'doc' ? binaryFilter(bytes) : format;
   if (format === 'odt') writeFileSync(output, withoutHiddenText(bytes).bytes());
-  else writeFileSync(output, format === 'rtf' ? preparedRtf(bytes).bytes : bytes);
+  else writeFileSync(output, format === 'rtf' ? preparedRtf(bytes) : bytes);
   return filter;
 }
 

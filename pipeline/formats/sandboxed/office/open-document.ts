@@ -5,6 +5,7 @@ import { MinutebookError } from '../../../errors.ts';
 import { colourOf, isDark } from '../../../pdf/graphics/colour.ts';
 import { collapsedCells } from './collapsed-cells.ts';
 import { Conditions } from './conditions.ts';
+import type { OriginalText } from './original-text.ts';
 import {
   attributeOf,
   descendantsOf,
@@ -21,7 +22,9 @@ import {
 
 /** Comments, sources outside the file, scripts, and fields whose value would be that of the conversion. */
 const dropped =
-  /^(?:annotation(?:-end)?|section-source|dde-source|dde-connection-decls|floating-frame|plugin|applet|scripts?|event-listeners|file-name|template-name|editing-duration|(?:creation|modification|print)-(?:date|time))$/;
+  /^(?:annotation(?:-end)?|section-source|dde-source|dde-connection-decls|floating-frame|plugin|applet|scripts?|event-listeners|file-name|template-name|editing-duration)$/;
+/** Unless it is fixed, such a field would also get the value of the conversion. */
+const dateField = /^(?:(?:creation|modification|print)-)?(?:date|time)$/;
 /** Fields that LibreOffice would compute again. They are replaced by the text that was saved with them. */
 const saved = /^(?:conditional-text|dde-connection|database-display|expression|author-\w{1,9}|sender-[\w-]{1,20})$/;
 const outsideAddress = /^(?:[a-z][\w+.-]{0,30}:|[/\\]|\.\.)/i;
@@ -32,6 +35,7 @@ const anchored =
 export interface VisibleDocument {
   readonly bytes: () => Buffer;
   readonly hiddenWords: number;
+  readonly text: OriginalText;
 }
 
 export function withoutHiddenText(odt: Buffer): VisibleDocument {
@@ -57,7 +61,14 @@ export function withoutHiddenText(odt: Buffer): VisibleDocument {
     if (settings?.length) entries.set('settings.xml', serialised({ ...parseXml(settings), children: [] }));
     return pack(entries, 0);
   };
-  return { bytes, hiddenWords };
+  const body = [{ text: bodyText(visible[0]?.root ?? ''), isConcealed: false }];
+  return { bytes, hiddenWords, text: { body, asides: [], concealsObject: false } };
+}
+
+function bodyText(node: XmlNode): string {
+  if (typeof node === 'string') return node;
+  if (anchored.test(node.name) || node.name === 'change-info') return '';
+  return node.children.map(bodyText).join('') + (/^(?:[phs]|tab|line-break)$/.test(node.name) ? ' ' : '');
 }
 
 function unpacked(odt: Buffer): Entries {
@@ -122,8 +133,7 @@ class Filter {
     if (this.#isHidden(element) || (isInHidden && anchored.test(name))) return this.#omitAll(element);
     if (name === 'table') for (const cell of collapsedCells(element)) this.#collapsed.add(cell);
     if (name === 'covered-table-cell') return [{ ...element, children: this.#omit(element) }];
-    if (name === 'date' || name === 'time')
-      return attributeOf(element, 'fixed') === 'true' ? this.content(element, isInHidden) : [];
+    if (dateField.test(name)) return attributeOf(element, 'fixed') === 'true' ? this.content(element, isInHidden) : [];
     if (name === 'hidden-text')
       return this.content({ ...element, children: [attributeOf(element, 'string-value') ?? ''] }, isInHidden);
     if (saved.test(name)) return this.content(element, isInHidden);

@@ -5,15 +5,9 @@ import { mixed } from '../formatted/word/colours.ts';
 /** LibreOffice keeps a shape's name, but not that it is hidden. A number follows, because names must differ. */
 export const hiddenShapeName = 'minutebook-hidden';
 
-export interface PreparedRtf {
-  readonly bytes: Buffer;
-  /** The text boxes and groups that were given `hiddenShapeName`. */
-  readonly hiddenShapes: number;
-}
-
-export function preparedRtf(rtf: Buffer): PreparedRtf {
-  const { text, hiddenShapes } = withHiddenShapesNamed(rtf.toString('latin1', rtf.indexOf('{')));
-  return { bytes: Buffer.from(withPlainFills(withoutLinkedPictures(text)), 'latin1'), hiddenShapes };
+export function preparedRtf(rtf: Buffer): Buffer {
+  const text = withHiddenShapesNamed(rtf.toString('latin1', rtf.indexOf('{')));
+  return Buffer.from(withPlainFills(withoutLinkedPictures(text)), 'latin1');
 }
 
 /**
@@ -27,7 +21,7 @@ const groupStart = /^\{\s{0,9}\\shpgrp/;
 const shapeText = /\{\s{0,9}\\shptxt(?![a-z])/;
 const hiddenProperty = /\\sn\s{1,9}fHidden\s{0,9}\}\s{0,9}\{\s{0,9}\\sv\s{1,9}1/;
 
-function withHiddenShapesNamed(rtf: string): { text: string; hiddenShapes: number } {
+function withHiddenShapesNamed(rtf: string): string {
   let hiddenShapes = 0;
   const parts = rtf.split(shapeStart).map((part, index, all) => {
     // The properties of a group end where its first shape begins.
@@ -37,7 +31,7 @@ function withHiddenShapesNamed(rtf: string): { text: string; hiddenShapes: numbe
     hiddenShapes += 1;
     return String.raw`${properties}{\sp{\sn wzName}{\sv ${hiddenShapeName}${hiddenShapes}}}${part.slice(end)}`;
   });
-  return { text: parts.join(''), hiddenShapes };
+  return parts.join('');
 }
 
 /** Word repeats all character formatting in the group around a shape. */

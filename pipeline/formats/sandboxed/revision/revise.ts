@@ -9,12 +9,11 @@ import type { Operation } from '../../messages.ts';
 import { hasBlackening } from '../../transcriptions/regions.ts';
 import { decodeMarkup } from '../../transcriptions/sandboxed/markup.ts';
 import { parseTranscription } from '../../transcriptions/sandboxed/parse.ts';
-import { type FormattedText, hiddenBoxDoubt, type Omitted, type RevisionOptions } from '../formatted/model.ts';
+import type { FormattedText, Omitted, RevisionOptions } from '../formatted/model.ts';
 import { formattedPages, type MarkedPage } from '../formatted/pages.ts';
 import { parseFormatted } from '../formatted/read.ts';
-import { hasUnmarkedShapes } from '../office/converted.ts';
+import { withOriginal } from '../office/conversion-notes.ts';
 import { coveredFile } from '../office/cover.ts';
-import { withoutHiddenText } from '../office/open-document.ts';
 import { unpackSheets } from '../packed-sheets.ts';
 import { a4, type TextFile, type TextPage, textPdf } from '../text-pdf.ts';
 import { closes, relevantMarkings, withMarkingsDrawn } from './markings.ts';
@@ -50,16 +49,10 @@ async function reviseConversion(
 ): Promise<Revision> {
   if (conversion === undefined)
     throw new Error(`the PDF only holds a .${original.format} file. Save that attachment and import it`);
-  const { format, bytes } = original;
   const pdf = Buffer.from(conversion, 'base64');
-  const revision = await reviseWith(pdf, progress, { hasLostAnchors: format !== 'odt' });
-  const { omitted = {}, revised = 'in-place' } = revision.typeset;
-  const invisible = (omitted.invisible ?? 0) + (format === 'odt' ? withoutHiddenText(bytes).hiddenWords : 0);
-  const typeset = { ...revision.typeset, revised, omitted: { ...omitted, ...(invisible > 0 && { invisible }) } };
-  const isUnclear =
-    format === 'rtf' && attachedFiles(streamsOf(pdf)).some((docx) => hasUnmarkedShapes(bytes, docx.bytes));
-  if (!isUnclear) return { ...revision, typeset };
-  return { ...revision, typeset: { ...typeset, doubt: hiddenBoxDoubt }, withholdsMore: true };
+  const revision = await reviseWith(pdf, progress, { hasLostAnchors: original.format !== 'odt' });
+  const typeset = await withOriginal(revision.typeset, original, attachedFiles(streamsOf(pdf))[0]?.bytes);
+  return { ...revision, typeset, withholdsMore: revision.withholdsMore || typeset.doubt !== undefined };
 }
 
 /** Without `options`, it only draws the markings and corrects the typesetting of releases before 0.8.0. */

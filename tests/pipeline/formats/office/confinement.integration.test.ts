@@ -45,7 +45,7 @@ async function linkedDocuments() {
     requests,
     folder: folderWith({
       'a.odt': odt(inOdt.join('')),
-      'a.rtf': preparedRtf(Buffer.from(`{\\rtf1 Minutes ${inRtf.join('')}}`)).bytes,
+      'a.rtf': preparedRtf(Buffer.from(`{\\rtf1 Minutes ${inRtf.join('')}}`)),
     }),
   };
 }

@@ -5,15 +5,16 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
-import { hiddenBoxDoubt } from '../../../../pipeline/formats/sandboxed/formatted/model.ts';
+import { conversionDoubt } from '../../../../pipeline/formats/sandboxed/formatted/model.ts';
 import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
-import { minutebook, program, warmEnvironment } from '../../../apps/command.ts';
+import { inNewProcess, minutebook, program, warmEnvironment } from '../../../apps/command.ts';
 import { form, openSite } from '../../../apps/server/site.ts';
 import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
 import { meetingsIn } from '../../volumes/samples.ts';
 import { docx, paragraph, run } from '../documents.ts';
 import { folderWith } from '../folder.ts';
 import {
+  hiddenFieldDoc,
   hidingCases,
   hidingDoc,
   lockedDoc,
@@ -109,9 +110,37 @@ it('leaves out blackened text and hidden text boxes, and withholds a file in whi
       'Shown',
     );
     expect([markedWords(text, 'Shown'), markedWords(text, 'Secret')], name).toEqual([shown, []]);
-    expect(textIn(out, `${name}.json`), name).not.toContain(hiddenBoxDoubt);
+    expect(textIn(out, `${name}.json`), name).not.toContain(conversionDoubt);
   }
-  for (const name of Object.keys(unclear)) expect(textIn(out, `${name}.json`), name).toContain(hiddenBoxDoubt);
+  for (const name of Object.keys(unclear)) expect(textIn(out, `${name}.json`), name).toContain(conversionDoubt);
+});
+
+it('publishes no hidden, deleted or moved text, and warns if the later text is lost', async () => {
+  const deleted = String.raw`\deleted\revauthdel1 `;
+  const link = String.raw`{${deleted}{\field{\*\fldinst HYPERLINK "mailto:a@example.org" }{\fldrslt {Secretlink}{${deleted}}}} }`;
+  const later = 'The council then agreed that the orchard be pruned and the old fence be painted before Shownlast.';
+  const folder = folderWith({
+    'field.doc': hiddenFieldDoc(),
+    'moved.rtf': rtf(String.raw`Two offers {\mvf\mvauth1 Secretmoved} came.`),
+    'twice.rtf': rtf(String.raw`Two offers {${deleted}\revised\revauth1 Secretinserted} came.`),
+    'link.rtf': rtf(`Two offers {${deleted}from }${link}{${deleted} today}{ came.}`, later),
+  });
+  const out = newFolder();
+  await minutebook(['extract', folder, '--text-files', '--text', '--out', out]);
+  for (const name of fs.readdirSync(folder)) {
+    const { extraction } = JSON.parse(textIn(out, `${name}.json`));
+    const isWithheld = extraction.pages.every((page: { unchecked?: string }) => page.unchecked);
+    expect(isWithheld, name).toBe(textIn(out, `${name}.txt`).includes('Secret'));
+  }
+  expect(textIn(out, 'link.rtf.json').includes('TEXT_LOST')).toBe(!textIn(out, 'link.rtf.txt').includes('Shownlast'));
+});
+
+it('uses its own profile when the temporary path has a dollar sign', async () => {
+  const [folder, home] = [folderWith({ 'a.rtf': wordRtf }), newFolder()];
+  const temporary = path.join(home, 'clerk$a', 'tmp');
+  fs.mkdirSync(temporary, { recursive: true });
+  const { code } = await inNewProcess(['extract', path.join(folder, 'a.rtf')], folder, { TMPDIR: temporary });
+  expect([code, fs.globSync('**/registrymodifications.xcu', { cwd: home })]).toEqual([0, []]);
 });
 
 it('prints the records that follow a skipped file', async () => {

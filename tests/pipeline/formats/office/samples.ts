@@ -56,6 +56,9 @@ export function hidingDoc(): Buffer {
   return Buffer.from(solid.replace(/8703.{8}/, 'bf0302000200'), 'hex');
 }
 
+export const hiddenFieldDoc = () =>
+  fs.readFileSync(new URL('../../../../fixtures/office/hidden-field.doc', import.meta.url));
+
 const p = (content: string) => `<text:p>${content}</text:p>`;
 const edition =
   '<text:variable-set text:name="edition" text:display="none" office:value-type="float" office:value="2"/>';
@@ -111,6 +114,9 @@ export const hidingCases: Readonly<Record<string, string>> = {
   'a hidden drawing': p(`<draw:polygon draw:display="none">${p('Secretpolygon')}</draw:polygon>`),
   'a black section': `<text:section text:name="b" text:style-name="Black">${p(`${inBlack('Secretblack')} Shownautomatic`)}</text:section>${p(inBlack('Shownblack'))}`,
   'date fields': p('<text:date>Secretdate</text:date> <text:date text:fixed="true">Showndate</text:date>'),
+  'dates of creation': p(
+    '<text:creation-date>Secretcreated</text:creation-date> <text:creation-date text:fixed="true">Showncreated</text:creation-date>',
+  ),
 };
 
 const rtfField = (code: string, result: string, flag = '') =>

@@ -2,8 +2,8 @@
 import { childrenOf, type Element, findAll } from '../../../transcriptions/sandboxed/markup.ts';
 import {
   type Block,
+  conversionDoubt,
   type FormattedText,
-  hiddenBoxDoubt,
   type Marking,
   paragraphsIn,
   plainText,
@@ -71,7 +71,7 @@ export async function readDocx(bytes: Buffer, revision?: RevisionOptions): Promi
     footer: paragraphsIn(footer ?? []),
     sections,
     omitted: reader.omitted,
-    doubt: doubt ?? (reader.mayShowHiddenBox ? hiddenBoxDoubt : undefined),
+    doubt: doubt ?? (reader.mayShowHiddenBox ? conversionDoubt : undefined),
     isRearranged: moved.size > 0,
   };
 }
