@@ -1,9 +1,11 @@
 // The library API; see docs/library.md.
 export { openArchive } from './apps/library/archive.ts';
+export type * from './apps/library/edit-types.ts';
 export { extract } from './apps/library/extract.ts';
 export type * from './apps/library/model-types.ts';
 export { schemas } from './apps/library/schemas.ts';
 export type * from './apps/library/types.ts';
+export type { CheckUp, Doubt } from './catalogue/check-up/schema.ts';
 export type { Change } from './exports/changes/entry.ts';
 export type { PublishReport } from './exports/site/options.ts';
 export type { LimitName, LimitOverrides } from './pipeline/config/limit-overrides.ts';
@@ -11,7 +13,7 @@ export { MinutebookError } from './pipeline/errors.ts';
 export type { Issue, IssueCode } from './schemas/codes.ts';
 export type { DecisionSummary, OtherVote } from './schemas/decision-summary.ts';
 export type { CorrectionEntry, CorrectionState, Edit } from './schemas/edits/correction.ts';
-export type { MaskSuggestion } from './schemas/edits/masks.ts';
+export type { ArchiveMask, ArchiveMaskUpdate, MaskSuggestion } from './schemas/edits/masks.ts';
 export type { Evidence } from './schemas/evidence.ts';
 export type { ErrorCode, Failure } from './schemas/failure.ts';
 export type { GoldRecord } from './schemas/learning/gold.ts';

@@ -33,6 +33,16 @@ export async function archiveOf(command: Command, { create = false } = {}): Prom
   });
 }
 
+/** For an edit, which is always checked against a current catalogue. */
+export function runEdit<Name extends TaskName>(
+  command: Command,
+  name: Name,
+  input: InputOf<Name>,
+): Promise<ResultOf<Name>> {
+  for (let each: Command | null = command; each; each = each.parent) each.setOptionValue('update', true);
+  return runTask(command, name, input);
+}
+
 /** For a command that needs one task. */
 export async function runTask<Name extends TaskName>(
   command: Command,

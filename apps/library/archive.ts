@@ -1,5 +1,7 @@
 // The library's `openArchive`: a store with its catalogue and change feed.
+
 import { openClient } from './client.ts';
+import { editingCalls } from './editing.ts';
 import { absolutePath, withProfilePaths } from './paths.ts';
 import type { Archive, ArchiveOptions } from './types.ts';
 
@@ -29,10 +31,7 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
       ),
     assist: async ({ signal, ...options } = {}) => call('assist', { archive, options }, { signal }),
     get: (id) => call('get', { archive, id }),
-    corrections: (id) => call('corrections', { archive, id }),
-    maskSuggestions: (id) => call('maskSuggestions', { archive, id }),
-    correct: (id, edits, options = {}) => call('correct', { archive, id, edits, options }),
-    editPapers: async (edit) => void (await call('editPapers', { archive, edit })),
+    ...editingCalls(call, archive),
     search: (query, options = {}) => call('search', { archive, query, options }),
     query: async (sql, { signal, ...options } = {}) => call('query', { archive, sql, options }, { signal }),
     changes: (options = {}) => call('changes', { archive, options }),

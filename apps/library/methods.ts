@@ -2,23 +2,26 @@
 
 import type { PublishReport } from '../../exports/site/options.ts';
 import type { CallContext } from '../../pipeline/processes/protocol.ts';
-import type { CorrectionState } from '../../schemas/edits/correction.ts';
-import type { MaskSuggestion } from '../../schemas/edits/masks.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
+import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelReport } from './model-types.ts';
 import type { ChangePage, ImportProgress, ImportReport, SearchResult, SqlValue } from './types.ts';
 
+type EditingResults = {
+  [Method in keyof ArchiveEditing]: Awaited<ReturnType<ArchiveEditing[Method]>> extends infer Result
+    ? [Result] extends [object]
+      ? Result
+      : unknown
+    : never;
+};
+
 /** The result of each method. */
-export interface Results {
+export interface Results extends EditingResults {
   extract: { record: MinutesRecord; report?: ModelReport };
   assist: ModelReport;
   open: null;
   import: ImportReport;
   get: MinutesRecord | null;
-  corrections: CorrectionState;
-  maskSuggestions: MaskSuggestion[];
-  correct: CorrectionState;
-  editPapers: null;
   search: SearchResult;
   query: Record<string, SqlValue>[];
   changes: ChangePage;

@@ -5,12 +5,11 @@ import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
 import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
 import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
 import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
-import type { CorrectionState, Edit } from '../../schemas/edits/correction.ts';
-import type { MaskSuggestion } from '../../schemas/edits/masks.ts';
 import type { ErrorCode } from '../../schemas/failure.ts';
 import type { Profile } from '../../schemas/learning/profile.ts';
 import type { Box } from '../../schemas/pages.ts';
 import type { Grade, MinutesRecord, Outcome } from '../../schemas/record.ts';
+import type { ArchiveEditing } from './edit-types.ts';
 import type { ModelOptions, ModelReport } from './model-types.ts';
 
 export interface Abortable {
@@ -244,30 +243,15 @@ export interface ChangePage {
   readonly more: boolean;
 }
 
-export interface CorrectOptions {
-  /** Default: the user name. */
-  readonly author?: string;
-  /** Rejects with `conflict` unless the document still has this revision. */
-  readonly revision?: string;
-}
-
 export interface PublishOptions extends SiteOptions, Abortable {}
 
-export interface Archive {
+export interface Archive extends ArchiveEditing {
   /** Imports PDFs, scans, ZIP files and folders. A document that fails is reported and does not stop the others. */
   import(paths: string | URL | readonly (string | URL)[], options?: ImportOptions): Promise<ImportReport>;
   /** Lets a language model read the documents that are already in the archive. */
   assist(options: ModelOptions & Pick<ImportOptions, 'jobs' | 'signal'>): Promise<ModelReport>;
   /** The current record for an id or a unique id prefix; null if there is none. */
   get(id: string): Promise<MinutesRecord | null>;
-  /** The corrections of a document, with its record and revision. */
-  corrections(id: string): Promise<CorrectionState>;
-  /** The e-mail addresses and telephone numbers that the public can read in a document. */
-  maskSuggestions(id: string): Promise<MaskSuggestion[]>;
-  /** Saves the edits as one correction, and resolves once the record is updated. */
-  correct(id: string, edits: readonly Edit[], options?: CorrectOptions): Promise<CorrectionState>;
-  /** Links a paper to a meeting, item or attachment, unlinks it, or undoes that. Both are named as in `minutebook papers`. */
-  editPapers(edit: { action: 'link' | 'unlink'; paper: string; target: string } | { action: 'undo' }): Promise<void>;
   /** Full-text search over items, best first. An empty query lists the items that the options select, newest first. */
   search(query: string, options?: SearchOptions): Promise<SearchResult>;
   /** Runs one read-only SQL statement on the catalogue. */

@@ -1,8 +1,10 @@
 // Converts errors to RFC 9457 responses (application/problem+json).
+
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod';
 import * as z from 'zod';
 import { CatalogueNotReady } from '../../operations/archive/catalogue-status.ts';
+import { NotFound } from '../../operations/tasks/not-found.ts';
 import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
 import { faultOf, isTransient } from '../../pipeline/faults.ts';
 import { type ErrorCode, errorCode } from '../../schemas/failure.ts';
@@ -71,6 +73,7 @@ export function problemFor(code: ProblemCode, detail: string): Problem {
 /** The message of an internal error is withheld, because it may contain anything. */
 function problemOf(error: unknown): Problem {
   if (error instanceof HttpError) return problemFor(error.code, error.message);
+  if (error instanceof NotFound) return problemFor('not_found', error.message);
   const { code, message } = fromFastify(error) ?? faultOf(error, 'request');
   return problemFor(code, error instanceof MinutebookError || code !== 'internal' ? message : 'Unexpected error.');
 }

@@ -1,6 +1,8 @@
 // The request and response schemas, from which validation and the OpenAPI document come.
+
 import * as z from 'zod';
 import { journalEntry } from '../../exports/changes/entry.ts';
+import { documentId } from '../../operations/tasks/documents/ids.ts';
 import { queueNames } from '../../pipeline/queue/jobs.ts';
 import { summary } from '../../pipeline/store/records/summary.ts';
 import { errorCode, failure } from '../../schemas/failure.ts';
@@ -11,10 +13,6 @@ import { problem } from './problems.ts';
 /** No file system allows longer names. */
 const longestName = 255;
 
-const documentId = z
-  .string()
-  .regex(/^[0-9a-f]{64}$/)
-  .describe('SHA-256 of the bytes');
 const batchId = z
   .string()
   .regex(/^\d{8}T\d{6}Z-[0-9a-f]{6}$/)

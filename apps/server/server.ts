@@ -110,7 +110,7 @@ export async function buildServer({ context, board, logLevel, loopbackOnly }: Se
     addS3Notifications(inner, context, slots);
     addDocuments(inner, context);
     addMetadataRoutes(inner, context);
-    addPages(inner, context.store);
+    addPages(inner, context);
     addRemoval(inner, context, builds);
     addCorrections(inner, context);
     addMaskRoutes(inner, context);

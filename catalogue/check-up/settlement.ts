@@ -122,7 +122,11 @@ function voterEdit(db: DatabaseSync, { subjects: [body = ''], names }: Doubt, na
 
 export async function saveSettlement(
   { edits, dates, kind }: Settlement,
-  { store, rebuilder, author }: { readonly store: Store; readonly rebuilder: Rebuilder; readonly author: string },
+  {
+    store,
+    rebuilder,
+    author,
+  }: { readonly store: Store; readonly rebuilder: Pick<Rebuilder, 'rebuild'>; readonly author: string },
 ): Promise<void> {
   for (const edit of edits) await appendEdit(store, edit);
   if (kind) await setMetadata(kind.file, { documentKind: kind.documentKind }, { store, rebuilder });

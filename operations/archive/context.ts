@@ -21,6 +21,8 @@ export interface Catalogue {
    * Reads wait for it unless `background` is set.
    */
   changed(id: string | null, options?: { readonly background: boolean }): void;
+  /** Reports an edit of bodies, people or other links. A catalogue that nothing keeps up to date takes it in at once. */
+  linksEdited(): Promise<void>;
   /** Reports that any document may have changed. */
   allChanged(): void;
   /** Waits until the full catalogue has every reported change, also those in the background. */

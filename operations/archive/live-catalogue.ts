@@ -114,6 +114,10 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     file: () => fileOf(false),
     currentFile: (isPublic) => read(isPublic, () => fileOf(isPublic)),
     readAsShown: (use) => read(false, use),
+    async linksEdited() {
+      changedAt = Date.now();
+      indexer?.update([], true);
+    },
     allChanged() {
       changedAt = Date.now();
       indexer?.update(null, true);

@@ -70,6 +70,13 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
       if (id !== null) reported.add(id);
       shown = undefined;
     },
+    async linksEdited() {
+      shown = undefined;
+      // Only the reported documents have changed, so the store need not be listed again.
+      const only = [...(reported ?? [])];
+      await updater.updateForRead({ file: catalogueFileOf(store, named), only });
+      for (const id of only) reported?.delete(id);
+    },
     allChanged() {
       [full, shown] = [undefined, undefined];
     },

@@ -25,14 +25,73 @@ const tasks = {
   // Profiles and language models
 
   // One document
+  documentParts: async () => (await import('./documents/parts.ts')).documentParts,
+  recordJson: async () => (await import('./documents/record-json.ts')).recordJson,
+  canonicalText: async () => (await import('./documents/text.ts')).canonicalText,
+  original: async () => (await import('./documents/original.ts')).original,
+  revisedPages: async () => (await import('./documents/revised.ts')).revisedPages,
+  textLayer: async () => (await import('./documents/text-layer.ts')).textLayer,
+  meetingsOfFile: async () => (await import('./documents/meetings.ts')).meetingsOfFile,
+  documentResult: async () => (await import('./documents/result.ts')).documentResult,
+  publicPreview: async () => (await import('./documents/public-preview.ts')).publicPreview,
+  suggestFacts: async () => (await import('./documents/suggestions.ts')).suggestFacts,
+  poorPages: async () => (await import('./documents/poor-pages.ts')).poorPages,
+  reread: async () => (await import('./documents/reread.ts')).reread,
 
   // Corrections, masks and metadata
+  corrections: async () => (await import('./corrections/state.ts')).corrections,
+  correct: async () => (await import('./corrections/correct.ts')).correct,
+  correctedDocuments: async () => (await import('./corrections/documents.ts')).correctedDocuments,
+  goldOfDocument: async () => (await import('./corrections/gold.ts')).goldOfDocument,
+  goldFiles: async () => (await import('./corrections/gold-files.ts')).goldFiles,
+  recurringDisputes: async () => (await import('./corrections/disputes.ts')).recurringDisputes,
+  decideEverywhere: async () => (await import('./corrections/decide-everywhere.ts')).decideEverywhere,
+  releaseAll: async () => (await import('./corrections/release-all.ts')).releaseAll,
+  lookAlikes: async () => (await import('./look-alikes/list.ts')).lookAlikes,
+  countLookAlikes: async () => (await import('./look-alikes/count.ts')).countLookAlikes,
+  applyLookAlikes: async () => (await import('./look-alikes/apply.ts')).applyLookAlikes,
+  undoBatch: async () => (await import('./look-alikes/undo.ts')).undoBatch,
+  prompts: async () => (await import('./prompts/list.ts')).prompts,
+  promptPlaces: async () => (await import('./prompts/places.ts')).promptPlaces,
+  dismissPrompt: async () => (await import('./prompts/dismiss.ts')).dismissPrompt,
+  openPromptPlaces: async () => (await import('./prompts/open.ts')).openPromptPlaces,
+  suggestMasks: async () => (await import('./masks/suggestions.ts')).suggestMasks,
+  masks: async () => (await import('./masks/list.ts')).masks,
+  addMask: async () => (await import('./masks/add.ts')).addMask,
+  removeMask: async () => (await import('./masks/remove.ts')).removeMask,
+  maskDoubts: async () => (await import('./masks/doubts.ts')).maskDoubts,
+  markedWords: async () => (await import('./masks/markers.ts')).markedWords,
+  decideMaskDoubts: async () => (await import('./masks/decide.ts')).decideMaskDoubts,
+  supplyMetadata: async () => (await import('./metadata/supply.ts')).supplyMetadata,
+  setFileMetadata: async () => (await import('./metadata/set.ts')).setFileMetadata,
+  inheritEarly: async () => (await import('./masks/inherit.ts')).inheritEarly,
 
   // Bodies, people, cases and papers
+  editNames: async () => (await import('./links/names.ts')).editNames,
+  editRoster: async () => (await import('./links/roster.ts')).editRoster,
+  editMatter: async () => (await import('./links/matters.ts')).editMatter,
+  editPaperLink: async () => (await import('./links/papers.ts')).editPaperLink,
+  editOrganization: async () => (await import('./links/organization.ts')).editOrganization,
+  proposeOrganizations: async () => (await import('./links/proposals.ts')).proposeOrganizations,
+  confirmDefaults: async () => (await import('./links/defaults.ts')).confirmDefaults,
+  latestLinkEdit: async () => (await import('./links/latest.ts')).latestLinkEdit,
+  undoLinkEdit: async () => (await import('./links/undo.ts')).undoLinkEdit,
+  bodies: async () => (await import('./subjects/bodies.ts')).bodies,
+  peopleSpellings: async () => (await import('./subjects/people.ts')).peopleSpellings,
+  appearances: async () => (await import('./subjects/appearances.ts')).appearances,
+  meetingSeries: async () => (await import('./subjects/series.ts')).meetingSeries,
+  versionsOfFile: async () => (await import('./subjects/versions.ts')).versionsOfFile,
+  paperLinks: async () => (await import('./papers/links.ts')).paperLinks,
+  papersOfDocument: async () => (await import('./papers/document.ts')).papersOfDocument,
+  paperChoices: async () => (await import('./papers/choices.ts')).paperChoices,
 
   // Decisions
 
   // Check-up and settings
+  checkUp: async () => (await import('./check-up/check-up.ts')).checkUp,
+  settleDoubt: async () => (await import('./check-up/settle.ts')).settleDoubt,
+  dismissDoubt: async () => (await import('./check-up/dismiss.ts')).dismissDoubt,
+  warnings: async () => (await import('./check-up/warnings.ts')).warnings,
 };
 
 export type TaskName = keyof typeof tasks;

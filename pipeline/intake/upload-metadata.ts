@@ -4,6 +4,7 @@ import type { Supplied } from '../../schemas/edits/supplied.ts';
 import { combine, conflicts, restrictionOf } from '../edits/metadata/combination.ts';
 import type { FindingAid, MetadataOptions } from '../edits/metadata/finding-aid.ts';
 import { openFindingAid } from '../edits/metadata/open.ts';
+import type { SheetFile } from '../edits/metadata/sheet.ts';
 import { MinutebookError } from '../errors.ts';
 
 interface Sheet {
@@ -51,6 +52,11 @@ export class UploadMetadata {
     this.#settings = allSettings;
   }
 
+  /** The sheets and settings so far, without the values. */
+  get parts(): Omit<MetadataPart, 'sheet' | 'values'> & { readonly sheet: SheetFile[] | undefined } {
+    return { ...this.#settings, sheet: filesOf(this.#sheets) };
+  }
+
   /** Call before each file is accepted. */
   nextFile(): void {
     if (this.#hasValuesPerFile) throw valuesPerFile('The upload has different metadata values between its files.');
@@ -75,10 +81,11 @@ export class UploadMetadata {
   }
 }
 
-function open(sheets: readonly Sheet[], options: MetadataOptions): Promise<FindingAid | undefined> {
-  const metadata = sheets.map(({ name, bytes }) => ({ name, open: () => [bytes] }));
-  return openFindingAid({ ...options, ...(metadata.length > 0 && { metadata }) });
-}
+const filesOf = (sheets: readonly Sheet[]): SheetFile[] | undefined =>
+  sheets.length > 0 ? sheets.map(({ name, bytes }) => ({ name, open: () => [bytes] })) : undefined;
+
+const open = (sheets: readonly Sheet[], options: MetadataOptions): Promise<FindingAid | undefined> =>
+  openFindingAid({ ...options, metadata: filesOf(sheets) });
 
 function valuesPerFile(problem: string): MinutebookError {
   const advice = 'Values apply to all files, so send a sheet with a row for each file, or one upload per file.';

@@ -30,7 +30,7 @@ it.each([
     [
       'assist/reading/disclosure.ts',
       'assist/transcription/selection.ts',
-      'operations/look-alikes.ts',
+      'operations/tasks/look-alikes/batches.ts',
       'pipeline/public/outside-items.ts',
       'pipeline/public/pdf/public-pdf.ts',
       'pipeline/public/view.ts',
@@ -41,14 +41,15 @@ it.each([
     'readEdits',
     [
       'apps/cli/corrections/command.ts',
-      // It has no public view.
-      'apps/server/catalogue/organization-routes.ts',
       'catalogue/changes.ts',
       'catalogue/links/edits/undo.ts',
       'catalogue/protection/typed-text.ts',
       'exports/bagit/bagit.ts',
       // It only writes an edit.
       'operations/defaults.ts',
+      // Neither has a public view.
+      'operations/tasks/links/organization.ts',
+      'operations/tasks/links/proposals.ts',
     ],
   ],
   ['disclosureOf', ['assist/reading/consultation.ts']],

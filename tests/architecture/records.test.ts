@@ -23,11 +23,9 @@ describe('outside pipeline/store/records', () => {
 
   it('only the known readers of originals, caches, logs, inputs, profiles and the journal read objects', () => {
     expect(matching(readsStore)).toEqual([
-      'apps/cli/masks/inheritance.ts',
       'apps/server/model/remembered.ts',
       'apps/server/pending-notifications.ts',
       'apps/server/publishing/settings.ts',
-      'apps/server/routes/documents.ts',
       'assist/reading/repository.ts',
       'assist/runs/jobs.ts',
       'assist/runs/temporary-store.ts',
@@ -36,6 +34,8 @@ describe('outside pipeline/store/records', () => {
       'exports/changes/journal.ts',
       'learning/store/trials.ts',
       'operations/remove/plan.ts',
+      'operations/tasks/documents/original.ts',
+      'operations/tasks/masks/inherit.ts',
       'pipeline/edits/stored-options.ts',
       'pipeline/formats/office/conversion.ts',
       'pipeline/formats/revised-pdf.ts',

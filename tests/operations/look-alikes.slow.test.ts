@@ -4,7 +4,7 @@ import { checkUpOfStore } from '../../catalogue/check-up/check-up.ts';
 import { openForReading, type ReadCatalogue } from '../../catalogue/database.ts';
 import { findOffer } from '../../catalogue/look-alikes/offers.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
-import { correctLookAlikes, undoLookAlikes } from '../../operations/look-alikes.ts';
+import { correctLookAlikes, undoLookAlikes } from '../../operations/tasks/look-alikes/batches.ts';
 import { readCorrections } from '../../pipeline/review/corrections/state.ts';
 import type { Edit } from '../../schemas/edits/correction.ts';
 import type { LookAlike } from '../../schemas/edits/look-alikes.ts';

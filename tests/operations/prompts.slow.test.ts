@@ -4,8 +4,8 @@ import { openForReading, type ReadCatalogue } from '../../catalogue/database.ts'
 import { readLogs } from '../../catalogue/look-alikes/logs.ts';
 import { listPrompts, openingsIn, placesOfPrompt } from '../../catalogue/prompts/prompts.ts';
 import { updateCatalogue } from '../../catalogue/update.ts';
-import { undoLookAlikes } from '../../operations/look-alikes.ts';
-import { openPlaces, setDismissed } from '../../operations/prompts.ts';
+import { undoLookAlikes } from '../../operations/tasks/look-alikes/batches.ts';
+import { openPlaces, setDismissed } from '../../operations/tasks/prompts/answers.ts';
 import { contactId } from '../../pipeline/review/corrections/contacts.ts';
 import { findMaskSuggestions } from '../../pipeline/review/corrections/mask-suggestions.ts';
 import type { PromptPlace } from '../../schemas/edits/prompts.ts';

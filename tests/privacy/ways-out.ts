@@ -146,7 +146,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'library search',
-    files: ['apps/library/host/read.ts'],
+    files: [],
     ask: async ({ library }) => JSON.stringify(await library.search(query, { public: true })),
   },
   {
@@ -166,7 +166,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'record route',
-    files: ['apps/server/routes/documents.ts'],
+    files: ['apps/server/routes/documents.ts', 'operations/tasks/documents/record-json.ts'],
     ask: (outlets) => eachDocument(outlets, 'public', 'record'),
   },
   {
@@ -202,7 +202,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'preview in the app',
-    files: ['apps/server/routes/corrections.ts', 'apps/server/publishing/documents.ts'],
+    files: ['operations/tasks/documents/public-preview.ts', 'apps/server/publishing/documents.ts'],
     ask: (outlets) => eachDocument(outlets, 'review', 'public-view'),
   },
   {

@@ -1,18 +1,9 @@
 // `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
+
 import type { Command } from 'commander';
-import { checkUpOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
-import { type Settlement, saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
-import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
-import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
-import {
-  addCatalogueOptions,
-  type CatalogueOptions,
-  catalogueReader,
-  update,
-  withCatalogue,
-} from '../catalogue-access.ts';
+import type { Settlement } from '../../../catalogue/check-up/settlement.ts';
+import { runEdit, runTask } from '../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, print, printJson } from '../terminal.ts';
@@ -30,8 +21,7 @@ export function addCheckUp(program: Command): void {
   addCatalogueOptions(command)
     .option('--all', 'list every doubt, also the dismissed ones')
     .action(async (options: CatalogueOptions & { all?: true }) => {
-      const store = await openStore(options.store, { create: false });
-      const checkUp = await checkUpOfStore(store, await catalogueReader(options, command), options.all);
+      const checkUp = await runTask(command, 'checkUp', { all: options.all });
       if (settingsOf(command).json) printJson(checkUp);
       else print(checkUpText(checkUp, options, options.all));
     });
@@ -44,11 +34,11 @@ export function addCheckUp(program: Command): void {
     .description('change nothing, and stop listing a doubt')
     .option('--similar', 'also dismiss the similar doubts that are listed under it')
     .action(async (id: string, { similar }: { similar?: true }) => {
-      const options = command.opts<CatalogueOptions>();
-      const ids = await withCatalogue(options, command, (db) => idsToDismiss(db, id, similar));
-      const store = await openStore(options.store, { create: false });
-      for (const each of ids) await dismiss(store, each);
-      report({ dismissed: id }, 'Dismissed. `minutebook check-up --all` still lists it.', command);
+      report(
+        await runTask(command, 'dismissDoubt', { id, similar }),
+        'Dismissed. `minutebook check-up --all` still lists it.',
+        command,
+      );
     });
   addExamples(command, [
     ['check-up', 'checks ./minutes-store'],
@@ -58,12 +48,7 @@ export function addCheckUp(program: Command): void {
 }
 
 async function settle(id: string, answer: string | undefined, command: Command): Promise<void> {
-  const options = { ...command.opts<CatalogueOptions>(), update: true };
-  const settlement = await withCatalogue(options, command, (db) => settlementOf(db, findDoubt(db, id), answer));
-  const store = await openStore(options.store, { create: false });
-  const rebuilder = openRebuilder({ store, address: options.store });
-  await saveSettlement(settlement, { store, rebuilder, author: localAuthor(undefined) }).finally(rebuilder.close);
-  await update(options, command);
+  const settlement = await runEdit(command, 'settleDoubt', { id, answer });
   report({ settled: id }, ['Settled. To revert it:', ...undoCommands(settlement)].join('\n    '), command);
 }
 

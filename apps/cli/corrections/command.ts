@@ -2,10 +2,10 @@
 
 import { type Command, Option } from 'commander';
 import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
-import { correctOnce } from '../../../operations/kept-kind.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { findCorrections } from '../../../pipeline/review/corrections/state.ts';
+import { archiveOf, runTask } from '../archive.ts';
+import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';
 import { doubtsHint } from '../masks/doubts.ts';
 import { reportInheritance } from '../masks/inheritance.ts';
@@ -29,7 +29,6 @@ import {
   listPrivatePersons,
   listSensitiveNames,
   statusText,
-  storeOf,
   warnOfUndecided,
 } from './reports.ts';
 
@@ -137,6 +136,7 @@ export function addCorrections(program: Command): void {
       'Corrects stored records. Corrections are kept with their author and time, and survive re-extraction. See docs/review.md.',
     )
     .addOption(storeOption())
+    .addOption(catalogueOption())
     .option('--author <name>', 'name to save corrections under (default: your user name)')
     .option('--revision <revision>', 'fail with a conflict unless the document still has this revision')
     .option('--page <number>', 'the page of a quote', Number)
@@ -177,7 +177,7 @@ export function addCorrections(program: Command): void {
     .option('--apply', 'mask them')
     .addOption(new Option('--dismiss', 'leave the named people public, and stop listing them').conflicts('apply'))
     .action(async (id: string, names: string[], _: unknown, subcommand: Command) =>
-      protect(await storeOf(command), id, names, subcommand, (edits) => save(id, edits, command)),
+      protect(id, names, subcommand, (edits) => save(id, edits, command)),
     );
   for (const [usage, description, editsOf] of editCommands) {
     const subcommand = command.command(usage).description(description);
@@ -195,9 +195,7 @@ export function addCorrections(program: Command): void {
     .description('let the public see pages that were not checked for hidden words (default: all of them)')
     .action(async (id: string, named: string[]) => {
       const pages =
-        named.length > 0
-          ? named.map(Number)
-          : uncheckedPages((await findCorrections(await storeOf(command), id)).record);
+        named.length > 0 ? named.map(Number) : uncheckedPages((await runTask(command, 'corrections', { id })).record);
       if (pages.length === 0)
         throw new MinutebookError('bad_args', 'No page of this meeting is withheld as unchecked.');
       await save(
@@ -235,16 +233,11 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   const isDecision = request.edits.every(({ op }) => op === 'decide');
   if (isDecision && command.opts().everywhere) return decideEverywhere(id, request.edits, command);
   const { author = request.author, revision = request.revision } = command.opts();
-  const store = await storeOf(command);
-  const { record, ...state } = await correctOnce(store, id, {
-    edits: request.edits,
-    author,
-    revision,
-  });
+  await using archive = await archiveOf(command);
+  const { record, ...state } = await archive.run('correct', { id, edits: request.edits, author, revision });
   if (request.edits.some(({ op }) => op === 'clear' || op === 'review') && isCleared(record))
-    await warnOfUndecided(store, { ...state, record });
-  if (request.edits.some(({ op }) => op === 'mask' || op === 'close'))
-    await reportInheritance(store, settingsOf(command));
+    await warnOfUndecided(archive, { ...state, record });
+  if (request.edits.some(({ op }) => op === 'mask' || op === 'close')) await reportInheritance(archive);
   if (settingsOf(command).json) return printJson(state);
   for (const entry of state.corrections.slice(-1)) print(correctionText(entry));
   const places = record.review?.masks?.filter(({ correction }) => correction === state.corrections.at(-1)?.number);
@@ -253,5 +246,5 @@ async function save(id: string, edits: unknown, command: Command): Promise<void>
   if (doubts) print(doubtsHint(doubts.length));
   print(`Saved. Document ${state.id.slice(0, shownDigits)} is ${statusText(record)}.`);
   if (state.undoable && request.edits.some(({ op }) => ['add', 'set', 'accept', 'delete', 'decide'].includes(op)))
-    await mentionLookAlikes(state.id, state.undoable, command);
+    await mentionLookAlikes(archive, state.id, state.undoable);
 }

@@ -1,10 +1,10 @@
 // Shows the people to protect in a meeting, and chooses the masks for `minutebook corrections protect`.
+
 import type { Command } from 'commander';
 import { masksFor } from '../../../extractors/privacy/masks/protection.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { findMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
 import type { PersonToProtect } from '../../../schemas/edits/masks.ts';
+import { runTask } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { oneLine, print, printJson } from '../terminal.ts';
 
@@ -25,14 +25,13 @@ export function printPeople(document: string, people: readonly PersonToProtect[]
 
 /** Lists the people, unless `--apply` or `--dismiss` decides on them. */
 export async function protect(
-  store: Store,
   document: string,
   names: readonly string[],
   command: Command,
   save: (edits: unknown) => Promise<void>,
 ): Promise<void> {
   const { apply, dismiss } = command.opts();
-  const { people } = await findMaskSuggestions(store, document);
+  const { people } = await runTask(command, 'suggestMasks', { id: document });
   const keyOf = (text: string): string => text.normalize().toLowerCase().split(/\s+/u).join(' ');
   const unknown = names.find((name) => !people.some(({ text }) => keyOf(text) === keyOf(name)));
   if (unknown !== undefined)

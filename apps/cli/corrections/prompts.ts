@@ -1,17 +1,13 @@
 // `minutebook corrections prompts`: lists the privacy prompts that recur, and answers one for the whole archive.
-import { randomBytes } from 'node:crypto';
+
 import { type Command, Option } from 'commander';
-import { readLogs } from '../../../catalogue/look-alikes/logs.ts';
-import { findPrompt, listPrompts, openingsIn, placesOfPrompt } from '../../../catalogue/prompts/prompts.ts';
-import { undoLookAlikes } from '../../../operations/look-alikes.ts';
-import { openPlaces, setDismissed } from '../../../operations/prompts.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { PromptList, PromptPlace } from '../../../schemas/edits/prompts.ts';
+import { archiveOf } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';
-import { readerOf, report, runBatch } from './look-alikes.ts';
-import { storeOf } from './reports.ts';
+import { report, tellBatch } from './look-alikes.ts';
 
 interface Options {
   readonly dismiss?: true;
@@ -35,39 +31,33 @@ export function addPrompts(command: Command): void {
 }
 
 async function answer(id: string | undefined, { dismiss, makePublic, undo }: Options, command: Command): Promise<void> {
-  const [store, read] = [await storeOf(command), await readerOf(command)];
+  await using archive = await archiveOf(command);
+  const { author } = command.opts();
   const show = (result: object, text: string): void => (settingsOf(command).json ? printJson(result) : print(text));
-  const openings = id === undefined || undo ? openingsIn(await readLogs(store, read)) : [];
   if (id === undefined) {
     if (dismiss || makePublic || undo)
       throw new MinutebookError('bad_args', 'Give the id of a prompt. `minutebook corrections prompts` lists them.');
-    const list = { prompts: await listPrompts(store, read), openings };
+    const list = await archive.run('prompts', {});
     return show(list, listText(list));
   }
-  const opening = openings.find((each) => each.id === id);
+  const opening = undo && (await archive.run('prompts', {})).openings.find((each) => each.id === id);
   if (opening) {
-    const result = await runBatch(command, (archive, author) => undoLookAlikes(archive, id, opening.documents, author));
+    const result = await archive.run('undoBatch', { batch: id, documents: opening.documents, author });
+    tellBatch(result);
     return report(result, `Withheld ${counted(result.places, 'item')} again.`, command);
   }
   if (dismiss || undo) {
-    const places = await setDismissed(store, read, id, !undo);
+    const { places } = await archive.run('dismissPrompt', { id, restore: undo });
     return show({ places }, `${undo ? 'Restored' : 'Dismissed'} the prompt in ${counted(places, 'place')}.`);
   }
-  const { kind } = await findPrompt(store, read, id);
-  const places = await placesOfPrompt(store, read, id);
-  if (!makePublic) return show({ places }, places.map(placeText).join('\n'));
-  const chosen = places.filter((place) => kind === 'closure' && makePublic.includes(place.id));
-  const unknown = makePublic.find((name) => !chosen.some((place) => place.id === name));
-  if (unknown !== undefined)
-    throw new MinutebookError(
-      'bad_args',
-      `This prompt has no withheld item "${oneLine(unknown)}". List its places again.`,
-    );
-  const batch = randomBytes(4).toString('hex');
-  const result = await runBatch(command, (archive, author) => openPlaces(archive, { id: batch }, chosen, author));
-  const undoing = result.places > 0 ? ` To take it back: minutebook corrections prompts ${batch} --undo` : '';
-  const saved = { batch, ...result };
-  report(saved, `Made ${counted(result.places, 'item')} public.${undoing}`, command);
+  if (!makePublic) {
+    const { places } = await archive.run('promptPlaces', { id });
+    return show({ places }, places.map(placeText).join('\n'));
+  }
+  const result = await archive.run('openPromptPlaces', { prompt: id, ids: makePublic, author });
+  tellBatch(result);
+  const undoing = result.places > 0 ? ` To take it back: minutebook corrections prompts ${result.batch} --undo` : '';
+  report(result, `Made ${counted(result.places, 'item')} public.${undoing}`, command);
 }
 
 function listText({ prompts, openings }: PromptList): string {

@@ -2,12 +2,8 @@
 
 import type { Command } from 'commander';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { addArchiveMask, removeArchiveMask } from '../../../pipeline/review/archive-masks.ts';
-import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
-import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
 import type { ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
-import { storeOf } from '../corrections/reports.ts';
+import { archiveOf, runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { storeOption } from '../options.ts';
 import { type Counting, startCounting } from '../progress/counting.ts';
@@ -37,20 +33,18 @@ export function addMasks(program: Command): void {
   command
     .command('add <name...>')
     .description('mask each name in every document, now and later')
-    .action((names: string[]) => update(command, names, addArchiveMask, addedText));
+    .action((names: string[]) => update(command, names, 'addMask', addedText));
   command
     .command('apply')
     .description('finish masks that were interrupted')
     .action(async () => {
-      const names = (await readArchiveMasks(await storeOf(command))).flatMap((mask) =>
-        mask.applied ? [] : mask.quote,
-      );
-      await update(command, names, addArchiveMask, addedText);
+      const names = (await runTask(command, 'masks', {})).flatMap((mask) => (mask.applied ? [] : mask.quote));
+      await update(command, names, 'addMask', addedText);
     });
   command
     .command('remove <name...>')
     .description('remove archive masks, by name or id')
-    .action((names: string[]) => update(command, names, removeArchiveMask, () => 'is no longer masked.'));
+    .action((names: string[]) => update(command, names, 'removeMask', () => 'is no longer masked.'));
   command
     .command('doubts [id]')
     .description('list the doubtful matches in one document, or in all')
@@ -62,11 +56,11 @@ export function addMasks(program: Command): void {
   command
     .command('accept <id> <place...>')
     .description('mask doubtful matches, or words under a marker')
-    .action((id: string, places: string[]) => decide('mask', id, places, command));
+    .action((id: string, places: string[]) => decide('accept', id, places, command));
   command
     .command('reject <id> <place...>')
     .description('leave doubtful matches public, because they mean someone else, or release words under a marker')
-    .action((id: string, places: string[]) => decide('dismiss-mask', id, places, command));
+    .action((id: string, places: string[]) => decide('reject', id, places, command));
   addExamples(command, [
     ['masks add "Alma Quill"', 'hides the name in every document'],
     ['masks doubts', 'shows the places that may name someone else'],
@@ -75,7 +69,7 @@ export function addMasks(program: Command): void {
 }
 
 async function list(command: Command): Promise<void> {
-  const masks = await readArchiveMasks(await storeOf(command));
+  const masks = await runTask(command, 'masks', {});
   if (settingsOf(command).json) return printJson(masks);
   if (masks.length === 0) return print('No name is masked in the whole archive.');
   const rows = masks.map(({ id, quote, author, time, applied }) => [
@@ -98,12 +92,11 @@ function addedText({ documents }: ArchiveMaskUpdate): string {
 async function update(
   command: Command,
   names: readonly string[],
-  change: typeof addArchiveMask,
+  change: 'addMask' | 'removeMask',
   describe: (update: ArchiveMaskUpdate) => string,
 ): Promise<void> {
-  const store = await storeOf(command);
-  const rebuilder = openRebuilder({ store, address: store.place });
-  const author = localAuthor(command.opts().author);
+  await using archive = await archiveOf(command);
+  const { author } = command.opts();
   const settings = settingsOf(command);
   let counting: Counting | undefined;
   const onStart = (files: number): Counting['add'] => {
@@ -112,9 +105,9 @@ async function update(
     return counting.add;
   };
   const updates = await Array.fromAsync(names, (name) =>
-    change({ store, rebuilder }, name, author, onStart).finally(() => counting?.end()),
-  ).finally(rebuilder.close);
-  if (change === addArchiveMask) await reportInheritance(store, settings);
+    archive.run(change, { name, author }, { onStart }).finally(() => counting?.end()),
+  );
+  if (change === 'addMask') await reportInheritance(archive);
   const failed = updates.flatMap((each) => each.failed);
   if (settings.json) printJson(updates);
   else if (failed.length === 0)

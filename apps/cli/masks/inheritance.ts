@@ -1,14 +1,11 @@
 // Passes masks and closures on to other versions and spellings, and tells the user what that has hidden.
 
-import { Readable } from 'node:stream';
 import pc from 'picocolors';
 import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
+import type { Archive } from '../../../operations/archive/archive.ts';
 import { isAttachmentHold, isRedactionMask } from '../../../pipeline/edits/added-corrections.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
 import type { Protect } from '../../../pipeline/public/protected-store.ts';
 import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { inputNumber } from '../../../pipeline/store/records/history.ts';
-import { allHistoryObjects } from '../../../pipeline/store/records/history-listing.ts';
 import { withCatalogueProgress } from '../progress/catalogue-progress.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';
@@ -27,28 +24,10 @@ export function boundaryOf(store: Store, settings: Settings, catalogue?: string)
   };
 }
 
-/** Inherits early, so that the user learns of it from the command that caused it. No output depends on this. */
-export async function reportInheritance(store: Store, settings: Settings): Promise<void> {
-  const hides = async ({ key }: { key: string }): Promise<boolean> =>
-    inputNumber(key) > 0 && /"op":"(?:mask|close)"/.test(Buffer.from((await store.get(key)) ?? []).toString());
-  try {
-    if (
-      (await Readable.from(allHistoryObjects(store)).some(hides, { concurrency: 16 })) ||
-      (await mayProtectFiles(store))
-    )
-      await boundaryOf(store, settings)();
-  } catch (error) {
-    if (!(error instanceof MinutebookError)) throw error;
-    notice(
-      `${pc.yellow('warning')} Masks and closures have not reached other versions yet. ${oneLine(error.message, 600)}`,
-    );
-  }
-}
-
-/** Closed attachments and redactions are no corrections. Only a catalogue that exists already is asked about them. */
-async function mayProtectFiles(store: Store): Promise<boolean> {
-  const { hasRelatedFiles } = await import('../../../catalogue/protection/related-files.ts');
-  return hasRelatedFiles(store);
+export async function reportInheritance(archive: Archive): Promise<void> {
+  const { problem } = await archive.run('inheritEarly', {});
+  if (problem)
+    notice(`${pc.yellow('warning')} Masks and closures have not reached other versions yet. ${oneLine(problem, 600)}`);
 }
 
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */

@@ -1,13 +1,15 @@
 // Lists the words that OCR read through a marker, which wait for a decision.
+
 import type { Command } from 'commander';
-import { markedPlaces } from '../../../pipeline/public/markers.ts';
+import { runTask } from '../archive.ts';
+import { reportDamaged } from '../damaged-documents.ts';
 import { settingsOf } from '../settings.ts';
 import { oneLine, print, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
-import { placesInContext } from './doubts.ts';
 
 export async function listMarkers(prefix: string | undefined, command: Command): Promise<void> {
-  const places = await placesInContext(prefix, command, markedPlaces);
+  const { places, damaged } = await runTask(command, 'markedWords', { id: prefix });
+  reportDamaged(damaged, command);
   if (settingsOf(command).json) return printJson(places);
   if (places.length === 0) return print('No word under a marker is waiting for a decision.');
   for (const { id, start, evidence, context } of places) {

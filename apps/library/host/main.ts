@@ -3,11 +3,10 @@
 import { serve } from '../../../pipeline/processes/child.ts';
 import { gracePeriod, type HostMethods } from '../methods.ts';
 import { archiveOf, closeArchive, forward } from './archive.ts';
-import { correct, getCorrections, getMaskSuggestions } from './corrections.ts';
+import { editingMethods } from './editing.ts';
 import { closeWorkers, extractFile } from './extract.ts';
 import { importPaths } from './import.ts';
 import { assist } from './model.ts';
-import { editPapers } from './papers.ts';
 import { publish } from './publish.ts';
 import { queryCatalogue } from './query.ts';
 import { getRecord, listChanges } from './read.ts';
@@ -18,10 +17,7 @@ const methods: HostMethods = {
   assist,
   import: importPaths,
   get: getRecord,
-  corrections: getCorrections,
-  maskSuggestions: getMaskSuggestions,
-  correct,
-  editPapers,
+  ...editingMethods,
   search: forward('search'),
   query: queryCatalogue,
   changes: listChanges,

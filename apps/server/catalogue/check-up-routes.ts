@@ -1,15 +1,12 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
+
 import * as z from 'zod';
-import { listWarnings, warningList } from '../../../catalogue/browse/warnings.ts';
-import { checkUpOfStore, doubtsOfStore, findDoubt, idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
+import { warningList } from '../../../catalogue/browse/warnings.ts';
 import { checkUp } from '../../../catalogue/check-up/schema.ts';
-import { saveSettlement, settlementOf } from '../../../catalogue/check-up/settlement.ts';
-import { portable } from '../../../catalogue/portable.ts';
-import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
-import { addQueryRoute } from './query-route.ts';
+import { addTaskRoute } from './query-route.ts';
 
 const doubtRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('settle'), answer: z.string().max(1_000).optional().describe('a name or date') }),
@@ -20,7 +17,7 @@ const doubtRequest = z.discriminatedUnion('action', [
 ]);
 export type DoubtRequest = z.infer<typeof doubtRequest>;
 
-export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: ServerContext): void {
+export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
   app.get(
     '/v1/check-up',
     {
@@ -36,16 +33,15 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
         response: { 200: checkUp, ...errorResponses },
       },
     },
-    ({ query }) =>
-      (query.lookAlikes === 'true' ? checkUpOfStore : doubtsOfStore)(store, (use) => catalogue.read(false, use)),
+    ({ query }) => archive.run('checkUp', { lookAlikes: query.lookAlikes === 'true' }),
   );
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/warnings',
     summary: 'List the meetings with a warning of lost text or about privacy',
     query: z.strictObject({}),
     response: warningList,
     hasPublicView: false,
-    run: listWarnings,
+    task: 'warnings',
   });
   app.post(
     '/v1/check-up/:id',
@@ -60,15 +56,8 @@ export function addCheckUpRoutes(app: App, { store, catalogue, rebuilder }: Serv
     },
     async (request, reply) => {
       const { params, body } = request;
-      if (body.action === 'dismiss') {
-        for (const id of await catalogue.read(false, portable(idsToDismiss, params.id, body.similar ?? false)))
-          await dismiss(store, id);
-        return reply.code(204).send();
-      }
-      const doubt = await catalogue.read(false, portable(findDoubt, params.id));
-      const settlement = await catalogue.read(false, portable(settlementOf, doubt, body.answer));
-      await saveSettlement(settlement, { store, rebuilder, author: authorOf(request) });
-      if (settlement.edits.length > 0) catalogue.changed(null);
+      if (body.action === 'dismiss') await archive.run('dismissDoubt', { id: params.id, similar: body.similar });
+      else await archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) });
       return reply.code(204).send();
     },
   );

@@ -1,7 +1,6 @@
 // What the routes that edit links have in common: each subject has a latest edit, which an undo reverts.
 import * as z from 'zod';
 import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
-import { latestEdit, undoEdit } from '../../../catalogue/links/edits/undo.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 
@@ -39,17 +38,16 @@ interface EditRoutes<Request> {
 
 export function addEditRoutes<Request extends { action: string }>(
   app: App,
-  { store, catalogue }: ServerContext,
+  { archive }: ServerContext,
   { url, subject, summaries, body, state, save }: EditRoutes<Request>,
 ): void {
   const response = { 200: state, ...errorResponses };
-  const current = async (): Promise<unknown> => ({ latest: (await latestEdit(store, subject)) ?? null });
+  const current = (): Promise<unknown> => archive.run('latestLinkEdit', { subject });
   const isUndo = (request: Request | UndoRequest): request is UndoRequest => request.action === 'undo';
   if (summaries.get) app.get(url, { config, schema: { summary: summaries.get, response } }, current);
   app.post(url, { config, schema: { summary: summaries.post, body, response } }, async (request) => {
     const edit = request.body as Request | UndoRequest;
-    await (isUndo(edit) ? undoEdit(store, subject, edit.number) : save(edit));
-    catalogue.changed(null);
+    await (isUndo(edit) ? archive.run('undoLinkEdit', { subject, number: edit.number }) : save(edit));
     return current();
   });
 }

@@ -1,51 +1,35 @@
 // Routes that list the links between papers and meetings, and that link, unlink and undo.
+
 import * as z from 'zod';
-import {
-  choiceList,
-  choicesQuery,
-  listPaperChoices,
-  paperList,
-  papersOf,
-  papersQuery,
-} from '../../../catalogue/browse/papers.ts';
-import { paperEditFor } from '../../../catalogue/links/edits/papers.ts';
-import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
+import { choiceList, choicesQuery, paperList, papersQuery } from '../../../catalogue/browse/papers.ts';
+import { editPaperLink } from '../../../operations/tasks/links/papers.ts';
 import type { App, ServerContext } from '../app.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
-import { addQueryRoute } from './query-route.ts';
+import { addTaskRoute } from './query-route.ts';
 
-const id = z.string().min(1).max(200);
-
-const body = z.discriminatedUnion('action', [
-  z.strictObject({
-    action: z.enum(['link', 'unlink']),
-    paper: id,
-    target: id.describe('the id of a meeting, or of an item or attachment: `….i3`, `….i3.a1`'),
-  }),
-  undoRequest,
-]);
+const body = z.discriminatedUnion('action', [editPaperLink.input, undoRequest]);
 export type PaperEditRequest = z.infer<typeof body>;
 
 const paperState = editState('link', 'unlink');
 export type PaperState = z.infer<typeof paperState>;
 
 export function addPaperRoutes(app: App, context: ServerContext): void {
-  const { store, catalogue } = context;
-  addQueryRoute(app, catalogue, {
+  const { archive } = context;
+  addTaskRoute(app, archive, {
     url: '/v1/papers',
     summary: 'The papers of a meeting, or the meetings of a paper',
     query: papersQuery,
     response: paperList,
     hasPublicView: true,
-    run: papersOf,
+    task: 'papersOfDocument',
   });
-  addQueryRoute(app, catalogue, {
+  addTaskRoute(app, archive, {
     url: '/v1/paper-choices',
     summary: 'The papers that can be linked to a meeting, or the meetings that a paper can be linked to',
     query: choicesQuery,
     response: choiceList,
     hasPublicView: false,
-    run: listPaperChoices,
+    task: 'paperChoices',
   });
   addEditRoutes<Exclude<PaperEditRequest, { action: 'undo' }>>(app, context, {
     url: '/v1/links/paper',
@@ -56,6 +40,6 @@ export function addPaperRoutes(app: App, context: ServerContext): void {
     },
     body,
     state: paperState,
-    save: async (edit) => appendEdit(store, await catalogue.read(false, (db) => paperEditFor(db, edit))),
+    save: (request) => archive.run('editPaperLink', request),
   });
 }

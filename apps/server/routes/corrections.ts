@@ -1,12 +1,5 @@
 // Routes to read and save the corrections of a document, to suggest some, to preview its public view, and to export it as gold.
 import * as z from 'zod';
-import { correctKeepingKind } from '../../../operations/kept-kind.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { readPublicView } from '../../../pipeline/public/view.ts';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import { readMaskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
-import { type CorrectedMeeting, readCorrections } from '../../../pipeline/review/corrections/state.ts';
-import { documentState } from '../../../pipeline/store/records/repository.ts';
 import { correctionRequest, correctionState, suggestionList } from '../../../schemas/edits/correction.ts';
 import { maskSuggestionList } from '../../../schemas/edits/masks.ts';
 import { goldRecord } from '../../../schemas/learning/gold.ts';
@@ -33,6 +26,7 @@ const publicPreview = z.object({
 });
 
 export function addCorrections(app: App, context: ServerContext): void {
+  const { archive } = context;
   const response = { 200: correctionState, ...errorResponses };
   app.get(
     '/v1/documents/:id/corrections',
@@ -45,9 +39,8 @@ export function addCorrections(app: App, context: ServerContext): void {
       },
     },
     async ({ params, accessKey }) => {
-      const { state } = await meetingOf(context, params.id);
-      if (accessKey?.scopes.has('review')) context.rebuilder.warmUp?.(params.id);
-      return state;
+      await requireRecord(context, params.id);
+      return archive.run('corrections', { id: params.id, warmUp: accessKey?.scopes.has('review') });
     },
   );
   app.post(
@@ -68,7 +61,7 @@ export function addCorrections(app: App, context: ServerContext): void {
       // A client may name the person who uses a shared key, but cannot sign as another key.
       const signer = authorOf(request);
       const author = body.author === undefined || body.author === signer ? signer : `${body.author} (${signer})`;
-      return correctKeepingKind(context, (use) => context.catalogue.read(false, use), params.id, { ...body, author });
+      return archive.run('correct', { ...body, id: params.id, author });
     },
   );
   app.get(
@@ -83,7 +76,7 @@ export function addCorrections(app: App, context: ServerContext): void {
     },
     async ({ params }) => {
       await requireRecord(context, params.id);
-      return context.rebuilder.suggest(params.id);
+      return archive.run('suggestFacts', params);
     },
   );
   app.get(
@@ -96,7 +89,10 @@ export function addCorrections(app: App, context: ServerContext): void {
         response: { 200: maskSuggestionList, ...errorResponses },
       },
     },
-    async ({ params }) => readMaskSuggestions(context.store, (await meetingOf(context, params.id)).state),
+    async ({ params }) => {
+      await requireRecord(context, params.id);
+      return archive.run('suggestMasks', params);
+    },
   );
   app.get(
     '/v1/documents/:id/public-view',
@@ -110,10 +106,7 @@ export function addCorrections(app: App, context: ServerContext): void {
     },
     async ({ params }) => {
       await requireRecord(context, params.id);
-      const store = await context.protect(params.id);
-      const { state, document } = await meetingOf(context, params.id);
-      const { record, withheld } = await readPublicView(store, state.record, document.record?.version ?? '');
-      return { record, withheld: [...withheld] };
+      return archive.run('publicPreview', params);
     },
   );
   app.get(
@@ -127,19 +120,13 @@ export function addCorrections(app: App, context: ServerContext): void {
       },
     },
     async ({ params }) => {
-      const { state, range } = await meetingOf(context, params.id);
-      if (state.status !== 'reviewed') throw new MinutebookError('conflict', 'Mark the document as reviewed first.');
-      return goldOf(state.record, range);
+      await requireRecord(context, params.id);
+      return archive.run('goldOfDocument', params);
     },
   );
 }
 
-async function meetingOf(context: ServerContext, id: string): Promise<CorrectedMeeting> {
-  await requireRecord(context, id);
-  return readCorrections(context.store, id);
-}
-
-export async function requireRecord({ store }: ServerContext, id: string): Promise<void> {
-  if ((await documentState(store, id)).record === null)
+export async function requireRecord({ archive }: ServerContext, id: string): Promise<void> {
+  if (!(await archive.run('documentParts', { id })).hasRecord)
     throw new HttpError('not_found', 'There is no record of this document.');
 }

@@ -4,11 +4,6 @@ import { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { revisedPdf } from '../../../pipeline/formats/revised-pdf.ts';
-import { readCurrentView } from '../../../pipeline/public/view.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { nameInResult } from '../../../pipeline/store/records/backlog.ts';
-import { documentState, type LoadedRecord, readRecord, readText } from '../../../pipeline/store/records/repository.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
@@ -25,22 +20,16 @@ export function addDocuments(app: App, context: ServerContext): void {
     summary: 'The minutes record of a document, or its public view for a key with the scope public',
     type: 'application/json',
     schema: minutesRecord,
-    body: async (loaded) => loaded.json(),
-    async publicBody(id) {
-      let view = await readCurrentView(await context.protect(), id);
-      // Another process may just have made this record.
-      if (view?.outdated) view = await readCurrentView(await context.protect(id), id);
-      const record = view?.record;
-      if (!record) throw noDocument();
-      return Buffer.from(JSON.stringify(record));
-    },
+    hasPublicView: true,
+    body: (id, isPublic) => context.archive.run('recordJson', { id, public: isPublic }),
   });
   addResult(plain, context, {
     url: '/v1/documents/:id/text',
     summary: 'The canonical text that the evidence in the record refers to',
     type: 'text/plain',
     schema: z.string(),
-    body: ({ record }, version) => readText(context.store, record, version),
+    hasPublicView: false,
+    body: (id) => context.archive.run('canonicalText', { id }),
   });
   addOriginal(plain, context);
   addRevised(plain, context);
@@ -70,33 +59,28 @@ interface ResultRoute {
   readonly summary: string;
   readonly type: string;
   readonly schema: z.ZodType;
-  body(loaded: LoadedRecord, version: string): Promise<Uint8Array>;
-  /** Without it, the route is closed to public keys. */
-  publicBody?(id: string): Promise<Uint8Array>;
+  readonly hasPublicView: boolean;
+  body(id: string, isPublic: boolean): Promise<Uint8Array | null>;
 }
 
 /** Serves from the current record, whichever version produced it. */
 function addResult(
   app: PlainApp,
   context: ServerContext,
-  { url, summary, type, schema, body, publicBody }: ResultRoute,
+  { url, summary, type, schema, body, hasPublicView }: ResultRoute,
 ): void {
   const response = { 200: content(type, schema, summary), ...errorResponses };
-  const fullBody = async (id: string): Promise<Uint8Array> => {
-    const { record } = await documentState(context.store, id);
-    const loaded = await readRecord(context.store, record);
-    if (record === null || loaded === null) throw await reasonWithout(context, id);
-    return body(loaded, record.version);
-  };
   app.get(
     url,
     {
-      config: { scope: 'read', hasPublicView: publicBody !== undefined },
+      config: { scope: 'read', hasPublicView },
       schema: { summary, params: documentPath, response },
     },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const bytes = await (publicBody && isPublicRequest(request) ? publicBody : fullBody)(id);
+      const isPublic = isPublicRequest(request);
+      const bytes = await body(id, isPublic);
+      if (bytes === null) throw isPublic ? noDocument() : await reasonWithout(context, id);
       return reply.type(`${type}; charset=utf-8`).send(Buffer.from(bytes));
     },
   );
@@ -110,7 +94,7 @@ async function reasonWithout({ intake, limits }: ServerContext, id: string): Pro
   return new HttpError('not_ready', 'The document has not been read yet.', limits.retryAfterSeconds);
 }
 
-function addRevised(app: PlainApp, { store }: ServerContext): void {
+function addRevised(app: PlainApp, { archive }: ServerContext): void {
   const type = 'application/pdf';
   const summary = 'The pages that the evidence refers to, if the record has file.revised';
   const response = { 200: content(type, z.string(), summary), ...errorResponses };
@@ -118,18 +102,14 @@ function addRevised(app: PlainApp, { store }: ServerContext): void {
     '/v1/documents/:id/revised',
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
-      const { fileId, originalSize } = await documentState(store, documentPath.parse(request.params).id);
-      const pdf = originalSize === null ? null : await revisedPdf(store, fileId);
-      if (pdf === null) throw noDocument();
-      return reply
-        .header('content-disposition', contentDisposition(`${fileId}.pdf`))
-        .type(type)
-        .send(pdf);
+      const revised = await archive.run('revisedPages', documentPath.parse(request.params));
+      if (revised === null) throw noDocument();
+      return reply.header('content-disposition', contentDisposition(revised.name)).type(type).send(revised.pdf);
     },
   );
 }
 
-function addOriginal(app: PlainApp, { store }: ServerContext): void {
+function addOriginal(app: PlainApp, { archive }: ServerContext): void {
   const type = 'application/pdf';
   const summary = 'The original PDF, as an attachment';
   const partial = content(type, z.string(), 'The bytes that the Range header asks for');
@@ -139,18 +119,15 @@ function addOriginal(app: PlainApp, { store }: ServerContext): void {
     { config: { scope: 'read' }, schema: { summary, params: documentPath, response } },
     async (request, reply) => {
       const { id } = documentPath.parse(request.params);
-      const document = await documentState(store, id);
-      const size = document.originalSize;
+      const { originalSize: size } = await archive.run('documentParts', { id });
       if (size === null) throw noDocument();
       const range = requestedRange(request.headers.range, size);
       if (range === 'unsatisfiable') {
         reply.header('content-range', `bytes */${size}`);
         throw new HttpError('bad_range', `The file has ${size} bytes.`);
       }
-      // A viewer asks for many ranges, which need no file name and so no record.
-      const name = (range ? null : await nameInResult(store, document)) ?? `${id}.pdf`;
-      const pieces = await store.open(keys.original(document.fileId), range);
-      if (pieces === null) throw noDocument();
+      const original = await archive.run('original', { id, range });
+      if (original === null) throw noDocument();
       // The whole file has no Content-Length, so that a checksum failure at its end still breaks off the download.
       if (range)
         reply.code(206).headers({
@@ -159,9 +136,9 @@ function addOriginal(app: PlainApp, { store }: ServerContext): void {
         });
       return reply
         .header('accept-ranges', 'bytes')
-        .header('content-disposition', contentDisposition(fileName(name)))
+        .header('content-disposition', contentDisposition(fileName(original.name)))
         .type(type)
-        .send(Readable.from(pieces));
+        .send(Readable.from(original.pieces));
     },
   );
 }

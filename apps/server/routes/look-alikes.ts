@@ -1,13 +1,14 @@
 // Routes that list the look-alikes of corrections, correct them and undo that. They have no public view.
+
 import * as z from 'zod';
-import { findOffer } from '../../../catalogue/look-alikes/offers.ts';
-import { correctLookAlikes, undoLookAlikes } from '../../../operations/look-alikes.ts';
+import { applyLookAlikes } from '../../../operations/tasks/look-alikes/apply.ts';
 import { batchMark, batchResult, lookAlike, offer } from '../../../schemas/edits/look-alikes.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 
-const { id, document } = lookAlike.shape;
+const { document } = lookAlike.shape;
+const { lookAlikes, declined } = applyLookAlikes.input.shape;
 
 const offerQuery = z
   .strictObject({ document: document.optional(), number: z.coerce.number().int().positive().optional() })
@@ -20,15 +21,14 @@ const batchRequest = z.discriminatedUnion('action', [
   z.strictObject({
     action: z.literal('correct'),
     batch: batchMark,
-    lookAlikes: z.array(lookAlike).max(1000).describe('as they were listed'),
-    declined: z.array(id).optional().describe('those that the check-up should not offer again'),
+    lookAlikes: lookAlikes.max(1000),
+    declined,
   }),
   z.strictObject({ action: z.literal('undo'), batch: batchMark, documents: z.array(document).max(1000) }),
 ]);
 export type BatchRequest = z.infer<typeof batchRequest>;
 
-export function addLookAlikes(app: App, context: ServerContext): void {
-  const { store, catalogue } = context;
+export function addLookAlikes(app: App, { archive }: ServerContext): void {
   app.get(
     '/v1/look-alikes',
     {
@@ -39,14 +39,8 @@ export function addLookAlikes(app: App, context: ServerContext): void {
         response: { 200: offer, ...errorResponses },
       },
     },
-    async ({ query: { document, number } }) => {
-      await catalogue.caughtUp();
-      return findOffer(
-        store,
-        (use) => catalogue.read(false, use),
-        document && number ? { document, number } : undefined,
-      );
-    },
+    ({ query: { document, number } }) =>
+      archive.run('lookAlikes', { source: document && number ? { document, number } : undefined }),
   );
   app.post(
     '/v1/look-alikes',
@@ -59,10 +53,13 @@ export function addLookAlikes(app: App, context: ServerContext): void {
         response: { 200: batchResult, ...errorResponses },
       },
     },
-    (request) => {
+    async (request) => {
       const [{ body }, author] = [request, authorOf(request)];
-      if (body.action === 'undo') return undoLookAlikes(context, body.batch.id, body.documents, author);
-      return correctLookAlikes(context, { ...body, author });
+      if (body.action === 'undo')
+        return archive.run('undoBatch', { batch: body.batch.id, documents: body.documents, author });
+      const { action, ...choice } = body;
+      const { batch, ...result } = await archive.run('applyLookAlikes', { ...choice, author });
+      return result;
     },
   );
 }

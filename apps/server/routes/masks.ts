@@ -1,18 +1,16 @@
 // Routes to list, add and remove the masks of the whole archive.
 import * as z from 'zod';
-import { addArchiveMask, removeArchiveMask } from '../../../pipeline/review/archive-masks.ts';
-import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
 import { archiveMask, archiveMaskUpdate } from '../../../schemas/edits/masks.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 
-export function addMaskRoutes(app: App, context: ServerContext): void {
+export function addMaskRoutes(app: App, { archive }: ServerContext): void {
   const config = { scope: 'review' } as const;
   const response = { 200: archiveMaskUpdate, ...errorResponses };
   const list = { 200: z.strictObject({ masks: z.array(archiveMask) }), ...errorResponses };
   app.get('/v1/masks', { config, schema: { summary: 'The masks of the whole archive', response: list } }, async () => ({
-    masks: await readArchiveMasks(context.store),
+    masks: await archive.run('masks', {}),
   }));
   app.post(
     '/v1/masks',
@@ -25,11 +23,11 @@ export function addMaskRoutes(app: App, context: ServerContext): void {
         response,
       },
     },
-    (request) => addArchiveMask(context, request.body.quote, authorOf(request)),
+    (request) => archive.run('addMask', { name: request.body.quote, author: authorOf(request) }),
   );
   app.delete(
     '/v1/masks/:id',
     { config, schema: { summary: 'Remove an archive mask', params: archiveMask.pick({ id: true }), response } },
-    (request) => removeArchiveMask(context, request.params.id, authorOf(request)),
+    (request) => archive.run('removeMask', { name: request.params.id, author: authorOf(request) }),
   );
 }

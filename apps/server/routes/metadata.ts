@@ -1,15 +1,10 @@
 // The routes that supply metadata for stored documents.
 import * as z from 'zod';
-import { metadataIn, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
 import { UploadMetadata } from '../../../pipeline/intake/upload-metadata.ts';
-import { setMetadata, storedFiles, updateMetadata } from '../../../pipeline/review/metadata.ts';
-import { readInputs } from '../../../pipeline/store/edits/repository.ts';
-import { documentState } from '../../../pipeline/store/records/repository.ts';
 import { supplied } from '../../../schemas/edits/supplied.ts';
 import { errorCode } from '../../../schemas/failure.ts';
 import type { App, ServerContext } from '../app.ts';
-import { HttpError } from '../http-errors.ts';
 import { entriesOf, givenValues, metadataParts, valuesFrom } from '../metadata-values.ts';
 import { partsOf, readMetadataPart } from '../multipart.ts';
 import { errorResponses } from '../responses.ts';
@@ -31,7 +26,6 @@ const config = { scope: 'review' } as const;
 
 export function addMetadataRoutes(app: App, context: ServerContext): void {
   addSheetRoute(app, context);
-  const { store, rebuilder } = context;
   for (const [method, verb] of [
     ['PATCH', 'Add to'],
     ['PUT', 'Replace'],
@@ -47,16 +41,14 @@ export function addMetadataRoutes(app: App, context: ServerContext): void {
         response: { 200: supplied, ...errorResponses },
       },
       async handler({ params, body }, reply) {
-        const { fileId, originalSize } = await documentState(store, params.id);
-        if (originalSize === null) throw new HttpError('not_found', 'There is no such document.');
         const unset = entriesOf(body).flatMap(([header, value]) => (value === null ? [header] : []));
-        await setMetadata(fileId, valuesFrom(body), { store, rebuilder, replace: method === 'PUT', unset });
-        return reply.code(200).send(suppliedBy(metadataIn(await readInputs(store, fileId))));
+        const input = { id: params.id, values: valuesFrom(body), replace: method === 'PUT', unset };
+        return reply.code(200).send(await context.archive.run('setFileMetadata', input));
       },
     });
 }
 
-function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): void {
+function addSheetRoute(app: App, { archive, limits }: ServerContext): void {
   app.post(
     '/v1/metadata',
     {
@@ -81,10 +73,15 @@ function addSheetRoute(app: App, { store, rebuilder, limits }: ServerContext): v
         if (given === null || given.values) throw needsSheet();
         await metadata.add(given);
       }
-      const { aid } = metadata;
-      if (aid === undefined) throw needsSheet();
+      if (metadata.aid === undefined) throw needsSheet();
       const flags = { dryRun: query.dryRun === 'true', replace: query.replace === 'true' };
-      return reply.code(200).send(await updateMetadata(aid, await storedFiles(store), { store, rebuilder, ...flags }));
+      // One file at a time, so that a correction never waits behind more than one.
+      const { scope, openVersions, ...update } = await archive.run('supplyMetadata', {
+        ...metadata.parts,
+        ...flags,
+        jobs: 1,
+      });
+      return reply.code(200).send(update);
     },
   );
 }

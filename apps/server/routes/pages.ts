@@ -1,16 +1,13 @@
 // Routes for a document's text layer, and for the other meetings of its file.
+
 import * as z from 'zod';
-import { textLayerReader } from '../../../pipeline/review/text-layers.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { documentState, listedMeetings } from '../../../pipeline/store/records/repository.ts';
 import { fileMeetings, pageIndex, pageWords } from '../../../schemas/text-layer.ts';
-import type { App } from '../app.ts';
+import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
 
-export function addPages(app: App, store: Store): void {
-  const readLayer = textLayerReader(store);
+export function addPages(app: App, { archive }: ServerContext): void {
   app.get(
     '/v1/documents/:id/pages',
     {
@@ -22,7 +19,7 @@ export function addPages(app: App, store: Store): void {
       },
     },
     async ({ params }, reply) => {
-      const layer = await readLayer(params.id);
+      const layer = await archive.run('textLayer', { id: params.id });
       if (layer === null) throw noRecord();
       return reply.code(200).send(layer.index);
     },
@@ -38,7 +35,7 @@ export function addPages(app: App, store: Store): void {
       },
     },
     async ({ params }, reply) => {
-      const layer = await readLayer(params.id);
+      const layer = await archive.run('textLayer', { id: params.id });
       if (layer === null) throw noRecord();
       const words = layer.wordsOn(params.page);
       if (words === null) throw new HttpError('not_found', `The document has no page ${params.page}.`);
@@ -56,11 +53,9 @@ export function addPages(app: App, store: Store): void {
       },
     },
     async ({ params }, reply) => {
-      const listed = await listedMeetings(store, await documentState(store, params.id));
-      if (listed.length === 0) throw noRecord();
-      return reply
-        .code(200)
-        .send({ meetings: listed.map(({ id, range }) => ({ id, firstPage: range?.from.page ?? 1 })) });
+      const { meetings } = await archive.run('meetingsOfFile', params);
+      if (meetings.length === 0) throw noRecord();
+      return reply.code(200).send({ meetings });
     },
   );
 }

@@ -1,10 +1,7 @@
 // Routes that count the poorly read pages, and read them again with the OCR models in the background.
 import * as z from 'zod';
-import { countPoorPages } from '../../../catalogue/browse/poor-pages.ts';
 import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
 import { MinutebookError } from '../../../pipeline/errors.ts';
-import { poorFiles } from '../../../pipeline/review/poor-pages.ts';
-import { rereadFiles } from '../../../pipeline/review/reread.ts';
 import { minutesRecord } from '../../../schemas/record.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
@@ -29,7 +26,7 @@ const rereadRequest = z.strictObject({
 });
 
 export function addPoorPages(app: App, context: ServerContext): void {
-  const { store, catalogue, closing, publishing } = context;
+  const { archive, closing } = context;
   const config = { scope: 'review' } as const;
   const response = { 200: rereading, ...errorResponses };
   let status: Rereading = { isRunning: false, done: 0, total: 0, problems: [] };
@@ -38,14 +35,16 @@ export function addPoorPages(app: App, context: ServerContext): void {
 
   const run = async (document: string | undefined, author: string): Promise<void> => {
     try {
-      const files = (await poorFiles(store, document ? [document] : undefined)).filter(({ pages }) => pages.length > 0);
-      status.total = files.flatMap(({ pages }) => pages).length;
       const signal = AbortSignal.any([stop.signal, closing]);
-      const onPage = (): void => {
-        status.done += 1;
+      const onStart = (pages: number): (() => void) => {
+        status.total = pages;
+        return () => {
+          status.done += 1;
+        };
       };
-      const done = await rereadFiles(context, files, { author, jobs: publishing?.jobs ?? 1, signal, onPage });
-      status.problems = done.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
+      const input = { ids: document ? [document] : [], author, countLeft: false };
+      const { files } = await archive.run('reread', input, { signal, onStart });
+      status.problems = files.flatMap(({ name, problem }) => (problem === null ? [] : `${name}: ${problem}`));
     } catch (error) {
       app.log.error(error, 'reading poor pages again failed');
       status.problems = [error instanceof MinutebookError ? error.message : 'An internal error occurred. See the log.'];
@@ -57,10 +56,7 @@ export function addPoorPages(app: App, context: ServerContext): void {
   app.get(
     '/v1/poor-pages',
     { config, schema: { summary: 'Count the poorly read pages', response: { 200: poorPages, ...errorResponses } } },
-    async () => {
-      await catalogue.caughtUp();
-      return catalogue.read(false, countPoorPages);
-    },
+    () => archive.run('poorPages', {}),
   );
   const url = '/v1/poor-pages/rereading';
   app.get(url, { config, schema: { summary: 'The progress of reading them again', response } }, async () => status);

@@ -1,9 +1,7 @@
 // Routes that list the privacy prompts that recur, and answer one for the whole archive. They have no public view.
+
 import * as z from 'zod';
-import type { ReadCatalogue } from '../../../catalogue/database.ts';
-import { readLogs } from '../../../catalogue/look-alikes/logs.ts';
-import { listPrompts, openingsIn, placesOfPrompt } from '../../../catalogue/prompts/prompts.ts';
-import { openPlaces, setDismissed } from '../../../operations/prompts.ts';
+import { prompts } from '../../../operations/tasks/prompts/list.ts';
 import { batchMark, batchResult } from '../../../schemas/edits/look-alikes.ts';
 import { chosenPlace, promptId, promptList, promptPlace } from '../../../schemas/edits/prompts.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -20,29 +18,19 @@ const promptRequest = z.discriminatedUnion('action', [
 ]);
 export type PromptRequest = z.infer<typeof promptRequest>;
 
-export function addPrompts(app: App, context: ServerContext): void {
-  const { store, catalogue } = context;
+export function addPrompts(app: App, { archive }: ServerContext): void {
   const config = { scope: 'review' } as const;
-  const read: ReadCatalogue = (use) => catalogue.read(false, use);
   app.get(
     '/v1/privacy-prompts',
     {
       config,
       schema: {
         summary: 'Telephone numbers, e-mail addresses and closures that recur in the archive',
-        querystring: z.strictObject({
-          document: promptPlace.shape.document.optional().describe('only its prompts, and no openings'),
-        }),
+        querystring: prompts.input,
         response: { 200: promptList, ...errorResponses },
       },
     },
-    async ({ query: { document } }) => {
-      await catalogue.caughtUp();
-      return {
-        prompts: await listPrompts(store, read, document),
-        openings: document ? [] : openingsIn(await readLogs(store, read)),
-      };
-    },
+    ({ query }) => archive.run('prompts', query),
   );
   app.get(
     '/v1/privacy-prompts/:id',
@@ -54,7 +42,7 @@ export function addPrompts(app: App, context: ServerContext): void {
         response: { 200: z.strictObject({ places: z.array(promptPlace) }), ...errorResponses },
       },
     },
-    async ({ params }) => ({ places: await placesOfPrompt(store, read, params.id) }),
+    ({ params }) => archive.run('promptPlaces', params),
   );
   app.post(
     '/v1/privacy-prompts',
@@ -69,8 +57,13 @@ export function addPrompts(app: App, context: ServerContext): void {
     },
     async (request) => {
       const { body } = request;
-      if (body.action === 'open') return openPlaces(context, body.batch, body.places, authorOf(request));
-      return { places: await setDismissed(store, read, body.id, body.action === 'dismiss'), skipped: 0, failed: [] };
+      if (body.action !== 'open') {
+        const { places } = await archive.run('dismissPrompt', { id: body.id, restore: body.action === 'restore' });
+        return { places, skipped: 0, failed: [] };
+      }
+      const { action, ...choice } = body;
+      const { batch, ...result } = await archive.run('openPromptPlaces', { ...choice, author: authorOf(request) });
+      return result;
     },
   );
 }

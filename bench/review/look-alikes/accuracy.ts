@@ -16,7 +16,7 @@ import { updateCatalogue } from '../../../catalogue/update.ts';
 import { dataFolder, requireData } from '../../../evaluation/data-folder.ts';
 import { exitOnBadInput } from '../../../evaluation/script-errors.ts';
 import { overlaps } from '../../../extractors/text/span.ts';
-import { correctLookAlikes } from '../../../operations/look-alikes.ts';
+import { correctLookAlikes } from '../../../operations/tasks/look-alikes/batches.ts';
 import { type Archive, saveCorrection } from '../../../pipeline/review/corrections/save.ts';
 import { findCorrections, readCorrections } from '../../../pipeline/review/corrections/state.ts';
 import { openStore } from '../../../pipeline/store/objects/address.ts';

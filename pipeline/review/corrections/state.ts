@@ -13,6 +13,7 @@ import type { ListedMeeting } from '../../store/records/manifest.ts';
 import {
   type DocumentState,
   documentState,
+  findDocument,
   findResult,
   listedMeetings,
   readRecord,
@@ -55,9 +56,14 @@ export async function readCorrections(store: Store, id: string): Promise<Correct
 }
 
 /** By id or unique id prefix. */
-export async function findCorrections(store: Store, prefix: string): Promise<CorrectionState> {
-  return (await readCorrections(store, (await findResult(store, prefix)).id ?? prefix)).state;
+export async function findMeeting(store: Store, prefix: string): Promise<CorrectedMeeting> {
+  const document = await findDocument(store, prefix);
+  // Without a record, `findResult` says why there is none.
+  return readCorrections(store, document?.record ? document.id : ((await findResult(store, prefix)).id ?? prefix));
 }
+
+export const findCorrections = async (store: Store, prefix: string): Promise<CorrectionState> =>
+  (await findMeeting(store, prefix)).state;
 
 /** Null if an older pipeline made the record from another text, so that its offsets do not fit the layout. */
 export async function withLayout(store: Store, { id, record }: CorrectionState): Promise<LaidOutRecord | null> {

@@ -29,6 +29,7 @@ export function testContext(keys: readonly AccessKey[] = [], limits: Partial<Ser
       read: away,
       readAsShown: away,
       currentFile: away,
+      linksEdited: async () => undefined,
       allChanged: () => undefined,
       caughtUp: away,
       protect: away,

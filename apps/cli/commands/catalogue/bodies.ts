@@ -1,16 +1,16 @@
 // `minutebook bodies`: lists, merges, splits and renames bodies.
+
 import type { Command } from 'commander';
-import { checkedDefaults, type Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
-import { type BodyCount, bodyCounts } from '../../../../catalogue/statistics.ts';
-import { saveDefaults } from '../../../../operations/defaults.ts';
+import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
+import type { BodyCount } from '../../../../catalogue/statistics.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { addEditing, finish, withStore } from './editing.ts';
+import { addEditing, reportEdit, withStore } from './editing.ts';
 
 export function addBodies(program: Command): void {
   const command = program
@@ -22,10 +22,8 @@ export function addBodies(program: Command): void {
     );
   addCatalogueOptions(command.command('list', { isDefault: true }))
     .description('list the bodies with their ids (the default)')
-    .action(async (options: CatalogueOptions, self: Command) => {
-      const bodies = (await withCatalogue(options, self, bodyCounts)).sort((one, other) =>
-        one.id < other.id ? -1 : 1,
-      );
+    .action(async (_: CatalogueOptions, self: Command) => {
+      const { bodies } = await runTask(self, 'bodies', {});
       if (settingsOf(self).json) printJson({ bodies });
       else print(bodies.map(bodyText).join('\n') || 'No document names a body.');
     });
@@ -42,13 +40,13 @@ export function addBodies(program: Command): void {
   ]);
 }
 
-async function confirm(options: CatalogueOptions & Defaults, self: Command): Promise<void> {
-  const defaults = checkedDefaults(options);
+async function confirm({ organization, body, currency }: Defaults, self: Command): Promise<void> {
+  const defaults = { organization, body, currency };
   if (Object.values(defaults).every((value) => value === undefined))
     throw new MinutebookError('bad_args', 'Give at least one of --organization, --body and --currency.');
-  const isSaved = await saveDefaults(await openStore(options.store, { create: false }), defaults, options);
+  const { isSaved } = await runTask(self, 'confirmDefaults', defaults);
   const message = isSaved ? 'Saved. `minutebook bodies undo` reverts it.' : 'No meeting is changed by this.';
-  await finish({ subject: 'organization', action: 'confirm' }, message, self);
+  reportEdit({ subject: 'organization', action: 'confirm' }, message, self);
 }
 
 function bodyText({ id, name, organization, meetings, firstDate, lastDate }: BodyCount): string {

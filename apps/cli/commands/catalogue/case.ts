@@ -1,19 +1,16 @@
 // `minutebook case`: a case number into its way through the bodies.
+
 import type { Command } from 'commander';
 import { listOpenMatters } from '../../../../catalogue/browse/open-matters.ts';
 import { caseThreads } from '../../../../catalogue/case-thread.ts';
-import { matterEditFor } from '../../../../catalogue/links/edits/items.ts';
-import { appendEdit } from '../../../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../../../catalogue/links/edits/undo.ts';
-import { findItem } from '../../../../catalogue/lookup.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
+import { runEdit } from '../../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { print, printJson } from '../../terminal.ts';
 import { openMattersText, threadText } from '../../views/case-view.ts';
-import { finish } from './editing.ts';
+import { reportEdit } from './editing.ts';
 
 interface CaseOptions extends CatalogueOptions {
   readonly pending?: boolean;
@@ -69,21 +66,15 @@ export function addCase(program: Command): void {
 
 async function editMatter({ link, settle, ...options }: CaseOptions, self: Command): Promise<void> {
   if (link && link.length !== 2) throw new MinutebookError('bad_args', 'Give --link exactly two items.');
-  const store = await openStore(options.store, { create: false });
   if (options.undo) {
-    await undoEdit(store, 'matter');
-    return finish({ subject: 'matter', action: 'undo' }, 'Reverted the latest edit of a matter.', self);
+    await runEdit(self, 'undoLinkEdit', { subject: 'matter' });
+    return reportEdit({ subject: 'matter', action: 'undo' }, 'Reverted the latest edit of a matter.', self);
   }
-  const edit = await withCatalogue({ ...options, update: true }, self, (db) => {
-    const ids = (link ?? [settle ?? '']).map((typed) => {
-      const [, document, item] = /^(.+)(?:\.(?=i\d{1,6}$)|:)([^:]+)$/.exec(typed) ?? [];
-      if (document && item) return findItem(db, document, item);
-      throw new MinutebookError('bad_args', `${typed} names no item. Write it as 9f2c41d0.i3 or march.pdf:4.`);
-    });
-    return matterEditFor(db, link ? 'link' : 'settle', ids);
+  const edit = await runEdit(self, 'editMatter', {
+    action: link ? 'link' : 'settle',
+    items: [...(link ?? [settle ?? ''])],
   });
-  await appendEdit(store, edit);
-  await finish(
+  reportEdit(
     edit,
     `${link ? 'Linked the items' : 'Marked the matter as settled'}. \`minutebook case --undo\` reverts it.`,
     self,

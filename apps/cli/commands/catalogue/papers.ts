@@ -1,17 +1,15 @@
 // `minutebook papers`: lists the papers of meetings, and links or unlinks them.
+
 import type { Command } from 'commander';
-import { type ListedLink, listPaperLinks, listUnlinkedPapers } from '../../../../catalogue/browse/papers.ts';
-import { type PaperRequest, paperEditFor } from '../../../../catalogue/links/edits/papers.ts';
-import { appendEdit } from '../../../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../../../catalogue/links/edits/undo.ts';
-import { findDocumentNamed, findTarget } from '../../../../catalogue/lookup.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import type { ListedLink } from '../../../../catalogue/browse/papers.ts';
+import type { PaperRequest } from '../../../../catalogue/links/edits/papers.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
 import { shownDigits } from '../../views/report-view.ts';
-import { finish, withStore } from './editing.ts';
+import { reportEdit, withStore } from './editing.ts';
 
 export function addPapers(program: Command): void {
   const command = program
@@ -38,9 +36,9 @@ export function addPapers(program: Command): void {
       );
   withStore(command.command('undo'))
     .description('revert the latest link or unlink')
-    .action(async (options: CatalogueOptions, self: Command) => {
-      const { action } = await undoEdit(await openStore(options.store, { create: false }), 'paper');
-      await finish({ subject: 'paper', action: 'undo' }, `Reverted the ${action}.`, self);
+    .action(async (_: CatalogueOptions, self: Command) => {
+      const { action } = await runTask(self, 'undoLinkEdit', { subject: 'paper' });
+      reportEdit({ subject: 'paper', action: 'undo' }, `Reverted the ${action}.`, self);
     });
   addExamples(command, [
     ['papers', 'lists all papers'],
@@ -50,14 +48,8 @@ export function addPapers(program: Command): void {
   ]);
 }
 
-async function list(typed: string | undefined, options: CatalogueOptions, self: Command): Promise<void> {
-  const { links, unlinked } = await withCatalogue(options, self, (db) => {
-    const id = typed === undefined ? null : findDocumentNamed(db, typed);
-    return {
-      links: listPaperLinks(db, id),
-      unlinked: listUnlinkedPapers(db).filter((each) => each.id === (id ?? each.id)),
-    };
-  });
+async function list(document: string | undefined, _: CatalogueOptions, self: Command): Promise<void> {
+  const { links, unlinked } = await runTask(self, 'paperLinks', { document });
   if (settingsOf(self).json) return printJson({ links, unlinked });
   const meetings = Array.from(Map.groupBy(links, ({ meeting }) => meeting).values(), (own) =>
     [...own.slice(0, 1).map(meetingText), ...own.map(linkText)].join('\n'),
@@ -80,11 +72,7 @@ function linkText({ paper, paperName, itemNumber, itemTitle, attachmentName, rea
 }
 
 async function edit({ action, paper, target }: PaperRequest, self: Command): Promise<void> {
-  const options = { ...self.opts<CatalogueOptions>(), update: true };
-  const saved = await withCatalogue(options, self, (db) =>
-    paperEditFor(db, { action, paper: findDocumentNamed(db, paper), target: findTarget(db, target) }),
-  );
-  await appendEdit(await openStore(options.store, { create: false }), saved);
+  const saved = await runTask(self, 'editPaperLink', { action, paper, target });
   const done = action === 'link' ? 'Linked' : 'Unlinked';
-  await finish(saved, `${done} the paper. \`minutebook papers undo\` reverts it.`, self);
+  reportEdit(saved, `${done} the paper. \`minutebook papers undo\` reverts it.`, self);
 }

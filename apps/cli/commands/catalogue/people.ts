@@ -1,7 +1,8 @@
 // `minutebook people`: lists people, and corrects their names and offices.
+
 import type { Command } from 'commander';
-import { inBody, listSubjects, spellingsOf } from '../../../../catalogue/links/edits/subjects.ts';
-import { addCatalogueOptions, type CatalogueOptions, withCatalogue } from '../../catalogue-access.ts';
+import { runTask } from '../../archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
 import { addExamples } from '../../examples.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, oneLine, print, printJson } from '../../terminal.ts';
@@ -32,11 +33,7 @@ export function addPeople(program: Command): void {
 }
 
 async function listPeople(options: CatalogueOptions & { body?: string }, self: Command): Promise<void> {
-  const found = await withCatalogue(options, self, (db) => inBody(db, listSubjects(db, 'person'), options.body));
-  const people = found.map((person) => {
-    const { appearances, ...fields } = person;
-    return { ...fields, names: spellingsOf(person), documents: appearances.length };
-  });
+  const { people } = await runTask(self, 'peopleSpellings', { body: options.body });
   const lines = people.map(
     ({ id, names, documents, ambiguous }) =>
       `${oneLine(names.join(' = '))}${ambiguous ? ' (ambiguous)' : ''} · ${counted(documents, 'document')}\n  ${id}`,

@@ -2,20 +2,17 @@
 
 import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
+import type { ResultOf } from '../../../../operations/tasks/registry.ts';
 import type { Configuration } from '../../../../pipeline/config/configuration.ts';
 import { MinutebookError } from '../../../../pipeline/errors.ts';
 import { sourcesOfFile } from '../../../../pipeline/intake/files/listing.ts';
 import { eachFile } from '../../../../pipeline/intake/local/entries.ts';
 import { runDocuments } from '../../../../pipeline/intake/local/run.ts';
 import type { ProfileOffer } from '../../../../pipeline/profiles/offer.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../../pipeline/store/objects/store.ts';
 import { parseResult } from '../../../../pipeline/store/records/migrations.ts';
-import { documentState, findResult } from '../../../../pipeline/store/records/repository.ts';
 import { errnoOf, isCorruption } from '../../../../pipeline/system-errors.ts';
 import type { Result } from '../../../../pipeline/workers/result.ts';
-import type { Failure } from '../../../../schemas/failure.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { exitCodeOf } from '../../exit.ts';
 import { listenForInterruption } from '../../interruption.ts';
@@ -44,11 +41,11 @@ export function addShow(program: Command): void {
     .addOption(forceProfileOption())
     .action(async (subject: string, options: OcrOptions & ProfileOptions & { store: string }, self: Command) => {
       const offer = await readOffer(options);
-      const { found, store } = await find(subject, options.store, configurationOf(options), offer);
+      const { found, hold } = await find(subject, self, configurationOf(options), offer);
       if (offer && found.type === 'minutes' && !found.extraction.profile && !settingsOf(self).quiet)
         notice(unmatchedNotice(1));
       if (settingsOf(self).json) printJson(found);
-      else print(await textOf(found, store));
+      else print(await textOf(found, hold));
     });
   addExamples(command, [
     ['show minutes.pdf', 'extracts a PDF and shows the record'],
@@ -57,26 +54,21 @@ export function addShow(program: Command): void {
   ]);
 }
 
-type Found = MinutesRecord | Failure;
+type Shown = ResultOf<'documentResult'>;
+type Found = Shown['found'];
 
 /** Its modules load the word lists of all languages, which `--json` does not need. */
-async function textOf(found: Found, store: Store | undefined): Promise<string> {
+async function textOf(found: Found, hold: Shown['hold']): Promise<string> {
   const { failureText, recordText } = await import('../../views/record-view.ts');
-  if (found.type !== 'minutes') return failureText(found);
-  const version = store && (await documentState(store, found.id)).record?.version;
-  if (!store || !version) return recordText(found);
-  const { readWithheldParts } = await import('../../../../pipeline/public/view.ts');
-  const [first] = (await readWithheldParts(store, found, version)).withheld;
-  const hold = (['damaged', 'outdated'] as const).find((each) => first?.[each]);
-  return recordText(found, hold);
+  return found.type === 'minutes' ? recordText(found, hold) : failureText(found);
 }
 
 async function find(
   subject: string,
-  store: string,
+  command: Command,
   configuration: Configuration,
   offer: ProfileOffer | undefined,
-): Promise<{ found: Found; store?: Store }> {
+): Promise<Shown> {
   const content = await beginningOf(subject);
   if (content !== null && !content.trimStart().startsWith('{'))
     return { found: await fromPdf(subject, configuration, offer) };
@@ -85,7 +77,7 @@ async function find(
       'bad_args',
       `--profile needs a PDF file, and ${subject} is not one. For stored documents, use \`profiles add\` and \`reextract\`.`,
     );
-  return content === null ? fromStore(subject, store) : { found: await fromJson(subject) };
+  return content === null ? fromStore(subject, command) : { found: await fromJson(subject) };
 }
 
 async function beginningOf(file: string): Promise<string | null> {
@@ -134,9 +126,8 @@ async function fromPdf(file: string, configuration: Configuration, offer: Profil
   throw new MinutebookError(fault?.code ?? 'internal', fault?.message ?? `${file} produced no result.`);
 }
 
-async function fromStore(subject: string, address: string): Promise<{ found: Found; store: Store }> {
+async function fromStore(subject: string, command: Command): Promise<Shown> {
   if (!idPrefix.test(subject))
     throw new MinutebookError('bad_args', `There is no file ${subject}, and it is not the start of a document id.`);
-  const store = await openStore(address, { create: false });
-  return { found: await findResult(store, subject), store };
+  return runTask(command, 'documentResult', { id: subject, hold: !settingsOf(command).json });
 }

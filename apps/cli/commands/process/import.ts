@@ -7,6 +7,7 @@ import { planImport } from '../../../../operations/import.ts';
 import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
 import { openStore } from '../../../../pipeline/store/objects/address.ts';
 import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
+import { archiveOf } from '../../archive.ts';
 import { addModelOptions, choiceOptions } from '../../assist/options.ts';
 import { addExamples } from '../../examples.ts';
 import { addDefaultOptions } from '../../intake/default-options.ts';
@@ -113,5 +114,8 @@ async function importPaths(paths: string[], options: ImportOptions, command: Com
   if (Number(process.exitCode) >= signalExitCodes || isS3Address(address)) return;
   // The run has reported it already if the store cannot be opened.
   const store = await openStore(address, { create: false }).catch(() => null);
-  if (store !== null) await reportInheritance(store, settings);
+  if (store !== null) {
+    await using archive = await archiveOf(command);
+    await reportInheritance(archive);
+  }
 }

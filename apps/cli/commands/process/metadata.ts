@@ -1,24 +1,19 @@
 // `minutebook metadata`: supplies metadata for documents that are in a store already.
+
 import { type Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
 import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
-import { openFindingAid } from '../../../../pipeline/edits/metadata/open.ts';
-import { type Cell, strictValues } from '../../../../pipeline/edits/metadata/values.ts';
+import type { Cell } from '../../../../pipeline/edits/metadata/values.ts';
 import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
-import { type MetadataUpdate, storedFiles, updateMetadata } from '../../../../pipeline/review/metadata.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import { findResult } from '../../../../pipeline/store/records/repository.ts';
-import { openRebuilder } from '../../../../pipeline/workers/rebuild.ts';
-import type { Supplied } from '../../../../schemas/edits/supplied.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
+import type { MetadataUpdate } from '../../../../pipeline/review/metadata.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '../../intake/metadata-options.ts';
-import { cataloguedVersions, warnOfVersion } from '../../intake/other-versions.ts';
+import { warnOfVersion } from '../../intake/other-versions.ts';
 import { storeOption } from '../../options.ts';
 import { type Settings, settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
 import { suppliedLines } from '../../views/record-view.ts';
-import { shownDigits } from '../../views/report-view.ts';
 
 interface Options extends MetadataOptions {
   readonly store: string;
@@ -62,42 +57,22 @@ function addCell(text: string, cells: Cell[] = []): Cell[] {
   return [...cells, [text.slice(0, at), text.slice(at + 1)]];
 }
 
-async function supplyMetadata(metadata: string | undefined, options: Options, command: Command): Promise<void> {
-  const { id, set, unset, replace } = options;
+async function supplyMetadata(sheet: string | undefined, options: Options, command: Command): Promise<void> {
+  const { id, set, unset, replace, pathPattern, dateOrder, dryRun } = options;
   const settings = settingsOf(command);
   if (set && !id) throw new MinutebookError('bad_args', '--set needs --id. For many files, use a sheet.');
   if (unset && !id) throw new MinutebookError('bad_args', '--unset needs --id.');
-  const values = id && (set || unset || replace) ? strictValues(set ?? [], options.dateOrder) : undefined;
-  const aid = await openFindingAid({ ...options, metadata, values });
-  if (aid === undefined) throw new MinutebookError('bad_args', 'Give a sheet, --path-pattern, or --id with --set.');
-  const store = await openStore(options.store, { create: false });
-  const only = id === undefined ? null : await findResult(store, id);
-  if (only?.type === 'minutes' && only.file.part) checkVolume(only, values);
-  const fileId = only?.type === 'minutes' ? only.file.sha256 : only?.id;
-  const files = (await storedFiles(store)).filter((file) => only === null || file.id === fileId);
-  const { jobs } = settings;
-  const rebuilder = openRebuilder({ store, address: options.store, jobs });
-  const update = await updateMetadata(aid, files, { ...options, store, rebuilder, jobs }).finally(rebuilder.close);
+  if ((sheet ?? pathPattern) === undefined && !(id && (set || unset || replace)))
+    throw new MinutebookError('bad_args', 'Give a sheet, --path-pattern, or --id with --set.');
+  const input = { sheet, pathPattern, dateOrder, id, set, unset, replace, dryRun };
+  const { scope, openVersions, ...update } = await runTask(command, 'supplyMetadata', input);
+  if (scope) notice(`${pc.yellow('warning')} ${oneLine(scope, 600)}`);
   show(update, options, settings);
-  const restricted = update.changed.flatMap((file) => (file.supplied.restricted ? [file.id] : []));
-  for (const version of await cataloguedVersions(store, restricted))
-    if (!version.restricted) warnOfVersion(version, 'restricted');
+  for (const version of openVersions) warnOfVersion(version, 'restricted');
   process.exitCode = Math.max(
     update.matched === 0 ? 1 : 0,
     ...update.failed.map(({ code }) => errorTable[code].exitCode),
   );
-}
-
-/** Metadata belongs to the file, which a user who names one of its meetings may not expect. */
-function checkVolume({ id, file }: MinutesRecord, { body, date }: Supplied = {}): void {
-  const scope = `Metadata applies to every meeting of the volume ${oneLine(file.path ?? file.name, 300)}.`;
-  const advice = 'To change one meeting, correct it in `minutebook review`.';
-  if (id !== file.sha256 && (body ?? date) !== undefined)
-    throw new MinutebookError(
-      'bad_args',
-      `${scope} ${advice} To change all, use --id ${file.sha256.slice(0, shownDigits)}.`,
-    );
-  notice(`${pc.yellow('warning')} ${scope} ${advice}`);
 }
 
 function show(update: MetadataUpdate, { dryRun }: Options, { json, quiet }: Settings): void {

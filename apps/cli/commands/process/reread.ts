@@ -1,18 +1,15 @@
 // `minutebook reread`: reads the poor pages of a store again with the OCR models.
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import type { AutoEngine } from '../../../../pipeline/config/ocr-models/engine-choice.ts';
-import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
-import { localAuthor } from '../../../../pipeline/review/corrections/local.ts';
-import { findCorrections } from '../../../../pipeline/review/corrections/state.ts';
-import { type FilePages, poorFiles, poorPageCounts } from '../../../../pipeline/review/poor-pages.ts';
-import { type RereadFile, rereadFiles } from '../../../../pipeline/review/reread.ts';
-import { openStore } from '../../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../../pipeline/store/objects/store.ts';
-import { openRebuilder } from '../../../../pipeline/workers/rebuild.ts';
+import { errorTable } from '../../../../pipeline/errors.ts';
+import type { RereadFile } from '../../../../pipeline/review/reread.ts';
+import { runTask } from '../../archive.ts';
 import { addExamples } from '../../examples.ts';
 import { listenForInterruption } from '../../interruption.ts';
 import { storeOption } from '../../options.ts';
+import type { Counting } from '../../progress/counting.ts';
 import { startCounting } from '../../progress/counting.ts';
 import { settingsOf } from '../../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
@@ -62,62 +59,30 @@ function pagesFrom(list: string): number[] | 'all' {
 
 async function reread(prefixes: string[], options: RereadOptions, command: Command): Promise<void> {
   const settings = settingsOf(command);
-  const store = await openStore(options.store, { create: false });
-  const files = await chosenPages(store, prefixes, options.pages);
   const { signal, exitCode } = listenForInterruption('Stopping. Run the same command again to resume.');
-  const counting = startCounting(files.flatMap(({ pages }) => pages).length, settings, signal, undefined, 'page');
-  const rebuilder = openRebuilder({ store, address: store.place, jobs: settings.jobs });
-  const run = {
-    author: localAuthor(options.author),
-    engine: options.ocrEngine,
-    jobs: settings.jobs,
-    signal,
-    onPage: counting.add,
+  let counting: Counting | undefined;
+  const onStart = (pages: number): Counting['add'] => {
+    counting = startCounting(pages, settings, signal, undefined, 'page');
+    return counting.add;
   };
-  let done: RereadFile[] = [];
-  try {
-    if (files.length > 0) done = await rereadFiles({ store, rebuilder }, files, run);
-  } finally {
-    counting.end();
-    await rebuilder.close();
-  }
+  const input = { ids: prefixes, pages: options.pages, engine: options.ocrEngine, author: options.author };
+  const {
+    files: done,
+    chosenFiles,
+    left,
+  } = await runTask(command, 'reread', input, { signal, onStart }).finally(() => counting?.end());
   const failed = done.filter(({ problem }) => problem !== null);
-  const left = poorPageCounts(await poorFiles(store));
   if (settings.json) printJson({ files: done, ...left });
   else {
     for (const { name, problem } of failed) notice(`${pc.yellow('warning')} ${oneLine(`${name}: ${problem}`, 600)}`);
-    if (!settings.quiet) print([summaryText(done, files), poorPagesText(left)].filter(Boolean).join('\n'));
+    if (!settings.quiet)
+      print([summaryText(done, chosenFiles), left && poorPagesText(left)].filter(Boolean).join('\n'));
   }
   process.exitCode = exitCode() ?? (failed.length > 0 ? errorTable.partial.exitCode : 0);
 }
 
-async function chosenPages(
-  store: Store,
-  prefixes: readonly string[],
-  pages: RereadOptions['pages'],
-): Promise<FilePages[]> {
-  const records = await Array.fromAsync(prefixes, async (prefix) => (await findCorrections(store, prefix)).record);
-  if (!pages) {
-    const files = await poorFiles(store, records.length > 0 ? records.map(({ id }) => id) : undefined);
-    return files.filter((file) => file.pages.length > 0);
-  }
-  if (pages === 'all' && records.length > 0)
-    return Array.from(
-      Map.groupBy(records, ({ file }) => file.sha256),
-      ([id, meetings]) => {
-        const scanned = meetings
-          .flatMap(({ extraction }) => extraction.pages)
-          .filter((page) => page.textSource === 'ocr' && page.ocrConfidence !== null && !page.transcription);
-        return { id, name: meetings[0]?.file.name ?? '', pages: [...new Set(scanned.map(({ number }) => number))] };
-      },
-    );
-  if (pages === 'all' || records.length !== 1)
-    throw new MinutebookError('bad_args', 'With --pages, give the id of one document.');
-  return records.map(({ file }) => ({ id: file.sha256, name: file.name, pages }));
-}
-
-function summaryText(done: readonly RereadFile[], wanted: readonly FilePages[]): string {
-  if (wanted.length === 0)
+function summaryText(done: readonly RereadFile[], chosenFiles: number): string {
+  if (chosenFiles === 0)
     return 'No poor page is waiting for the OCR models. After an upgrade, run `minutebook retry` first.';
   const changed = done.filter(({ pages }) => pages.length > 0);
   const count = changed.flatMap(({ pages }) => pages).length;

@@ -1,19 +1,19 @@
 // Answers a recurring privacy prompt: it is dismissed for the archive, or the items that it withholds are made public.
 
-import type { ReadCatalogue } from '../catalogue/database.ts';
-import { closedPlaces } from '../catalogue/prompts/closures.ts';
-import { findPrompt } from '../catalogue/prompts/prompts.ts';
-import { sharedLength } from '../extractors/annotations/spans.ts';
-import { answeredPersons } from '../extractors/annotators/model/private-persons.ts';
-import { exposedPeople } from '../extractors/privacy/masks/subjects.ts';
-import { inputsIn } from '../pipeline/edits/plan.ts';
-import { type Archive, laidOut, saveCorrection } from '../pipeline/review/corrections/save.ts';
-import { dismiss, undoDismissal } from '../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import type { Edit } from '../schemas/edits/correction.ts';
-import type { BatchMark, BatchResult } from '../schemas/edits/look-alikes.ts';
-import type { ChosenPlace } from '../schemas/edits/prompts.ts';
-import { inEachMeeting } from './look-alikes.ts';
+import type { ReadCatalogue } from '../../../catalogue/database.ts';
+import { closedPlaces } from '../../../catalogue/prompts/closures.ts';
+import { findPrompt } from '../../../catalogue/prompts/prompts.ts';
+import { sharedLength } from '../../../extractors/annotations/spans.ts';
+import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
+import { exposedPeople } from '../../../extractors/privacy/masks/subjects.ts';
+import { inputsIn } from '../../../pipeline/edits/plan.ts';
+import { type Archive, laidOut, saveCorrection } from '../../../pipeline/review/corrections/save.ts';
+import { dismiss, undoDismissal } from '../../../pipeline/store/edits/dismissals.ts';
+import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { Edit } from '../../../schemas/edits/correction.ts';
+import type { BatchMark, BatchResult } from '../../../schemas/edits/look-alikes.ts';
+import type { ChosenPlace } from '../../../schemas/edits/prompts.ts';
+import { inEachMeeting } from '../look-alikes/batches.ts';
 
 /** It changes no record: the value stays public, or the items stay withheld. Resolves to the number of places. */
 export async function setDismissed(store: Store, read: ReadCatalogue, id: string, isOn: boolean): Promise<number> {

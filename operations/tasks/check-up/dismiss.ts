@@ -1,0 +1,15 @@
+// Stops listing a doubt of the check-up, and changes nothing else.
+
+import * as z from 'zod';
+import { idsToDismiss } from '../../../catalogue/check-up/check-up.ts';
+import { portable } from '../../../catalogue/portable.ts';
+import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
+import { defineTask } from '../task.ts';
+
+export const dismissDoubt = defineTask({
+  input: z.strictObject({ id: z.string(), similar: z.boolean().default(false) }),
+  async run({ store, catalogue }, { id, similar }) {
+    for (const each of await catalogue.read(false, portable(idsToDismiss, id, similar))) await dismiss(store, each);
+    return { dismissed: id };
+  },
+});

@@ -1,0 +1,26 @@
+// Lists the documents that have corrections.
+
+import * as z from 'zod';
+import { isCleared } from '../../../pipeline/public/clearance.ts';
+import type { DamagedDocument } from '../documents/damaged.ts';
+import { meetingsWithInputs } from '../documents/damaged.ts';
+import { defineTask } from '../task.ts';
+
+export const correctedDocuments = defineTask({
+  input: z.strictObject({}),
+  async run({ store }) {
+    const damaged: DamagedDocument[] = [];
+    const all = await Array.fromAsync(
+      meetingsWithInputs(store, damaged),
+      ({ state: { record, status, corrections } }) => ({
+        id: record.id,
+        name: record.file.name,
+        status,
+        corrections: corrections.length,
+        unanchored: record.review?.unanchored.length ?? 0,
+        cleared: isCleared(record),
+      }),
+    );
+    return { documents: all.filter(({ corrections }) => corrections > 0), damaged };
+  },
+});
