@@ -49,7 +49,7 @@ it('masks a name in the whole archive, decides a doubtful match, and removes the
   expect(await publicHits('Alma')).toBe(0);
   const { places } = await archive.maskDoubts();
   expect(places).toMatchObject([{ id: await idOf('april.txt'), context: expect.stringContaining('Quill]') }]);
-  await archive.decideMaskDoubts(places[0].id, 'reject', [places[0].start]);
+  for (const { id, start } of places) await archive.decideMaskDoubts(id, 'reject', [start]);
   expect((await archive.maskDoubts()).places).toEqual([]);
   await archive.removeMask('Alma Quill');
   expect([await archive.masks(), await publicHits('Alma')]).toEqual([[], 1]);
@@ -80,11 +80,11 @@ it('lists a doubt of the check-up, dismisses it and settles it', async () => {
 
 it('edits bodies, and undoes the latest edit of either a body or its organization', async () => {
   const [before] = await archive.bodies();
-  await archive.editBodies({ action: 'rename', targets: [before.id], name: 'Trustees' });
+  await archive.editBodies({ action: 'rename', targets: ['Board'], name: 'Trustees' });
   await archive.editBodies({ action: 'confirm', organization: 'Elm Park Charity' });
   expect(await archive.bodies()).toMatchObject([{ name: 'Trustees', organization: 'Elm Park Charity' }]);
   await archive.editBodies({ action: 'undo' });
-  expect(await archive.bodies()).toMatchObject([{ name: 'Trustees', organization: before.organization }]);
+  expect(await archive.bodies()).toMatchObject([{ name: 'Trustees', organization: before?.organization }]);
   await archive.editBodies({ action: 'undo' });
   expect(await archive.bodies()).toEqual([before]);
 });
