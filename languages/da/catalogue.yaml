@@ -15,6 +15,7 @@ qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ek
   stiftende]
 annual: [årlig, årlige]
 drafts: [udkast, kladde, foreløbig, ikke-godkendt, koncept]
+documents: [referat, protokol, dagsorden, beslutning, budget, version, udgave]
 attachments: [bilag, appendiks, vedlæg, underbilag]
 agendaItems: [punkt, pkt, sag, dagsordenspunkt]
 folders: [dagsordener, materiale, mødemateriale, dokumenter, filer, indkaldelser, rapporter, indstillinger]

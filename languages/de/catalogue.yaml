@@ -12,6 +12,7 @@ qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, �
   jährliche]
 annual: [jährliche]
 drafts: [entwurf, rohfassung, vorläufig, ungenehmigt, nicht-genehmigt, vorabfassung, arbeitsfassung]
+documents: [protokoll, niederschrift, tagesordnung, beschluss, haushalt, fassung, version]
 attachments: [anlage, anhang, beilage, anl]
 agendaItems: [top, punkt, tagesordnungspunkt, traktandum]
 folders: [unterlagen, sitzungsunterlagen, vorlagen, dokumente, dateien, einladungen, berichte, tagesordnungen]

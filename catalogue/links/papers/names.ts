@@ -35,7 +35,7 @@ export const keyWords = (text: string): string[] => plain(text).match(/\p{L}+|\d
 /** "RoofSurvey" is two words. */
 const spaced = (text: string): string => text.slice(0, maxLength).replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ');
 
-const anyOf = (list: 'drafts' | 'attachments' | 'agendaItems'): string =>
+const anyOf = (list: 'drafts' | 'documents' | 'attachments' | 'agendaItems'): string =>
   [...new Set(wordList(list).map(plain))]
     .sort((one, other) => other.length - one.length)
     .map((word) => word.replaceAll('-', '[ _-]?'))
@@ -135,7 +135,17 @@ const compoundLength = 12;
 export const isDistinctive = ({ words, subject }: Name): boolean =>
   stemsOf(words).size >= 2 || subject.length >= compoundLength;
 
-const draftWord = new RegExp(anyOf('drafts'), 'u');
+const documentNoun = `(?:${anyOf('documents')})`;
+/** A draft word with an ending, alone or joined to the noun of a document: "Drafts", "referatudkast", "conceptnotulen". */
+const draftWord = new RegExp(
+  String.raw`(?:(?<!\p{L})|${documentNoun}[sn]?)(?:${anyOf('drafts')})(?:e[mnrst]?|[ast])?(?:(?!\p{L})|${documentNoun})`,
+  'u',
+);
 
-/** By its own name or that of its folder. It only decides between versions, so a part of a word is enough. */
-export const isNamedDraft = (path: string): boolean => draftWord.test(plain(path.split('/').slice(-2).join('/')));
+/** By its own name or that of its folder. "Overdraft" and "Draftsman" name none. */
+export function isNamedDraft(path: string): boolean {
+  const name = path.split('/').slice(-2).join('/');
+  // The second spelling divides "PCDraft" and "DRAFTJune".
+  const spellings = [spaced(name), spaced(name).replaceAll(/(?<=\p{Lu})(?=\p{Lu}\p{Ll})/gu, ' '), name];
+  return spellings.some((spelling) => draftWord.test(plain(spelling)));
+}

@@ -14,8 +14,10 @@ export const catalogueWords = z.strictObject({
   qualifiers: words,
   /** The qualifiers that make a body of a plain meeting: "Annual Meeting". */
   annual: words,
-  /** Words, or parts of compounds, that mark a file name as that of a draft. A hyphen stands for a space. */
+  /** Words that mark a file name as that of a draft. A hyphen stands for a space. */
   drafts: words,
+  /** Nouns for documents that form a compound with one of those: "referatudkast". */
+  documents: words,
   /** Nouns before the number of an attachment, also as file names abbreviate them. A hyphen stands for a space. */
   attachments: words,
   /** Likewise before the number of an agenda item: "Item [4]". */
