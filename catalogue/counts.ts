@@ -1,7 +1,8 @@
-// Counts the rows of each catalogue table.
+// Counts the rows of each catalogue table, and what the archive holds.
 import type { DatabaseSync } from 'node:sqlite';
+import * as z from 'zod';
 import { tables } from './tables/tables.ts';
-import { isHeld } from './tables/views.ts';
+import { isMeeting } from './tables/views.ts';
 
 /** By table, in the order of `tables`. */
 export function rowCounts(db: DatabaseSync): Readonly<Record<string, number>> {
@@ -15,7 +16,7 @@ const supersededItem = `item IN (SELECT id FROM items WHERE ${superseded})`;
 
 /** Conditions for the rows that repeat another document, by the column that names their owner. */
 const repeated: Readonly<Record<string, string>> = {
-  meeting_key: `id <> meeting_key OR id IN (SELECT d.id FROM documents d WHERE NOT ${isHeld('d')})`,
+  meeting_key: `(${isMeeting('meetings')}) IS NOT TRUE`,
   meeting: superseded,
   item: supersededItem,
   decision: `decision IN (SELECT id FROM decisions WHERE ${supersededItem})`,
@@ -33,3 +34,14 @@ export function preferredCounts(db: DatabaseSync): Readonly<Record<string, numbe
   }
   return counts;
 }
+
+export const archiveCounts = z.object({
+  meetings: z.int().describe('that were held; versions and extracts of one meeting count once'),
+  minutes: z.int().describe('documents, with all versions and extracts'),
+  papers: z.int().describe('documents that are not minutes'),
+  members: z.int().describe('people with a term in any body, each once'),
+});
+export type ArchiveCounts = z.infer<typeof archiveCounts>;
+
+export const archiveCountsOf = (db: DatabaseSync): ArchiveCounts =>
+  archiveCounts.parse(db.prepare('SELECT meetings, minutes, papers, members FROM archive_counts').get());

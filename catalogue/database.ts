@@ -16,8 +16,7 @@ import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { doubtfulFactsDefinition } from './tables/doubtful-facts.ts';
 import { outsideSumsDefinition } from './tables/outside-sums.ts';
 import { promptsDefinition } from './tables/prompts.ts';
-import { tables } from './tables/tables.ts';
-import { views } from './tables/views.ts';
+import { tables, views } from './tables/tables.ts';
 import { catalogueVersion } from './version.ts';
 
 /** `MBUC` in the file header, so that another program's database is never mistaken for a catalogue. */

@@ -2,8 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Column, confidence, partyKey, place, places, type Table } from './tables/column.ts';
-import { linkTables, recordTables } from './tables/tables.ts';
-import { views } from './tables/views.ts';
+import { linkTables, recordTables, views } from './tables/tables.ts';
 
 const folder = path.join(import.meta.dirname, '..', 'docs');
 const file = path.join(folder, 'catalogue.md');

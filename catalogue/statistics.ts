@@ -1,9 +1,9 @@
 // Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
 import { heldMeetings } from './check-up/rows.ts';
-import { preferredCounts } from './counts.ts';
+import { type ArchiveCounts, archiveCountsOf, preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';
-import { isGraded, isHeld } from './tables/views.ts';
+import { isGraded, isMeeting } from './tables/views.ts';
 
 /** How often something occurs. */
 export interface Count {
@@ -24,9 +24,10 @@ export interface BodyCount {
 }
 
 export interface Statistics {
+  readonly counts: ArchiveCounts;
   /** Rows by table, with each meeting and its facts counted once. */
   readonly rows: Readonly<Record<string, number>>;
-  /** Drafts and copies whose facts are not counted. */
+  /** Drafts, copies and extracts whose facts are not counted. */
   readonly superseded: number;
   readonly documents: readonly Count[];
   readonly pages: {
@@ -60,6 +61,7 @@ export function statisticsOf(db: DatabaseSync): Statistics {
     countsOf(db, `SELECT ${column} AS name, count(*) AS count FROM ${table} WHERE ${column} IS NOT NULL GROUP BY 1`);
   const pages = (column: string): number => one(`SELECT sum(${column}) AS n FROM documents`);
   return {
+    counts: archiveCountsOf(db),
     rows: preferredCounts(db),
     superseded: one('SELECT count(*) AS n FROM meetings WHERE NOT preferred'),
     documents: counts('status', 'documents'),
@@ -103,13 +105,12 @@ function withGaps(years: readonly Count[]): Count[] {
 
 export function bodyCounts(db: DatabaseSync): BodyCount[] {
   const rows = db.prepare(
-    `SELECT b.id, b.organization, b.name, count(DISTINCT m.meeting_key) AS meetings,
+    `SELECT b.id, b.organization, b.name, count(*) FILTER (WHERE ${isMeeting('m')}) AS meetings,
       min(m.date) AS first, max(m.date) AS last,
       sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
       sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions,
       (SELECT count(*) FROM people p WHERE p.body_id = b.id) AS people
-      FROM bodies b JOIN meetings m ON m.body_id = b.id AND m.preferred
-      JOIN documents d ON d.id = m.id AND ${isHeld('d')} GROUP BY b.id ORDER BY meetings DESC, b.id`,
+      FROM bodies b JOIN meetings m ON m.body_id = b.id AND m.part NOT NULL GROUP BY b.id ORDER BY meetings DESC, b.id`,
   );
   return rows.all().map((row) => ({
     id: String(row.id),

@@ -2,11 +2,10 @@
 import { createHash } from 'node:crypto';
 import { browseIndices, filterTextTable } from './browse/indices.ts';
 import { definitionOf, indicesOf } from './tables/definitions.ts';
-import { tables } from './tables/tables.ts';
-import { views } from './tables/views.ts';
+import { tables, views } from './tables/tables.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '27';
+const rules = '28';
 
 /** Raised whenever the same records may get another public view. */
 const publicRules = '14';

@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
-import { bodyNames, meetingsOfBodies } from '../tables/meeting-bodies.ts';
+import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';
 import { isGraded } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 import { type Condition, textConditions } from './text-filter.ts';
@@ -32,6 +32,12 @@ export const documentsQuery = z.strictObject({
   publication: publicationStatus
     .optional()
     .describe('`waiting` lacks a clearance; `withheld` is not public even with one'),
+  extracts: z
+    .enum(['listed', 'nested'])
+    .optional()
+    .describe(
+      '`nested`: a meeting has one row, which holds its extracts. Only the filters `body` and `year` keep that.',
+    ),
   order: z.enum(['newest', 'oldest']).default('newest').describe('undated documents count as the oldest'),
   cursor: z
     .string()
@@ -42,7 +48,7 @@ export const documentsQuery = z.strictObject({
 });
 export type DocumentsQuery = z.infer<typeof documentsQuery>;
 
-const listedDocument = z.object({
+const documentRow = z.object({
   id: z.string(),
   name: z.string(),
   path: optionalText.describe('within the imported folder or ZIP file'),
@@ -58,11 +64,19 @@ const listedDocument = z.object({
   review: review.nullable(),
   cleared: z.boolean().describe('for publication, by itself or by a review'),
   supersededBy: optionalText.describe('the preferred version of this document'),
+  extract: z.boolean().describe('true if it holds one item of a meeting that has other files'),
   firstPage: z.int(),
   pages: z.int(),
   items: z.int(),
   issues: z.int().describe('warnings and errors'),
   disputes: z.int().describe('those that are undecided'),
+});
+
+const listedDocument = documentRow.extend({
+  meeting: z
+    .object({ pages: z.int(), items: z.int(), extracts: z.array(documentRow) })
+    .optional()
+    .describe('with `extracts=nested`: the totals of the meeting, and all its extracts in order'),
 });
 export type ListedDocument = z.infer<typeof listedDocument>;
 
@@ -88,6 +102,44 @@ function scanFor(db: DatabaseSync, { q, body }: DocumentsQuery): Scan {
   return { tables, date: "coalesce(m.date, '')", id: 'm.id', hasJoint };
 }
 
+const selectRows = (tables: string): string =>
+  `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, ${shownBodyName('m')} AS body,
+      m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, m.extract, d.first_page AS firstPage, d.pages,
+      d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
+      (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
+      (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
+      ${undecided} AS disputes
+    FROM ${tables} CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id`;
+
+const parseRow = (row: Record<string, unknown>): ListedDocument =>
+  documentRow.parse({
+    ...row,
+    restricted: row.restricted === 1,
+    cleared: row.cleared === 1,
+    extract: row.extract === 1,
+  });
+
+/** Other filters are about single files, and must find each extract. */
+const isNested = ({ extracts, q, grade, review, cleared, publication }: DocumentsQuery): boolean =>
+  extracts === 'nested' && !(q || grade || review || cleared || publication);
+
+/** Adds to the main document of a meeting its extracts, if it has any. */
+function extractNester(db: DatabaseSync): (row: ListedDocument) => ListedDocument {
+  const statement = db.prepare(
+    `${selectRows('meetings m')} WHERE m.meeting_key = ? AND (m.extract OR m.part NOT NULL)
+      ORDER BY m.part NULLS LAST, (SELECT position FROM items WHERE id = m.extract_of), d.name, d.id`,
+  );
+  const hasExtracts = db.prepare('SELECT 1 FROM meetings WHERE meeting_key = ? AND extract');
+  return (row) => {
+    if (hasExtracts.get(row.id) === undefined) return row;
+    const all = statement.all(row.id).map(parseRow);
+    const total = (field: 'pages' | 'items'): number =>
+      all.reduce((sum, each) => sum + (each.supersededBy === null ? each[field] : 0), 0);
+    const extracts = all.filter(({ extract }) => extract);
+    return { ...row, meeting: { pages: total('pages'), items: total('items'), extracts } };
+  };
+}
+
 /**
  * Only documents with a record are listed, so the public catalogue does not reveal withheld ones. With `until`, a
  * cursor, no later row is read.
@@ -95,26 +147,18 @@ function scanFor(db: DatabaseSync, { q, body }: DocumentsQuery): Scan {
 export function listDocumentPage(db: DatabaseSync, query: DocumentsQuery, until?: string): DocumentPage {
   const scan = scanFor(db, query);
   const conditions = [...conditionsOf(db, query, scan), ...(query.q ? textConditions(db, query.q) : [])];
+  if (isNested(query)) conditions.push(['(NOT m.extract OR m.id = m.meeting_key)']);
   if (until) conditions.unshift(cursorCondition(until, query.order === 'newest' ? '>=' : '<=', scan));
   const direction = query.order === 'newest' ? 'DESC' : 'ASC';
   const rows = db
     .prepare(
-      `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization,
-          coalesce(${bodyNames('m')}, m.body) AS body,
-          m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, d.first_page AS firstPage, d.pages,
-          d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
-          (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
-          (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
-          ${undecided} AS disputes
-        FROM ${scan.tables}
-        CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
+      `${selectRows(scan.tables)}
         WHERE ${conditions.map(([sql]) => sql).join(' AND ') || 'true'}
         ORDER BY ${scan.date} ${direction}, ${scan.id} ${direction} LIMIT ?`,
     )
     .all(...conditions.flatMap(([, ...values]) => values), query.limit + 1);
-  const documents = rows
-    .slice(0, query.limit)
-    .map((row) => listedDocument.parse({ ...row, restricted: row.restricted === 1, cleared: row.cleared === 1 }));
+  const listed = rows.slice(0, query.limit).map(parseRow);
+  const documents = isNested(query) ? listed.map(extractNester(db)) : listed;
   const last = rows.length > query.limit ? documents.at(-1) : undefined;
   return { documents, next: last ? `${last.date ?? ''}_${last.id}` : null };
 }

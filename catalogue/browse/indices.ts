@@ -8,7 +8,7 @@ export const filterTextTable = `CREATE TABLE filter_texts (date TEXT NOT NULL,
 export const browseIndices: readonly string[] = [
   "CREATE INDEX meetings_by_date ON meetings(coalesce(date, ''), id)",
   "CREATE INDEX meetings_by_body_and_date ON meetings(body_id, coalesce(date, ''), id)",
-  'CREATE INDEX meetings_by_body_and_year ON meetings(body_id, substr(date, 1, 4)) WHERE meeting_key = id',
+  'CREATE INDEX meetings_by_body_and_year ON meetings(body_id, substr(date, 1, 4)) WHERE part = 1',
   'CREATE INDEX search_items_by_date ON search_items(date)',
   'CREATE INDEX doubtful_facts_by_document ON doubtful_facts(document)',
   'CREATE INDEX doubtful_facts_by_wording ON doubtful_facts(wording)',

@@ -1,11 +1,10 @@
 // Finds all doubts about a catalogue, and counts what it holds. Each update stores the result, which the start page shows.
 import type { DatabaseSync } from 'node:sqlite';
 import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
-import { nameForm } from '../links/name-forms.ts';
+import { archiveCountsOf } from '../counts.ts';
 import { slug } from '../links/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { recurringDoubts } from '../look-alikes/doubts.ts';
-import { isHeld } from '../tables/views.ts';
 import { bodyDoubts } from './bodies.ts';
 import { dateDoubts } from './dates.ts';
 import { kindDoubts } from './kinds.ts';
@@ -46,29 +45,21 @@ export function readFindings(db: DatabaseSync): Findings {
   return JSON.parse(String(db.prepare("SELECT value FROM catalogue_info WHERE key = 'findings'").get()?.value));
 }
 
-/** Bodies that a user gave one organization count as one, and so does a member of several of its bodies. */
+/** Bodies that a user gave one organization count as one. */
 function countsOf(db: DatabaseSync): Findings['counts'] {
   const organization = 'coalesce(b.organization, b.organization_key) AS organization';
   const hasMet = `b.id IN (SELECT m.body_id FROM ${heldMeetings})`;
   const bodies = rowsOf<{ organization: string }>(db, `SELECT ${organization} FROM bodies b WHERE ${hasMet}`);
-  const members = rowsOf<{ organization: string; name: string }>(
-    db,
-    `SELECT ${organization}, p.name FROM people p JOIN bodies b ON b.id = p.body_id WHERE p.member AND ${hasMet}`,
-  );
-  const held = db
-    .prepare(`SELECT count(*) AS count, min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`)
-    .get();
-  const documents = db
-    .prepare(`SELECT total(${isHeld('d')}) AS minutes, total(NOT ${isHeld('d')}) AS papers FROM documents d`)
-    .get();
+  const dates = db.prepare(`SELECT min(m.date) AS first, max(m.date) AS last FROM ${heldMeetings}`).get();
+  const { minutes, papers, meetings, members } = archiveCountsOf(db);
   return {
-    minutes: Number(documents?.minutes),
-    papers: Number(documents?.papers),
+    minutes,
+    papers,
     organizations: new Set(bodies.map((body) => slug(body.organization))).size,
     bodies: bodies.length,
-    meetings: Number(held?.count),
-    firstDate: textOrNull(held?.first),
-    lastDate: textOrNull(held?.last),
-    members: new Set(members.map((one) => `${slug(one.organization)} ${nameForm(one.name)?.key}`)).size,
+    meetings,
+    firstDate: textOrNull(dates?.first),
+    lastDate: textOrNull(dates?.last),
+    members,
   };
 }

@@ -1,6 +1,6 @@
 // Typed rows for the queries of the check-up.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
-import { isHeld } from '../tables/views.ts';
+import { isMeeting } from '../tables/views.ts';
 import type { Doubt } from './schema.ts';
 
 export function rowsOf<Row>(db: DatabaseSync, sql: string, ...values: SQLInputValue[]): Row[] {
@@ -8,8 +8,7 @@ export function rowsOf<Row>(db: DatabaseSync, sql: string, ...values: SQLInputVa
 }
 
 /** The meetings `m` that were held, with their documents `d`. Each counts once, whatever its versions and extracts. */
-export const heldMeetings = `meetings m JOIN documents d ON d.id = m.id
-  AND m.preferred AND m.id = m.meeting_key AND ${isHeld('d')}`;
+export const heldMeetings = `meetings m JOIN documents d ON d.id = m.id AND ${isMeeting('m')}`;
 
 export type Document = Doubt['documents'][number];
 

@@ -78,8 +78,10 @@ export function* meetingResults(db: DatabaseSync, typed: string): Results {
     'm.title, first_page AS page, date_page, body_page, start_time, location, kind, approval, status, review, shelf_mark';
   yield { type: 'meetings', meeting: id, ...sourceOf(db, id, [header]) };
   yield* listed(db, ['attendance', 'attendance_changes'], 'meeting = ?1', id);
-  for (const item of select(db, 'SELECT id FROM items WHERE meeting = ? ORDER BY position', id))
-    yield itemSummary(db, String(item.id));
+  // An extract that counts stands for its whole meeting.
+  const items = `SELECT i.id FROM meetings own JOIN meetings m USING (meeting_key) JOIN items i ON i.meeting = m.id
+    WHERE own.id = ? AND (m.id = own.id OR own.part NOT NULL AND m.part NOT NULL) ORDER BY m.part, i.position`;
+  for (const item of select(db, items, id)) yield itemSummary(db, String(item.id));
   yield* listed(db, ['attachments'], 'meeting = ?1 AND +item IS NULL', id);
   yield* listed(db, ['passages'], 'meeting = ?1', id);
 }

@@ -7,7 +7,7 @@ import { isKindOfMeeting } from './bodies/name-similarity.ts';
 import { slug } from './names.ts';
 import { rules } from './rules.ts';
 import { textOrNull } from './values.ts';
-import type { Content, Version } from './versions.ts';
+import type { Business, Content, Version } from './versions.ts';
 
 export type Row = Readonly<Record<string, SQLOutputValue>>;
 
@@ -49,11 +49,19 @@ export function versionReader(db: DatabaseSync): VersionReader {
     versionOf(row) {
       const [id, body] = [String(row.id), textOrNull(row.body_id)];
       const around = daysAround(body, textOrNull(row.date));
+      const content = once(() => contentOf(id));
+      const attendees = once(() => new Set(attendance.all(id).map(({ name }) => slug(String(name)))));
+      const hasWithheldItems = Number(row.withheld_items) > 0;
+      // Public output leaves out closed items, so there the whole minutes may have one left, and an extract none.
+      const hasOneItem = (): boolean =>
+        hasWithheldItems ? content().headings.length <= 1 && attendees().size === 0 : content().headings.length === 1;
       return {
         id,
         // The versions of a paper must find each other without a body, or they would not share their masks.
         body: body ?? (isPaperKind(row.kind) && row.body !== null ? slug(String(row.body)) : null),
         isPaper: isPaperKind(row.kind),
+        isExtract: () => !isPaperKind(row.kind) && hasOneItem(),
+        hasWithheldItems,
         isStray: around.length === 0,
         isUnnamed: row.body === null || isKindOfMeeting(String(row.body)),
         bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),
@@ -66,8 +74,8 @@ export function versionReader(db: DatabaseSync): VersionReader {
           previousMeeting: textOrNull(row.previous_meeting),
         },
         closing: { endTime: textOrNull(row.end_time), nextMeeting: textOrNull(row.next_meeting) },
-        attendees: once(() => new Set(attendance.all(id).map(({ name }) => slug(String(name))))),
-        content: once(() => contentOf(id)),
+        attendees,
+        content,
         standing: once(() => recurring(around.map((day) => contentOf(day.id).shingles))),
       };
     },
@@ -103,25 +111,41 @@ function recurring(texts: readonly ReadonlySet<number>[]): Set<number> {
 /** Szudzik's pairing function. It is small for small numbers, which V8 stores without allocating. */
 const pairOf = (one: number, other: number): number => (one < other ? other * other + one : one * one + one + other);
 
+const textOf = (rows: readonly Row[]): string => rows.map(({ title, text }) => `${title}\n${text ?? ''}`).join('\n');
+
 /** A document without items is compared by its other text. */
 function contentReader(db: DatabaseSync): (id: string) => Content {
   const items = db.prepare(
-    `SELECT number, title, case_number, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
+    `SELECT id, number, title, case_number, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
       FROM items i WHERE meeting = ? ORDER BY position`,
   );
   const passages = db.prepare("SELECT '' AS title, text FROM passages WHERE meeting = ? ORDER BY position");
+  const decisions = db.prepare('SELECT text FROM decisions WHERE item = ?');
   const numbers = new Map<string, number>();
   const numberOf = (word: string): number => numbers.get(word) ?? numbers.set(word, numbers.size + 1).size;
+  const numbered = (text: string): number[] => wordsOf(text, 'und').map(numberOf);
+  const pairsIn = (text: string): Set<number> =>
+    new Set(numbered(text).flatMap((word, index, all) => (index > 0 ? pairOf(all[index - 1] ?? 0, word) : [])));
+  const businessOf = ([item, ...later]: readonly Row[]): Business => {
+    const end = later.findIndex(({ level }) => level === 1);
+    const own = [item ?? {}, ...(end < 0 ? later : later.slice(0, end))];
+    const decided = own.flatMap(({ id }) => decisions.all(String(id))).map(({ text }) => text);
+    return {
+      shingles: pairsIn(textOf(own)),
+      title: pairsIn(String(item?.title)),
+      decided: new Set(numbered(decided.join('\n'))),
+    };
+  };
   return (id) => {
     const rows = items.all(id);
-    const text = (rows.length > 0 ? rows : passages.all(id))
-      .map(({ title, text }) => `${title}\n${text ?? ''}`)
-      .join('\n');
-    const words = wordsOf(text, 'und').map(numberOf);
+    const text = textOf(rows.length > 0 ? rows : passages.all(id));
+    const words = numbered(text);
     return {
       headings: rows
         .filter(({ level }) => level === 1)
         .map((item) => ({
+          id: String(item.id),
+          business: once(() => businessOf(rows.slice(rows.indexOf(item)))),
           number: textOrNull(item.number),
           title: String(item.title),
           caseNumber: textOrNull(item.case_number),

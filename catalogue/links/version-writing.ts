@@ -1,13 +1,14 @@
-// Marks the preferred version of each meeting.
+// Marks the preferred version of each meeting, and numbers the parts of one that is in several files.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Checked } from '../../pipeline/public/protected-store.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
 import type { Placement } from './bodies/writing.ts';
 import { isNamedDraft } from './papers/names.ts';
 import { textOrNull } from './values.ts';
+import { linkVersions, soleLink } from './version-linking.ts';
 import { type Row, type VersionReader, versionReader } from './version-reading.ts';
-import { linkVersions } from './versions.ts';
 
 export const statusRank = `10 * (d.kind = 'decision-list') +
   CASE d.approval WHEN 'corrected' THEN 0 WHEN 'approved' THEN 1 WHEN 'provisional' THEN 3 WHEN 'draft' THEN 4 ELSE 2 END`;
@@ -24,17 +25,27 @@ function withDraftNames(rows: readonly Row[], checked?: Checked): Row[] {
 
 const sameDayWarning = 'another meeting of the body has the same date, but other business';
 
+const written = [
+  'superseded_by',
+  'meeting_key',
+  'version_reason',
+  'same_day_as',
+  'version_warning',
+  'part',
+  'extract',
+  'extract_of',
+];
+
 /** Relinks the documents of each affected organization and day, and of the days whose standing wording they show. */
 export function writeVersions(db: DatabaseSync, affected: readonly Placement[], checked?: Checked): void {
   const documents = db.prepare(
     `SELECT m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting, m.end_time,
-      m.next_meeting, m.superseded_by, m.meeting_key, m.version_reason, m.version_warning, m.same_day_as,
-      d.kind, d.path, d.characters, ${statusRank} AS status_rank
+      m.next_meeting, ${written.map((column) => `m.${column}`).join(', ')},
+      d.withheld_items, d.kind, d.path, d.characters, ${statusRank} AS status_rank
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ? ORDER BY ${preference}`,
   );
   const update = db.prepare(
-    `UPDATE meetings SET preferred = ?1 IS NULL, superseded_by = ?1, meeting_key = ?2, version_reason = ?3,
-      same_day_as = ?4, version_warning = ?5 WHERE id = ?6`,
+    `UPDATE meetings SET preferred = ?1 IS NULL, ${written.map((column, at) => `${column} = ?${at + 1}`).join(', ')} WHERE id = ?${written.length + 1}`,
   );
   const updateIndex = db.prepare(
     `UPDATE search_items SET preferred = ?1 IS NULL WHERE item IN (${entriesOfMeetings('m.id = ?2')})`,
@@ -44,10 +55,19 @@ export function writeVersions(db: DatabaseSync, affected: readonly Placement[], 
     const links = rows.length > 1 ? linkVersions(withDraftNames(rows, checked).map(reader.versionOf), isDated) : null;
     for (const row of rows) {
       const id = String(row.id);
-      const { supersededBy = null, meetingKey = id, reason = null, rival = null } = links?.get(id) ?? {};
-      const values = [supersededBy, meetingKey, reason, rival, rival && sameDayWarning];
-      const old = [row.superseded_by, row.meeting_key, row.version_reason, row.same_day_as, row.version_warning];
-      if (values.every((value, index) => value === old[index])) continue;
+      const link = links?.get(id) ?? soleLink(id, isPaperKind(row.kind));
+      const { supersededBy, meetingKey, reason, rival, part, isExtract, extractOf } = link;
+      const values = [
+        supersededBy,
+        meetingKey,
+        reason,
+        rival,
+        rival && sameDayWarning,
+        part,
+        Number(isExtract),
+        extractOf,
+      ];
+      if (written.every((column, index) => row[column] === values[index])) continue;
       update.run(...values, id);
       updateIndex.run(supersededBy, id);
     }

@@ -1,13 +1,23 @@
-// Decides which documents of one organization and day are versions of each other, and which are parts of one meeting.
+// Compares two documents of one organization and day: are they versions of each other, or parts of one meeting?
 import { extraWords, isMisspelled } from './bodies/name-similarity.ts';
 import { titleJaccard } from './item-references.ts';
 import { nameWords, slug } from './names.ts';
 import { rules } from './rules.ts';
 
-interface Heading {
+/** The word pairs of an item with its sub-items. */
+export interface Business {
+  readonly shingles: ReadonlySet<number>;
+  readonly title: ReadonlySet<number>;
+  /** The single words of its decisions. */
+  readonly decided: ReadonlySet<number>;
+}
+
+export interface Heading {
+  readonly id: string;
   readonly number: string | null;
   readonly title: string;
   readonly caseNumber: string | null;
+  business(): Business;
 }
 
 export interface Content {
@@ -30,6 +40,10 @@ export interface Version {
   bodies(): ReadonlySet<string>;
   readonly isAgenda: boolean;
   readonly isPaper: boolean;
+  /** It is minutes with a single item. */
+  isExtract(): boolean;
+  /** Only in public output. */
+  readonly hasWithheldItems: boolean;
   /** Lower for a corrected or approved version than for a draft. */
   readonly statusRank: number;
   /** Different values of these indicate two meetings. */
@@ -42,61 +56,7 @@ export interface Version {
   standing(): ReadonlySet<number>;
 }
 
-export interface VersionLink {
-  readonly supersededBy: string | null;
-  readonly meetingKey: string;
-  readonly reason: string | null;
-  /** Another meeting of its body and day, if one of the two may be misdated or a version after all. */
-  readonly rival: string | null;
-}
-
-/** Takes the documents in order of preference. Unless body and date are known, only close copies are linked. */
-export function linkVersions(documents: readonly Version[], isDated: boolean): Map<string, VersionLink> {
-  const kept: { document: Version; meetingKey: string }[] = [];
-  const links = new Map<string, VersionLink>();
-  for (const document of ranked(documents)) {
-    const [copy] = kept.flatMap(({ document: preferred, meetingKey }) => {
-      const reason = supersedes(preferred, document, isDated);
-      return reason === null ? [] : [{ supersededBy: preferred.id, meetingKey, reason, rival: null }];
-    });
-    const own = kept.filter((other) => isDated && document.body !== null && other.document.body === document.body);
-    const main = copy ? undefined : own.find((other) => arePartsOfOne(other.document, document));
-    const rival = main || document.isPaper ? undefined : own.find((other) => !areTwoSittings(other.document, document));
-    const meetingKey = main?.meetingKey ?? document.id;
-    const reason = main ? 'other items of the same meeting' : null;
-    links.set(document.id, copy ?? { supersededBy: null, meetingKey, reason, rival: rival?.document.id ?? null });
-    if (copy === undefined) kept.push({ document, meetingKey });
-  }
-  return links;
-}
-
-/** A document with at most this share of the longest version's items is an extract. With more, headings were missed. */
-const maxExtractShare = 0.5;
-
-/** An approved extract must not displace the complete draft, nor a copy with a misread body its equal. */
-function ranked(documents: readonly Version[]): Version[] {
-  const ranks = new Map(
-    [...Map.groupBy(documents, ({ body }) => body).values()].flatMap((own) => {
-      const lengths = own.map((each) => (own.length > 1 ? each.content().headings.length : 1));
-      const longest = Math.max(...lengths);
-      return own.map(
-        (each, i) =>
-          [
-            each,
-            each.isPaper ? 2 + Number(each.isAgenda) : Number((lengths[i] ?? 0) <= maxExtractShare * longest),
-          ] as const,
-      );
-    }),
-  );
-  return documents.toSorted(
-    (one, other) =>
-      (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0) ||
-      one.statusRank - other.statusRank ||
-      Number(one.isStray) - Number(other.isStray),
-  );
-}
-
-function supersedes(preferred: Version, other: Version, isDated: boolean): string | null {
+export function supersedes(preferred: Version, other: Version, isDated: boolean): string | null {
   const isSameBody = preferred.body === other.body;
   if (!isSameBody && !mayBeOneBody(preferred, other)) return null;
   const [own, others] = [preferred.content(), other.content()];
@@ -128,7 +88,7 @@ function supersedes(preferred: Version, other: Version, isDated: boolean): strin
 }
 
 /** A committee and its council may treat the same cases on one day, so equal text alone does not show a misread name. */
-function mayBeOneBody(one: Version, other: Version): boolean {
+export function mayBeOneBody(one: Version, other: Version): boolean {
   if (headersDiffer(one, other)) return false;
   if (one.isStray !== other.isStray || one.body === null || other.body === null) return true;
   if (mayBeMisfiled(one, other) || !one.bodies().isDisjointFrom(other.bodies())) return true;
@@ -179,7 +139,7 @@ function hasOtherItems(preferred: Content, other: Content): boolean {
 }
 
 /** Allows added words and misread letters, but not a replaced word or number: "Sale of 4 Elm Road", "Sale of 6 Elm Road". */
-function isSameTitle(one: string, other: string): boolean {
+export function isSameTitle(one: string, other: string): boolean {
   return (
     extraWords(nameWords(one), nameWords(other), (left, right) => left === right || isMisspelled(left, right)) !== null
   );
@@ -196,7 +156,7 @@ function differ(one: string | null, other: string | null): boolean {
   return one !== null && other !== null && one !== other;
 }
 
-function headersDiffer({ header: own }: Version, { header: other }: Version): boolean {
+export function headersDiffer({ header: own }: Version, { header: other }: Version): boolean {
   return (['startTime', 'number', 'classification', 'previousMeeting'] as const).some((key) =>
     differ(own[key], other[key]),
   );
@@ -207,7 +167,7 @@ function closingsDiffer({ closing: own }: Version, { closing: other }: Version):
 }
 
 /** Two documents that both number several items from 1, or have the same standing items, are two meetings. */
-function arePartsOfOne(main: Version, other: Version): boolean {
+export function arePartsOfOne(main: Version, other: Version): boolean {
   if (headersDiffer(main, other)) return false;
   const [own, others] = [main.content(), other.content()];
   const [first, second] = others.headings;
@@ -217,7 +177,7 @@ function arePartsOfOne(main: Version, other: Version): boolean {
 }
 
 /** They are of different kinds or start at different times. An agenda is no rival of minutes. */
-function areTwoSittings(
+export function areTwoSittings(
   { header: own, isAgenda }: Version,
   { header: other, isAgenda: isOtherAgenda }: Version,
 ): boolean {

@@ -9,6 +9,7 @@ import { type Span, sliceOf } from '../../extractors/text/span.ts';
 import { isEntryClosure } from '../../pipeline/edits/added-corrections.ts';
 import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
 import { hiddenAt, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
+import { branchesOf, type Relation, spanOf } from './relation.ts';
 
 /** Fewer word pairs than this are in two texts by chance. */
 const minPairs = 3;
@@ -23,14 +24,17 @@ export function inheritedClosures(
   source: Meeting,
   target: Meeting,
   versions: readonly Meeting[],
-  isVersion: boolean,
+  { expects, counterpartsOf, isFromExtract }: Relation,
 ): Protection[] {
   const [reasons, withheld] = [source, target].map(({ record, text }) =>
     withheldItems(record, closuresOf(record, text)),
   );
   const isWithheld = ({ id }: Item): boolean => withheld?.has(id) === true;
   const sourceItems = source.record.items.filter(({ id }) => reasons?.has(id));
-  const publicPairs = pairsOutside(source, sourceItems);
+  // An extract has no other items to show which of its words are the template's.
+  const publicPairs = pairsOutside(source, sourceItems).union(
+    isFromExtract ? repeatedPairs(target) : new Set<string>(),
+  );
   const ofItems = sourceItems.flatMap((item): Protection[] => {
     const twins = source.record.items.filter(
       ({ number, title }) => number === item.number && textKey(title) === textKey(item.title),
@@ -38,13 +42,16 @@ export function inheritedClosures(
     const key = keyOf(item.number, textKey(item.title), ...(twins[0] === item ? [] : [twins.indexOf(item)]));
     const { isByPerson, isFromVersion, since } = closureOf(source, key, spanOf(item), 'heading', versions);
     const inherited = { document: source.record.id, key: `${key}@${since}` };
-    const isDoubtful = ['possibly-closed', 'closed-document'].includes(reasons?.get(item.id) ?? '');
-    if (isFromVersion || (!isByPerson && (!isVersion || isDoubtful || isMereAgenda(source.record)))) return [];
+    const [reason, isVersion, counterparts] = [reasons?.get(item.id), expects(spanOf(item)), counterpartsOf(item)];
+    const isDoubtful = reason === 'possibly-closed' || (reason === 'closed-document' && !isFromExtract);
+    const isShared = isVersion || counterparts.length > 0;
+    if (isFromVersion || (!isByPerson && (!isShared || isDoubtful || isMereAgenda(source.record)))) return [];
     const secret = pairsIn(source, spanOf(item)).difference(publicPairs);
     const holds = (pairs: ReadonlySet<string>, share: number, size = secret.size): boolean =>
       pairs.intersection(secret).size >= Math.max(minPairs, share * size);
     const namesakes = target.record.items.filter(({ title }) => textKey(title) === textKey(item.title));
     const same = target.record.items.filter((other) => {
+      if (counterparts.includes(other)) return true;
       const pairs = pairsIn(target, spanOf(other));
       const isNamesake = namesakes.includes(other) && (namesakes.length === 1 || other.number === item.number);
       return (isVersion && isByPerson && isNamesake) || holds(pairs, shares.same, Math.min(secret.size, pairs.size));
@@ -55,7 +62,7 @@ export function inheritedClosures(
     const isUnplaced = isByPerson ? same.length === 0 || holds(rest, shares.exposed) : holds(rest, shares.same);
     const quote = `${item.number ?? ''} ${item.title}`.trim();
     const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced };
-    return [...(isUnplaced ? [hold] : []), ...(closed.length > 0 ? [{ inherited, quote, closed }] : [])];
+    return [...(isUnplaced && isVersion ? [hold] : []), ...(closed.length > 0 ? [{ inherited, quote, closed }] : [])];
   });
   const ofAttachments = attachmentsOf(source).flatMap(({ name, public: isPublic, evidence }): Protection[] => {
     if (isPublic !== false) return [];
@@ -122,9 +129,6 @@ function closureOf(
 const attachmentsOf = ({ record }: Meeting): Attachment[] =>
   [record, ...record.items].flatMap((each) => each.attachments);
 
-export const spanOf = ({ evidence, sections }: Item): Span =>
-  hull([...evidence.slice(0, 1), ...sections.flatMap((section) => section.evidence)]);
-
 function pairsOf(words: Meeting['words']): Set<string> {
   return new Set(words.slice(1).map(({ key }, at) => `${words[at]?.key} ${key}`));
 }
@@ -134,6 +138,14 @@ const pairsIn = ({ words }: Meeting, span: Span): Set<string> => pairsOf(spansIn
 function pairsOutside({ words }: Meeting, items: readonly Item[]): Set<string> {
   const spans = items.map(spanOf);
   return pairsOf(words.filter((word) => !spans.some((span) => covers(span, word))));
+}
+
+/** The word pairs that are in several items, or also outside them, as in a table of contents. */
+function repeatedPairs(meeting: Meeting): Set<string> {
+  const branches = branchesOf(meeting).map((items) => pairsIn(meeting, hull(items.map(spanOf))));
+  const [seen, repeated] = [pairsOutside(meeting, meeting.record.items), new Set<string>()];
+  for (const pair of branches.flatMap((pairs) => [...pairs])) (seen.has(pair) ? repeated : seen).add(pair);
+  return repeated;
 }
 
 /** Minutes that a user has called an agenda keep their decisions, and still close their other versions. */

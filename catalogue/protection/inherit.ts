@@ -24,6 +24,7 @@ import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
+import { memoised } from '../memoised.ts';
 import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
@@ -32,6 +33,7 @@ import { type ClosedListing, possiblePapers } from './papers/closed.ts';
 import { closedPaperHold } from './papers/holds.ts';
 import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
+import { type Extracts, relationOf } from './relation.ts';
 import { inheritedSpelling, type NameMask, type Spelling, spellingsIn } from './spellings.ts';
 import { possibleVersions } from './unreadable.ts';
 
@@ -47,6 +49,9 @@ interface Sources {
   readonly versions: readonly string[];
   /** Likewise, of the meetings of the same body and day that are not known to be versions, and of a paper's meetings. */
   readonly rivals: readonly string[];
+  /** If it is an extract: likewise, of the extracts of the other items. They share their masks, but no closures. */
+  readonly siblings: readonly string[];
+  readonly extracts: Extracts;
   /** If it is the agenda of a meeting with closed business: the ids of the minutes. */
   readonly minutes: readonly string[];
   readonly spellings: readonly Spelling[];
@@ -56,10 +61,15 @@ interface Sources {
   readonly copies: readonly string[];
 }
 
+const relations = { rival: 0, version: 1, sibling: 2 } as const;
+
 /** A record without inputs has no mask, and none of the closures of a person. */
-const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main FROM meetings
-    WHERE superseded_by NOT NULL OR id IN (SELECT superseded_by FROM meetings)),
-  pairs AS (SELECT a.id, b.id AS source, 1 AS is_version FROM days a JOIN days b USING (main) WHERE a.id <> b.id
+const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main, meeting_key, extract, extract_of FROM meetings
+    WHERE extract OR superseded_by NOT NULL OR id IN (SELECT superseded_by FROM meetings)
+      OR meeting_key IN (SELECT meeting_key FROM meetings WHERE extract) AND part NOT NULL),
+  pairs AS (SELECT a.id, b.id AS source, iif(a.extract AND b.extract AND (a.main <> b.main OR a.extract_of IS NOT b.extract_of),
+      ${relations.sibling}, a.main = b.main) AS relation FROM days a JOIN days b USING (meeting_key)
+      WHERE a.id <> b.id AND (a.main = b.main OR a.extract OR b.extract)
     UNION SELECT id, same_day_as, 0 FROM meetings WHERE same_day_as NOT NULL
     UNION SELECT same_day_as, id, 0 FROM meetings WHERE same_day_as NOT NULL
     UNION SELECT paper, meeting, 0 FROM paper_links
@@ -67,7 +77,8 @@ const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main F
       WHERE d.kind = 'other' AND m.id NOT IN (SELECT id FROM documents WHERE kind IN ${paperKinds}))
   SELECT pairs.*, fingerprint FROM pairs JOIN documents d ON d.id = source JOIN document_inputs i ON i.document = source
     WHERE version GLOB '*-i*' OR fingerprint GLOB '*unsettled*'
-      OR is_version AND (EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
+      OR (relation = ${relations.version} OR relation = ${relations.rival} AND EXISTS (SELECT 1 FROM meetings
+        WHERE id IN (pairs.id, source) AND extract_of NOT NULL)) AND (EXISTS (SELECT 1 FROM items WHERE meeting = source AND closed)
         OR EXISTS (SELECT 1 FROM attachments WHERE meeting = source AND public = 0))
     ORDER BY 1, 2`;
 
@@ -95,6 +106,8 @@ export async function inheritProtection(
       };
     }
     const pairs = Map.groupBy(db.prepare(pairsSql).all(), ({ id }) => String(id));
+    const extractRows = db.prepare('SELECT id, extract_of FROM meetings WHERE extract').all();
+    const extracts = new Map(extractRows.map((row) => [String(row.id), textOrNull(row.extract_of)]));
     const spellings = Map.groupBy(spellingsIn(db, masks), ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
@@ -103,11 +116,17 @@ export async function inheritProtection(
       (id) => {
         const others = pairs.get(id) ?? [];
         const ids = (kind: number): string[] =>
-          others.flatMap((row) => (row.is_version === kind ? String(row.source) : []));
+          others.flatMap((row) => (row.relation === kind ? String(row.source) : []));
         const [listings, copies] = [closed.get(id) ?? [], redacted.get(id) ?? []];
         const sources = {
-          versions: ids(1),
-          rivals: ids(0),
+          versions: ids(relations.version),
+          rivals: ids(relations.rival),
+          siblings: ids(relations.sibling),
+          extracts: Object.fromEntries(
+            [id, ...others.map(({ source }) => String(source))].flatMap((each) =>
+              extracts.has(each) ? [[each, extracts.get(each) ?? null]] : [],
+            ),
+          ),
           minutes: agendas.get(id) ?? [],
           spellings: spellings.get(id) ?? [],
           listings,
@@ -124,7 +143,11 @@ export async function inheritProtection(
     if (document) documents[id] = { ...document, hold, sources: [...(document.sources ?? []), ...files] };
   };
   const inheritances: Inheritance[] = [];
-  for (const { id, sources, key } of work.filter((each) => !settled.has(each.key))) {
+  // Every approved extract has inputs, and a meeting may have a hundred extracts.
+  const hides = memoised((id) => hidesText(store, documents[id]?.file ?? id));
+  for (const { id, sources: all, key } of work.filter((each) => !settled.has(each.key))) {
+    const hiding = await Array.fromAsync(all.siblings, hides);
+    const sources = { ...all, siblings: all.siblings.filter((_, at) => hiding[at]) };
     const ids = sourceIds(sources);
     const [target, ...others] = await Array.fromAsync([id, ...ids], (each) => readProtected(store, each));
     if (!target || others.some((other) => other === null || other.isPending)) {
@@ -166,8 +189,8 @@ export async function inheritProtection(
   return { documents, inheritances };
 }
 
-const sourceIds = ({ versions, rivals, minutes, listings, copies }: Sources): string[] => [
-  ...new Set([...versions, ...rivals, ...minutes, ...listings.map(({ meeting }) => meeting), ...copies]),
+const sourceIds = ({ versions, rivals, siblings, minutes, listings, copies }: Sources): string[] => [
+  ...new Set([...versions, ...rivals, ...siblings, ...minutes, ...listings.map(({ meeting }) => meeting), ...copies]),
 ];
 
 /** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
@@ -216,14 +239,16 @@ async function inherit(
 }
 
 function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Sources): Protection[] {
-  const { versions, rivals, minutes, spellings, listings } = sources;
-  const others = meetings.filter(({ record }) => versions.includes(record.id) || rivals.includes(record.id));
+  const { versions, rivals, siblings, extracts, minutes, spellings, listings } = sources;
+  const others = meetings.filter(({ record }) => [versions, rivals, siblings].some((ids) => ids.includes(record.id)));
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
   const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
   const all = [target, ...others];
   for (const source of others) {
     const isVersion = versions.includes(source.record.id);
-    const found = [...inheritedMasks(source, target, all), ...inheritedClosures(source, target, all, isVersion)];
+    const relation = relationOf(source, target, isVersion, extracts);
+    const closures = siblings.includes(source.record.id) ? [] : inheritedClosures(source, target, all, relation);
+    const found = [...inheritedMasks(source, target, all, relation), ...closures];
     // An agenda, or another meeting of that day, need not have the hidden text at all.
     needed.push(...found.filter(({ isUnplaced }) => !isUnplaced || (isVersion && !isMereAgenda(target.record))));
   }

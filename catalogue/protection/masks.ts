@@ -10,12 +10,18 @@ import {
   isReturnHold,
 } from '../../pipeline/edits/added-corrections.ts';
 import { hiddenAt, isMasked, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
+import type { Relation } from './relation.ts';
 
 /** Characters on each side of a place by which it is told from other places with the same words. */
 const contextLength = 60;
 
 /** What the source has inherited from one of the `versions` is taken from there. */
-export function inheritedMasks(source: Meeting, target: Meeting, versions: readonly Meeting[]): Protection[] {
+export function inheritedMasks(
+  source: Meeting,
+  target: Meeting,
+  versions: readonly Meeting[],
+  relation: Relation,
+): Protection[] {
   const { id, review } = source.record;
   const numbers = review?.masks?.map(({ correction }) => correction) ?? [];
   return [...new Set([...numbers, ...(review?.lostMasks ?? [])])].flatMap((number) => {
@@ -37,7 +43,9 @@ export function inheritedMasks(source: Meeting, target: Meeting, versions: reado
       const inherited = { document: id, key: `${key}@${since}` };
       // A PDF may lack any small word of its Word file.
       const mayBeCommon = isRedactionMask(entry) && !/[\p{Lu}\d]/u.test(quote);
-      const { places = [], isComplete = false } = unplaced ? {} : placesOf(quote, source, target, mayBeCommon);
+      const { places = [], isComplete = false } = unplaced
+        ? {}
+        : placesOf(quote, source, target, mayBeCommon, relation);
       const open = places.filter((span) => !isMasked(target, span));
       const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced: true };
       return [
@@ -58,6 +66,7 @@ function placesOf(
   source: Meeting,
   target: Meeting,
   mayBeCommon: boolean,
+  { expects }: Relation,
 ): { places: Span[]; isComplete: boolean } {
   const { masked = [], open = [] } = Object.groupBy(occurrences(source, quote), (span) =>
     isMasked(source, span) ? 'masked' : 'open',
@@ -70,7 +79,8 @@ function placesOf(
       ? similarity(masked) > similarity(open)
       : similarity(masked) >= similarity(open);
   });
-  return { places, isComplete: places.length >= Math.max(1, masked.length) };
+  // A mask that has lost its place may be anywhere.
+  return { places, isComplete: places.length >= (masked.length === 0 ? 1 : masked.filter(expects).length) };
 }
 
 function occurrences(meeting: Meeting, quote: string): Span[] {

@@ -1,5 +1,6 @@
 // Builds the meeting and attendance rows.
 import { confirmerOf, isConfirmed } from '../../schemas/confirmation.ts';
+import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import { partyKey } from '../links/parties.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
@@ -45,6 +46,9 @@ export function meetingRow(record: MinutesRecord, ids: Ids): MeetingRow {
     version_warning: null,
     same_day_as: null,
     body_confirmed_by: isConfirmed(meeting, ['body']) || record.supplied?.body === meeting.body ? 'person' : null,
+    part: isPaperKind(record.documentKind) ? null : 1,
+    extract: 0,
+    extract_of: null,
   };
 }
 

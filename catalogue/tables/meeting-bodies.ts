@@ -5,12 +5,12 @@ export const meetingsOfBodies = (bodies: string): string =>
   `(SELECT meeting FROM meeting_bodies WHERE body_id IN (${bodies}))`;
 
 /** The names of all bodies of a meeting, with commas between them. Null if it has none, or if the `condition` fails. */
-export const bodyNames = (meeting: string, condition = 'true'): string =>
+const bodyNames = (meeting: string, condition = 'true'): string =>
   `(SELECT iif(${condition}, group_concat(gb.name, ', ' ORDER BY gm.position), NULL)
     FROM meeting_bodies gm JOIN bodies gb ON gb.id = gm.body_id WHERE gm.meeting = ${meeting}.id)`;
 
 /** The same, but null unless a user has given or confirmed one of them. */
 export const givenBodyName = (meeting: string): string => bodyNames(meeting, 'max(gb.name_given)');
 
-/** That name, or else the printed one. */
-export const shownBodyName = (meeting: string): string => `coalesce(${givenBodyName(meeting)}, ${meeting}.body)`;
+/** The name under which every screen and result shows the body of a meeting. It is as printed only if it has no body. */
+export const shownBodyName = (meeting: string): string => `coalesce(${bodyNames(meeting)}, ${meeting}.body)`;

@@ -44,7 +44,7 @@ export type BodyRow = Row<typeof bodies>;
 
 export const meetings = table({
   name: 'meetings',
-  note: 'One meeting. Its id is the same as that of the document with its minutes.',
+  note: 'The heading of one document. Papers, versions and extracts have rows too; the view `held_meetings` has one for each meeting.',
   columns: {
     id: owner('documents', 'id of the document'),
     scope: optional(
@@ -90,6 +90,12 @@ export const meetings = table({
     ),
     same_day_as: link('meetings', 'another counted meeting of the body on that day, if there is a `version_warning`'),
     body_confirmed_by: optional('text', '`person` if one has corrected, reviewed or supplied the body; otherwise null'),
+    part: optional(
+      'integer',
+      '1 in exactly one row of each meeting that was held, then 2, 3, … for its other [extracts](questions.md#extracts) in order; null for papers and superseded versions',
+    ),
+    extract: column('flag', '1 if the document holds one item of a meeting whose other items are in other files'),
+    extract_of: link('items', 'for an extract, the same item in the whole minutes'),
   },
   indices: ['scope', 'date', 'body', 'organization', 'meeting_key'],
 });

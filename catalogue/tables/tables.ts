@@ -1,12 +1,14 @@
-// Lists the catalogue tables in documentation order.
+// Lists the catalogue tables and views in documentation order.
 import type { Table } from './column.ts';
 import { amounts, ballots, decisions, dissent, elections, itemAmounts, votes } from './decisions.ts';
 import { disputes, documents, failures, issues } from './documents.ts';
 import { actions, cases, history, referrals } from './handling.ts';
 import { attachments, items, passages, sections } from './items.ts';
+import { meetingViews } from './meeting-views.ts';
 import { attendance, attendanceChanges, bodies, meetingBodies, meetings, people } from './meetings.ts';
 import { paperLinks } from './papers.ts';
 import { officeTerms, roster } from './terms.ts';
+import { factViews, type View } from './views.ts';
 
 /** Tables derived from a single record. Their rows are added and deleted with the document. */
 export const recordTables = [
@@ -37,3 +39,5 @@ export const recordTables = [
 export const linkTables = [bodies, meetingBodies, people, roster, officeTerms, cases, paperLinks] as const;
 
 export const tables: readonly Table[] = [...recordTables, ...linkTables];
+
+export const views: readonly View[] = [...factViews, ...meetingViews];

@@ -15,7 +15,7 @@ export const givenOrganization = `coalesce((SELECT organization FROM bodies WHER
   m.organization)`;
 
 /** Context columns that most views share. */
-const meetingColumns = `${givenOrganization} AS organization, m.body, m.date, d.language`;
+export const meetingColumns = `${givenOrganization} AS organization, m.body, m.date, d.language`;
 const itemColumns = 'i.id AS item, i.number AS item_number, i.title, i.case_number, i.closed, i.meeting';
 const throughItem = `JOIN items i ON i.id = x.item JOIN meetings m ON m.id = i.meeting AND m.preferred
   JOIN documents d ON d.id = m.id`;
@@ -28,7 +28,7 @@ const party = 'coalesce(b.party, a.party) AS party';
 const partyKey = 'coalesce(b.party_key, a.party_key) AS party_key';
 
 /** The cast makes SQLite convert a number that the year is compared with: `year = 2021` is then `year = '2021'`. */
-const yearOf = (date: string): string => `CAST(substr(${date}, 1, 4) AS TEXT)`;
+export const yearOf = (date: string): string => `CAST(substr(${date}, 1, 4) AS TEXT)`;
 
 const spaced = (name: string): string => `' ' || replace(${name}, ',', '') || ' '`;
 
@@ -45,13 +45,16 @@ export const partyMembers = `attendance a ON a.meeting = m.id AND a.party_key = 
 /** False if the document is a paper. */
 export const isHeld = (document: string): string => `${document}.kind NOT IN ('agenda', 'other')`;
 
+/** True for one row of `meetings` for each meeting that was held. Every count of meetings rests on it. */
+export const isMeeting = (meeting: string): string => `${meeting}.part = 1`;
+
 /** False for a paper, unless its pages were hard to read. Its grade only says that no meeting was found in it. */
 export const isGraded = (document: string): string =>
   `(${isHeld(document)} OR ${document}.status <> 'read'
   OR EXISTS (SELECT 1 FROM issues WHERE document = ${document}.id AND code = 'OCR_LOW_CONFIDENCE'))`;
 
 /** The meetings `l` that the body of `m` has held. */
-const heldMeetings = `FROM meetings l JOIN documents ld ON ld.id = l.id WHERE l.body_id = m.body_id AND ${isHeld('ld')}`;
+const heldMeetings = `FROM meetings l WHERE l.body_id = m.body_id AND ${isMeeting('l')}`;
 
 /** The organization of the meeting `m` under one name, however the minutes spell it. */
 export const organizationName =
@@ -77,8 +80,8 @@ export const attendancePercent = (ids: string): string =>
   JOIN meetings m ON m.id = a.meeting AND m.preferred WHERE p.id IN ${ids} AND ${isRated}`;
 
 /** The meetings of a year that lie in a term of the person `p`, but do not say whether the person came. */
-const unknownMeetings = `(SELECT count(DISTINCT l.meeting_key) FROM roster t CROSS JOIN meetings l JOIN documents ld ON ld.id = l.id
-        WHERE t.person = p.id AND l.body_id = p.body_id AND l.preferred AND ${isHeld('ld')}
+const unknownMeetings = `(SELECT count(DISTINCT l.id) FROM roster t CROSS JOIN meetings l
+        WHERE t.person = p.id AND l.body_id = p.body_id AND ${isMeeting('l')}
         AND l.date BETWEEN max(t.first_date, substr(m.date, 1, 4)) AND min(t.last_date, substr(m.date, 1, 4) || '-12-31')
         AND NOT EXISTS (SELECT 1 FROM meetings v CROSS JOIN attendance o ON o.meeting = v.id
           WHERE v.meeting_key = l.meeting_key AND v.preferred AND +o.person = p.id AND +o.status <> 'unknown'))`;
@@ -112,7 +115,7 @@ const longDeferral = 300;
 
 export const totalsCover = 'Adopted expenditure and approved payments. No transfers, income, fees or rates.';
 
-export const views: readonly View[] = [
+export const factViews: readonly View[] = [
   {
     name: 'decisions_with_meeting',
     note: 'Every decision with its item, body and date.',
@@ -241,7 +244,7 @@ export const views: readonly View[] = [
     name: 'open_matters',
     note: 'The pending matters: postponed, referred and returned items of which [no later mention was found](questions.md#later-treatment). `later_meetings` counts the catalogued meetings of the body since then. `unconfirmed` is 1 if the outcome may be misread.',
     sql: `SELECT ${meetingColumns}, ${itemColumns}, x.id AS decision, x.outcome, x.text, x.operative, x.page, i.case_id,
-      (SELECT count(DISTINCT l.meeting_key) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns},
+      (SELECT count(*) ${heldMeetings} AND l.date > m.date) AS later_meetings, ${bodyColumns},
       x.confirmed_by IS NULL AND (x.uncertain OR x.confidence < ${lowConfidence} OR length(x.text) > ${longDeferral} OR EXISTS (SELECT 1 FROM decisions o
         WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(decided)})) AS unconfirmed
       FROM decisions x ${throughItem}
@@ -257,24 +260,6 @@ export const views: readonly View[] = [
       i.next_item, group_concat(x.operative, char(10)) AS operative, ${bodyColumns}
       FROM cases c JOIN items i ON i.case_id = c.id JOIN meetings m ON m.id = i.meeting JOIN documents d ON d.id = m.id
       LEFT JOIN decisions x ON x.item = i.id GROUP BY i.id ORDER BY c.id, m.date, i.meeting, i.position`,
-  },
-  {
-    name: 'body_years',
-    note: 'Meetings, items, decisions and pages of each body by year. Papers are not counted.',
-    sql: `SELECT b.id AS body_id, b.organization, b.name AS body, ${yearOf('m.date')} AS year,
-      ${meetingCount} AS meetings, sum(d.pages) AS pages,
-      sum((SELECT count(*) FROM items i WHERE i.meeting = m.id)) AS items,
-      sum((SELECT count(*) FROM items i JOIN decisions x ON x.item = i.id WHERE i.meeting = m.id)) AS decisions
-      FROM meetings m JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id
-      WHERE m.preferred AND ${isHeld('d')} GROUP BY b.id, year`,
-  },
-  {
-    name: 'meeting_documents',
-    note: 'The documents of every meeting, including superseded versions, the preferred ones first.',
-    sql: `SELECT m.meeting_key, ${meetingColumns}, d.id AS document, d.name, d.approval, m.preferred, m.version_reason
-      FROM meetings m JOIN documents d ON d.id = m.id
-      WHERE ${isHeld('d')} OR EXISTS (SELECT 1 FROM documents o WHERE o.id = m.meeting_key AND ${isHeld('o')})
-      ORDER BY m.date, m.meeting_key, m.preferred DESC, d.id`,
   },
   {
     name: 'item_facets',

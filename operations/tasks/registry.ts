@@ -32,6 +32,7 @@ const tasks = {
   revisedPages: async () => (await import('./documents/revised.ts')).revisedPages,
   textLayer: async () => (await import('./documents/text-layer.ts')).textLayer,
   meetingsOfFile: async () => (await import('./documents/meetings.ts')).meetingsOfFile,
+  meetingOfDocument: async () => (await import('./documents/outline.ts')).meetingOfDocument,
   documentResult: async () => (await import('./documents/result.ts')).documentResult,
   publicPreview: async () => (await import('./documents/public-preview.ts')).publicPreview,
   suggestFacts: async () => (await import('./documents/suggestions.ts')).suggestFacts,

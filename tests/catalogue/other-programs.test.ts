@@ -5,7 +5,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { expect, it, onTestFinished } from 'vitest';
 import { limits } from '../../catalogue/limits.ts';
 import { purgeCatalogue } from '../../catalogue/purge.ts';
-import { views } from '../../catalogue/tables/views.ts';
+import { views } from '../../catalogue/tables/tables.ts';
 import { keys } from '../../pipeline/store/objects/keys.ts';
 import { catalogueOf, dumped, rowsOf, testFolder, updated } from './archive.ts';
 import { board, meeting, months } from './club.ts';

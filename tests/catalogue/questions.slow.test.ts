@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, describe, expect, it } from 'vitest';
-import { views } from '../../catalogue/tables/views.ts';
+import { views } from '../../catalogue/tables/tables.ts';
 import { minutebook } from '../apps/command.ts';
 import { rowsOf } from './archive.ts';
 import { importTown } from './town.ts';

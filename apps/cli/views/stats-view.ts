@@ -12,7 +12,7 @@ const nameWidth = 44;
 const mostLines = 15;
 
 export function statisticsText(statistics: Statistics): string {
-  const { rows, pages, coverage } = statistics;
+  const { rows, pages, coverage, counts } = statistics;
   const number = (table: string): number => rows[table] ?? 0;
   const facts = ['items', 'decisions', 'votes', 'ballots', 'attachments', 'people', 'cases'];
   return [
@@ -20,6 +20,7 @@ export function statisticsText(statistics: Statistics): string {
       `${counted(number('documents'), 'document')}, ${counted(number('meetings'), 'meeting')}, ${counted(pages.all, 'page')}`,
     ),
     facts.map((table) => `${number(table).toLocaleString('en')} ${table}`).join(' · '),
+    `${counted(counts.papers, 'paper')} among the documents, and ${counted(counts.members, 'member')} among the people.`,
     statistics.superseded > 0 ? `Not counted: ${counted(statistics.superseded, 'superseded version')}.` : '',
     chart('documents', statistics.documents),
     chart('pages', pageCounts(statistics)),

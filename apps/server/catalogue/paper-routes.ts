@@ -1,6 +1,7 @@
-// Routes that list the links between papers and meetings, and that link, unlink and undo.
+// Routes that list the extracts and papers of a meeting, and that link, unlink and undo.
 
 import * as z from 'zod';
+import { meetingOutline, meetingQuery } from '../../../catalogue/browse/meeting.ts';
 import { choiceList, choicesQuery, paperList, papersQuery } from '../../../catalogue/browse/papers.ts';
 import { editPaperLink } from '../../../operations/tasks/links/papers.ts';
 import type { App, ServerContext } from '../app.ts';
@@ -15,6 +16,14 @@ export type PaperState = z.infer<typeof paperState>;
 
 export function addPaperRoutes(app: App, context: ServerContext): void {
   const { archive } = context;
+  addTaskRoute(app, archive, {
+    url: '/v1/meeting',
+    summary: 'The meeting of a document, with its extracts in order',
+    query: meetingQuery,
+    response: meetingOutline,
+    hasPublicView: true,
+    task: 'meetingOfDocument',
+  });
   addTaskRoute(app, archive, {
     url: '/v1/papers',
     summary: 'The papers of a meeting, or the meetings of a paper',

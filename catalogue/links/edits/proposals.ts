@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
 import { rowsOf } from '../../check-up/rows.ts';
 import { givenByUser } from '../../tables/meetings.ts';
+import { isMeeting } from '../../tables/views.ts';
 import { isAssembly } from '../bodies/name-similarity.ts';
 import { byFrequency, mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';
@@ -11,7 +12,10 @@ import { answersAbout, type Confirmation, confirmationsIn } from './identities.t
 import { defaultReason, isPlaceholder, withoutClearBody } from './organizations.ts';
 import type { LinkEdit } from './repository.ts';
 
-const files = z.object({ meetings: z.int(), examples: z.array(z.string()).describe('names of some files') });
+const files = z.object({
+  meetings: z.int().describe('that were held; papers and versions do not count'),
+  examples: z.array(z.string()).describe('names of some files'),
+});
 
 export const proposal = files.extend({
   id: z.string().describe('its scope, or `-` for the meetings that are linked to nothing'),
@@ -35,6 +39,8 @@ export interface Filed extends Signature {
   readonly reason: string;
   readonly organizationName: string | null;
   readonly isNamed: number;
+  /** Not 1 for a paper, a superseded version or a further extract. */
+  readonly isMeeting: number | null;
   /** The number of the answer that applies to it. */
   readonly answer: number | null;
 }
@@ -43,7 +49,7 @@ export function filedMeetings(db: DatabaseSync): Filed[] {
   const rows = rowsOf<Omit<Filed, keyof Signature> & { id: string }>(
     db,
     `SELECT m.id, coalesce(m.scope, '-') AS scope, d.file_id AS fileId, b.id AS bodyId, b.name AS bodyName, z.answer,
-        m.body_reason AS reason,
+        m.body_reason AS reason, ${isMeeting('m')} AS isMeeting,
         iif(b.id IS NULL, m.organization, b.organization) AS organizationName,
         coalesce(m.scope NOT LIKE '-/%', 0) OR b.organization_reason IS '${givenByUser}' AS isNamed
       FROM meetings m JOIN documents d ON d.id = m.id JOIN link_signatures z ON z.meeting = m.id LEFT JOIN bodies b ON b.id = m.body_id`,
@@ -114,20 +120,24 @@ function bodiesAmong(meetings: readonly Filed[]): Pick<Proposal, 'bodies' | 'unc
     Map.groupBy(meetings, ({ bodyId }) => bodyId),
     ([id, own]) => {
       const name = own[0]?.bodyName ?? '';
-      const unclear = new Set(id === null ? own : withoutClearBody(name, own));
+      const unclear = new Set<Signature>(id === null ? own : withoutClearBody(name, own));
       return {
         body: { id: id ?? '', name, ...filesOf(own.filter((one) => !unclear.has(one))) },
-        unclear: [...unclear],
+        unclear: own.filter((one) => unclear.has(one)),
       };
     },
   );
   return {
-    bodies: parts.flatMap(({ body }) => (body.meetings > 0 ? body : [])).sort(largestFirst),
+    bodies: parts.flatMap(({ body }) => (body.examples.length > 0 ? body : [])).sort(largestFirst),
     unclear: filesOf(parts.flatMap(({ unclear }) => unclear)),
   };
 }
 
-const filesOf = (meetings: readonly Signature[]): z.infer<typeof files> => ({
-  meetings: meetings.length,
-  examples: [...new Set([meetings[0], meetings.at(-1)].flatMap((one) => one?.fileName ?? []))],
-});
+function filesOf(documents: readonly Filed[]): z.infer<typeof files> {
+  const held = documents.filter((each) => each.isMeeting === 1);
+  const shown = held.length > 0 ? held : documents;
+  return {
+    meetings: held.length,
+    examples: [...new Set([shown[0], shown.at(-1)].flatMap((one) => one?.fileName ?? []))],
+  };
+}

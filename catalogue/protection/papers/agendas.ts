@@ -9,8 +9,9 @@ import type { Item } from '../../../schemas/record.ts';
 import { rowsOf } from '../../check-up/rows.ts';
 import { paperKinds } from '../../links/papers/documents.ts';
 import { keyWords, readName, stemsOf } from '../../links/papers/names.ts';
-import { closedSince, spanOf } from '../closures.ts';
+import { closedSince } from '../closures.ts';
 import { keyOf, type Meeting, type Protection } from '../meeting.ts';
+import { spanOf } from '../relation.ts';
 import { specificStems } from './candidates.ts';
 
 /** By the id of each agenda of a meeting with closed business: the ids of the preferred documents of its minutes. */

@@ -74,6 +74,7 @@ describe('the OpenAPI document', () => {
       '/v1/look-alikes',
       '/v1/masks',
       '/v1/masks/{id}',
+      '/v1/meeting',
       '/v1/meeting-dates',
       '/v1/meeting-organization',
       '/v1/metadata',

@@ -1,0 +1,66 @@
+// Says what one document of a meeting must have of another's text. An extract has only one item of the whole minutes.
+import { textKey } from '../../extractors/annotations/quotes.ts';
+import { hull } from '../../extractors/annotations/spans.ts';
+import type { Span } from '../../extractors/text/span.ts';
+import type { Item } from '../../schemas/record.ts';
+import type { Meeting } from './meeting.ts';
+
+/** By the id of each extract among the documents: its item in the whole minutes, as in `meetings.extract_of`. */
+export type Extracts = Readonly<Record<string, string | null>>;
+
+/** How a target stands to the source that it inherits from. */
+export interface Relation {
+  /** True if the target should have this text of the source. What is hidden there must then be found. */
+  expects(span: Span): boolean;
+  /** The items of the target that are known to be this item of the source. */
+  counterpartsOf(item: Item): readonly Item[];
+  /** The source is an extract of the target. */
+  readonly isFromExtract: boolean;
+}
+
+export const spanOf = ({ evidence, sections }: Item): Span =>
+  hull([...evidence.slice(0, 1), ...sections.flatMap((section) => section.evidence)]);
+
+const topItems = ({ record }: Meeting): Item[] => record.items.filter(({ level }) => level === 1);
+
+/** Each top item, followed by its sub-items. */
+export function branchesOf({ record }: Meeting): Item[][] {
+  const branches: Item[][] = [];
+  for (const item of record.items) {
+    if (item.level === 1 || branches.length === 0) branches.push([]);
+    branches.at(-1)?.push(item);
+  }
+  return branches;
+}
+
+export function relationOf(source: Meeting, target: Meeting, isVersion: boolean, extracts: Extracts): Relation {
+  const [from, to] = [extracts[source.record.id], extracts[target.record.id]];
+  const plain: Relation = { expects: () => isVersion, counterpartsOf: () => [], isFromExtract: false };
+  if (from && to === undefined) {
+    const own = itemsInMinutes(target, source, from, isVersion);
+    return { ...plain, counterpartsOf: ({ level }) => (level === 1 ? own : []), isFromExtract: true };
+  }
+  const own = to && from === undefined ? itemsInMinutes(source, target, to, isVersion) : [];
+  if (own.length === 0) return plain;
+  const [inside = [], outside = []] = [true, false].map((isOwn) =>
+    branchesOf(source).flatMap((branch) => (branch.some((item) => own.includes(item)) === isOwn ? branch : [])),
+  );
+  const isIn = (items: readonly Item[], { start }: Span): boolean =>
+    items.map(spanOf).some((span) => span.start <= start && start < span.end);
+  // An extract that lists the attendees repeats the heading of the minutes too.
+  const hasHeading = target.record.attendance.length > 0;
+  return {
+    expects: (span) => isVersion && (hasHeading ? !isIn(outside, span) : isIn(inside, span)),
+    counterpartsOf: (item) => (own.includes(item) ? topItems(target) : []),
+    isFromExtract: false,
+  };
+}
+
+/** The catalogue links an extract to the preferred minutes. In their other versions, the title must show the item. */
+function itemsInMinutes(minutes: Meeting, extract: Meeting, linked: string, isVersion: boolean): Item[] {
+  if (linked.startsWith(minutes.record.id))
+    return topItems(minutes).filter(({ id }) => linked === `${minutes.record.id}.${id}`);
+  const [own] = topItems(extract);
+  const namesakes = topItems(minutes).filter(({ title }) => isVersion && own && textKey(title) === textKey(own.title));
+  return namesakes.filter(({ number }) => namesakes.length === 1 || number === own?.number);
+}
