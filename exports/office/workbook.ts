@@ -2,6 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import writeExcelFile, { type Cell } from 'write-excel-file/node';
+import { shownBodyName } from '../../catalogue/tables/meeting-bodies.ts';
 import { isHeld, organizationName } from '../../catalogue/tables/views.ts';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
@@ -117,9 +118,8 @@ export const workbook: ExportFormat = {
 function meetingsOf(db: DatabaseSync): TableRow[] {
   return db
     .prepare(
-      `SELECT m.id, m.date, m.superseded_by, coalesce(b.name, m.body) AS body, ${organizationName} AS organization
-      FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id
-      WHERE m.id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')}) ORDER BY m.date NULLS LAST, m.rowid`,
+      `SELECT m.id, m.date, m.superseded_by, ${shownBodyName('m')} AS body, ${organizationName} AS organization
+      FROM meetings m WHERE m.id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')}) ORDER BY m.date NULLS LAST, m.meeting_key, m.part NULLS LAST, m.rowid`,
     )
     .all();
 }

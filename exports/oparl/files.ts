@@ -30,7 +30,7 @@ export async function readLinkedPapers(catalogue: string, isPublic: boolean): Pr
 }
 
 export function paperFile(
-  { id, file, fileName, size, title, sourceUrl }: LinkedPaper,
+  { id, file, fileName, size, title, sourceUrl }: Omit<LinkedPaper, 'kind' | 'meeting' | 'item' | 'attachment'>,
   addresses: Addresses,
 ): OParlObject {
   return {

@@ -3,8 +3,10 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { MinutesRecord } from '../../schemas/record.ts';
 import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
+import { readMeetingFiles, readParts } from '../selection/meetings.ts';
 import { bodyLists, listPath } from './addresses.ts';
 import { type OParlDocument, oparlDocument } from './document.ts';
+import { joinedDocument } from './extracts.ts';
 import { readLinkedPapers } from './files.ts';
 import { openLists } from './lists.ts';
 import { readTimestamps, withTimestamps } from './timestamps.ts';
@@ -22,10 +24,17 @@ export const oparl: ExportFormat = {
     const timesOf = await readTimestamps(store);
     const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
       withTimestamps(value, timesOf(shared.has(kind) ? null : record.file.sha256));
+    const meetings = await readMeetingFiles(settings);
+    /** By the id of the main document. Every file of a meeting with extracts holds the whole meeting. */
+    const joined = new Map<string, OParlDocument>();
+    const documentOf = (record: MinutesRecord, withheldItems: number): OParlDocument =>
+      joined.get(meetings.get(record.id)?.[0]?.key ?? '') ??
+      oparlDocument(record, settings, withheldItems, papers?.get(record.id));
     const files = documentFiles(folder, 'json', (record, withheldItems) => {
-      const parts = Object.entries(oparlDocument(record, settings, withheldItems, papers?.get(record.id))).map(
-        ([kind, value]) => [kind, stamped(record, kind, value)],
-      );
+      const parts = Object.entries(documentOf(record, withheldItems)).map(([kind, value]) => [
+        kind,
+        stamped(record, kind, value),
+      ]);
       return `${JSON.stringify(Object.fromEntries(parts), null, 2)}\n`;
     });
     const lists = openLists(folder);
@@ -34,9 +43,13 @@ export const oparl: ExportFormat = {
       async add(shown) {
         // A paper is no meeting. It appears as a file of the one that it belongs to.
         if (isPaperKind(shown.record.documentKind)) return;
+        const own = meetings.get(shown.record.id) ?? [];
+        const key = own[0]?.key ?? shown.record.id;
+        if (joined.has(key)) return files.add(shown);
+        const [record = shown.record, ...others] = await readParts(store, settings, own);
+        if (own.length > 0) joined.set(key, joinedDocument(record, others, own, settings, papers));
         await files.add(shown);
-        const { record } = shown;
-        const document = oparlDocument(record, settings, shown.withheldItems, papers?.get(record.id));
+        const document = documentOf(record, shown.withheldItems);
         for (const kind of ['body', ...bodyLists] as const) {
           const objects = [document[kind]].flat().filter(({ id }) => !listed.has(id));
           if (shared.has(kind)) for (const { id } of objects) listed.add(id);

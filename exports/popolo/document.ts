@@ -7,6 +7,7 @@ import { isPaperKind } from '../../schemas/papers.ts';
 import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
 import { meetingStart } from '../date-time.ts';
 import { withheldNote } from '../output/withheld-list.ts';
+import { type MeetingFile, withheldIn } from '../selection/meetings.ts';
 import { type Motion, motionsOf, type VoteEvent, voteEventsOf } from './motions.ts';
 import { type Organization, openRoster, type Person, type Roster } from './roster.ts';
 
@@ -46,16 +47,23 @@ export interface PopoloDocument {
 /** Those who were there, if only in part or from afar. */
 const attending = new Set<Attendance['status']>(['present', 'partial', 'remote']);
 
-export function popoloDocument(record: MinutesRecord, timeZone?: string, withheldItems = 0): PopoloDocument {
-  if (isPaperKind(record.documentKind))
+/** The first extract of a meeting has the event of all. One that only repeats the minutes has nothing, like a paper. */
+export function popoloDocument(
+  record: MinutesRecord,
+  timeZone?: string,
+  withheldItems = 0,
+  files?: readonly MeetingFile[],
+): PopoloDocument {
+  const { key = record.id, part = 1 } = files?.find(({ id }) => id === record.id) ?? {};
+  if (isPaperKind(record.documentKind) || part === null)
     return { persons: [], organizations: [], memberships: [], events: [], motions: [], vote_events: [] };
   // Minutes rarely time a motion or vote, and Popolo requires a time with the date.
   const start = meetingStart(record.meeting, timeZone);
   const roster = openRoster(record);
   const memberships = record.attendance.map((entry) => membershipOf(entry, record, roster));
   const events = [
-    meetingEvent(record, roster, withheldItems),
-    ...record.items.map((item) => itemEvent(item, record, roster)),
+    ...(part === 1 ? [meetingEvent(record, roster, files ? withheldIn(files) : withheldItems)] : []),
+    ...record.items.map((item) => itemEvent(item, record, roster, key)),
   ];
   const motions = record.items.flatMap((item) => motionsOf(item, record, roster, start));
   const voteEvents = record.items.flatMap((item) => voteEventsOf(item, record, roster, start));
@@ -109,7 +117,7 @@ function meetingEvent(
 }
 
 /** Popolo has no item of an agenda; events may be part of events. */
-function itemEvent(item: Item, record: MinutesRecord, roster: Roster): PopoloEvent {
+function itemEvent(item: Item, record: MinutesRecord, roster: Roster, meeting: string): PopoloEvent {
   return {
     id: `${record.id}.${item.id}`,
     name: item.title,
@@ -122,7 +130,7 @@ function itemEvent(item: Item, record: MinutesRecord, roster: Roster): PopoloEve
     location: null,
     status: item.public === null ? null : item.public ? 'public' : 'closed',
     organization_id: roster.body,
-    parent_id: item.parent === null ? record.id : `${record.id}.${item.parent}`,
+    parent_id: item.parent === null ? meeting : `${record.id}.${item.parent}`,
     identifiers: [
       ...identifiers('number', [item.number]),
       ...identifiers('case-number', [item.caseNumber]),

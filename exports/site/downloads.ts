@@ -1,14 +1,13 @@
 // The CSV and JSON downloads of each year, and the page that lists them.
-import { isPaperKind } from '../../schemas/papers.ts';
 import type { BallotOption, MinutesRecord } from '../../schemas/record.ts';
 import { byteOrderMark, type Cell, csvLine } from '../csv/csv.ts';
 import { decisionText } from '../decision-text.ts';
-import type { Archive, Meeting } from './documents/archive.ts';
+import { type Archive, isMain, type Meeting } from './documents/archive.ts';
 import type { SiteFile } from './folder/site-folder.ts';
 import { html } from './pages/html.ts';
 import { page } from './pages/layout.ts';
 import type { Site } from './pages/site.ts';
-import { itemAnchors, paths } from './paths.ts';
+import { paths } from './paths.ts';
 import { withoutGuesses } from './statements.ts';
 import { keyOf, siteVersion } from './version.ts';
 
@@ -20,11 +19,15 @@ const tables = {
     columns: ['start_time', 'location', 'kind', 'approval', 'language', 'items', 'withheld_items'],
     rows: (
       { meeting, documentKind, approvalStatus, language, items }: MinutesRecord,
-      { withheldItems }: Meeting,
+      own: Meeting,
+      site: Site,
     ): [string, ...Cell[]][] => {
-      if (isPaperKind(documentKind)) return [];
+      if (!isMain(own)) return [];
+      const parts = site.archive.partsOf(own);
+      const itemCount = parts.slice(1).reduce((sum, { id }) => sum + site.itemsOf(id).length, items.length);
+      const withheldItems = parts.reduce((sum, part) => sum + part.withheldItems, 0);
       const { startTime, location } = meeting;
-      return [['', startTime, location, documentKind, approvalStatus, language, items.length, withheldItems]];
+      return [['', startTime, location, documentKind, approvalStatus, language, itemCount, withheldItems]];
     },
   },
   decisions: {
@@ -63,10 +66,10 @@ const tableNames = ['meetings', 'decisions', 'votes'] as const;
 export async function addDownloads(site: Site): Promise<void> {
   const { folder, archive, text, years } = site;
   for (const [year, meetings] of years) {
-    const key = keyOf('downloads', siteVersion, ...meetings.map(({ digest, body }) => [digest, body]));
+    const key = keyOf('downloads', siteVersion, ...meetings.map(({ id, pageDigest, body }) => [id, pageDigest, body]));
     await folder.update(key, (): SiteFile[] => [
       [`downloads/${year}.json`, jsonPieces(archive, meetings)],
-      ...csvTables(archive, meetings).map(
+      ...csvTables(site, meetings).map(
         ({ name, pieces }): SiteFile => [`downloads/${year}-${name}.csv`, pieces.values()],
       ),
     ]);
@@ -88,20 +91,20 @@ function* jsonPieces(archive: Archive, meetings: readonly Meeting[]): Iterable<s
 }
 
 /** All tables at once, because loading a record takes longer than writing its rows. */
-function csvTables(archive: Archive, meetings: readonly Meeting[]): { name: string; pieces: string[] }[] {
+function csvTables(site: Site, meetings: readonly Meeting[]): { name: string; pieces: string[] }[] {
   const files = tableNames.map((name) => ({
     name,
     pieces: [byteOrderMark + csvLine([...meetingColumns, ...tables[name].columns])],
   }));
   for (const meeting of meetings) {
-    const { id, body, date, reviewed } = meeting;
-    const { record } = archive.contentOf(meeting);
-    const anchors = itemAnchors(record.items);
-    const shared = [id, body.organization ?? record.meeting.organization, body.name, date, Number(reviewed)];
-    const link = (item: string): string => [paths.meeting(id), anchors.get(item)].filter(Boolean).join('#');
+    const { id, page: main, body, date, reviewed } = meeting;
+    const { record } = site.archive.contentOf(meeting);
+    const anchors = site.anchorsOf(id, record.items);
+    const shared = [main, body.organization ?? record.meeting.organization, body.name, date, Number(reviewed)];
+    const link = (item: string): string => [paths.meeting(main), anchors.get(item)].filter(Boolean).join('#');
     const shown = withoutGuesses(record);
     for (const { name, pieces } of files) {
-      const rows = tables[name].rows(shown, meeting);
+      const rows = tables[name].rows(shown, meeting, site);
       pieces.push(rows.map(([item, ...cells]) => csvLine([...shared, link(item), ...cells])).join(''));
     }
   }

@@ -1,6 +1,6 @@
 // Reports what was published, what was left out, and what to do about it.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { hasPage } from './documents/archive.ts';
+import { isPublished } from './documents/archive.ts';
 import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
 const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
@@ -24,7 +24,7 @@ export function reportOn(
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${hasPage}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled
+      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${isPublished}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();

@@ -9,7 +9,7 @@ import { bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';
 import { printable } from './pages/html.ts';
 import { headingOf } from './pages/papers.ts';
 import type { Site } from './pages/site.ts';
-import { itemAnchors, shortId } from './paths.ts';
+import { shortId } from './paths.ts';
 import { isParagraph, repeatsTitle, shortTitle, withoutGuesses } from './statements.ts';
 
 export interface Entry {
@@ -25,7 +25,7 @@ const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** Appendices are on no page of the site, so they are indexed only if the meeting has a PDF. */
 export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[] {
-  const { id, bodies, year, date, reviewed, kind } = meeting;
+  const { id, page, bodies, year, date, reviewed, kind } = meeting;
   const content = site.archive.contentOf(meeting);
   const { record, text, header, appendices } = content;
   /** `others` are added unless the printed text has them. */
@@ -40,7 +40,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
     const all = spaced(printed.join(' '));
     const texts = [...printed, ...new Set(others.filter((other) => other !== null && !all.includes(spaced(other))))];
     return {
-      file: `${shortId(id)}${anchor}.html`,
+      file: `${shortId(page)}${anchor}.html`,
       title: printable(title),
       text: printable(texts.filter(Boolean).join('\n')),
       filters: [...bodies.map(({ key }) => ['body', key]), ['year', year], ...filters],
@@ -50,7 +50,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   // A search by filters alone lists the items, and the meetings that have none.
   const listed = ['listed', '1'];
   const linesOf = lineReader(site, record);
-  const anchors = itemAnchors(record.items);
+  const anchors = site.anchorsOf(id, record.items);
   const items = withoutGuesses(record).items.map(({ id, title, caseNumber, sections, decisions, attachments }) =>
     entry(
       anchors.get(id) ?? '',
@@ -73,6 +73,7 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
       linesOf(id),
     ),
   );
+  if (page !== id) return items;
   const { organization, title, location } = record.meeting;
   const whole = entry(
     '',

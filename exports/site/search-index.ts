@@ -60,7 +60,7 @@ export async function addSearchIndex(
       const key = keyOf(
         siteVersion,
         site.locale,
-        ...meetings.map(({ id, digest, bodies }) => [digest, bodies, pdfs.has(id)]),
+        ...meetings.map(({ id, pageDigest, bodies }) => [id, pageDigest, bodies, pdfs.has(id)]),
       );
       return { language, meetings, name: `${language}-${key}` };
     }),

@@ -111,7 +111,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'OParl with its files',
-    files: [],
+    files: ['exports/selection/meetings.ts'],
     // It has the decisions, but not the other text of an item.
     isPartial: true,
     async ask({ cli, folder }) {
@@ -179,7 +179,11 @@ export const waysOut: readonly WayOut[] = [
       'operations/archive/public-catalogue.ts',
     ],
     async ask({ http, ids }) {
-      const organizations = ids.flatMap((id) => [`meeting-organization?id=${id}`, `papers?id=${id}`]);
+      const organizations = ids.flatMap((id) => [
+        `meeting?id=${id}`,
+        `meeting-organization?id=${id}`,
+        `papers?id=${id}`,
+      ]);
       const routes = [`search?q=${encodeURIComponent(query)}`, 'overview', 'people', ...organizations];
       return (await Array.fromAsync(routes, (route) => http('public', route))).join();
     },

@@ -2,10 +2,12 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { inflateRawSync } from 'node:zlib';
+import { exactExtract } from '../../../catalogue/links/extracts.ts';
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
 import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
 import { bodyKey, undated } from '../paths.ts';
+import { keyOf } from '../version.ts';
 import type { Content } from './selection.ts';
 
 /** Meetings of no known body share one without an id or a name. */
@@ -17,8 +19,16 @@ export interface Body {
   readonly organization: string | null;
 }
 
+/** One published document. */
 export interface Meeting {
   readonly id: string;
+  /** The id of the document on whose page it is shown. The extracts of a meeting share that of the first. */
+  readonly page: string;
+  /** Of the public content of all documents on that page. */
+  readonly pageDigest: string;
+  readonly isExtract: boolean;
+  /** The id of its item in the whole minutes. */
+  readonly extractOf: string | null;
   readonly file: string;
   readonly version: string;
   /** Of its public content. */
@@ -40,17 +50,27 @@ export interface Meeting {
 
 export interface Archive {
   readonly db: DatabaseSync;
-  /** Those that have a page, the latest first and the undated last. */
+  /** Those that are on a page, the latest first and the undated last. */
   readonly meetings: readonly Meeting[];
   readonly byId: ReadonlyMap<string, Meeting>;
+  /** Those that only repeat an item of the minutes. They are published as PDFs. */
+  readonly extracts: readonly Meeting[];
+  /** The documents that share its page, in order. */
+  partsOf(meeting: Meeting): readonly Meeting[];
   contentOf(meeting: Meeting): Content;
 }
 
 /** An agenda, a budget or a letter has a page and can be searched, but is not listed or counted as a meeting. */
 export const isOfMeeting = (document: Meeting): boolean => !isPaperKind(document.kind);
 
+/** True for one document of each meeting that was held. */
+export const isMain = (document: Meeting): boolean => isOfMeeting(document) && document.page === document.id;
+
 /** An SQL condition on the meeting `m`. A linked agenda or attachment keeps its page when minutes supersede it. */
 export const hasPage = '(m.preferred OR m.id IN (SELECT paper FROM paper_links))';
+
+/** An extract with other words than its item may be from a draft, so it is not published. */
+export const isPublished = `(${hasPage} OR m.version_reason IS '${exactExtract}')`;
 
 /** The names of all its bodies. Null if it has none. */
 export const bodyNamesOf = ({ bodies }: Meeting): string | null =>
@@ -76,14 +96,27 @@ export function readArchive(db: DatabaseSync): Archive {
     db.prepare('SELECT meeting, body_id FROM meeting_bodies WHERE position > 1 ORDER BY position').all(),
     ({ meeting }) => meeting,
   );
-  const rows = db.prepare(
-    `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
-        d.withheld_items
+  const rows = db
+    .prepare(
+      `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
+        d.withheld_items, iif(m.part NOT NULL, m.meeting_key, id) AS page, m.extract, m.extract_of, ${hasPage} AS has_page
       FROM meetings m JOIN documents d USING (id) JOIN site_documents s USING (id)
-      WHERE ${hasPage} ORDER BY m.date DESC, m.start_time DESC, id`,
+      WHERE ${isPublished}
+      ORDER BY m.date DESC, (SELECT start_time FROM meetings WHERE id = iif(m.part NOT NULL, m.meeting_key, m.id)) DESC, page, m.part`,
+    )
+    .all();
+  const digests = new Map(
+    Array.from(
+      Map.groupBy(rows, ({ page }) => page),
+      ([page, own]) => [page, keyOf(own.map(({ digest }) => digest))],
+    ),
   );
-  const meetings = Array.from(rows.iterate(), (row) => ({
+  const documentOf = (row: (typeof rows)[number]): Meeting => ({
     id: String(row.id),
+    page: String(row.page),
+    pageDigest: digests.get(row.page) ?? '',
+    isExtract: row.extract === 1,
+    extractOf: textOrNull(row.extract_of),
     file: String(row.file),
     version: String(row.version),
     digest: String(row.digest),
@@ -97,12 +130,16 @@ export function readArchive(db: DatabaseSync): Archive {
     approval: row.approval as ApprovalStatus,
     reviewed: row.reviewed === 1,
     withheldItems: Number(row.withheld_items),
-  }));
+  });
+  const meetings = rows.filter((row) => row.has_page).map(documentOf);
+  const pages = Map.groupBy(meetings, ({ page }) => page);
   const content = db.prepare('SELECT content FROM site_contents WHERE id = ?');
   return {
     db,
     meetings,
     byId: new Map(meetings.map((meeting) => [meeting.id, meeting])),
+    extracts: rows.filter((row) => !row.has_page).map(documentOf),
+    partsOf: (meeting) => pages.get(meeting.page) ?? [meeting],
     contentOf: ({ id }) => JSON.parse(inflateRawSync(content.get(id)?.content as Uint8Array).toString()),
   };
 }

@@ -14,6 +14,8 @@ export interface ItemLinks {
   readonly matter: string | null;
   readonly pdf: { readonly href: string; readonly page: number } | null;
   readonly papers: readonly PaperLink[];
+  /** Further links, each with its label: the extracts of the item, or the data of its own file. */
+  readonly files: readonly (readonly [label: string, href: string])[];
 }
 
 /** Lines of a section, and the decisions that are printed in them. */
@@ -26,7 +28,7 @@ export function itemSection(
   site: Site,
   meeting: Meeting,
   item: Item,
-  { anchor, matter, pdf, papers }: ItemLinks,
+  { anchor, matter, pdf, papers, files }: ItemLinks,
 ): Html {
   const { text } = site;
   const lang = langOf(meeting);
@@ -64,6 +66,7 @@ ${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${
       item.caseNumber !== null && html`<span>${text.caseNumber} ${item.caseNumber}</span>`,
       matter !== null && html`<a class="screen" href="${matter}">${text.followMatter}</a>`,
       pdf !== null && html`<a href="${pdf.href}#page=${pdf.page}">${text.pdfPage(pdf.page)}</a>`,
+      ...files.map(([label, href]) => html`<a class="screen" href="${href}">${label}</a>`),
     ],
     ' ',
   );

@@ -1,5 +1,5 @@
 // The pages for browsing: the home page, and the meetings and matters of each body and year.
-import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { type Body, isMain, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
@@ -15,9 +15,9 @@ const latestCount = 8;
 export async function addListPages(site: Site, matters: ReadonlyMap<Body, Matter[]>, papers: Papers): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
-    keyOf(path, site.key, ...meetings.map(({ digest, bodies }) => [digest, bodies]));
+    keyOf(path, site.key, ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]));
   const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
-  const held = site.archive.meetings.filter(isOfMeeting);
+  const held = site.archive.meetings.filter(isMain);
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
   folder.add('home', [homePage(site, held)]);
   if (others.length > 0)
@@ -124,13 +124,15 @@ function meetingList(site: Site, root: string, meetings: readonly Meeting[]): Ht
 /** With the titles of the items, so that a reader without JavaScript can find one in the page. */
 function agendaList(site: Site, meetings: readonly Meeting[]): Html {
   const entries = meetings.map((meeting) => {
-    const items = site.itemsOf(meeting.id).filter(({ level }) => level === 1);
+    const parts = site.archive.partsOf(meeting);
+    const items = parts.flatMap(({ id }) => site.itemsOf(id)).filter(({ level }) => level === 1);
+    const withheld = parts.reduce((sum, { withheldItems }) => sum + withheldItems, 0);
     const titles = items.map(
       ({ link, number, title }) =>
         html`<li><a href="../../${link}"><span class="number">${number}</span> <span>${title}</span></a></li>`,
     );
     return html`<li><p><a href="../../${paths.meeting(meeting.id)}">${site.date(meeting.date)}</a>${meeting.bodies.length > 1 && html` <small>${bodyLabel(site, meeting)}</small>`}${kindLabel(site, meeting)}</p>
-${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}${meeting.withheldItems > 0 && html`<p class="withheld">${site.text.withheldItems(meeting.withheldItems)}</p>`}</li>\n`;
+${items.length > 0 && html`<ol class="agenda" ${langOf(meeting)}>${titles}</ol>`}${withheld > 0 && html`<p class="withheld">${site.text.withheldItems(withheld)}</p>`}</li>\n`;
   });
   return html`<ul class="rows dated">${entries}</ul>`;
 }

@@ -4,7 +4,7 @@ import { linkedByUser } from '../../../catalogue/outcomes.ts';
 import type { Outcome } from '../../../schemas/record.ts';
 import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { paths } from '../paths.ts';
+import { itemAnchors, paths } from '../paths.ts';
 import { repeatsTitle, shortTitle } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { html, joined } from './html.ts';
@@ -25,7 +25,8 @@ export function matterPath(site: Site, caseId: string): string | null {
   if (caseId.includes('█')) return null;
   // A case without a number is named after its first item, whose link is more stable than its id.
   const [, item, document] = /\/(([0-9a-f]{64})\.i\d+)$/.exec(caseId) ?? [];
-  return paths.matter((document && site.itemsOf(document).find(({ id }) => id === item)?.link) ?? caseId);
+  const anchor = document && item && itemAnchors(site.itemsOf(document)).get(item);
+  return paths.matter(document && anchor ? `${paths.meeting(document)}#${anchor}` : caseId);
 }
 
 /** Returns the matters of each body. */
@@ -33,7 +34,7 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
   const { db, byId } = site.archive;
   const byBody = new Map([...site.bodies.keys()].map((body): [Body, Matter[]] => [body, []]));
   const cases = db.prepare(
-    `SELECT c.id, c.number, c.title, group_concat(i.id ORDER BY m.date NULLS LAST, m.start_time, m.id, i.position) AS items,
+    `SELECT c.id, c.number, c.title, group_concat(i.id ORDER BY m.date NULLS LAST, m.start_time, m.meeting_key, m.part, i.position) AS items,
         count(*) FILTER (WHERE i.next_reason = '${linkedByUser}') AS by_user
       FROM cases c JOIN items i ON i.case_id = c.id JOIN meetings m ON m.id = i.meeting GROUP BY c.id ORDER BY c.id`,
   );
@@ -54,10 +55,10 @@ export async function addMatterPages(site: Site): Promise<ReadonlyMap<Body, Matt
       title: shortTitle(String(row.title)),
       number: textOrNull(row.number),
       meeting,
-      meetingCount: meetings.filter(isOfMeeting).length,
+      meetingCount: new Set(meetings.filter(isOfMeeting).map(({ page }) => page)).size,
     };
     for (const body of new Set(meetings.filter(isOfMeeting).map(({ body }) => body))) byBody.get(body)?.push(matter);
-    const inputs = steps.map(({ item, meeting }) => [item, meeting.digest, meeting.bodies]);
+    const inputs = steps.map(({ item, meeting }) => [item, meeting.pageDigest, meeting.bodies]);
     const linkedBy = row.by_user === 0 ? 'program' : Number(row.by_user) < steps.length - 1 ? 'both' : 'user';
     await site.folder.update(keyOf('matter', site.key, path, inputs, linkedBy), () => [
       render(matter, steps, linkedBy),

@@ -7,7 +7,7 @@ import type { Item, MinutesRecord } from '../../../schemas/record.ts';
 import { bodyNamesOf, hasPage, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { itemAnchors, paths } from '../paths.ts';
+import { paths } from '../paths.ts';
 import { shortTitle, withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
@@ -28,60 +28,97 @@ interface Links {
   readonly pdfPages: readonly number[] | undefined;
   /** Paths of matters and people, by the id of the item or the attendance entry in the record. */
   readonly paths: Readonly<Record<string, string | null>>;
+  readonly isExtract: boolean;
+  /** The id of the extract of an item, by the item's id in the record. */
+  readonly extracts: Readonly<Record<string, string>>;
   readonly papers: readonly PaperLink[];
   /** Those that a paper belongs to, and its title. */
   readonly meetings: readonly MeetingLink[];
   readonly title: string | null;
 }
 
+/** One of the documents on a page. */
+interface Shown {
+  readonly meeting: Meeting;
+  readonly content: Content;
+  readonly links: Links;
+}
+
 export async function addMeetingPages(site: Site, targets: Targets, advance: () => void): Promise<void> {
   const { archive, folder } = site;
-  const cases = archive.db.prepare(
-    'SELECT id, case_id FROM items WHERE meeting = ? AND case_id NOT NULL ORDER BY position',
-  );
-  const people = archive.db.prepare(
+  const linksOf = linkReader(site, targets);
+  for (const main of archive.meetings.filter(({ id, page }) => id === page)) {
+    const parts = archive.partsOf(main).map((meeting) => ({ meeting, links: linksOf(meeting) }));
+    const key = keyOf(
+      'meeting',
+      site.key,
+      main.pageDigest,
+      main.bodies,
+      parts.map(({ links }) => links),
+    );
+    await folder.update(key, () => {
+      const shown = parts.map((part) => ({ ...part, content: archive.contentOf(part.meeting) }));
+      return [
+        ...shown.map(
+          ({ meeting, content }): SiteFile => [
+            paths.meeting(meeting.id, 'json'),
+            `${JSON.stringify(content.record)}\n`,
+          ],
+        ),
+        ...shown.slice(0, 1).map((first) => meetingPage(site, first, shown)),
+      ];
+    });
+    for (const _ of parts) advance();
+  }
+}
+
+function linkReader(site: Site, targets: Targets): (meeting: Meeting) => Links {
+  const { db, extracts } = site.archive;
+  const cases = db.prepare('SELECT id, case_id FROM items WHERE meeting = ? AND case_id NOT NULL ORDER BY position');
+  const people = db.prepare(
     `SELECT id, person FROM attendance a WHERE meeting = ? AND ${isCertainAttendance} ORDER BY position`,
   );
-  for (const meeting of archive.meetings) {
-    const { id, digest, bodies } = meeting;
+  const withPdf = extracts.filter(({ id }) => targets.pdfPages.has(id));
+  const extractsOf = Map.groupBy(withPdf, ({ extractOf }) => extractOf?.split('.')[0]);
+  return (meeting) => {
+    const { id } = meeting;
     const entries = [
       ...cases.all(id).map((row) => [row.id, matterPath(site, String(row.case_id))]),
       ...(site.hasPeople ? people.all(id) : []).map((row) => [row.id, targets.people.get(String(row.person)) ?? null]),
     ];
-    const links: Links = {
+    const inRecord = (entry: unknown): string => String(entry).slice(id.length + 1);
+    return {
       pdfPages: targets.pdfPages.get(id),
-      paths: Object.fromEntries(entries.map(([entry, path]) => [String(entry).slice(id.length + 1), textOrNull(path)])),
+      paths: Object.fromEntries(entries.map(([entry, path]) => [inRecord(entry), textOrNull(path)])),
+      isExtract: meeting.isExtract,
+      extracts: Object.fromEntries((extractsOf.get(id) ?? []).map((each) => [inRecord(each.extractOf), each.id])),
       papers: targets.papers.papersOf(meeting),
       meetings: targets.papers.meetingsOf(meeting),
       title: isOfMeeting(meeting) ? null : targets.papers.titleOf(meeting),
     };
-    await folder.update(keyOf('meeting', site.key, digest, bodies, links), () => {
-      const content = archive.contentOf(meeting);
-      return [
-        [paths.meeting(id, 'json'), `${JSON.stringify(content.record)}\n`],
-        meetingPage(site, meeting, content, links),
-      ];
-    });
-    advance();
-  }
+  };
 }
 
-/** The address of a superseded draft leads to the version that replaced it, and shows nothing of its own. */
+/** The address of a superseded draft leads to the version that replaced it, and that of an extract to its item. */
 export function addForwardingPages(site: Site): void {
-  const rows = site.archive.db
-    .prepare(`SELECT id, superseded_by FROM meetings m WHERE NOT ${hasPage} ORDER BY id`)
+  const { text, archive } = site;
+  const rows = archive.db
+    .prepare(
+      `SELECT id, coalesce(superseded_by, id) AS target, extract, extract_of, preferred FROM meetings m
+        WHERE NOT ${hasPage} OR part > 1 ORDER BY id`,
+    )
     .all();
-  const pages = rows.map(({ id, superseded_by }) => {
+  const pages = rows.map(({ id, target, extract, extract_of: repeated, preferred }) => {
+    const isPart = extract === 1 || preferred === 1;
+    const items = isPart ? site.itemsOf(String(target)) : [];
+    const item = items.find((each) => each.id === repeated) ?? items[0];
+    const link = item?.link ?? paths.meeting(archive.byId.get(String(target))?.page ?? String(target));
     const head = {
       path: paths.meeting(String(id)),
-      title: site.text.replaced,
+      title: isPart ? text.inMeeting : text.replaced,
       head: html`<meta name="robots" content="noindex">`,
     };
-    return page(
-      site,
-      head,
-      html`<p><a href="../${paths.meeting(String(superseded_by))}">${site.text.currentVersion}</a></p>`,
-    );
+    return page(site, head, html`<p><a href="../${link}">${isPart ? text.openMeeting : text.currentVersion}</a></p>`);
   });
   site.folder.add('forwarding', pages);
 }
@@ -92,34 +129,69 @@ function asPaper(record: MinutesRecord): MinutesRecord {
   return { ...record, items, attendance: [], attachments: items.length > 0 ? record.attachments : [] };
 }
 
-function meetingPage(site: Site, meeting: Meeting, content: Content, links: Links): SiteFile {
+const recordOf = ({ meeting, content }: Shown): MinutesRecord =>
+  isOfMeeting(meeting) ? withoutGuesses(content.record) : asPaper(content.record);
+
+/** The line in the table of contents and the section of each item. */
+function entriesOf(site: Site, shown: Shown): { line: Html; section: Html }[] {
   const { text } = site;
-  const record = isOfMeeting(meeting) ? withoutGuesses(content.record) : asPaper(content.record);
+  const { meeting, content, links } = shown;
+  const { id } = meeting;
+  const { items } = recordOf(shown);
+  const anchors = site.anchorsOf(id, items);
+  const position = (entry: Item | string): number => Number((typeof entry === 'string' ? entry : entry.id).slice(1));
+  const entries = [...items, ...content.withheldItems].sort((one, other) => position(one) - position(other));
+  return entries.map((item) => {
+    if (typeof item === 'string')
+      return {
+        line: html`<li class="withheld">${text.withheldItem}</li>`,
+        section: html`<p class="item withheld">${text.withheldItem}</p>\n`,
+      };
+    const page = (links.pdfPages?.indexOf(item.pageStart) ?? -1) + 1;
+    const [matter, extract] = [links.paths[item.id], links.extracts[item.id]];
+    return {
+      line: html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${langOf(meeting)}><span class="number">${item.number}</span> <span>${shortTitle(item.title)}</span></a></li>`,
+      section: itemSection(site, meeting, item, {
+        anchor: anchors.get(item.id) ?? '',
+        matter: matter ? `../${matter}` : null,
+        pdf: page > 0 ? { href: `../${paths.meeting(id, 'pdf')}`, page } : null,
+        papers: links.papers.filter((paper) => paper.item === item.id),
+        files: [
+          ...(extract ? [[text.extract, `../${paths.meeting(extract, 'pdf')}`] as const] : []),
+          ...(links.isExtract && item.level === 1 ? [[text.json, `../${paths.meeting(id, 'json')}`] as const] : []),
+        ],
+      }),
+    };
+  });
+}
+
+/** `parts` begins with `main`. */
+function meetingPage(site: Site, main: Shown, parts: readonly Shown[]): SiteFile {
+  const { text } = site;
+  const { meeting, content, links } = main;
+  const record = recordOf(main);
   const { id, body, year } = meeting;
   const lang = langOf(meeting);
-  const anchors = itemAnchors(record.items);
-  const position = (entry: Item | string): number => Number((typeof entry === 'string' ? entry : entry.id).slice(1));
-  const entries = [...record.items, ...content.withheldItems].sort((one, other) => position(one) - position(other));
-  const contents = entries.map((item) =>
-    typeof item === 'string'
-      ? html`<li class="withheld">${text.withheldItem}</li>`
-      : html`<li${item.level > 1 && html` class="sub"`}><a href="#${anchors.get(item.id)}" ${lang}><span class="number">${item.number}</span> <span>${shortTitle(item.title)}</span></a></li>`,
-  );
-  const items = entries.map((item) => {
-    if (typeof item === 'string') return html`<p class="item withheld">${text.withheldItem}</p>\n`;
-    const page = (links.pdfPages?.indexOf(item.pageStart) ?? -1) + 1;
-    const matter = links.paths[item.id];
-    return itemSection(site, meeting, item, {
-      anchor: anchors.get(item.id) ?? '',
-      matter: matter ? `../${matter}` : null,
-      pdf: page > 0 ? { href: `../${paths.meeting(id, 'pdf')}`, page } : null,
-      papers: links.papers.filter((paper) => paper.item === item.id),
-    });
+  const entries = parts.flatMap((part) => entriesOf(site, part));
+  const [contents, items] = [entries.map(({ line }) => line), entries.map(({ section }) => section)];
+  const listing = parts.find((part) => part.content.record.attendance.length > 0) ?? main;
+  const attachments = parts.flatMap((part) => {
+    const own = recordOf(part).attachments;
+    return own.length > 0 ? attachmentList(part.meeting, own, part.links.papers) : [];
   });
+  // A link to the file of the first extract would pass for one to the whole meeting.
+  const files = parts
+    .filter((part) => !part.links.isExtract)
+    .map(
+      ({ meeting: { id: own }, links: { pdfPages } }) =>
+        html`<p class="actions">${pdfPages && html`<a class="button" href="../${paths.meeting(own, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(own, 'json')}" download>${text.json}</a></p>`,
+    );
   const organization = body.organization ?? record.meeting.organization;
   const printedName = (isOfMeeting(meeting) ? bodyNamesOf(meeting) : links.title) ?? record.meeting.title;
   const name = printedName ?? text.kinds[meeting.kind];
-  const papers = links.papers.filter(({ item, attachment }) => item === null && attachment === null);
+  const papers = parts
+    .flatMap((part) => part.links.papers)
+    .filter(({ item, attachment }) => item === null && attachment === null);
   const date = isOfMeeting(meeting) || meeting.date !== null ? site.date(meeting.date) : null;
   // A report may begin with its author or a summary. The heading of an agenda has only the facts of its meeting.
   const opening = meeting.kind === 'other' ? content.header.flatMap((passage) => passage.split('\n')) : [];
@@ -127,8 +199,8 @@ function meetingPage(site: Site, meeting: Meeting, content: Content, links: Link
 <p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
 <h1><span ${printedName !== null && lang}>${name}</span>${date && html` <span class="date">${date}</span>`}</h1>
 ${meetingLinks(site, links.meetings)}${headerFacts(site, meeting, record)}
-<p class="actions">${links.pdfPages && html`<a class="button" href="../${paths.meeting(id, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(id, 'json')}" download>${text.json}</a></p>
-${notes(site, meeting, content, links)}</header>`;
+${files}
+${notes(site, meeting, parts)}</header>`;
   const parents = isOfMeeting(meeting)
     ? ([
         [paths.body(body.key), bodyLabel(site, meeting, body)],
@@ -140,9 +212,9 @@ ${notes(site, meeting, content, links)}</header>`;
     { path: paths.meeting(id), title: date ? `${name}, ${date}` : name, heading, parents },
     html`<div class="minutes">
 ${contents.length > (isOfMeeting(meeting) ? 0 : 1) && html`<nav class="contents" aria-labelledby="contents"><h2 id="contents">${text.contents}</h2><ol>${contents}</ol></nav>`}
-<div class="business">${opening.length > 0 && html`<div class="text" ${lang}>${paragraphs(opening, meeting)}</div>`}${attendanceSection(site, meeting, record, links)}${papers.length > 0 && html`<section class="item"><h2>${text.papers}</h2>${paperList(papers)}</section>`}${items}
+<div class="business">${opening.length > 0 && html`<div class="text" ${lang}>${paragraphs(opening, meeting)}</div>`}${attendanceSection(site, listing.meeting, recordOf(listing), listing.links)}${papers.length > 0 && html`<section class="item"><h2>${text.papers}</h2>${paperList(papers)}</section>`}${items}
 ${entries.length === 0 && html`${isOfMeeting(meeting) && html`<p class="withheld">${text.noItems}</p>`}<div class="text" ${lang}>${paragraphs(content.text, meeting)}</div>`}
-${record.attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachmentList(meeting, record.attachments, links.papers)}</section>`}
+${attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</h2>${attachments}</section>`}
 </div></div>`,
   );
 }
@@ -158,17 +230,20 @@ function headerFacts({ text, locale }: Site, meeting: Meeting, record: MinutesRe
   return facts.length > 0 && html`<dl class="facts">${facts}</dl>`;
 }
 
-function notes({ text }: Site, meeting: Meeting, content: Content, { pdfPages }: Links): Html {
-  const { record, withheldItems, withheldAttachments } = content;
-  const source = meeting.reviewed
+function notes({ text }: Site, meeting: Meeting, parts: readonly Shown[]): Html {
+  const contents = parts.map(({ content }) => content);
+  const withheldItems = contents.flatMap((content) => content.withheldItems);
+  const withheldAttachments = contents.reduce((sum, content) => sum + content.withheldAttachments, 0);
+  const hasPdf = parts.some(({ links }) => links.pdfPages);
+  const source = parts.every((part) => part.meeting.reviewed)
     ? html`<strong>${text.reviewed}.</strong> ${text.reviewedNote}`
-    : html`<strong>${text.machineRead}.</strong> ${isOfMeeting(meeting) ? text.machineReadNote : text.paperNote} ${pdfPages && text.checkPdf}`;
+    : html`<strong>${text.machineRead}.</strong> ${isOfMeeting(meeting) ? text.machineReadNote : text.paperNote} ${hasPdf && text.checkPdf}`;
   const gaps = [
     withheldItems.length > 0 && text.withheldItems(withheldItems.length),
     withheldAttachments > 0 && text.withheldAttachments(withheldAttachments),
-    record.extraction.coverage.failedPages.length > 0 && text.unreadablePages,
+    contents.some(({ record }) => record.extraction.coverage.failedPages.length > 0) && text.unreadablePages,
   ].filter(Boolean);
-  const models = transcribedBy(record);
+  const models = [...new Set(contents.flatMap(({ record }) => transcribedBy(record) || []))].join(', ');
   const transcribed = models && html`<p><strong>${text.transcribed}.</strong> ${text.transcribedNote(models)}</p>`;
   return html`<div class="note">${transcribed}<p>${source}</p>${gaps.length > 0 && html`<p>${joined(gaps, ' ')}</p>`}</div>`;
 }

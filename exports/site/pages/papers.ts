@@ -78,7 +78,7 @@ export function readPapers(site: Site): Papers {
         if (meeting === undefined) return [];
         const item = site.itemsOf(meeting.id).find((each) => each.id === row.item);
         return {
-          path: item?.link ?? paths.meeting(meeting.id),
+          path: item?.link ?? paths.meeting(meeting.page),
           meeting: `${bodyNamesOf(meeting) ?? site.text.kinds[meeting.kind]}, ${site.date(meeting.date)}`,
           item: item ? `${item.number ?? ''} ${item.title}`.trim() : null,
           language: meeting.language,

@@ -34,7 +34,7 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
   );
   const ballotsOf = archive.db.prepare(
     `SELECT i.meeting, v.item, v.motion, b."option" FROM ballots b JOIN votes v ON v.id = b.vote JOIN items i ON i.id = v.item
-      WHERE ${ofPeople('b.person')} ORDER BY i.meeting, i.position, v.position, b.position`,
+      WHERE ${ofPeople('b.person')} ORDER BY (SELECT part FROM meetings WHERE id = i.meeting), i.meeting, i.position, v.position, b.position`,
   );
   const officesOf = archive.db.prepare(
     `SELECT office, meeting, first_date, last_date FROM offices WHERE ${ofPeople('person')} AND ${isHeldOffice} AND office NOT NULL
@@ -48,8 +48,9 @@ export async function addPeoplePages(site: Site): Promise<ReadonlyMap<string, st
     const fullName = fullestName(same.map((row) => ({ name: String(row.name) })));
     const name = first?.party ? `${fullName} (${first.party})` : fullName;
     const ids = JSON.stringify(same.map(({ id }) => id));
-    const ballots = Map.groupBy(ballotsOf.all(ids), ({ meeting }) => meeting);
-    const statuses = new Map(attendanceOf.all(ids).map(({ meeting, status }) => [meeting, status as AttendanceStatus]));
+    const pageOf = ({ meeting }: Row): string | undefined => archive.byId.get(String(meeting))?.page;
+    const ballots = Map.groupBy(ballotsOf.all(ids), pageOf);
+    const statuses = new Map(attendanceOf.all(ids).map((row) => [pageOf(row), row.status as AttendanceStatus]));
     const entries = [...new Set([...statuses.keys(), ...ballots.keys()])].flatMap((id) => {
       const meeting = archive.byId.get(String(id));
       return meeting && isOfMeeting(meeting)
@@ -118,7 +119,7 @@ function personPages(
   const facts = seats.map(([body, periods]) => html`<div><dt>${body}</dt><dd>${periods}</dd></div>`);
   return listPages(site, { path, title, parents: [[paths.people, text.people]] }, appearances, (some) => {
     const entries = some.map(({ meeting, status, ballots }) => {
-      const items = ballots.length > 0 ? site.itemsOf(meeting.id) : [];
+      const items = ballots.length > 0 ? site.archive.partsOf(meeting).flatMap(({ id }) => site.itemsOf(id)) : [];
       const votes = ballots.map(({ item: id, motion, option }) => {
         const item = items.find((one) => one.id === id);
         return html`<div><dt>${text.ballots[option as BallotOption]}</dt><dd ${langOf(meeting)}><a href="../${item?.link}">${item?.title}</a> <small>${textOrNull(motion)}</small></dd></div>`;

@@ -2,7 +2,7 @@
 import { textOrNull } from '../../../catalogue/links/values.ts';
 import { memoised } from '../../../catalogue/memoised.ts';
 import { isDay } from '../../akoma-ntoso/moments.ts';
-import { type Archive, type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
+import { type Archive, type Body, isMain, type Meeting } from '../documents/archive.ts';
 import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
 import type { OwnerLink } from '../owner-links.ts';
@@ -44,6 +44,8 @@ export interface Site {
   bodyName(body: Body): string;
   date(date: string | null): string;
   year(year: string): string;
+  /** By the ids of the given items of a document. They are unique on its page. */
+  anchorsOf(document: string, items: readonly Pick<ListedItem, 'id' | 'number'>[]): Map<string, string>;
   itemsOf(document: string): ListedItem[];
 }
 
@@ -63,7 +65,7 @@ export function siteOf(
   const dates = new Intl.DateTimeFormat(text.dateLocale, { dateStyle: 'long', timeZone: 'UTC' });
   const formatDate = memoised((date) => (isDay(date) ? dates.format(new Date(date)) : date));
   const { compare } = new Intl.Collator(locale);
-  const held = meetings.filter(isOfMeeting).flatMap((meeting) => meeting.bodies.map((body) => ({ body, meeting })));
+  const held = meetings.filter(isMain).flatMap((meeting) => meeting.bodies.map((body) => ({ body, meeting })));
   const bodies = [...Map.groupBy(held, ({ body }) => body)].sort(
     ([one], [other]) =>
       Number(one.organization === null) - Number(other.organization === null) ||
@@ -73,6 +75,12 @@ export function siteOf(
   const items = db.prepare('SELECT id, number, title, level, case_id FROM items WHERE meeting = ? ORDER BY position');
   const organizationOf = ({ name, organization }: Body): string | null =>
     hasSeveral && organization !== name ? organization : null;
+  const anchorsOf: Site['anchorsOf'] = (document, own) => {
+    const meeting = archive.byId.get(document);
+    const parts = meeting ? archive.partsOf(meeting) : [];
+    const earlier = parts.slice(0, meeting && parts.indexOf(meeting)).flatMap(({ id }) => items.all(id));
+    return itemAnchors([...earlier.map((row) => ({ id: String(row.id), number: textOrNull(row.number) })), ...own]);
+  };
   const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true, ownerLinks };
   return {
     ...shared,
@@ -86,6 +94,7 @@ export function siteOf(
     bodyName: (body) => [body.name ?? text.otherMeetings, organizationOf(body)].filter(Boolean).join(', '),
     date: (date) => (date === null ? text.undated : formatDate(date)),
     year: (year) => (year === undated ? text.undated : year),
+    anchorsOf,
     itemsOf(document) {
       const rows = items.all(document).map((row) => ({
         id: String(row.id),
@@ -94,8 +103,8 @@ export function siteOf(
         level: Number(row.level),
         caseId: textOrNull(row.case_id),
       }));
-      const anchors = itemAnchors(rows);
-      return rows.map((item) => ({ ...item, link: `${paths.meeting(document)}#${anchors.get(item.id)}` }));
+      const [anchors, page] = [anchorsOf(document, rows), archive.byId.get(document)?.page ?? document];
+      return rows.map((item) => ({ ...item, link: `${paths.meeting(page)}#${anchors.get(item.id)}` }));
     },
   };
 }

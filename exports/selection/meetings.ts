@@ -1,0 +1,72 @@
+// Finds the other files of an exported record's meeting, for formats in which a meeting is one object.
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '../../catalogue/check-up/rows.ts';
+import { readSnapshot } from '../../catalogue/live/snapshot.ts';
+import { MinutebookError } from '../../pipeline/errors.ts';
+import { readPublicView } from '../../pipeline/public/view.ts';
+import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readVersion } from '../../pipeline/store/records/repository.ts';
+import { shownAs } from '../../schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import type { ExportSettings } from '../format.ts';
+
+/** A document of a meeting that has extracts. */
+export interface MeetingFile {
+  readonly id: string;
+  readonly key: string;
+  readonly version: string;
+  readonly kind: DocumentKind;
+  /** Null for an extract that only repeats the minutes. */
+  readonly part: number | null;
+  readonly isExtract: number;
+  readonly extractOf: string | null;
+  readonly withheldItems: number;
+  readonly file: string;
+  readonly fileName: string;
+  readonly size: number;
+  readonly sourceUrl: string | null;
+}
+
+const readFiles = (db: DatabaseSync): MeetingFile[] =>
+  rowsOf(
+    db,
+    `SELECT id, m.meeting_key AS key, d.version, d.kind, m.part, m.extract AS isExtract, m.extract_of AS extractOf,
+        d.withheld_items AS withheldItems, d.file_id AS file, d.name AS fileName, d.size, d.source_url AS sourceUrl
+      FROM meetings m JOIN documents d USING (id)
+      WHERE m.meeting_key IN (SELECT meeting_key FROM meetings WHERE extract) AND (m.extract OR m.part NOT NULL)
+      ORDER BY m.part NULLS LAST, id`,
+  );
+
+/**
+ * By the id of each document whose meeting has extracts: all files of that meeting, in order. A public catalogue has
+ * only those that may be shown.
+ */
+export async function readMeetingFiles({
+  catalogue,
+  publicStore,
+}: ExportSettings): Promise<Map<string, MeetingFile[]>> {
+  const found = catalogue
+    ? await readSnapshot(await catalogue(), publicStore !== undefined, readFiles)
+    : { result: [] };
+  if (found === null) throw new MinutebookError('conflict', 'Another program replaced the catalogue. Try again.');
+  const meetings = Map.groupBy(found.result, ({ key }) => key);
+  return new Map(found.result.map(({ id, key }) => [id, meetings.get(key) ?? []]));
+}
+
+/** The records whose items count, as the export may show them. */
+export async function readParts(
+  store: Store,
+  { publicStore }: ExportSettings,
+  files: readonly MeetingFile[],
+): Promise<MinutesRecord[]> {
+  const counted = files.filter(({ part }) => part !== null);
+  const records = await Array.fromAsync(counted, async ({ id, version, kind }) => {
+    const { record = null } = (await readVersion(store, id, version)) ?? {};
+    const shown = record && publicStore ? (await readPublicView(publicStore, record, version)).record : record;
+    return shown && shownAs(shown, kind);
+  });
+  return records.filter((record) => record !== null);
+}
+
+export const withheldIn = (files: readonly MeetingFile[]): number =>
+  files.reduce((sum, { part, withheldItems }) => sum + (part === null ? 0 : withheldItems), 0);
