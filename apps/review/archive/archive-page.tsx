@@ -74,12 +74,13 @@ export function ArchivePage(): ReactNode {
   );
 }
 
-function Counts({ overview: { documents, waiting, failed } }: { readonly overview: Overview }): ReactNode {
+function Counts({ overview: { documents, counts, waiting, failed } }: { readonly overview: Overview }): ReactNode {
   const t = useMessages(messages);
   const [showsFailures, setShowsFailures] = useState(false);
   return (
     <>
       <span className="muted">{t.documentCount(documents)}</span>
+      {counts.meetings !== documents && <span className="muted">{t.meetingCount(counts.meetings)}</span>}
       {waiting > 0 && <Badge tone="info">{t.waitingCount(waiting)}</Badge>}
       {failed > 0 && (
         <Button small variant="danger" onClick={() => setShowsFailures(true)}>

@@ -19,15 +19,9 @@ interface ChartProps {
   readonly filters: Filters<'body' | 'year'>;
 }
 
-/** A joint meeting counts for each of its bodies, as in the list that a cell opens. */
-function withJointMeetings(body: BodyCoverage): BodyCoverage {
-  const added = Object.entries(body.jointYears ?? {}).map(([year, count]) => [year, count + (body.years[year] ?? 0)]);
-  const meetings = Object.values(body.jointYears ?? {}).reduce((sum, count) => sum + count, body.meetings);
-  return { ...body, meetings, years: { ...body.years, ...Object.fromEntries(added) } };
-}
-
 export function CoverageChart({ bodies: counted, filters }: ChartProps): ReactNode {
-  const bodies = counted.map(withJointMeetings);
+  // A joint meeting counts for each of its bodies, as in the list that a cell opens.
+  const bodies = counted.map((body) => ({ ...body, ...body.withJoint }));
   const t = useMessages(messages);
   const [rowCount, setRowCount] = useState(initialRows);
   const shown = bodies.filter(({ id }, index) => index < rowCount || id === filters.values.body);
@@ -44,6 +38,7 @@ export function CoverageChart({ bodies: counted, filters }: ChartProps): ReactNo
         <small className="coverage-key">
           <i data-coverage="sparse" /> {t.sparse}
         </small>
+        {bodies.some(({ withJoint }) => withJoint) && <small className="muted">{t.joint}</small>}
         {shown.length < bodies.length && (
           <Button small onClick={() => setRowCount(rowCount + moreRows)}>
             {t.moreBodies(bodies.length - shown.length)}

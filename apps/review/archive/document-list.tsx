@@ -30,15 +30,23 @@ interface ListProps {
   readonly filters: Filters<(typeof filterNames)[number]>;
 }
 
+/** The documents that a row stands for. */
+const filesOf = (row: ListedDocument): ListedDocument[] =>
+  row.meeting ? [...(row.extract ? [] : [row]), ...row.meeting.extracts] : [row];
+
 export function DocumentList({ overview, filters }: ListProps): ReactNode {
   const t = useMessages(messages);
-  const query = useCataloguePages('/v1/documents', filters.values, (page: DocumentPage) => page.documents);
+  const query = useCataloguePages(
+    '/v1/documents',
+    { ...filters.values, extracts: 'nested' },
+    (page: DocumentPage) => page.documents,
+  );
   const isAscending = filters.values.order === 'oldest';
   const canEdit = useCan('review');
   // Metadata belongs to a file, so the meetings of a volume are selected together.
   const [files, setFiles] = useState<ReadonlySet<string>>(new Set());
   const [isEditing, setEditing] = useState(false);
-  const selected = query.data?.filter(({ file }) => files.has(file)) ?? [];
+  const selected = query.data?.flatMap(filesOf).filter(({ file }) => files.has(file)) ?? [];
   const checkbox = (label: string, rows: readonly ListedDocument[]): ReactNode => {
     const own = new Set(rows.map(({ file }) => file));
     const toggle = (): void => setFiles(own.isSubsetOf(files) ? files.difference(own) : files.union(own));
@@ -64,7 +72,7 @@ export function DocumentList({ overview, filters }: ListProps): ReactNode {
             <thead>
               <tr>
                 <th aria-sort={isAscending ? 'ascending' : 'descending'}>
-                  {checkbox(t.selectAll, documents)}
+                  {checkbox(t.selectAll, documents.flatMap(filesOf))}
                   <button
                     type="button"
                     className="sort"
@@ -82,9 +90,7 @@ export function DocumentList({ overview, filters }: ListProps): ReactNode {
             </thead>
             <tbody>
               {documents.map((row) => (
-                <DocumentRow key={row.id} row={row}>
-                  {checkbox(t.select(row.name), [row])}
-                </DocumentRow>
+                <MeetingRows key={row.id} row={row} checkbox={checkbox} />
               ))}
             </tbody>
           </table>
@@ -149,12 +155,51 @@ function Toolbar({ overview, filters: { values, set } }: ListProps): ReactNode {
   );
 }
 
-function DocumentRow({ row, children }: PropsWithChildren<{ readonly row: ListedDocument }>): ReactNode {
+interface MeetingProps {
+  readonly row: ListedDocument;
+  checkbox(label: string, rows: readonly ListedDocument[]): ReactNode;
+}
+
+/** A meeting has one row, which unfolds into those of its extracts. */
+function MeetingRows({ row, checkbox }: MeetingProps): ReactNode {
+  const t = useMessages(messages);
+  const [isOpen, setOpen] = useState(false);
+  const { extracts = [] } = row.meeting ?? {};
+  const toggle = extracts.length > 0 && (
+    <Button small aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {t.extracts(extracts.length)}
+    </Button>
+  );
+  return (
+    <>
+      <DocumentRow row={row} toggle={toggle}>
+        {checkbox(t.select(row.meeting && row.extract ? t.extracts(extracts.length) : row.name), filesOf(row))}
+      </DocumentRow>
+      {isOpen &&
+        extracts.map((extract) => (
+          <DocumentRow key={extract.id} row={extract} isNested>
+            {checkbox(t.select(extract.name), [extract])}
+          </DocumentRow>
+        ))}
+    </>
+  );
+}
+
+interface RowProps {
+  readonly row: ListedDocument;
+  readonly toggle?: ReactNode;
+  readonly isNested?: boolean;
+}
+
+function DocumentRow({ row, toggle, isNested, children }: PropsWithChildren<RowProps>): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const href = links.document(row.id);
+  const { pages, items } = row.meeting ?? row;
+  // The row of a meeting that has only extracts stands for no single file.
+  const isFile = !(row.meeting && row.extract);
   return (
-    <tr>
+    <tr className={isNested ? 'nested' : undefined}>
       <td className="nowrap">
         {children}
         {format.date(row.date)}
@@ -164,25 +209,30 @@ function DocumentRow({ row, children }: PropsWithChildren<{ readonly row: Listed
           <BodyLabel body={row.body ?? t.noBody} organization={row.organization} />
         </Link>
       </td>
-      <td className="truncate" title={row.path ?? row.name}>
-        <Link href={href} className="muted" tabIndex={-1}>
-          {row.name} {row.shelfMark && <small>{row.shelfMark}</small>}{' '}
-          {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
-        </Link>
+      <td className="truncate" title={isFile ? (row.path ?? row.name) : undefined}>
+        {toggle}{' '}
+        {isFile && (
+          <Link href={href} className="muted" tabIndex={-1}>
+            {row.name} {row.shelfMark && <small>{row.shelfMark}</small>}{' '}
+            {row.firstPage > 1 && <small>{t.fromPage(row.firstPage)}</small>}
+          </Link>
+        )}
       </td>
-      <td className="numeric">{format.number(row.pages)}</td>
-      <td className="numeric">{format.number(row.items)}</td>
+      <td className="numeric">{format.number(pages)}</td>
+      <td className="numeric">{format.number(items)}</td>
       <td>
-        <div className="row">
-          {!isPaperKind(row.kind) && <TermBadge kind="grade" value={row.grade} />}
-          {row.kind !== 'minutes' && <TermBadge kind="kind" value={row.kind} />}
-          {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
-          {row.disputes > 0 && <Badge tone="warning">{t.disputes(row.disputes)}</Badge>}
-          {row.cleared && <Badge tone="success">{t.cleared}</Badge>}
-          {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
-          {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}
-          {row.supersededBy && <Badge>{t.superseded}</Badge>}
-        </div>
+        {isFile && (
+          <div className="row">
+            {!isPaperKind(row.kind) && <TermBadge kind="grade" value={row.grade} />}
+            {row.kind !== 'minutes' && <TermBadge kind="kind" value={row.kind} />}
+            {row.review && row.review !== 'unreviewed' && <Badge tone="info">{t.reviews[row.review]}</Badge>}
+            {row.disputes > 0 && <Badge tone="warning">{t.disputes(row.disputes)}</Badge>}
+            {row.cleared && <Badge tone="success">{t.cleared}</Badge>}
+            {row.status === 'partly-read' && <Badge tone="warning">{t.partlyRead}</Badge>}
+            {row.restricted && <Badge tone="warning">{t.restricted}</Badge>}
+            {row.extract ? <Badge>{t.extract}</Badge> : row.supersededBy && <Badge>{t.superseded}</Badge>}
+          </div>
+        )}
       </td>
     </tr>
   );

@@ -6,7 +6,6 @@ import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-
 import { isCleared } from '../../../pipeline/public/clearance.ts';
 import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
 import { isPaperKind } from '../../../schemas/papers.ts';
-import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
@@ -16,6 +15,8 @@ import { Badge } from '../ui/badge.tsx';
 import { TermBadge } from '../ui/term.tsx';
 import { AskModel } from './ask-model.tsx';
 import { CommandButton } from './commands/command-button.tsx';
+import { ExtractNavigation } from './extracts/extracts.tsx';
+import { useMeetingOutline } from './extracts/requests.ts';
 import { factMessages } from './messages/facts.ts';
 import { messages } from './messages/page.ts';
 import { publishingMessages } from './messages/publishing.ts';
@@ -29,12 +30,11 @@ export function Toolbar(): ReactNode {
   const { meeting, file, supplied, closures, review } = record;
   const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
-  const names = useCatalogue<Record<'name' | 'body', string | null>>('/v1/meeting-organization', { id: record.id });
-  const given = names.isPlaceholderData ? undefined : names.data;
-  const body = given?.body ?? meeting.body;
+  const outline = useMeetingOutline();
+  const body = outline?.body ?? meeting.body;
   const title = joined(body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
   useTitle(title);
-  const organization = given?.name ?? meeting.organization;
+  const organization = outline?.organization ?? meeting.organization;
   const models = transcribedBy(record);
   const kind = useKind(record);
   return (
@@ -68,6 +68,7 @@ export function Toolbar(): ReactNode {
           <CommandButton name="nextMeeting" symbol="→" />
         </span>
       )}
+      <ExtractNavigation />
       <div className="document-actions row">
         {canReview && <ReviewActions />}
         <CommandButton name="help" symbol="?" variant="default" />

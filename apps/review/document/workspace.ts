@@ -17,7 +17,7 @@ import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
 import { useMaskSuggestions, useMeetings, useSuggestions } from './queries.ts';
 
-export type Tab = 'facts' | 'check' | 'papers' | 'history' | 'details';
+export type Tab = 'facts' | 'check' | 'meeting' | 'papers' | 'history' | 'details';
 
 export interface Workspace {
   readonly state: CorrectionState;

@@ -80,6 +80,7 @@ export function AnswerForm({ main, list: { proposals, latest }, onSaved }: FormP
         </fieldset>
       )}
       {bodies.length > 0 && <BodyList bodies={bodies} changes={changes} onChange={setChanges} />}
+      {bodies.length > 0 && unclear.meetings > 0 && <small className="muted">{t.withoutUnclear}</small>}
       <TextField
         label={t.defaultBody}
         hint={unclear.meetings > 0 ? filesOf(unclear) : t.defaultHelp}

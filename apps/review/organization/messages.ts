@@ -22,7 +22,11 @@ export const organizationMessages = defineMessages({
     separate: 'Separate',
     separateBody: (name: string) => `Separate ${name}`,
     separated: (n: number) => `The ${n} bodies are separate again.`,
-    files: (n: number, examples: string) => (n === 1 ? `1 meeting: ${examples}` : `${n} meetings, such as ${examples}`),
+    files: (n: number, examples: string) =>
+      n === 1
+        ? `1 meeting: ${examples}`
+        : `${n === 0 ? 'No meetings, only other documents' : `${n} meetings`}, such as ${examples}`,
+    withoutUnclear: 'The counts above leave out the meetings that name no body clearly.',
     defaultBody: 'Body of the minutes that name none',
     defaultHelp: 'For example, Board. All minutes so far name their body.',
     currency: 'Currency',
@@ -57,7 +61,11 @@ export const organizationMessages = defineMessages({
     separate: 'Adskil',
     separateBody: (name) => `Adskil ${name}`,
     separated: (n) => `De ${n} organer er adskilt igen.`,
-    files: (n, examples) => (n === 1 ? `1 møde: ${examples}` : `${n} møder, fx ${examples}`),
+    files: (n, examples) =>
+      n === 1
+        ? `1 møde: ${examples}`
+        : `${n === 0 ? 'Ingen møder, kun andre dokumenter' : `${n} møder`}, fx ${examples}`,
+    withoutUnclear: 'Tallene ovenfor omfatter ikke de møder, der ikke tydeligt nævner et organ.',
     defaultBody: 'Organ for referater, der ikke nævner noget',
     defaultHelp: 'For eksempel Bestyrelsen. Indtil nu nævner alle referater deres organ.',
     currency: 'Valuta',

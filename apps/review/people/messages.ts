@@ -4,7 +4,8 @@ import { defineMessages } from '../frame/language.tsx';
 export const messages = defineMessages({
   en: {
     title: 'People',
-    help: 'The list includes staff and guests. A name or office is marked as unconfirmed if nothing else in the minutes supports it. Open a person to set or end an office. A term is the period for which these minutes show the office, so the real one may be longer.',
+    memberCount: (n: number) => `The minutes show ${n.toLocaleString('en')} ${n === 1 ? 'member' : 'members'}.`,
+    help: 'The list also includes staff and guests. A name or office is marked as unconfirmed if nothing else in the minutes supports it. Open a person to set or end an office. A term is the period for which these minutes show the office, so the real one may be longer.',
     meetings: 'Meetings',
     filter: 'Filter by name',
     name: 'Name',
@@ -69,6 +70,7 @@ export const messages = defineMessages({
   },
   da: {
     title: 'Personer',
+    memberCount: (n) => `Referaterne viser ${n.toLocaleString('da')} ${n === 1 ? 'medlem' : 'medlemmer'}.`,
     help: 'Listen omfatter også ansatte og gæster. Et navn eller hverv er markeret som ubekræftet, hvis intet andet i referaterne støtter det. Åbn en person for at angive eller afslutte et hverv. En periode er den tid, hvor disse referater viser hvervet, så den virkelige kan være længere.',
     meetings: 'Møder',
     filter: 'Filtrér på navn',

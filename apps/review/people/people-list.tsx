@@ -1,8 +1,9 @@
 // The page that lists everyone whom the minutes name as attendee, voter, dissenter or elected.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import type { Overview } from '../../../catalogue/browse/overview.ts';
 import type { PeoplePage } from '../../../catalogue/browse/people.ts';
-import { useCataloguePages } from '../frame/catalogue.ts';
+import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { type Filters, useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -28,6 +29,7 @@ export function PeopleList(): ReactNode {
   const filters = { values, set };
   const term = useTerm();
   const query = useCataloguePages('/v1/people', { ...values, per: 'person' }, (page: PeoplePage) => page.people);
+  const members = useCatalogue<Overview>('/v1/overview').data?.counts.members;
   useTitle(t.title);
   useListKeys();
   return (
@@ -39,7 +41,9 @@ export function PeopleList(): ReactNode {
           <MergeButton subject="person" />
         </div>
       </div>
-      <p className="muted">{t.help}</p>
+      <p className="muted">
+        {members !== undefined && t.memberCount(members)} {t.help}
+      </p>
       <div className="card stack">
         <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
         <PagedList query={query} empty={<EmptyState title={t.nobody}>{t.nobodyHelp}</EmptyState>}>

@@ -6,9 +6,8 @@ const wordsOf = (name: string): string =>
     .match(/[\p{L}\p{N}]+/gu)
     ?.join(' ')} `;
 
-/** Both names, or only the one that contains the other: "Elm Parish Council" needs no "Parish Council" before it. */
+/** The name of the body as the catalogue gives it, and the organization unless that name includes it. */
 export function bodyNames(body: string | null | undefined, organization: string | null | undefined): string[] {
   if (!body || !organization) return [body || organization || ''].filter(Boolean);
-  if (wordsOf(body).includes(wordsOf(organization))) return [body];
-  return wordsOf(organization).includes(wordsOf(body)) ? [organization] : [body, organization];
+  return wordsOf(body).includes(wordsOf(organization)) ? [body] : [body, organization];
 }

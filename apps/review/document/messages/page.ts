@@ -53,6 +53,7 @@ export const messages = defineMessages({
     tabs: {
       facts: 'Facts',
       check: 'To check',
+      meeting: 'Meeting',
       papers: 'Papers',
       history: 'History',
       details: 'Details',
@@ -119,6 +120,7 @@ export const messages = defineMessages({
     tabs: {
       facts: 'Oplysninger',
       check: 'Til kontrol',
+      meeting: 'Møde',
       papers: 'Materiale',
       history: 'Historik',
       details: 'Detaljer',

@@ -9,6 +9,7 @@ import { CommandContext } from '../commands/commands.ts';
 import { commandsIn } from '../commands/keys.ts';
 import { selectedFacts } from '../cursor.ts';
 import { FactForm } from '../editing/fact-form.tsx';
+import { ItemExtracts } from '../extracts/extracts.tsx';
 import { choicesOf } from '../facts/choices.ts';
 import { doubtCount } from '../facts/doubts.ts';
 import { type Fact, type FactKind, isPassage, sourceOf } from '../facts/facts.ts';
@@ -55,6 +56,7 @@ function Selected(): ReactNode {
       <>
         {marked.length > 0 && <strong role="status">{t.marked(marked.length)}</strong>}
         {(marked.length === 0 || fact.issue) && <SelectedFact fact={fact} />}
+        {marked.length === 0 && <ItemExtracts fact={fact} />}
         {marked.length === 0 && <FactPapers key={fact.key} fact={fact} />}
         {selected.every(({ dispute }) => dispute?.readings) ? (
           <Readings readings={selected.length === 1 ? fact.dispute?.readings : undefined} />

@@ -13,6 +13,8 @@ import { EmptyState } from '../../ui/states.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { isConflict } from '../editing/editor.ts';
 import { isReread } from '../editing/reread.ts';
+import { MeetingAgenda } from '../extracts/extracts.tsx';
+import { useMeetingOutline } from '../extracts/requests.ts';
 import { doubtCount } from '../facts/doubts.ts';
 import { FactList } from '../facts/fact-list.tsx';
 import { modelMessages } from '../messages/model.ts';
@@ -37,6 +39,7 @@ export function Panel(): ReactNode {
       <div key={tab} role="tabpanel" aria-labelledby={`tab-${tab}`} tabIndex={isList ? undefined : 0}>
         {isList && listed.length > 0 && <FactList />}
         {isList && listed.length === 0 && <EmptyState title={t.nothingToCheck}>{t.nothingToCheckHint}</EmptyState>}
+        {tab === 'meeting' && <MeetingAgenda />}
         {tab === 'papers' && <MeetingPapers />}
         {tab === 'history' && <History />}
         {tab === 'details' && <Details />}
@@ -65,11 +68,19 @@ function Tabs(): ReactNode {
   const { tab, setTab, doubts, state } = useWorkspace();
   const linked = usePapers();
   const papers = linked?.isPaper === false ? linked.links.length : 0;
+  const meeting = useMeetingOutline()?.items.length ?? 0;
   const all: Tab[] = useCan('read')
-    ? ['facts', 'check', 'papers', 'history', 'details']
-    : ['facts', 'papers', 'details'];
-  const tabs = all.filter((name) => name !== 'papers' || papers > 0 || tab === name);
-  const counts = { facts: 0, papers, check: doubtCount(doubts), history: state.corrections.length, details: 0 };
+    ? ['facts', 'check', 'meeting', 'papers', 'history', 'details']
+    : ['facts', 'meeting', 'papers', 'details'];
+  const counts = {
+    facts: 0,
+    meeting,
+    papers,
+    check: doubtCount(doubts),
+    history: state.corrections.length,
+    details: 0,
+  };
+  const tabs = all.filter((name) => (name !== 'papers' && name !== 'meeting') || counts[name] > 0 || tab === name);
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
     const next = tabs.at((tabs.indexOf(tab) + (key === 'ArrowLeft' ? -1 : 1)) % tabs.length) ?? tab;
