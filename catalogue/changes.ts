@@ -187,7 +187,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       // What closes an item may be a decision, which a paper no longer shows.
       writePaperEvidence(own ?? record, text ?? null, isPaperKind(record.documentKind));
       if (text && !isPaperKind(record.documentKind)) writeOutsideSums(record, text);
-      if (text) writePrompts(own ?? record, text);
+      if (text && inputs.answer !== 'already-public') writePrompts(own ?? record, text);
     }
     writeFilterText(rows);
     indexItems(index, rows);

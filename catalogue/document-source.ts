@@ -36,8 +36,9 @@ export async function rowsOf(
   const isPublic = publicStore !== undefined;
   const failure = isPublic ? null : await readFailure(store, inputs.failure);
   const failures = failure === null ? [] : [failureRow(failure, inputs.failure?.version ?? '')];
+  const answered = { publication_answer: inputs.answer ?? null };
   if (inputs.record === null)
-    return { ...noRows, documents: [unreadRow(inputs.id, inputs.originalSize, failure)], failures };
+    return { ...noRows, documents: [{ ...unreadRow(inputs.id, inputs.originalSize, failure), ...answered }], failures };
   const loaded = await orCorruption(readRecord(store, inputs.record));
   if (loaded === null) return damagedRows(inputs, 'The record was deleted during the catalogue update.');
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
@@ -55,13 +56,23 @@ export async function rowsOf(
   // An issue keeps its position in the record, although a paper leaves out others before it.
   const kept = new Set<unknown>(record.issues);
   const issues = rows.issues.filter(({ position }) => kept.has(own.issues[position - 1]));
+  const published =
+    inputs.answer === 'already-public' && ({ cleared: 1, withheld: await staysWithheld(store, own) } as const);
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({
     ...row,
     review: loaded.record.review?.status ?? row.review,
-    withheld: inputs.damage.length > 0 ? 1 : row.withheld,
+    ...answered,
+    ...published,
+    ...(inputs.damage.length > 0 && { withheld: 1 as const }),
   }));
   return { ...rows, documents, issues, passages, failures, record, own, text };
+}
+
+async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {
+  const { isWithheld } = await import('../pipeline/public/view.ts');
+  const { withoutWording } = await import('../pipeline/public/wording.ts');
+  return isWithheld(record) && isWithheld(await withoutWording(store, record)) ? 1 : 0;
 }
 
 /** A damaged text costs only the passages; `minutebook verify` reports it. */
@@ -100,12 +111,17 @@ async function publicParts(
 }
 
 /** The rows of a document whose record cannot be used. */
-export function damagedRows({ id, originalSize, record }: Inputs, message: string): DocumentRows {
+export function damagedRows({ id, originalSize, record, answer }: Inputs, message: string): DocumentRows {
   const { advice } = errorTable.store_corrupt;
   const fault = { id, code: 'store_corrupt', message, advice, stage: 'catalogue', attempts: 1 } as const;
   return {
     ...noRows,
-    documents: [unreadRow(id, originalSize, { file: { name: `${id}.pdf`, size: originalSize } })],
+    documents: [
+      {
+        ...unreadRow(id, originalSize, { file: { name: `${id}.pdf`, size: originalSize } }),
+        publication_answer: answer ?? null,
+      },
+    ],
     failures: [failureRow({ ...fault, pipelineVersion: '' }, record?.version ?? '')],
   };
 }

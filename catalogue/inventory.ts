@@ -1,12 +1,16 @@
 // Lists the current record or failure of each document, with a fingerprint for detecting changes.
 
 import type { Checked } from '../pipeline/public/protected-store.ts';
+import { readAnswer, readAnswers } from '../pipeline/store/edits/publication-answers.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { type DocumentState, documentState, listDocuments } from '../pipeline/store/records/repository.ts';
+import type { PublicationAnswer } from '../schemas/edits/publication-answer.ts';
 
 export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure' | 'damage'> {
   /** In bytes; 0 if the original is missing. */
   readonly originalSize: number;
+  /** Omitted for the public catalogue, which follows the answers that were checked. */
+  readonly answer?: PublicationAnswer | undefined;
   /** Changes when any of the other fields changes. It contains `unsettled` if the record lags behind its history. */
   readonly fingerprint: string;
 }
@@ -18,7 +22,8 @@ export async function inventoryOf(
   checked?: Checked,
 ): Promise<ReadonlyMap<string, Inputs>> {
   const inventory = new Map<string, Inputs>();
-  for await (const { id, record, failure, originalSize: size, damage, unapplied, history } of only
+  const files = new Map<string, string>();
+  for await (const { id, fileId, record, failure, originalSize: size, damage, unapplied, history } of only
     ? documentsInFiles(store, only)
     : listDocuments(store)) {
     const originalSize = size ?? 0;
@@ -32,11 +37,23 @@ export async function inventoryOf(
       failure?.version,
       attempt,
       ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
-      ...(checked ? [checked[id]?.version, checked[id]?.hold] : []),
+      ...(checked ? [checked[id]?.version, checked[id]?.hold, checked[id]?.answer] : []),
     ]);
     inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });
+    files.set(id, fileId);
+  }
+  if (checked) return inventory;
+  // An import stores the answer before the record, so they are read in the opposite order.
+  const answers = only ? await answersOf(store, new Set(files.values())) : await readAnswers(store);
+  for (const [id, inputs] of inventory) {
+    const answer = answers.get(files.get(id) ?? id);
+    if (answer) inventory.set(id, { ...inputs, answer, fingerprint: `${inputs.fingerprint} ${answer}` });
   }
   return inventory;
+}
+
+async function answersOf(store: Store, files: Iterable<string>): Promise<Map<string, PublicationAnswer | undefined>> {
+  return new Map(await Array.fromAsync(files, async (file) => [file, await readAnswer(store, file)] as const));
 }
 
 async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {

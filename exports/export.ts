@@ -2,6 +2,7 @@
 
 import { readSnapshot } from '../catalogue/live/snapshot.ts';
 import { MinutebookError } from '../pipeline/errors.ts';
+import { type LeftOutCounts, withOmission } from '../pipeline/public/left-out.ts';
 import type { Protect } from '../pipeline/public/protected-store.ts';
 import type { Store } from '../pipeline/store/objects/store.ts';
 import { outputFault } from '../pipeline/system-errors.ts';
@@ -60,11 +61,13 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
     let [uncleared, outdated, damaged] = [0, 0, 0];
+    let leftOut: LeftOutCounts = {};
     for await (const step of documentsOf(store, { ...selection, publicStore, catalogued })) {
       signal.throwIfAborted();
       const shown = step.shown && !format.isVerbatim && { ...step.shown, record: await withKind(step.shown.record) };
       await take(writer, shown ? { ...step, shown } : step, counts);
       await withheld.add(step.withheld ?? []);
+      leftOut = withOmission(leftOut, step.omission);
       if (step.uncleared) uncleared += 1;
       if (step.withheld?.[0]?.outdated) outdated += 1;
       if (step.withheld?.[0]?.damaged) damaged += 1;
@@ -80,6 +83,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       since,
       cursor,
       ...counts,
+      ...leftOut,
       ...(outdated > 0 && { outdated }),
       ...(damaged > 0 && { damaged }),
       ...(selection.onlyPublic && { withheld: withheldCount, onlyCleared: selection.onlyCleared === true, uncleared }),

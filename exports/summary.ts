@@ -1,8 +1,9 @@
 // The content of `export.json`.
+import type { LeftOutCounts } from '../pipeline/public/left-out.ts';
 import type { Filter } from './selection/filter.ts';
 
 /** What an export holds; it stands in its `export.json`. */
-export interface ExportSummary {
+export interface ExportSummary extends LeftOutCounts {
   readonly format: string;
   readonly public: boolean;
   readonly filter: Filter;

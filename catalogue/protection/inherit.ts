@@ -18,6 +18,7 @@ import { survivingText } from '../../pipeline/store/records/quarantine.ts';
 import { documentState } from '../../pipeline/store/records/repository.ts';
 import { orCorruption } from '../../pipeline/system-errors.ts';
 import type { Change } from '../../schemas/edits/correction.ts';
+import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
 import { paperKinds } from '../links/papers/documents.ts';
@@ -25,6 +26,7 @@ import { isNamedDraft } from '../links/papers/names.ts';
 import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
+import { hiddenByPeople, isClosedIn, markedAsPersonal } from './already-public.ts';
 import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
@@ -82,7 +84,8 @@ const pairsSql = `WITH days AS (SELECT id, coalesce(superseded_by, id) AS main, 
         OR EXISTS (SELECT 1 FROM attachments WHERE meeting = source AND public = 0))
     ORDER BY 1, 2`;
 
-const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path FROM documents JOIN document_inputs ON document = id`;
+const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, publication_answer AS answer
+  FROM documents JOIN document_inputs ON document = id`;
 
 /** `documents` are as the catalogue had them. `settled` collects the work that need not be done again. */
 export async function inheritProtection(
@@ -96,10 +99,11 @@ export async function inheritProtection(
   const work = await read((db) => {
     const filings = readFilings(db);
     const links = readPaperLinks(db);
-    for (const { id, file, version, fingerprint, path } of db.prepare(documentsSql).all()) {
+    for (const { id, file, version, fingerprint, path, answer } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       documents[String(id)] = {
         ...row,
+        ...(answer !== null && { answer: publicationAnswer.parse(answer) }),
         filing: filings.get(String(id)),
         links: links.get(String(id)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
@@ -161,11 +165,15 @@ export async function inheritProtection(
       withhold(id, 'damaged', sources.copies);
       continue;
     }
-    const missing = (meeting: Meeting): Protection[] => {
-      const masks = redacted.flatMap((each) => each ?? []).flatMap((copy) => inheritedRedactions(copy, meeting));
-      return [...neededIn(meeting, intact, sources), ...masks].filter((each) => !hasInherited(meeting.ownLog, each));
+    const isAlreadyPublic = documents[id]?.answer === 'already-public';
+    const missing = async (stored: Meeting): Promise<Protection[]> => {
+      const masks = redacted.flatMap((each) => each ?? []).flatMap((copy) => inheritedRedactions(copy, stored));
+      const needed = isAlreadyPublic
+        ? await neededInPublic(store, stored, intact, sources)
+        : neededIn(stored, intact, sources);
+      return [...needed, ...masks].filter((each) => !hasInherited(stored.ownLog, each));
     };
-    if (missing(target).length > 0) inheritances.push(await inherit(archive, target, missing));
+    if ((await missing(target)).length > 0) inheritances.push(await inherit(archive, target, missing));
     settled.add(key);
   }
   for (const [id, { version, fingerprint }] of Object.entries(documents)) {
@@ -210,7 +218,7 @@ async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]>
 async function inherit(
   { store, rebuilder }: Archive,
   target: Meeting,
-  missing: (meeting: Meeting) => Protection[],
+  missing: (meeting: Meeting) => Promise<Protection[]>,
 ): Promise<Inheritance> {
   const { id, file } = target.record;
   // A record that cannot be made again lacks a stored correction, which withholds it.
@@ -226,7 +234,7 @@ async function inherit(
   if (state.record.extraction.textSha256 !== current.record.extraction.textSha256)
     throw new MinutebookError('conflict', `Document ${id} has just changed. Try again.`);
   const added: Protection[] = [];
-  for (const protection of missing(current)) {
+  for (const protection of await missing(current)) {
     const { inherited } = protection;
     const input = addedCorrection(range?.from ?? null, { changes: changesFor(protection, pages), inherited });
     const appended = await appendInput(store, document.fileId, (inputs) =>
@@ -257,6 +265,18 @@ function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Source
     meetings.filter(({ record }) => minutes.includes(record.id)),
   );
   return [...needed, ...entries, ...closedPaperHold(target, listings, meetings)];
+}
+
+/** A file that is already public inherits only what people have hidden. */
+async function neededInPublic(
+  store: Store,
+  target: Meeting,
+  meetings: readonly Meeting[],
+  sources: Sources,
+): Promise<Protection[]> {
+  const others = await Array.fromAsync(meetings, (each) => hiddenByPeople(store, each));
+  const listings = sources.listings.filter((listing) => others.some((source) => isClosedIn(source, listing)));
+  return neededIn(await hiddenByPeople(store, target), others, { ...sources, listings }).map(markedAsPersonal);
 }
 
 function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {

@@ -51,6 +51,7 @@ const unknown = {
   transcribed_by: null,
   withheld_items: null,
   read_by: null,
+  publication_answer: null,
 } as const;
 
 /** The row of a document with a record. `version` and `sha256` are those of the record. */
@@ -100,6 +101,7 @@ export function documentRow(record: MinutesRecord, version: string, sha256: stri
     transcribed_by: transcribedBy(record),
     withheld_items: withheldItems,
     read_by: extraction.model?.name ?? null,
+    publication_answer: null,
   };
 }
 

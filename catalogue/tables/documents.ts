@@ -59,6 +59,10 @@ export const documents = table({
     transcribed_by: optional('text', 'the language models that transcribed any of its pages, separated by commas'),
     withheld_items: optional('integer', 'in public output, the number of items that are left out; otherwise 0'),
     read_by: optional('text', 'the language model whose answer gave its facts; null in public output'),
+    publication_answer: optional(
+      'text',
+      '`already-public` or `needs-approval`, if the user has said so of its file; null in public output',
+    ),
   },
   indices: ['status', 'language', 'grade', 'file_id'],
 });

@@ -1,5 +1,7 @@
 // The entries of the change journal: what became of a document at one point of the feed.
+
 import * as z from 'zod';
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const itemId = z.string().regex(/^i\d{1,6}$/);
@@ -22,10 +24,11 @@ export const journalEntry = z.strictObject({
   /** The record is withheld from the public for a reason that is not in it, such as a pending mask. */
   held: z.literal(true).optional(),
 });
-export type JournalEntry = z.infer<typeof journalEntry>;
+/** `answer` is that of its file. It is stored beside the line, because earlier releases refuse a line with more fields. */
+export type JournalEntry = z.infer<typeof journalEntry> & { readonly answer?: PublicationAnswer | undefined };
 
 /** What readers of the feed get: an entry with its place. */
-export interface Change extends Omit<JournalEntry, 'op' | 'held'> {
+export interface Change extends Omit<JournalEntry, 'op' | 'held' | 'answer'> {
   /** Ask for changes since this one, and what comes after it follows. */
   readonly cursor: string;
   readonly op: 'upsert' | 'delete';

@@ -82,7 +82,7 @@ async function pageAfter(store: Store, name: string, after: number, most: number
   const changes: Change[] = [];
   let last = after;
   for await (const { number, entry } of entriesAfter(store, after)) {
-    const { op, held: _, ...rest } = entry;
+    const { op, held: _held, answer: _answer, ...rest } = entry;
     // One more than was asked for tells that there is more.
     if (op !== 'kept' && changes.length === most) return { changes, cursor: cursorOf(name, last), more: true };
     if (op !== 'kept') changes.push({ cursor: cursorOf(name, number), op, ...rest });

@@ -3,11 +3,14 @@
 //   changes/feed.json                names the feed: cursors of another store are told apart
 //   changes/000000000001.ndjson      entries 1 to 1,000
 //   changes/000000001001.ndjson      entries 1,001 and on; its name is the number of its first entry
-import { randomBytes } from 'node:crypto';
+//   changes/answers/<digest>.json    for each entry of one such object, whether its file is already public
+
+import { hash, randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { MinutebookError } from '../../pipeline/errors.ts';
 import { parseStored } from '../../pipeline/store/objects/json.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
+import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { type JournalEntry, journalEntry } from './entry.ts';
 
 export interface Numbered {
@@ -25,6 +28,11 @@ const numberDigits = 12;
 const keyOf = (first: number): string => `${prefix}${String(first).padStart(numberDigits, '0')}.ndjson`;
 const firstOf = (key: string): number => Number(/^changes\/(\d{12})\.ndjson$/.exec(key)?.[1] ?? Number.NaN);
 
+/** It is written before the entries. The digest keeps that of a writer who came second apart. */
+const answersKey = (first: number, lines: string): string =>
+  `${prefix}answers/${hash('sha256', `${first} ${lines}`)}.json`;
+const answerList = z.array(publicationAnswer.nullable());
+
 /** The name of the feed of this store; the first who asks gives it. */
 export async function feedName(store: Store): Promise<string> {
   const given = Buffer.from(`${JSON.stringify({ feed: randomBytes(4).toString('hex') })}\n`);
@@ -41,7 +49,7 @@ export async function* entriesAfter(store: Store, after: number): AsyncIterable<
   for (const [index, first] of firsts.entries()) {
     const next = firsts[index + 1] ?? Number.POSITIVE_INFINITY;
     if (next <= after + 1) continue;
-    const entries = await entriesOf(store, keyOf(first));
+    const entries = await entriesOf(store, first);
     yield* entries.map((entry, offset) => ({ number: first + offset, entry })).filter(({ number }) => number > after);
   }
 }
@@ -51,7 +59,9 @@ export async function* entriesAfter(store: Store, after: number): AsyncIterable<
  * the entries have to be made anew from what is there now.
  */
 export async function appendEntries(store: Store, last: number, entries: readonly JournalEntry[]): Promise<boolean> {
-  const lines = entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
+  const lines = entries.map(({ answer: _, ...entry }) => `${JSON.stringify(entry)}\n`).join('');
+  const answers = entries.map(({ answer }) => answer ?? null);
+  if (answers.some(Boolean)) await store.putIfAbsent(answersKey(last + 1, lines), Buffer.from(JSON.stringify(answers)));
   return (await store.putIfAbsent(keyOf(last + 1), Buffer.from(lines))) === 'written';
 }
 
@@ -74,8 +84,14 @@ async function firstNumbers(store: Store): Promise<number[]> {
   return keys.map(({ key }) => firstOf(key)).filter((first) => !Number.isNaN(first));
 }
 
-async function entriesOf(store: Store, key: string): Promise<JournalEntry[]> {
-  const bytes = (await store.get(key)) ?? new Uint8Array();
-  const lines = Buffer.from(bytes).toString().split('\n');
-  return lines.filter((line) => line !== '').map((line) => parseStored(journalEntry, Buffer.from(line), key));
+async function entriesOf(store: Store, first: number): Promise<JournalEntry[]> {
+  const key = keyOf(first);
+  const text = Buffer.from((await store.get(key)) ?? []).toString();
+  const stored = await store.get(answersKey(first, text));
+  const answers = stored ? parseStored(answerList, stored, answersKey(first, text)) : [];
+  const lines = text.split('\n').filter((line) => line !== '');
+  return lines.map((line, at) => ({
+    ...parseStored(journalEntry, Buffer.from(line), key),
+    ...(answers[at] && { answer: answers[at] }),
+  }));
 }

@@ -1,4 +1,5 @@
-// Appends a journal entry for every document whose current record is new, changed, gone, held or released.
+// Appends a journal entry for every document whose current record is new, changed, gone, held or released,
+// or whose file has another answer to whether it is already public.
 
 import { historyFault } from '../../pipeline/public/history.ts';
 import { needsReextraction } from '../../pipeline/public/outdated.ts';
@@ -23,7 +24,7 @@ import { appendEntries, entriesAfter } from './journal.ts';
 export interface Known {
   last: number;
   /** Version, hash and number of items: all that is needed to tell a change. */
-  readonly documents: Map<string, Pick<JournalEntry, 'version' | 'sha256' | 'items' | 'held'>>;
+  readonly documents: Map<string, Pick<JournalEntry, 'version' | 'sha256' | 'items' | 'held' | 'answer'>>;
 }
 
 export const nothingKnown = (): Known => ({ last: 0, documents: new Map() });
@@ -41,9 +42,9 @@ export async function updateJournal(store: Store, known: Known, publicStore?: Pr
 async function catchUp(store: Store, known: Known): Promise<void> {
   for await (const { number, entry } of entriesAfter(store, known.last)) {
     known.last = number;
-    const { version, sha256, items, held } = entry;
+    const { version, sha256, items, held, answer } = entry;
     if (entry.op === 'delete') known.documents.delete(entry.document);
-    else known.documents.set(entry.document, { version, sha256, items, held });
+    else known.documents.set(entry.document, { version, sha256, items, held, answer });
   }
 }
 
@@ -67,9 +68,9 @@ async function writeChanges(store: Store, known: Known, publicStore?: ProtectedS
 
 function note(known: Known, entries: readonly JournalEntry[]): void {
   known.last += entries.length;
-  for (const { op, document, version, sha256, items, held } of entries)
+  for (const { op, document, version, sha256, items, held, answer } of entries)
     if (op === 'delete') known.documents.delete(document);
-    else known.documents.set(document, { version, sha256, items, held });
+    else known.documents.set(document, { version, sha256, items, held, answer });
 }
 
 async function* changesIn(store: Store, known: Known, publicStore?: ProtectedStore): AsyncIterable<JournalEntry> {
@@ -79,7 +80,8 @@ async function* changesIn(store: Store, known: Known, publicStore?: ProtectedSto
     if (record === null) continue;
     gone.delete(id);
     const held = publicStore ? await isHeld(publicStore, state, record) : !!known.documents.get(id)?.held;
-    const entry = await changeOf(store, record, known, held);
+    const { answer } = publicStore?.checked[id] ?? known.documents.get(id) ?? {};
+    const entry = await changeOf(store, record, known, { held, answer });
     if (entry !== null) yield entry;
   }
   for (const document of gone) yield tombstone(document, known.documents.get(document)?.items ?? 0);
@@ -92,20 +94,29 @@ async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentStat
 }
 
 /** Records never change once they are there, so one of the version that is known need not be read. */
-async function changeOf(store: Store, ref: RecordRef, known: Known, held: boolean): Promise<JournalEntry | null> {
+async function changeOf(
+  store: Store,
+  ref: RecordRef,
+  known: Known,
+  { held, answer }: { readonly held: boolean } & Pick<JournalEntry, 'answer'>,
+): Promise<JournalEntry | null> {
   const { id, version } = ref;
   const before = known.documents.get(id);
   const hasSameHold = held === !!before?.held;
-  if (before?.version === version && hasSameHold) return null;
+  if (before?.version === version && hasSameHold && before.answer === answer) return null;
   if (before?.version === version && held)
-    return { op: 'upsert', document: id, ...before, changed: [], removed: [], held };
+    return { op: 'upsert', document: id, ...before, changed: [], removed: [], held, answer };
   const loaded = await readRecord(store, ref);
   // Deleted between listing and reading: the next update sees that it is gone.
   if (loaded === null) return null;
   const { record } = loaded;
   const sha256 = loaded.contentHash();
-  const same = before?.sha256 === sha256 && hasSameHold;
-  const { changed, removed } = same ? { changed: [], removed: [] } : await itemChanges(store, record, before);
+  // With an answer, an approval or a person's closure changes the public view of items that are the same in the record.
+  const isAnswered = !!(answer ?? before?.answer);
+  const same = before?.sha256 === sha256 && hasSameHold && !isAnswered;
+  const { changed, removed } = same
+    ? { changed: [], removed: [] }
+    : await itemChanges(store, record, isAnswered && before ? { ...before, version: null } : before);
   return {
     op: same ? 'kept' : 'upsert',
     document: id,
@@ -115,6 +126,7 @@ async function changeOf(store: Store, ref: RecordRef, known: Known, held: boolea
     changed,
     removed,
     ...(held && { held }),
+    ...(answer && { answer }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
 import type { Protect } from '../../pipeline/public/protected-store.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
@@ -31,7 +32,7 @@ export interface PushOrder {
   readonly startProgress?: (changes: number) => Progress;
 }
 
-export interface PushSummary extends Delivered {
+export interface PushSummary extends Delivered, LeftOutCounts {
   readonly index: string;
   readonly public: boolean;
   readonly onlyCleared: boolean;
@@ -60,11 +61,13 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const progress = order.startProgress?.(changes.length);
   let [uncleared, outdated, damaged] = [0, 0, 0];
+  let leftOut: LeftOutCounts = {};
   const signal = order.signal ?? new AbortController().signal;
   using catalogue = exportCatalogue({ store, publicStore, onlyCleared, signal });
   const audience = { publicStore, onlyCleared, withKind: kindSettler(catalogue.update, publicStore) };
   const convert = index.passages ? passageUpdatesOf : updatesOf;
   const updates = observed(convert(store, changes, audience), order.signal, (update) => {
+    leftOut = withOmission(leftOut, update.omission);
     if (update.uncleared) uncleared += 1;
     if (update.outdated) outdated += 1;
     if (update.damaged) damaged += 1;
@@ -79,6 +82,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     onlyCleared,
     ...(index.passages && { passages: true }),
     uncleared,
+    ...leftOut,
     ...(outdated > 0 && { outdated }),
     ...(damaged > 0 && { damaged }),
     documents,

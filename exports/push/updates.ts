@@ -1,5 +1,7 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
+
 import { Readable } from 'node:stream';
+import type { Omission } from '../../pipeline/public/left-out.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { readCurrentView } from '../../pipeline/public/view.ts';
 import type { Store } from '../../pipeline/store/objects/store.ts';
@@ -34,6 +36,7 @@ export interface Update {
   readonly uncleared?: boolean;
   readonly outdated?: boolean;
   readonly damaged?: boolean;
+  readonly omission?: Omission | undefined;
 }
 
 export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<PendingChange[]> {
@@ -84,7 +87,7 @@ export function passageUpdatesOf(
   return Readable.from(changes).map(updateOf, { concurrency: pushLimits.concurrentReads });
 }
 
-interface Visible extends Pick<Update, 'uncleared' | 'outdated' | 'damaged'> {
+interface Visible extends Pick<Update, 'uncleared' | 'outdated' | 'damaged' | 'omission'> {
   readonly record: MinutesRecord | null;
   /** Of the stored record. */
   readonly version?: string | null | undefined;
@@ -95,11 +98,11 @@ async function visible(store: Store, change: PendingChange, { publicStore, onlyC
   const clearance = onlyCleared ? 'required' : undefined;
   const view = change.version === null ? null : await readCurrentView(publicStore, change.document, { clearance });
   if (view === null) return { record: null };
-  const { record, outdated, uncleared, withheld } = view;
+  const { record, outdated, uncleared, withheld, omission } = view;
   if (withheld[0]?.damaged) return { record, damaged: true };
   return outdated
     ? { record, outdated }
-    : { record, uncleared, version: publicStore.checked[change.document]?.version };
+    : { record, uncleared, omission, version: publicStore.checked[change.document]?.version };
 }
 
 async function recordOf(store: Store, { document, version, sha256 }: PendingChange): Promise<Visible> {

@@ -1,5 +1,6 @@
 // Selects the documents of an export, one at a time.
 
+import type { Omission } from '../../pipeline/public/left-out.ts';
 import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
 import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
 import type { Withheld } from '../../pipeline/public/withheld.ts';
@@ -42,6 +43,7 @@ export interface Step {
   readonly withheld?: readonly Withheld[];
   /** The document has a public view, but is not cleared for publication. */
   readonly uncleared?: boolean;
+  readonly omission?: Omission | undefined;
 }
 
 /** One step for each document: shown, gone, or passed over by the filter. In the order of ids. */
@@ -124,9 +126,9 @@ async function visible(
   record: MinutesRecord,
   version: string,
   { publicStore, onlyCleared }: CheckedSelection,
-): Promise<PublicView & { readonly uncleared?: boolean }> {
+): Promise<PublicView & Pick<Step, 'uncleared' | 'omission'>> {
   if (!publicStore) return { record, withheld: [] };
   const view = await readPublicView(publicStore, record, version, { clearance: onlyCleared ? 'required' : undefined });
-  const { record: shown, withheld, uncleared } = view;
-  return { record: shown, withheld, uncleared };
+  const { record: shown, withheld, uncleared, omission } = view;
+  return { record: shown, withheld, uncleared, omission };
 }

@@ -1,4 +1,5 @@
 // The options and the report of `publish`, which the CLI and the library share.
+import type { LeftOutCounts } from '../../pipeline/public/left-out.ts';
 
 export const siteLocales = ['da', 'en'] as const;
 export type SiteLocale = (typeof siteLocales)[number];
@@ -52,13 +53,15 @@ export interface LeftOut {
   readonly reason: LeftOutReason;
   /** Set on a second entry for `not-cleared`: these wait for the release of pages that were not checked. */
   readonly unchecked?: true;
+  /** Set on a further entry for `not-cleared`: their files need approval, even with `unreviewed`. */
+  readonly needsApproval?: true;
   readonly advice: string;
   readonly count: number;
   readonly documents: readonly ReportedDocument[];
 }
 
 /** It names closed documents, so it is never written into the site. */
-export interface PublishReport {
+export interface PublishReport extends LeftOutCounts {
   /** False if there was nothing to publish and no earlier site to empty. */
   readonly written: boolean;
   readonly published: number;

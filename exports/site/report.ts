@@ -1,10 +1,14 @@
 // Reports what was published, what was left out, and what to do about it.
-import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { isPublished } from './documents/archive.ts';
-import type { LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
-const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
+import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
+import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
+import { isPublished } from './documents/archive.ts';
+import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
+
+const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval', string>> = {
   'not-cleared': 'Not cleared for publication. Approve it in `minutebook review`, or add --unreviewed.',
+  'needs-approval':
+    'Its file needs approval, so not even --unreviewed publishes it. Approve it in `minutebook review`.',
   unchecked:
     'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   'closed-document': 'Marked as closed, or restricted by its metadata.',
@@ -18,13 +22,19 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked', string>> = {
     'The record is outdated and may show what the original hides, so it is not published until it is re-extracted. Run `minutebook reextract --apply`; if that fails, import the file again.',
 };
 
+/** Programs know only the reasons of earlier releases. */
+function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'unchecked' | 'needsApproval'> {
+  if (reason === 'unchecked') return { reason: 'not-cleared', unchecked: true };
+  return reason === 'needs-approval' ? { reason: 'not-cleared', needsApproval: true } : { reason };
+}
+
 export function reportOn(
   db: DatabaseSync,
   pdfErrors: ReadonlyMap<string, string>,
 ): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
   const rows = db
     .prepare(
-      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${isPublished}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled
+      `SELECT id, name, m.date, iif(m.id NOT NULL AND NOT ${isPublished}, 'superseded', reason) AS reason, message, cleared, reextracted, withheld, undecided, garbled, omission
         FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`,
     )
     .all();
@@ -38,11 +48,14 @@ export function reportOn(
     published: published.length,
     unreviewed: published.filter(({ cleared }) => cleared === 0).length,
     withheld: published.reduce((sum, { withheld }) => sum + Number(withheld), 0),
+    ...rows.reduce<LeftOutCounts>(
+      (sum, { omission }) => (omission ? withOmission(sum, JSON.parse(String(omission))) : sum),
+      {},
+    ),
     reextracted: published.filter(({ reextracted }) => reextracted === 1).length,
     leftOut: (Object.keys(advice) as (keyof typeof advice)[]).flatMap((reason) => {
       const documents = byReason.get(reason)?.map(reported);
-      const cause = reason === 'unchecked' ? ({ reason: 'not-cleared', unchecked: true } as const) : { reason };
-      return documents ? [{ ...cause, advice: advice[reason], count: documents.length, documents }] : [];
+      return documents ? [{ ...causeOf(reason), advice: advice[reason], count: documents.length, documents }] : [];
     }),
     undecided: published.flatMap(({ id, name, date, undecided }) =>
       undecided === '[]'

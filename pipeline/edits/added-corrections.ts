@@ -82,3 +82,25 @@ export const isRedactionMask = ({ inherited }: Pick<Correction, 'inherited'>): b
   inherited?.key.startsWith(redactionPrefix) === true;
 
 export const isReturnHold = ({ inherited }: Pick<Correction, 'inherited'>): boolean => inherited?.key === returnKey;
+
+/** The key of an inherited correction ends in the time at which a person hid the text, so in "@" if nobody did. */
+export const isInheritedWording = (correction: Pick<Correction, 'inherited'>): boolean =>
+  correction.inherited?.key.endsWith('@') === true && !isRedactionMask(correction);
+
+/**
+ * The numbers of the closures that minutebook has added because of wording. One that keeps text closed in a new reading
+ * of the file does not say why, so it counts only if no person has hidden or moved anything there.
+ */
+export function wordingCorrections(inputs: readonly DocumentInput[]): Set<number> {
+  const log = correctionLog(inputs).filter(({ undone }) => !undone);
+  const personal = new Set(personalCorrections(inputs).map(({ number }) => number));
+  const isKept = ({ number, inherited, changes }: LoggedCorrection): boolean =>
+    !inherited && !personal.has(number) && changes.every(({ op }) => op === 'close');
+  const withholds = ({ changes }: LoggedCorrection): boolean =>
+    changes.every((change) => change.op === 'close' || (change.op === 'mask' && change.unplaced));
+  const byWording = log.filter((each) => (isInheritedWording(each) && withholds(each)) || isKept(each));
+  const hasHidden =
+    inputs.some(({ kind }) => kind === 'boundary') ||
+    log.some((each) => !byWording.includes(each) && each.changes.some(({ op }) => op === 'close' || op === 'mask'));
+  return new Set(byWording.flatMap((each) => (hasHidden && isKept(each) ? [] : each.number)));
+}

@@ -38,7 +38,8 @@ export interface Receipt {
   readonly batch: string;
 }
 
-interface AcceptOptions extends Pick<RegisterOptions, 'aid' | 'inOrder' | 'onReplacement' | 'onReturn'> {
+interface AcceptOptions
+  extends Pick<RegisterOptions, 'aid' | 'answer' | 'onStricterAnswer' | 'inOrder' | 'onReplacement' | 'onReturn'> {
   readonly priority: Priority;
   /** Called before a scan is read on this machine, if the OCR models are missing. */
   readonly offerModels?: ModelsOffer | undefined;

@@ -1,5 +1,6 @@
 // The steps that every file takes into a store, whether it comes from `import`, `enqueue`, an upload or a bucket.
 
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import type { Build } from '../config/build.ts';
@@ -18,6 +19,7 @@ import { type Requested, requestImport } from '../store/records/requests.ts';
 import type { RunLog } from '../store/records/run-log.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
+import { answerAtIntake } from './publication-answer.ts';
 import { holdIfRemoved } from './returned.ts';
 
 export interface IntakeContext {
@@ -64,6 +66,10 @@ export async function withOpenFile<Value>(
 
 export interface RegisterOptions {
   readonly aid?: FindingAid | undefined;
+  /** Whether the files of the delivery are already public. */
+  readonly answer?: PublicationAnswer | undefined;
+  /** Called if the file is said to be already public, but still needs approval because of an earlier answer. */
+  readonly onStricterAnswer?: ((name: string) => void) | undefined;
   /** Delays the storing of metadata, for callers that register several files at once. */
   inOrder?(storeMetadata: () => Promise<boolean>): Promise<boolean>;
   /** The path of an earlier file of this run with the same bytes. */
@@ -92,6 +98,8 @@ export async function register(
   { store, build, log, offer }: IntakeContext,
   {
     aid,
+    answer,
+    onStricterAnswer,
     inOrder = (storeMetadata) => storeMetadata(),
     duplicateOf,
     durable = false,
@@ -100,7 +108,9 @@ export async function register(
   }: RegisterOptions,
 ): Promise<Registration> {
   const { sha256: id, name, size, relative } = original;
-  // Metadata goes first, so that no record is made without a supplied restriction.
+  // The answer and the metadata go first, so that no record is made without their restrictions.
+  const answered = await answerAtIntake(store, id, answer, replaces);
+  if (answered !== answer && duplicateOf === undefined) onStricterAnswer?.(name);
   const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);

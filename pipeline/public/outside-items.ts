@@ -22,8 +22,9 @@ export function publicTextOutsideItems(
 ): string | null {
   const { language } = record;
   if (view.record === null) return null;
-  const { hasClosed, maskedText } = restrictionsOf(record, text);
+  const { hasClosed, maskedText } = restrictionsOf(view.withoutWording?.() ?? record, text);
   if (hasClosed) return null;
+  if (view.withoutWording) return maskedText();
   const rest = blanked(text, harmlessIn(text, language));
   const sentences = lines.flatMap((line) => sentencesIn(rest, line, lexiconFor(language)));
   const signals = sentences.flatMap((sentence) => signalOf(sliceOf(rest, sentence), language, 'meta') ?? []);

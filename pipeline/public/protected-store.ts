@@ -1,4 +1,5 @@
 // The types that all public output and all requests to a model require. Only catalogue/protection/boundary.ts makes them.
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { DocumentKind } from '../../schemas/record.ts';
 import type { Store } from '../store/objects/store.ts';
 
@@ -42,6 +43,7 @@ export interface CheckedDocument {
   /** Set if it could not inherit from the files in `sources`. */
   readonly hold?: Hold;
   readonly sources?: readonly string[];
+  readonly answer?: PublicationAnswer | undefined;
   readonly filing?: Filing | undefined;
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;

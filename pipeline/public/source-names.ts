@@ -1,7 +1,9 @@
 // Leaves file names and web addresses out of the cleared view of a file with masks. A clearance covers only its pages.
+
 import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
 import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
 import { maskedName } from '../../schemas/redacted-text.ts';
+import { wordingCorrections } from '../edits/added-corrections.ts';
 import { readInputs } from '../store/edits/repository.ts';
 import type { Store } from '../store/objects/store.ts';
 
@@ -10,8 +12,9 @@ export async function withoutSourceNames(
   store: Store,
   view: MinutesRecord,
   full: MinutesRecord,
+  isAlreadyPublic: boolean,
 ): Promise<MinutesRecord> {
-  if (!(full.review?.masks?.length || (await hasMask(store, full.file.sha256)))) return view;
+  if (!(full.review?.masks?.length || (await hasMask(store, full.file.sha256, isAlreadyPublic)))) return view;
   const { sourceUrl: _, ...supplied } = view.supplied ?? {};
   const unlinked = (list: readonly Attachment[]): Attachment[] => list.map((one) => ({ ...one, url: null }));
   return {
@@ -23,7 +26,10 @@ export async function withoutSourceNames(
   };
 }
 
-async function hasMask(store: Store, fileId: string): Promise<boolean> {
-  const log = correctionLog(await readInputs(store, fileId));
-  return log.some(({ undone, changes }) => !undone && changes.some(({ op }) => op === 'mask'));
+async function hasMask(store: Store, fileId: string, isAlreadyPublic: boolean): Promise<boolean> {
+  const inputs = await readInputs(store, fileId);
+  const lifted = isAlreadyPublic ? wordingCorrections(inputs) : null;
+  return correctionLog(inputs).some(
+    ({ number, undone, changes }) => !undone && !lifted?.has(number) && changes.some(({ op }) => op === 'mask'),
+  );
 }

@@ -8,14 +8,17 @@ import { pagesOf, uncheckedPages } from '../../extractors/privacy/closures/unche
 import { overlaps } from '../../extractors/text/span.ts';
 import type { Issue } from '../../schemas/codes.ts';
 import { undecidedDisputes } from '../../schemas/dispute.ts';
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Evidence } from '../../schemas/evidence.ts';
 import type { Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import { readAnswer } from '../store/edits/publication-answers.ts';
 import type { Store } from '../store/objects/store.ts';
 import { documentState, readRecord, readText } from '../store/records/repository.ts';
 import { orCorruption } from '../system-errors.ts';
 import { isCleared } from './clearance.ts';
 import { allowedFields } from './fields.ts';
 import { historyFault } from './history.ts';
+import type { Omission } from './left-out.ts';
 import { withMasks } from './masked-facts.ts';
 import { needsReextraction } from './outdated.ts';
 import { type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
@@ -23,11 +26,14 @@ import { restrictionsOf } from './restrictions.ts';
 import { withoutSourceNames } from './source-names.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
 import { reasonToWithhold, type Withheld } from './withheld.ts';
+import { withoutWording } from './wording.ts';
 
 export interface PublicView {
   /** A valid record whose items keep their ids. Null if the whole document is withheld. */
   readonly record: MinutesRecord | null;
   readonly withheld: readonly Withheld[];
+  /** If the file is already public: the full record with only what people have hidden. Like `fullText`, it is not public. */
+  readonly withoutWording?: () => MinutesRecord;
 }
 
 export interface StoredView extends PublicView {
@@ -40,14 +46,18 @@ export interface StoredView extends PublicView {
   readonly outdated: boolean;
   /** The document has public parts, but is not cleared for publication. */
   readonly uncleared: boolean;
+  /** Omitted while the document is held. */
+  readonly omission?: Omission;
 }
 
 interface ViewOptions {
   /**
-   * With `required`, only a document that is cleared for publication has a view. With `assumed`, every document gets
-   * the view that it will have once it is cleared.
+   * With `required`, only a document that is cleared for publication has a view. With `assumed`, the others get the view
+   * that they will have once they are cleared, unless their files need approval.
    */
   readonly clearance?: 'required' | 'assumed' | undefined;
+  /** For the person who is to approve it: a file that needs approval has its view already. Never for the public. */
+  readonly isPreview?: boolean | undefined;
   /** The canonical text, if the caller has it already. */
   readonly text?: string;
 }
@@ -61,7 +71,7 @@ export function readPublicView(
   version: string,
   options: ViewOptions = {},
 ): Promise<StoredView> {
-  return readView(store, record, version, options, holdOn(store, record.id, version));
+  return readView(store, record, version, options, holdOn(store, record.id, version), store.checked[record.id]?.answer);
 }
 
 /** The same for the current record of a document. Null if it has none. */
@@ -86,7 +96,8 @@ export type WithheldParts = Omit<StoredView, 'record'>;
 
 /** Tells the archivist what a record withholds as it is stored. It gives no view that could be published. */
 export async function readWithheldParts(store: Store, record: MinutesRecord, version: string): Promise<WithheldParts> {
-  const { record: _, ...parts } = await readView(store, record, version, {}, null);
+  const answer = await readAnswer(store, record.file.sha256);
+  const { record: _, ...parts } = await readView(store, record, version, { isPreview: true }, null, answer);
   return parts;
 }
 
@@ -94,25 +105,47 @@ async function readView(
   store: Store,
   record: MinutesRecord,
   version: string,
-  { clearance, text: given }: ViewOptions,
+  { clearance, isPreview, text: given }: ViewOptions,
   hold: Hold | null,
+  answer: PublicationAnswer | undefined,
 ): Promise<StoredView> {
   const fault =
     (await historyFault(store, record, version)) ?? hold ?? ((await needsReextraction(store, record)) && 'outdated');
   if (fault) return heldView(record.id, fault);
+  const omission = (shown: MinutesRecord | null, awaitsApproval = false): Omission => ({
+    items: record.items.length - (shown?.items.length ?? 0),
+    answer,
+    awaitsApproval,
+  });
+  if (answer === 'needs-approval' && !isPreview && !isCleared(record)) {
+    const uncleared = clearance === 'required';
+    return {
+      record: null,
+      withheld: [],
+      fullText: () => null,
+      outdated: false,
+      uncleared,
+      omission: omission(null, true),
+    };
+  }
+  const isAlreadyPublic = answer === 'already-public';
+  const source = isAlreadyPublic ? await withoutWording(store, record) : record;
   const bytes = given === undefined && (await orCorruption(readText(store, record, version)));
   const text = given ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null);
-  const { record: shown, withheld } = publicView(record, text);
+  const { record: shown, withheld } = publicView(source, text);
   const view = {
     record: shown,
     withheld,
     fullText: () => text,
     outdated: false,
-    uncleared: shown !== null && !isCleared(record),
+    uncleared: shown !== null && !isAlreadyPublic && !isCleared(record),
+    omission: omission(shown),
+    ...(isAlreadyPublic && { withoutWording: () => source }),
   };
   if (shown === null || clearance === undefined) return view;
-  if (clearance === 'required' && view.uncleared) return { ...view, record: null, withheld: [] };
-  return { ...view, record: await withoutSourceNames(store, shown, record) };
+  if (clearance === 'required' && view.uncleared)
+    return { ...view, record: null, withheld: [], omission: omission(null) };
+  return { ...view, record: await withoutSourceNames(store, shown, record, isAlreadyPublic) };
 }
 
 /** True if `publicView` withholds the whole document. It is much quicker than taking that view. */

@@ -100,7 +100,7 @@ export function addPublicationRoutes(app: App, context: ServerContext): void {
         signal.throwIfAborted();
         const publicStore = await context.protect(id);
         const { state, document } = await readCorrections(store, id);
-        const pdfs = await openPublicPdfs(publicStore, { signal });
+        const pdfs = await openPublicPdfs(publicStore, { signal, isPreview: true });
         return pdfs.build(state.record, document.record?.version ?? '').finally(pdfs.close);
       });
       return reply.type('application/pdf').send(bytes);

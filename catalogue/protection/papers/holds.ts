@@ -1,6 +1,8 @@
 // The correction that withholds a file for the closed listings that it may be.
+
 import { attachmentKey, isAttachmentHold } from '../../../pipeline/edits/added-corrections.ts';
 import { slug } from '../../links/names.ts';
+import { markedAsPersonal } from '../already-public.ts';
 import { closedSince } from '../closures.ts';
 import { keyOf, type Meeting, type Protection } from '../meeting.ts';
 import type { ClosedListing } from './closed.ts';
@@ -16,11 +18,14 @@ export function closedPaperHold(
     const source = sources.find(({ record }) => record.id === listing.meeting);
     if (source === undefined) return [];
     const [item, attachment] = [listing.item, listing.attachment].map((id) => id?.slice(listing.meeting.length + 1));
-    const key = keyOf(source.record.meeting.date, slug(listing.quote), closedSince(source, item, attachment));
-    return known.some((each) => each?.includes(key)) ? [] : { ...listing, key };
+    const since = closedSince(source, item, attachment);
+    const key = keyOf(source.record.meeting.date, slug(listing.quote), since);
+    const isByPerson = since !== '' || source.record.supplied?.restricted === true;
+    return known.some((each) => each?.includes(key)) ? [] : { ...listing, key, isByPerson };
   });
   const [first] = missing;
   if (first === undefined) return [];
   const key = attachmentKey([...new Set(missing.map((each) => each.key))]);
-  return [{ inherited: { document: first.meeting, key }, quote: first.quote, isUnplaced: true }];
+  const hold = { inherited: { document: first.meeting, key }, quote: first.quote, isUnplaced: true };
+  return [missing.some(({ isByPerson }) => isByPerson) ? markedAsPersonal(hold) : hold];
 }

@@ -2,6 +2,7 @@
 
 import { linesOutsideItems, passageRows } from '../../../catalogue/rows/passage-rows.ts';
 import { garbledPages } from '../../../pipeline/public/garbled.ts';
+import type { Omission } from '../../../pipeline/public/left-out.ts';
 import { publicTextOutsideItems } from '../../../pipeline/public/outside-items.ts';
 import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
 import { publicMatches } from '../../../pipeline/public/undecided.ts';
@@ -31,9 +32,8 @@ export interface Content {
   readonly appendices: readonly string[];
 }
 
-export type Verdict = ReportedDocument &
-  (
-    | { readonly reason: LeftOutReason | 'unchecked' }
+export type Verdict = ReportedDocument & { readonly omission?: Omission | undefined } & (
+    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' }
     | {
         readonly version: string;
         readonly cleared: boolean;
@@ -56,9 +56,11 @@ export async function judge(
   if (loaded === null || loaded instanceof Error)
     return { id, name: `${shortId(id)}.pdf`, reason: 'damaged', message: loaded?.message ?? 'It was just deleted.' };
   const { record } = loaded;
-  const named = { id, name: record.file.name };
-  if (!matches(filter, record)) return { ...named, reason: 'filtered' };
+  const { name } = record.file;
+  if (!matches(filter, record)) return { id, name, reason: 'filtered' };
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
+  const named = { id, name, omission: view.omission };
+  if (view.omission?.awaitsApproval) return { ...named, reason: 'needs-approval' };
   if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };
   if (view.outdated) return { ...named, reason: 'outdated' };
   if (view.uncleared && !unreviewed) return { ...named, reason: 'not-cleared' };
@@ -80,7 +82,7 @@ export async function judge(
     version,
     cleared: !view.uncleared,
     reviewed: record.review?.status === 'reviewed',
-    undecided: publicMatches(record),
+    undecided: publicMatches(view.withoutWording?.() ?? record),
     garbled: garbledPages(record),
     content,
   };

@@ -30,6 +30,7 @@ export async function updateCache(
   const fingerprintOf = ({ records, revision, isOutdated, damage }: StoredFile): string =>
     keyOf(
       criteria,
+      run.store.checked[records[0]?.id ?? '']?.answer,
       damage ?? revision,
       isOutdated && currentVersion,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
@@ -112,13 +113,15 @@ async function judgeFiles(
 }
 
 function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) => void {
-  const leaveOut = db.prepare('INSERT INTO site_documents (id, file, name, reason, message) VALUES (?, ?, ?, ?, ?)');
-  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
+  const leaveOut = db.prepare(
+    'INSERT INTO site_documents (id, file, name, omission, reason, message) VALUES (?, ?, ?, ?, ?, ?)',
+  );
+  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)');
   const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
   const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
   const writeSignature = signatureWriter(db);
   return (file, verdict) => {
-    const document = [verdict.id, file.id, verdict.name];
+    const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
     const { version, cleared, reviewed, undecided, garbled, content } = verdict;
     const { record, withheldItems, withheldAttachments, text } = content;
@@ -139,7 +142,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict) =
       version,
       ...flags,
       withheld,
-      digestOf(`${reviewed} ${json}`),
+      digestOf(`${reviewed} ${json}${verdict.omission?.answer ?? ''}`),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),

@@ -71,7 +71,11 @@ export function withCorrectedAccess(
 }
 
 /** The spans for which the last change is `op`. */
-function replayed(start: readonly Span[], changes: readonly AccessChange[], op: AccessChange['op']): readonly Span[] {
+export function replayed(
+  start: readonly Span[],
+  changes: readonly AccessChange[],
+  op: AccessChange['op'],
+): readonly Span[] {
   let spans = start;
   for (const change of changes) {
     const rest = spans.flatMap((span) => [

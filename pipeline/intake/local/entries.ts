@@ -40,9 +40,10 @@ export async function* eachNewContent(
   {
     aid,
     skipped = [],
-    onReplacement,
-    onReturn,
-  }: Pick<RegisterOptions, 'aid' | 'onReplacement' | 'onReturn'> & { readonly skipped?: readonly Skipped[] } = {},
+    ...options
+  }: Pick<RegisterOptions, 'aid' | 'answer' | 'onStricterAnswer' | 'onReplacement' | 'onReturn'> & {
+    readonly skipped?: readonly Skipped[];
+  } = {},
 ): AsyncIterable<Entry> {
   for (const { path } of skipped.filter(({ reason }) => reason === 'cannot be opened'))
     intake.log?.write({ event: 'refused', path, code: 'bad_args', message: 'It is unreadable or a broken link.' });
@@ -54,8 +55,7 @@ export async function* eachNewContent(
     first.set(id, earlier ?? source);
     const { requested, profile } = await register(source, opened, intake, {
       aid,
-      onReplacement,
-      onReturn,
+      ...options,
       duplicateOf: earlier?.path,
     });
     if (requested === null) return { outcome: { ...blank, source, id, status: 'duplicate', duplicateOf: earlier } };

@@ -40,7 +40,11 @@ export interface PublicPdfs {
   close(): Promise<void>;
 }
 
-export async function openPublicPdfs(store: ProtectedStore, options: PdfWriterOptions = {}): Promise<PublicPdfs> {
+/** `isPreview` is as for `readPublicView`. */
+export async function openPublicPdfs(
+  store: ProtectedStore,
+  { isPreview, ...options }: PdfWriterOptions & { readonly isPreview?: boolean } = {},
+): Promise<PublicPdfs> {
   const writer = await openPdfWriter(store, options);
   async function rebuild<Value>(
     record: MinutesRecord,
@@ -48,7 +52,7 @@ export async function openPublicPdfs(store: ProtectedStore, options: PdfWriterOp
     use: (file: string, pages: number[]) => Promise<Value>,
   ): Promise<Value> {
     const { startPdfA } = await import('../pdf-writer/pdfa.ts');
-    const { meeting, shown } = await readPublicMeeting(store, record, version);
+    const { meeting, shown } = await readPublicMeeting(store, record, version, isPreview);
     const label = omissionLabel(shown.language);
     return writer.withOriginal(record.file.sha256, async (path, output) => {
       const pages: number[] = [];
@@ -86,11 +90,12 @@ export async function readPublicMeeting(
   store: ProtectedStore,
   record: MinutesRecord,
   version: string,
+  isPreview = false,
 ): Promise<{ meeting: PublicMeeting; shown: MinutesRecord }> {
   const { pages, range } = await readMeeting(store, record.id);
   const layout = layOut(pages);
   const isSameText = hash('sha256', layout.text) === record.extraction.textSha256;
-  const view = isSameText ? await readPublicView(store, record, version, { text: layout.text }) : null;
+  const view = isSameText ? await readPublicView(store, record, version, { text: layout.text, isPreview }) : null;
   if (view === null || view.outdated)
     throw new MinutebookError(
       'conflict',
@@ -98,11 +103,12 @@ export async function readPublicMeeting(
     );
   const shown = view.record;
   if (shown === null) throw new MinutebookError('bad_args', 'The whole document is withheld from the public.');
-  const restrictions = restrictionsOf(record, layout.text);
+  const source = view.withoutWording?.() ?? record;
+  const restrictions = restrictionsOf(source, layout.text);
   const areas = textLayerOf(layout, range).index.pages;
   const meeting = {
     layout,
-    open: openLinesOf(record, { ...view, record: shown }, restrictions, layout),
+    open: openLinesOf(source, { ...view, record: shown }, restrictions, layout),
     masked: restrictions.maskedText(),
     shared: {
       first: areas.find(({ before }) => before.length > 0)?.number ?? null,

@@ -19,7 +19,10 @@ export async function noteEdit(store: Store, fileId: string): Promise<void> {
   for (const number of numbers.slice(0, -keptNotes)) await store.delete(keyOf(number));
 }
 
-/** The files that were edited after the note `seen`. They are null if the notes do not reach back that far. */
+/** For an edit of so many files that listing the store is cheaper. */
+export const noteEditOfMany = (store: Store): Promise<void> => noteEdit(store, 'many');
+
+/** The files that were edited after the note `seen`. They are null if the notes do not name them all. */
 export async function editedSince(store: Store, seen: number): Promise<{ last: number; files: string[] | null }> {
   const [own, next] = seen > 0 ? await Promise.all([store.stat(keyOf(seen)), store.stat(keyOf(seen + 1))]) : [];
   if (own && !next) return { last: seen, files: [] };

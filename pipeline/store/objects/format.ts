@@ -13,7 +13,9 @@ const transcriptionFormat = 4;
 /** Likewise, with the first input that 0.7.0 cannot read, such as a page that a model transcribed. */
 const modelTextFormat = 5;
 /** Likewise, with the first file that LibreOffice has converted. */
-const latestFormat = 6;
+const conversionFormat = 6;
+/** Likewise, with the first file that needs approval. */
+const latestFormat = 7;
 
 const markAs = (store: Store, format: number): Promise<unknown> =>
   store.putIfAbsent(`format/${format}.json`, Buffer.from(`${JSON.stringify({ format })}\n`));
@@ -21,7 +23,8 @@ const markAs = (store: Store, format: number): Promise<unknown> =>
 export const markTranscriptions = (store: Store): Promise<unknown> => markAs(store, transcriptionFormat);
 export const markArchiveMasks = (store: Store): Promise<unknown> => markAs(store, transcriptionFormat);
 export const markFormat5 = (store: Store): Promise<unknown> => markAs(store, modelTextFormat);
-export const markConversions = (store: Store): Promise<unknown> => markAs(store, latestFormat);
+export const markConversions = (store: Store): Promise<unknown> => markAs(store, conversionFormat);
+export const markNeedsApproval = (store: Store): Promise<unknown> => markAs(store, latestFormat);
 
 /** Throws `upgrade_required` for a newer format. With `mark`, labels an older store as current unless it is read-only. */
 export async function checkFormat(store: Store, { mark }: { readonly mark: boolean }): Promise<void> {

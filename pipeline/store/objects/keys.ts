@@ -35,6 +35,8 @@ export const keys = {
   history: (id: string, entry: string) => `history/${id}/${entry}`,
   /** The common prefix of a file's stored inputs. */
   inputs: (id: string) => `history/${id}/input.`,
+  /** The common prefix of the answers to whether a file is already public. */
+  publicationAnswers: (id: string) => `publication/${id}/`,
   /** Made by one machine, written as record and text by another, and then removed. */
   staged: (id: string, version: string) => `staged/${id}/${version}.json.gz`,
   /** Pages that are not for keeping, from one machine to the next; removed when the document is extracted. */
@@ -62,6 +64,7 @@ export const documentFolders: readonly string[] = [
   'answers',
   'model-jobs',
   'sources',
+  'publication',
   'history',
 ];
 
