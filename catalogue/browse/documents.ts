@@ -1,6 +1,7 @@
 // Lists documents by meeting date, a page at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
+import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import { documentKind } from '../../schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';
@@ -63,6 +64,9 @@ const documentRow = z.object({
   grade,
   review: review.nullable(),
   cleared: z.boolean().describe('for publication, by itself or by a review'),
+  publicationAnswer: publicationAnswer
+    .nullable()
+    .describe('whether its file is already public; null in the public view'),
   supersededBy: optionalText.describe('the preferred version of this document'),
   extract: z.boolean().describe('true if it holds one item of a meeting that has other files'),
   firstPage: z.int(),
@@ -106,6 +110,7 @@ const selectRows = (tables: string): string =>
   `SELECT d.id, d.name, coalesce(b.organization, m.organization) AS organization, ${shownBodyName('m')} AS body,
       m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, m.extract, d.first_page AS firstPage, d.pages,
       d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
+          d.publication_answer AS publicationAnswer,
       (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
       (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
       ${undecided} AS disputes

@@ -69,7 +69,7 @@ export interface RegisterOptions {
   /** Whether the files of the delivery are already public. */
   readonly answer?: PublicationAnswer | undefined;
   /** Called if the file is said to be already public, but still needs approval because of an earlier answer. */
-  readonly onStricterAnswer?: ((name: string) => void) | undefined;
+  readonly onStricterAnswer?: ((file: { readonly id: string; readonly name: string }) => void) | undefined;
   /** Delays the storing of metadata, for callers that register several files at once. */
   inOrder?(storeMetadata: () => Promise<boolean>): Promise<boolean>;
   /** The path of an earlier file of this run with the same bytes. */
@@ -110,7 +110,7 @@ export async function register(
   const { sha256: id, name, size, relative } = original;
   // The answer and the metadata go first, so that no record is made without their restrictions.
   const answered = await answerAtIntake(store, id, answer, replaces);
-  if (answered !== answer && duplicateOf === undefined) onStricterAnswer?.(name);
+  if (answered !== answer && duplicateOf === undefined) onStricterAnswer?.({ id, name });
   const hasNewMetadata = await inOrder(() => supplyAtIntake(store, aid, file, id));
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);

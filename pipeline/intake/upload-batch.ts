@@ -1,4 +1,5 @@
 // Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
+import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
 import type { Replacement } from '../../schemas/replacement.ts';
 import type { ReturnedFile } from '../../schemas/returned-file.ts';
 import { supplyAtIntake } from '../edits/metadata/supply.ts';
@@ -30,6 +31,7 @@ interface UploadContext {
   readonly rebuilder: Rebuilder;
   readonly limits: { readonly uploadBytes: number; readonly filesPerUpload: number };
   readonly listing: ListingOptions;
+  readonly answer?: PublicationAnswer | undefined;
   readonly offerModels?: ModelsOffer | undefined;
   /** Called for each PDF, scan and ZIP entry. */
   onFile(file: UploadedFile): void;
@@ -46,6 +48,8 @@ export class UploadBatch {
   readonly skipped: Skipped[] = [];
   readonly replacements: Replacement[] = [];
   readonly returned: ReturnedFile[] = [];
+  /** Said to be already public, although an earlier answer holds. */
+  readonly stillNeedApproval: { readonly id: string; readonly name: string }[] = [];
   readonly metadata = new UploadMetadata();
   readonly #id: string;
   readonly #context: UploadContext;
@@ -102,6 +106,8 @@ export class UploadBatch {
           offerModels: this.#context.offerModels,
           batch: this.#id,
           aid: this.metadata.aid,
+          answer: this.#context.answer,
+          onStricterAnswer: (stricter) => void this.stillNeedApproval.push(stricter),
           onReplacement,
           onReturn,
         })

@@ -1,4 +1,5 @@
 // The start page: uploads, failures, the coverage chart and the document list.
+import { UploadQuestion } from '../publication/upload-question.tsx';
 import './archive.css';
 import { type ReactNode, useState } from 'react';
 import type { Overview } from '../../../catalogue/browse/overview.ts';
@@ -51,6 +52,7 @@ export function ArchivePage(): ReactNode {
       </div>
       <ModelsOffer />
       <UploadList />
+      {canReview && <UploadQuestion />}
       {canReview && !!query.data?.documents && query.data.waiting === 0 && <OrganizationQuestion />}
       {canReview && <ModelNotice hasFiles={hasFiles} onOpen={() => setShowsModel(true)} />}
       {canReview && !!query.data?.documents && query.data.waiting === 0 && (

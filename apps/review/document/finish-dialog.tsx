@@ -1,4 +1,5 @@
 // The dialog that finishes a document: it marks the facts as reviewed, and asks whether they may be published.
+import { messages as answerMessages } from '../publication/messages.ts';
 import { type ReactNode, useState } from 'react';
 import { unpublishedItems } from '../../../extractors/privacy/closures/unchecked.ts';
 import { isCleared } from '../../../pipeline/public/clearance.ts';
@@ -15,7 +16,9 @@ import { useWorkspace } from './workspace.ts';
 export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(finishMessages);
   const workspace = useWorkspace();
-  const { state, record, doubts, optional } = workspace;
+  const { state, record, answer, doubts, optional } = workspace;
+  const { counts } = useMessages(answerMessages);
+  const isApproved = answer === 'already-public' || isCleared(record);
   // The website tells its readers that a person has checked a reviewed document, so open doubts need a deliberate tick.
   const [reviews, setReviews] = useState(doubts.size + optional === 0);
   const [opensNext, setOpensNext] = useState(true);
@@ -37,15 +40,15 @@ export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
         <label>
           <input type="checkbox" checked={opensNext} onChange={() => setOpensNext(!opensNext)} /> {t.next}
         </label>
-        {isCleared(record) ? <p>{t.cleared}</p> : <PublicationQuestion onClose={onClose} />}
+        {isApproved ? <p>{answer === 'already-public' ? counts : t.cleared}</p> : <PublicationQuestion onClose={onClose} />}
         <div className="row">
-          {!isCleared(record) && (
+          {!isApproved && (
             <Button variant="primary" onClick={() => finish('clear')}>
               {t.yes}
             </Button>
           )}
-          <Button variant={isCleared(record) ? 'primary' : 'default'} onClick={() => finish()}>
-            {isCleared(record) ? t.finish : t.no}
+          <Button variant={isApproved ? 'primary' : 'default'} onClick={() => finish()}>
+            {isApproved ? t.finish : t.no}
           </Button>
         </div>
       </div>

@@ -1,4 +1,5 @@
 // The API requests of the document page.
+import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { CorrectionState, Suggestion, SuggestionList } from '../../../schemas/edits/correction.ts';
@@ -43,6 +44,17 @@ async function correctionState(id: string): Promise<CorrectionState> {
 async function recordState(id: string): Promise<CorrectionState> {
   const record = await api<MinutesRecord>(`/v1/documents/${id}/record`);
   return { id, record, revision: '', status: record.review?.status ?? 'unreviewed', undoable: null, corrections: [] };
+}
+
+/** Undefined until it is loaded. */
+export function usePublicationAnswer({ id, revision }: CorrectionState): DocumentAnswer | undefined {
+  return useQuery({
+    queryKey: ['publication-answer', id, revision],
+    queryFn: ({ signal }) => api<DocumentAnswer>(`/v1/documents/${id}/publication-answer`, { signal }),
+    placeholderData: (previous, query) => (query?.queryKey[1] === id ? previous : undefined),
+    gcTime: 0,
+    enabled: useCan('read'),
+  }).data;
 }
 
 export function usePageIndex(record: MinutesRecord, enabled: boolean): UseQueryResult<PageIndex> {

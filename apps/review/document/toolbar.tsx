@@ -1,5 +1,6 @@
 // The title and status of a document, and the actions on the whole of it.
 
+import { messages as answerMessages } from '../publication/messages.ts';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
@@ -26,8 +27,11 @@ export function Toolbar(): ReactNode {
   const t = useMessages(messages);
   const { closed } = useMessages(factMessages);
   const format = useFormat();
-  const { record, state, meetings } = useWorkspace();
-  const { meeting, file, supplied, closures, review } = record;
+  const { record, effective, answer, state, meetings } = useWorkspace();
+  const { meeting, file, supplied } = record;
+  const { closures, review } = effective;
+  const { badges } = useMessages(answerMessages);
+  const isAlreadyPublic = answer === 'already-public';
   const publishing = useMessages(publishingMessages);
   const canReview = useCan('review');
   const outline = useMeetingOutline();
@@ -59,8 +63,9 @@ export function Toolbar(): ReactNode {
         </span>
       )}
       {review?.lostMasks && <Badge tone="danger">{publishing.withheld}</Badge>}
-      {isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
-      {review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}
+      {answer && (isAlreadyPublic || !isCleared(record)) && <Badge tone="info">{badges[answer]}</Badge>}
+      {!isAlreadyPublic && isCleared(record) && <Badge tone="success">{publishing.cleared}</Badge>}
+      {!isAlreadyPublic && review?.clearance === 'lapsed' && <Badge tone="warning">{publishing.lapsed}</Badge>}
       {meetings.length > 1 && (
         <span>
           <CommandButton name="previousMeeting" symbol="←" />

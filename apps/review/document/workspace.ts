@@ -1,5 +1,6 @@
 // The state that the parts of the document page share.
 
+import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
 import { type Reason, withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
 import type { CorrectionState } from '../../../schemas/edits/correction.ts';
@@ -15,13 +16,17 @@ import { type Fact, factsOf } from './facts/facts.ts';
 import { withDisputes, withGaps, withoutAnswered } from './facts/gaps.ts';
 import { withMasks } from './facts/masks.ts';
 import { type PageView, usePageView } from './pages/page-view.ts';
-import { useMaskSuggestions, useMeetings, useSuggestions } from './queries.ts';
+import { useMaskSuggestions, useMeetings, usePublicationAnswer, useSuggestions } from './queries.ts';
 
 export type Tab = 'facts' | 'check' | 'meeting' | 'papers' | 'history' | 'details';
 
 export interface Workspace {
   readonly state: CorrectionState;
   readonly record: MinutesRecord;
+  /** Whether its file is already public. */
+  readonly answer: PublicationAnswer | null;
+  /** The record with the closures that the public view follows. Those of wording do not count in a public file. */
+  readonly effective: MinutesRecord;
   readonly facts: readonly Fact[];
   /** Those that To check lists. */
   readonly doubts: Doubts;
@@ -75,22 +80,30 @@ function latestOfFacts({ id, undoable, corrections }: CorrectionState): { docume
   return latest?.changes.some(({ role }) => role) ? { document: id, number: latest.number } : null;
 }
 
+function withAccessOf(record: MinutesRecord | undefined, facts: readonly Fact[]): readonly Fact[] {
+  if (record === undefined) return facts;
+  const closed = new Map(factsOf(record).map(({ key, isClosed }) => [key, isClosed]));
+  return facts.map((fact) => (fact.isClosed && closed.get(fact.key) === false ? { ...fact, isClosed: false } : fact));
+}
+
 export function useWorkspaceState(state: CorrectionState): Workspace {
   const { record } = state;
   const canReview = useCan('review');
   const suggestions = useSuggestions(state);
   const contacts = useMaskSuggestions(state);
   const isConfirmed = useSeries(state.id)?.confirmed ?? false;
+  const { answer = null, withoutWording } = usePublicationAnswer(state) ?? {};
+  const effective = withoutWording ?? record;
   const facts = useMemo(() => {
-    const found = factsOf(state.record);
+    const found = withAccessOf(withoutWording, factsOf(state.record));
     const listed = canReview
       ? withGaps(found, state, suggestions ?? [])
       : withDisputes(found, state.record).filter(({ group, text }) => group !== 'meeting' || text !== '');
-    return withMasks(isConfirmed ? withoutAnswered(listed) : listed, state, contacts ?? []);
-  }, [state, suggestions, contacts, canReview, isConfirmed]);
+    return withMasks(isConfirmed ? withoutAnswered(listed) : listed, state, contacts ?? [], withoutWording?.review);
+  }, [state, withoutWording, suggestions, contacts, canReview, isConfirmed]);
   const [showsOptional, setShowsOptional] = useState(() => localStorage.getItem(optionalKey) === 'true');
   const allDoubts = useMemo(() => doubtsOf(facts), [facts]);
-  const likelyErrors = useMemo(() => withoutOptional(allDoubts), [allDoubts]);
+  const likelyErrors = useMemo(() => withoutOptional(allDoubts, answer === 'already-public'), [allDoubts, answer]);
   const doubts = showsOptional ? allDoubts : likelyErrors;
   const cursor = useCursor(record, facts);
   const [tab, setTab] = useState<Tab>('facts');
@@ -110,6 +123,8 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   return {
     state,
     record,
+    answer,
+    effective,
     facts,
     doubts,
     optional: doubtCount(allDoubts) - doubtCount(likelyErrors),
@@ -119,7 +134,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
       setShowsOptional(!showsOptional);
     },
     listed: tab === 'check' ? ranked(facts.filter(isToCheck), doubts) : facts,
-    withheld: useMemo(() => withheldItems(record, record.closures ?? []), [record]),
+    withheld: useMemo(() => withheldItems(effective, effective.closures ?? []), [effective]),
     meetings: useMeetings(record).data?.meetings ?? [],
     cursor,
     editor: useEditor(state),

@@ -1,4 +1,5 @@
 // The buttons that edit the metadata of a document and remove it, for the keys that may.
+import { AnswerButton } from '../publication/answer-dialog.tsx';
 import './manage.css';
 import { type ReactNode, useState } from 'react';
 import type { MinutesRecord } from '../../../schemas/record.ts';
@@ -19,6 +20,7 @@ export function DocumentActions({ record }: { readonly record: MinutesRecord }):
   return (
     <div className="row">
       {canEdit && <Button onClick={() => setOpen('metadata')}>{t.metadata.title}…</Button>}
+      {canEdit && <AnswerButton documents={[record.id]} />}
       <KindSwitch record={record} />
       {isAdmin && (
         <Button variant="danger" onClick={() => setOpen('removal')}>

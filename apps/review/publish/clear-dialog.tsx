@@ -1,5 +1,6 @@
 // Clears several documents for publication, withdraws their clearances or releases their pages, after a confirmation.
 
+import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -22,6 +23,8 @@ import { messages } from './messages.ts';
 
 export interface Selected {
   readonly id: string;
+  readonly file: string;
+  readonly publicationAnswer: PublicationAnswer | null;
   readonly name: string;
   readonly date: string | null;
   /** As it was listed. A document that has changed since is not cleared. */
@@ -120,7 +123,8 @@ async function release({ id, revision }: Selected): Promise<string | null> {
 }
 
 /** A review that also cleared is left alone, because undoing it would lose its confirmed facts. */
-async function withdraw({ id }: Selected): Promise<string | null> {
+async function withdraw({ id, publicationAnswer }: Selected): Promise<string | null> {
+  if (publicationAnswer === 'already-public') return 'alreadyPublic';
   let state = await corrections(id);
   const clearances = state.corrections.filter((each) => each.state !== 'undone' && each.changes[0]?.op === 'clear');
   for (const { number } of clearances)

@@ -1,5 +1,8 @@
 // Lists the documents by what the public gets of them, and lets the user select some to clear, withdraw or release.
 
+import { AnswerButton } from '../publication/answer-dialog.tsx';
+import { messages as answerMessages } from '../publication/messages.ts';
+import { Badge } from '../ui/badge.tsx';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
@@ -54,30 +57,30 @@ export function Documents(): ReactNode {
 function List(filters: { readonly publication: (typeof statuses)[number]; readonly q: string }): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
+  const { badges } = useMessages(answerMessages);
   const query = useCataloguePages('/v1/publication', filters, (page: PublicationPage) => page.documents);
   const [selected, setSelected] = useState<readonly Selected[]>([]);
   const [isConfirming, setConfirming] = useState(false);
   const [previewed, setPreviewed] = useState<Row | null>(null);
   const selectAll = useMutation({ mutationFn: () => wholeList(filters, query.data ?? []), onSuccess: setSelected });
   const op = ({ waiting: 'clear', public: 'withdraw', withheld: 'release' } as const)[filters.publication];
-  const isSelectable = op !== 'release' || query.data?.some(({ withheld }) => withheld[0]?.reason === 'unchecked');
+  const hasAction = op !== 'release' || query.data?.some(({ withheld }) => withheld[0]?.reason === 'unchecked');
   const toggle = (row: Row, isOn: boolean): void =>
     setSelected(isOn ? [...selected, row] : selected.filter(({ id }) => id !== row.id));
   const rowOf = (row: Row): ReactNode => (
     <li key={row.id}>
-      {isSelectable && (
         <input
           type="checkbox"
           aria-label={format.meeting(row.name, row.date)}
           checked={selected.some(({ id }) => id === row.id)}
           onChange={(event) => toggle(row, event.target.checked)}
         />
-      )}
       <div>
         <Link href={links.document(row.id)}>
           {[row.body ?? row.name, row.date && format.date(row.date)].filter(Boolean).join(' · ')}
         </Link>{' '}
-        <small className="muted">{row.name}</small>
+        <small className="muted">{row.name}</small>{' '}
+        {row.publicationAnswer && (row.publicationAnswer === 'already-public' || !row.cleared) && <Badge tone="info">{badges[row.publicationAnswer]}</Badge>}
         <Details row={row} />
       </div>
       {op !== 'release' && (
@@ -93,7 +96,7 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
   };
   return (
     <>
-      {isSelectable && !!query.data?.length && (
+      {!!query.data?.length && (
         <div className="row">
           <Button
             disabled={selectAll.isPending}
@@ -101,13 +104,14 @@ function List(filters: { readonly publication: (typeof statuses)[number]; readon
           >
             {selected.length > 0 ? t.selectNone : t.selectAll}
           </Button>
-          <Button
+          {hasAction && <Button
             variant={op === 'clear' ? 'primary' : 'danger'}
             disabled={selected.length === 0}
             onClick={() => setConfirming(true)}
           >
             {t[op].action(selected.length)}…
-          </Button>
+          </Button>}
+          <AnswerButton documents={[...new Map(selected.map(({ id, file }) => [file, id])).values()]} onSaved={() => setSelected([])} />
         </div>
       )}
       <Failure error={selectAll.error} />

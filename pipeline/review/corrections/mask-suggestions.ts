@@ -1,5 +1,7 @@
 // Suggests masks for what the public can still read: e-mail addresses, telephone numbers and people in sensitive matters.
 
+import { withoutWording } from '../../public/wording.ts';
+import { readAnswer } from '../../store/edits/publication-answers.ts';
 import { sharedLength } from '../../../extractors/annotations/spans.ts';
 import { findWords } from '../../../extractors/annotators/model/pointers.ts';
 import { answeredPersons } from '../../../extractors/annotators/model/private-persons.ts';
@@ -27,7 +29,9 @@ import { findCorrections, withLayout } from './state.ts';
 
 /** An outdated record has none. */
 export async function readMaskSuggestions(store: Store, state: CorrectionState): Promise<MaskSuggestionList> {
-  const source = await withLayout(store, state);
+  const isAlreadyPublic = (await readAnswer(store, state.record.file.sha256)) === 'already-public';
+  const record = isAlreadyPublic ? await withoutWording(store, state.record) : state.record;
+  const source = await withLayout(store, { ...state, record });
   if (source === null) return { textSha256: null, suggestions: [], sensitiveNames: [], people: [] };
   const { textSha256 } = state.record.extraction;
   const pointed = answeredPersons(source.layout, (await readMeeting(store, state.id)).inputs);

@@ -1,4 +1,5 @@
 // Groups files into upload requests. Those that the server has to match or join are packed into a ZIP file.
+import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
 import { Zip, ZipPassThrough } from 'fflate';
 import { imageExtension, isJpeg2000, mayBeText } from '../../../../pipeline/formats/file-kind.ts';
 import {
@@ -11,6 +12,7 @@ import {
 export interface UploadOptions {
   readonly textFiles: boolean;
   readonly joinPages: boolean;
+  readonly answer?: PublicationAnswer | undefined;
 }
 
 export interface UploadRequest extends UploadOptions {
@@ -25,8 +27,8 @@ const bytesOf = async (blob: Blob): Promise<Uint8Array> => new Uint8Array(await 
 /** `files` are either chosen one by one, or those of one folder, named by their paths. A chosen text needs no option. */
 export async function requestsFor(files: readonly File[], options: UploadOptions): Promise<UploadRequest[]> {
   const requestOf = (file: File, content: readonly File[] = [file]): UploadRequest => ({
+    ...options,
     file,
-    joinPages: options.joinPages,
     textFiles: options.textFiles || content.some((each) => !folderOf(each) && mayBeText(each.name)),
   });
   try {

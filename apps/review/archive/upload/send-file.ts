@@ -13,13 +13,14 @@ type Sent = z.infer<typeof uploadResponse> | { readonly problem: ProblemDetails;
 const permanent = [400, 413, 415, 422];
 
 export function sendFile(
-  { file, textFiles, joinPages }: UploadRequest,
+  { file, textFiles, joinPages, answer }: UploadRequest,
   onProgress: (ratio: number) => void,
 ): Promise<Sent> {
   const form = new FormData();
   form.append('files', file, file.name);
   const request = new XMLHttpRequest();
-  request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}`);
+  const answers = `alreadyPublic=${answer === 'already-public'}&needsApproval=${answer === 'needs-approval'}`;
+  request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}&${answers}`);
   request.setRequestHeader(appHeader, '1');
   request.responseType = 'json';
   request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / (total || 1));

@@ -1,4 +1,6 @@
 // The file and folder pickers with their options, and the overlay that shows while files are dragged over the page.
+import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
+import { AnswerField } from '../../publication/upload-question.tsx';
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { extensions } from '../../../../pipeline/formats/file-kind.ts';
 import { useMessages } from '../../frame/language.tsx';
@@ -16,6 +18,7 @@ export function UploadButton(): ReactNode {
   const t = useMessages(messages);
   const input = useRef<HTMLInputElement>(null);
   const [options, setOptions] = useState({ textFiles: false, joinPages: false });
+  const [answer, setAnswer] = useState<PublicationAnswer>();
   const [sheet, setSheet] = useState<File>();
   const canReview = useCan('review');
   const upload = useCallback(
@@ -25,10 +28,12 @@ export function UploadButton(): ReactNode {
       if (aid) setSheet(aid);
       uploadFiles(
         files.filter((file) => file !== aid),
-        options,
+        { ...options, answer },
       );
+      // The next delivery has its own answer.
+      setAnswer(undefined);
     },
-    [options, canReview, sheet],
+    [options, answer, canReview, sheet],
   );
   const isDragging = useFileDrop(upload);
   const pick = (isFolder: boolean): void => {
@@ -54,6 +59,7 @@ export function UploadButton(): ReactNode {
           </label>
         ))}
       </div>
+      <AnswerField answer={answer} onChange={setAnswer} />
       <input
         ref={input}
         type="file"

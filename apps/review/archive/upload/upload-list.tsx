@@ -1,4 +1,5 @@
 // The progress of each uploaded file.
+import { messages as answerMessages } from '../../publication/messages.ts';
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { useFormat } from '../../frame/format.ts';
@@ -25,8 +26,8 @@ const tones: Readonly<Record<Upload['stage'], Tone>> = {
 
 const maxRows = 6;
 
-const needsAction = ({ stage, replaces, wasRemoved = false }: Upload): boolean =>
-  wasRemoved || stage === 'failed' || replaces !== undefined;
+const needsAction = ({ stage, replaces, wasRemoved = false, stillNeedsApproval = false }: Upload): boolean =>
+  wasRemoved || stillNeedsApproval || stage === 'failed' || replaces !== undefined;
 
 export function UploadList(): ReactNode {
   const t = useMessages(messages);
@@ -76,6 +77,7 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
   const { name, stage, sent, document, storedName, replaces, problem, retry } = upload;
   const t = useMessages(messages);
   const format = useFormat();
+  const { stricter } = useMessages(answerMessages);
   const advice = useAdvice(problem);
   return (
     <li>
@@ -92,6 +94,7 @@ function UploadRow({ upload }: { readonly upload: Upload }): ReactNode {
           </>
         )}
         {upload.wasRemoved && t.returned}
+        {upload.stillNeedsApproval && stricter}
         {replaces && t.replaces}
         {replaces?.map((id, index) => (
           <Fragment key={id}>

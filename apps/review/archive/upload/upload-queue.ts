@@ -31,6 +31,10 @@ export interface Upload {
   /** The ids of the stored documents that it replaces. */
   readonly replaces?: readonly string[] | undefined;
   readonly wasRemoved?: boolean | undefined;
+  /** The user has said whether it is already public. */
+  readonly isAnswered?: boolean;
+  /** It was said to be, but an earlier answer holds. */
+  readonly stillNeedsApproval?: boolean | undefined;
   readonly problem?: ProblemDetails;
   readonly retry?: () => void;
   /** Of a text that was skipped for lack of `textFiles`: the request that had it. */
@@ -63,6 +67,11 @@ export function clearFinished(): void {
   publish(uploads.filter((upload) => !isFinished(upload)));
 }
 
+export function markAnswered(documents: readonly string[]): void {
+  const ids = new Set<unknown>(documents);
+  publish(uploads.map((upload) => (ids.has(upload.document) ? { ...upload, isAnswered: true } : upload)));
+}
+
 export function uploadFiles(files: readonly File[], options: UploadOptions): void {
   void requestsFor(files, options).then(addRequests);
 }
@@ -71,10 +80,10 @@ export function uploadFiles(files: readonly File[], options: UploadOptions): voi
 export function includeTexts(): void {
   const requests = new Set(uploads.flatMap(({ textRequest }) => textRequest ?? []));
   publish(uploads.filter(({ textRequest }) => !textRequest));
-  for (const [joinPages, group] of Map.groupBy(requests, (request) => request.joinPages))
+  for (const group of Map.groupBy(requests, ({ joinPages, answer }) => `${joinPages} ${answer}`).values())
     uploadFiles(
       group.map(({ file }) => file),
-      { textFiles: true, joinPages },
+      { textFiles: true, joinPages: group[0]?.joinPages ?? false, answer: group[0]?.answer },
     );
 }
 
@@ -120,6 +129,8 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
             document: verdict.id,
             isDuplicate: result.duplicates?.includes(index) ?? false,
             replaces: result.replacements?.find(({ id }) => id === verdict.id)?.replaces,
+            isAnswered: request.answer !== undefined,
+            stillNeedsApproval: result.stillNeedApproval?.some(({ id }) => id === verdict.id),
             wasRemoved: result.returned?.some(({ id }) => id === verdict.id),
           }
         : { ...newUpload(verdict.name), stage: 'failed', problem: verdict.problem },
@@ -136,7 +147,8 @@ async function send(upload: Upload, request: UploadRequest): Promise<void> {
 
 async function follow(upload: Upload): Promise<void> {
   for (;;) {
-    const current = { ...upload, ...(await statusOf(upload)) };
+    const status = await statusOf(upload);
+    const current = { ...upload, ...uploads.find(({ key }) => key === upload.key), ...status };
     replace(upload, [current]);
     if (isFinished(current)) return;
     await new Promise((resolve) => setTimeout(resolve, pollMilliseconds));

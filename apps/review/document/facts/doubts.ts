@@ -112,9 +112,10 @@ export function doubtsOf(facts: readonly Fact[]): Doubts {
   return new Map([...lists.values()].flatMap((list) => list.map((fact) => [fact, list])));
 }
 
-/** Those that To check lists by default. */
-export function withoutOptional(doubts: Doubts): Doubts {
-  const kept = new Set([...new Set(doubts.values())].filter((list) => !list.every(isOptional)));
+/** Those that To check lists by default. In a file that is already public, suggested masks are optional too. */
+export function withoutOptional(doubts: Doubts, isAlreadyPublic = false): Doubts {
+  const mayWait = (fact: Fact): boolean => isOptional(fact) || (isAlreadyPublic && fact.contact !== undefined);
+  const kept = new Set([...new Set(doubts.values())].filter((list) => !list.every(mayWait)));
   return new Map([...doubts].filter(([, list]) => kept.has(list)));
 }
 

@@ -1,5 +1,6 @@
 // Adds the masks of a document, the suggested ones, the doubtful matches and the words under a marker to its list of facts.
 
+import type { Review } from '../../../../schemas/record.ts';
 import { markedPlaces } from '../../../../pipeline/public/markers.ts';
 import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
 import type { MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
@@ -10,8 +11,9 @@ export function withMasks(
   facts: readonly Fact[],
   { record, corrections }: CorrectionState,
   suggestions: readonly (MaskSuggestion | PersonToProtect)[],
+  { lostMasks = [] }: Pick<Review, 'lostMasks'> = record.review ?? {},
 ): readonly Fact[] {
-  const { masks = [], lostMasks = [], dismissedSuggestions = [], doubtfulMatches = [] } = record.review ?? {};
+  const { masks = [], dismissedSuggestions = [], doubtfulMatches = [] } = record.review ?? {};
   const row = (key: string) => ({ key, pointer: `/${key}`, kind: 'mask', group: 'masks' }) as const;
   const saved = corrections.flatMap(({ number, changes }): Fact[] => {
     const places = masks.filter(({ correction }) => correction === number);

@@ -21,7 +21,7 @@ import { useWorkspace } from '../workspace.ts';
 export function PrivacyNotices(): ReactNode {
   const t = useMessages(privacyMessages);
   const { lapsedHint, closedDocument } = useMessages(publishingMessages);
-  const { record } = useWorkspace();
+  const { effective: record, answer } = useWorkspace();
   const { closures = [], review } = record;
   if (!useCan('read')) return null;
   return (
@@ -35,7 +35,7 @@ export function PrivacyNotices(): ReactNode {
           <Passages spans={closures.flatMap(({ scope, evidence }) => (scope === 'document' ? evidence : []))} />
         </div>
       )}
-      {review?.clearance === 'lapsed' && (
+      {answer !== 'already-public' && review?.clearance === 'lapsed' && (
         <div className="notice warning privacy">
           <p>{review.newText ? t.newText : lapsedHint}</p>
           <Passages spans={review.newText ?? []} />
@@ -49,9 +49,9 @@ export function PrivacyNotices(): ReactNode {
 /** Each withholds the document until it is undone. */
 export function LostMasks(): ReactNode {
   const t = useMessages(publishingMessages);
-  const { state, editor } = useWorkspace();
+  const { state, effective, editor } = useWorkspace();
   const canReview = useCan('review');
-  const lost = state.corrections.filter(({ number }) => state.record.review?.lostMasks?.includes(number));
+  const lost = state.corrections.filter(({ number }) => effective.review?.lostMasks?.includes(number));
   const unplaced = lost.filter(({ changes }) => changes[0]?.unplaced);
   return (
     <>
@@ -115,7 +115,7 @@ function UncheckedPages(): ReactNode {
 /** The words that withhold an item, or else the reason. */
 export function ClosureCause({ item }: { readonly item: Item }): ReactNode {
   const t = useMessages(privacyMessages);
-  const { record, withheld } = useWorkspace();
+  const { effective: record, withheld } = useWorkspace();
   const reason = withheld.get(item.id);
   const [page] = pagesOf(item, uncheckedPages(record));
   if (reason === undefined) return page !== undefined && <p>{t.unchecked(page, 0)}</p>;

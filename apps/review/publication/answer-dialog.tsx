@@ -1,0 +1,80 @@
+// Asks whether the files of some documents are already public. No answer is preselected.
+import '../manage/manage.css';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import type { AnswerChange } from '../../../schemas/edits/publication-answer.ts';
+import { api } from '../frame/api.ts';
+import { useMessages } from '../frame/language.tsx';
+import { Failure } from '../manage/notices.tsx';
+import { Button } from '../ui/button.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { messages } from './messages.ts';
+
+interface AnswerProps {
+  /** The ids of the documents. */
+  readonly documents: readonly string[];
+  /** They have had no answer yet, so there is none to take back. */
+  readonly areNew?: boolean;
+  onClose(isSaved: boolean): void;
+}
+
+/** Ids in one request, which keep it below the server's limit on a body. */
+const idsPerRequest = 500;
+
+export function AnswerDialog({ documents, areNew, onClose }: AnswerProps): ReactNode {
+  const t = useMessages(messages);
+  const client = useQueryClient();
+  const [answer, setAnswer] = useState<AnswerChange>();
+  const { mutate, error, isPending } = useMutation({
+    async mutationFn() {
+      for (let start = 0; start < documents.length; start += idsPerRequest)
+        await api('/v1/publication-answers', { body: { answer, documents: documents.slice(start, start + idsPerRequest) } });
+    },
+    onSettled: () => void client.invalidateQueries(),
+    onSuccess: () => onClose(true),
+  });
+  const choices: readonly AnswerChange[] = ['already-public', 'needs-approval', ...(areNew ? [] : (['none', 'undo'] as const))];
+  return (
+    <Dialog title={t.question} onClose={() => onClose(false)}>
+      <div className="manage stack">
+        <p className="muted">{t.scope}</p>
+        <div className="stack" role="radiogroup" aria-label={t.question}>
+          {choices.map((choice) => (
+            <label key={choice} className="check">
+              <input type="radio" name="answer" checked={choice === answer} onChange={() => setAnswer(choice)} />
+              <span>
+                <strong>{t.choices[choice]}</strong>
+                <br />
+                {t.effects[choice]}
+              </span>
+            </label>
+          ))}
+        </div>
+        <Failure error={error} />
+        <div className="row">
+          <Button variant="primary" disabled={answer === undefined || isPending} onClick={() => mutate()}>
+            {t.save}
+          </Button>
+          <Button onClick={() => onClose(false)}>{t.cancel}</Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}
+
+export function AnswerButton({ documents, onSaved }: Pick<AnswerProps, 'documents'> & { onSaved?(): void }): ReactNode {
+  const t = useMessages(messages);
+  const [isOpen, setOpen] = useState(false);
+  const close = (isSaved: boolean): void => {
+    setOpen(false);
+    if (isSaved) onSaved?.();
+  };
+  return (
+    <>
+      <Button disabled={documents.length === 0} onClick={() => setOpen(true)}>
+        {t.open}
+      </Button>
+      {isOpen && <AnswerDialog documents={documents} onClose={close} />}
+    </>
+  );
+}

@@ -1,0 +1,56 @@
+// Messages of the question whether files are already public.
+import { counted } from '../frame/counted.ts';
+import { defineMessages } from '../frame/language.tsx';
+
+export const messages = defineMessages({
+  en: {
+    question: 'Are these files already public?',
+    open: 'Already public?',
+    uploaded: (files: number) => `You have just added ${counted(files, 'file', 'files')}.`,
+    scope: 'The answer applies to the whole file of each document, and not to files that you add later.',
+    later: 'Not answered',
+    choices: {
+      'already-public': 'Yes, they are already public',
+      'needs-approval': 'No, or I am not sure',
+      none: 'Leave the question unanswered',
+      undo: 'Undo the last answer',
+    },
+    effects: {
+      'already-public':
+        'The public gets all of them, even what they call closed, and you need not approve them. What you have masked, closed or restricted stays hidden, and so do identity numbers and blacked-out words.',
+      'needs-approval': 'The public gets nothing of a document until you approve it.',
+      none: 'minutebook withholds what sounds confidential. It can be wrong in both directions.',
+      undo: 'Each file gets the answer that it had before.',
+    },
+    badges: { 'already-public': 'Already public', 'needs-approval': 'Needs approval' },
+    save: 'Save the answer',
+    cancel: 'Cancel',
+    stricter: 'This file still needs approval, as you said earlier. You can change that under Publish. ',
+    counts: 'This file is already public, so it counts as approved. You can change that under Details.',
+  },
+  da: {
+    question: 'Er disse filer allerede offentlige?',
+    open: 'Allerede offentlig?',
+    uploaded: (files) => `Du har netop tilføjet ${counted(files, 'fil', 'filer')}.`,
+    scope: 'Svaret gælder hele filen for hvert dokument, men ikke filer, som du tilføjer senere.',
+    later: 'Ikke besvaret',
+    choices: {
+      'already-public': 'Ja, de er allerede offentlige',
+      'needs-approval': 'Nej, eller jeg er ikke sikker',
+      none: 'Lad spørgsmålet stå ubesvaret',
+      undo: 'Fortryd det seneste svar',
+    },
+    effects: {
+      'already-public':
+        'Offentligheden får det hele, også det, der kaldes lukket, og du behøver ikke at frigive dem. Det, du har maskeret, lukket eller begrænset adgangen til, forbliver skjult. Det samme gør personnumre og overstregede ord.',
+      'needs-approval': 'Offentligheden får intet af et dokument, før du frigiver det.',
+      none: 'minutebook tilbageholder det, der lyder fortroligt. Det kan tage fejl begge veje.',
+      undo: 'Hver fil får det svar, den havde før.',
+    },
+    badges: { 'already-public': 'Allerede offentlig', 'needs-approval': 'Kræver frigivelse' },
+    save: 'Gem svaret',
+    cancel: 'Annuller',
+    stricter: 'Filen kræver stadig frigivelse, som du tidligere har angivet. Du kan ændre det under Udgiv. ',
+    counts: 'Filen er allerede offentlig og regnes derfor som frigivet. Du kan ændre det under Detaljer.',
+  },
+});
